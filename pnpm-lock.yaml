@@ -599,13 +599,13 @@ importers:
       '@quorate/core':
         specifier: workspace:^
         version: link:../core
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
       '@quorate/state':
         specifier: workspace:^
         version: link:../state
     devDependencies:
-      '@quorate/memory':
-        specifier: workspace:^
-        version: link:../memory
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

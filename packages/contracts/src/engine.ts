@@ -9,6 +9,8 @@ export type EngineContext = {
   readonly now: number;
   /** The time for which the cluster has had a leader, in whole ms. Never faster than real time. */
   readonly elapsedMs: number;
+  /** Present for the calls of a cluster without disks. */
+  readonly isEphemeral?: true;
 };
 
 /** The end of a call on the leader. The layer holds it until the effects are committed. */

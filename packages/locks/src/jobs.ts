@@ -15,6 +15,7 @@ import {
 import { firstClaim } from "./claims.ts";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { acquire, type Grant, queueTables, release } from "./queue.ts";
+import { untilOldEnoughMs } from "./young-cluster.ts";
 
 /** Due times that did not complete, in ms since 1970. */
 export type IncompleteRun =
@@ -66,6 +67,8 @@ export function startRun(tables: Writable, input: StartInput, context: Context):
   const { name, id, dueAt } = input;
   const { now } = context;
   if (dueAt > now + MAX_AHEAD_MS) throw refusal("QUORATE_CLOCK_AHEAD", { dueAt, now });
+  const retryInMs = untilOldEnoughMs(input.ttlMs, context);
+  if (retryInMs > 0) return { retryInMs };
   const known = tables.lockJobs.get(name);
   if (known !== undefined && isBlocked(known, context)) {
     const facts: Blocked = { name, latestDueAt: known.latestDueAt, now };

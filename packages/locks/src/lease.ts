@@ -3,7 +3,7 @@
 //   caller   sends ──────────── 0.9 × ttl ────────────► aborts
 //   leader          receives ─────────────── ttl ───────────────► may grant the lock to the next claim
 
-import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
+import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { Calls, Reads, Watches } from "@quorate/state";
 import type { ClaimInput } from "./inputs.ts";
 import type { Grant, WatchedClaim } from "./queue.ts";
@@ -119,8 +119,8 @@ export class Lease {
     for (let lateGrants = 0; lateGrants < 3 || patienceMs === Number.POSITIVE_INFINITY; ) {
       const { answer, leftMs } = await this.send(ask, patienceMs);
       const { token, retryInMs, watchKey: key } = answer;
-      if (key !== undefined && retryInMs !== undefined) {
-        void this.#watch({ key });
+      if (retryInMs !== undefined) {
+        if (key !== undefined) void this.#watch({ key });
         await this.#pauseUnlessNews(Math.min(retryInMs, ttlMs / RENEWALS_PER_TTL));
       } else if (key === undefined || token === undefined) {
         this.end("QUORATE_LOCK_LOST", "held by another owner");
@@ -222,8 +222,13 @@ export class Lease {
         this.#hasNews = true;
         this.#wake();
       }
-    } catch {
-      // The next renewal detects the change too, and starts another watch.
+    } catch (error) {
+      // The next renewal detects a change too, and starts another watch. After an ephemeral node
+      // has dropped its data, the claim has probably ended, so that renewal is due now.
+      if (codeOf(error) === "QUORATE_CLUSTER_CHANGED") {
+        this.#hasNews = true;
+        this.#wake();
+      }
     }
     if (this.#watching === watching) {
       this.#watching = undefined;
@@ -253,12 +258,13 @@ export class Lease {
 /**
  * The cluster abandons a call if two leaders in a row were lost with it, because its command may be
  * the cause. The commands of locks are harmless, and two elections must not end a lock or a waiter.
+ *
+ * An ephemeral node goes on in another cluster. A client does not: its signal ends its leases.
  */
 function isTemporary(error: unknown): boolean {
   if (!isQuorateError(error)) return false;
-  return (
-    error.retryable || error.outcome === "unknown" || error.code === "QUORATE_COMMAND_ABANDONED"
-  );
+  if (error.retryable || error.outcome === "unknown") return true;
+  return error.code === "QUORATE_COMMAND_ABANDONED" || error.code === "QUORATE_CLUSTER_CHANGED";
 }
 
 /** Counts down by the faster of two clocks: the monotonic one stops while a machine is suspended, and the wall clock can be set back. */

@@ -15,12 +15,13 @@ import {
 } from "./claims.ts";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { nextToken, skipLostTokens, tokenTables } from "./tokens.ts";
+import { untilOldEnoughMs } from "./young-cluster.ts";
 
 /** The answer to a claim. It is empty for a claim that neither holds the lock nor waits. */
 export type Grant = {
   /** Present if the claim holds the lock. */
   readonly token?: number;
-  /** Present if the claim waits: the time until the first claim expires. */
+  /** Present if the claim waits: the time until the lock may be free. */
   readonly retryInMs?: number;
   /**
    * The key to watch with `hasClaim`: the holder's own key, or the key of the claim ahead of a
@@ -44,6 +45,8 @@ const MAX_CLAIMS = 256;
 
 /** Adds a claim or renews it, and gives it a token if it is the first. */
 export function acquire(tables: Writable, input: AcquireInput, context: Context): Grant {
+  const retryInMs = untilOldEnoughMs(input.ttlMs, context);
+  if (retryInMs > 0) return input.waits ? { retryInMs } : {};
   const first = firstLiveClaim(tables, input.name);
   if (first === undefined || (first.claim.id === input.id && !first.claim.isRevoked)) {
     const { key, claim } = first ?? newClaim(input, []);

@@ -4,6 +4,7 @@ export type { Configuration, MembershipChange, ServerRecord } from "@quorate/cor
 export { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
 export type * from "./api.ts";
 export type { CloseHook, CloseOptions } from "./closing.ts";
+export type { EphemeralNodeOptions } from "./ephemeral/options.ts";
 export { formingPermission, type Permission } from "./members/form-until.ts";
 export { clusterIdInNotes } from "./members/notes.ts";
 export {

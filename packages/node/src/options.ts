@@ -167,6 +167,7 @@ export const startFields: Readonly<
   ...commonOptions,
   transport: (value: unknown, path: string) =>
     typeof value === "function" ? undefined : transportShape(value, path),
+  ephemeral: optional(flag),
   stateLimits: optional(object({})),
   closeTimeoutMs: optional(duration),
   onCommandFailed: optional(callback),

@@ -27,6 +27,7 @@ export type ReplicatedStateParts = {
   readonly wallClock: () => number;
   readonly random: Random;
   readonly timeLimit: TimeLimit;
+  readonly isEphemeral?: boolean;
   /** Wraps all code of the user. */
   readonly around?: (<T>(run: () => T) => T) | undefined;
   readonly onCommandFailed: (failure: CommandFailure) => void;

@@ -9,6 +9,8 @@ import type { NodeEvent, NodeWarning, RaftNodeOptions } from "./api.ts";
 import { type TimeLimit, vmTimeLimit } from "./calls/time-limit.ts";
 import { warmUp } from "./calls/warm-up.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./closing.ts";
+import { startEphemeralNode } from "./ephemeral/ephemeral-node.ts";
+import { type EphemeralNodeOptions, isEphemeral } from "./ephemeral/options.ts";
 import { printCommandFailure, printProblem } from "./events.ts";
 import { secureRandom } from "./members/random-id.ts";
 import { logLimitsWithin, memoryOfProcess } from "./memory.ts";
@@ -80,6 +82,8 @@ export type StartNodeOptions<S extends State> = Pick<
   readonly closeTimeoutMs?: number | undefined;
   /** For Raft in a worker thread, see `WorkerNodeOptions`. */
   readonly worker?: false | undefined;
+  /** For a node without a disk, see `EphemeralNodeOptions`. */
+  readonly ephemeral?: false | undefined;
   /** Replaces parts of the environment, for simulators. */
   readonly host?: NodeHost;
 };
@@ -120,7 +124,15 @@ export type NodeHost = {
  * const hits = await node.call.counters.add({ name: "hits", by: 1 });
  */
 export async function startNode<S extends State>(
-  options: StartNodeOptions<S> | WorkerNodeOptions<S>,
+  options: StartNodeOptions<S> | WorkerNodeOptions<S> | EphemeralNodeOptions<S>,
+): Promise<StateNode<S>> {
+  if (isEphemeral<S>(options)) return startEphemeralNode(options, startMember);
+  return startMember(options, new AbortController());
+}
+
+async function startMember<S extends State>(
+  options: AnyOptions<S>,
+  ending: AbortController,
 ): Promise<StateNode<S>> {
   (usesWorker(options) ? checkWorkerOptions : checkStartOptions)(options);
   const { cluster, id, state } = options;
@@ -137,7 +149,6 @@ export async function startNode<S extends State>(
   );
   // Members may call before the node is there to answer.
   const started = Promise.withResolvers<StateNode<S>>();
-  const ending = new AbortController();
   const onRaftEvent = (event: NodeEvent): void => {
     if (event.type === "failed") {
       ending.abort(new QuorateError({ ...event, message: event.detail }));
@@ -204,6 +215,7 @@ function newMachine<S extends State>(
     wallClock,
     random,
     timeLimit,
+    isEphemeral: isEphemeral(options),
     around: host.around,
     onCommandFailed: options.onCommandFailed ?? printCommandFailure,
     onWarning: ({ code, message, hint }) =>

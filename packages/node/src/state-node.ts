@@ -1,6 +1,12 @@
 // A node for replicated state: typed calls and queries that work on every member, whichever one leads.
 
-import type { ChecksummedSnapshot, Clock, SnapshotStore, StoredSnapshot } from "@quorate/contracts";
+import {
+  type ChecksummedSnapshot,
+  type Clock,
+  codeOf,
+  type SnapshotStore,
+  type StoredSnapshot,
+} from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import {
@@ -351,6 +357,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
   #repeat<T>(options: CallOptions, attempt: (options: CallOptions) => Promise<T>): Promise<T> {
     const { clock } = this.#parts;
     const isOpen = () => !this.signal.aborted && this.machine.outdated === undefined;
-    return repeat({ ...options, clock, isOpen, leaderChanges: this.#leaderChanges }, attempt);
+    const repeating = { ...options, clock, isOpen, leaderChanges: this.#leaderChanges };
+    return repeat(repeating, attempt).catch((error: unknown) => {
+      // The last attempt has only found a closed node. The signal has the reason.
+      const reason: unknown = this.signal.reason;
+      throw codeOf(reason) === "QUORATE_CLUSTER_CHANGED" ? reason : error;
+    });
   }
 }

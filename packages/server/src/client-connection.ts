@@ -73,7 +73,7 @@ export class ClientConnection {
   #caller: Caller | undefined;
   /** The cluster that the client requires; undefined until the client has sent one. */
   #expectedClusterId: string | undefined;
-  #hasSentClusterId = false;
+  #sentClusterId: string | undefined;
   #underWay = 0;
   /** The client has not read what was written. */
   #isFull = false;
@@ -192,7 +192,7 @@ export class ClientConnection {
     this.#liveness.opened();
     this.#reader.limits = { requests: limits.maxFrameBytes, ping: 0 };
     const { clusterId } = this.#parts.answers;
-    this.#hasSentClusterId = clusterId !== undefined;
+    this.#sentClusterId = clusterId;
     this.#channel.write(
       welcomeFrame({ version, clusterName, clusterId, nodeId, maxInFlight: limits.maxInFlight }),
     );
@@ -301,19 +301,22 @@ export class ClientConnection {
       ? encodeFailure(tooLarge("answer", answer.length, maxContentBytes))
       : answer;
     this.#caller?.countBytes(sent.length);
-    if (!this.#hasSentClusterId) this.#sendClusterId();
+    this.#sendNewClusterId();
     this.#frames.add(id, answerKind, sent);
     if (this.#frames.isFull) this.#flush();
     else if (!this.#isFlushScheduled) this.#scheduleFlush();
   }
 
-  /** The node was empty at the welcome. Its cluster id must precede the first answer with data. */
-  #sendClusterId(): void {
+  /**
+   * The node may have been empty at the welcome, and an ephemeral node changes its cluster. The
+   * cluster id must precede the first answer with data of that cluster.
+   */
+  #sendNewClusterId(): void {
     const { clusterId } = this.#parts.answers;
-    if (clusterId === undefined) return;
+    if (clusterId === undefined || clusterId === this.#sentClusterId) return;
     const { kind, content } = encodeRequest({ type: "cluster", clusterId });
     this.#frames.add(0, kind, content);
-    this.#hasSentClusterId = true;
+    this.#sentClusterId = clusterId;
   }
 
   #scheduleFlush(): void {

@@ -14,7 +14,9 @@ type ClientPortParts = Pick<ConnectionParts, "limits" | "clock" | "access" | "on
 
 /** The connections of clients to one node. */
 export class ClientPort {
-  readonly #shared: Omit<ConnectionParts, "remote" | "onEnd">;
+  readonly #shared: Omit<ConnectionParts, "nodeId" | "remote" | "onEnd">;
+  /** The id of an ephemeral node changes. */
+  readonly #node: { readonly id: string };
   readonly #connections = new Set<ClientConnection>();
   #isClosing = false;
   #onEmpty: () => void = () => {};
@@ -22,7 +24,8 @@ export class ClientPort {
   constructor({ node, addressOf, ...parts }: ClientPortParts) {
     const answers = new NodeAnswers(node, addressOf, parts.clock);
     const unread = new UnreadAnswers(parts.limits);
-    this.#shared = { ...parts, clusterName: node.cluster, nodeId: node.id, answers, unread };
+    this.#shared = { ...parts, clusterName: node.cluster, answers, unread };
+    this.#node = node;
   }
 
   /** The number of open connections. */
@@ -43,6 +46,7 @@ export class ClientPort {
     }
     const connection: ClientConnection = new ClientConnection(channel, {
       ...this.#shared,
+      nodeId: this.#node.id,
       remote,
       onEnd: () => {
         this.#connections.delete(connection);

@@ -52,13 +52,13 @@ export function nodeService<S extends State>(
   options: AnswerOptions<S>,
   http: Omit<HttpOptions, "routes">,
 ): NodeService {
-  const { id: nodeId, raft, machine, addresses } = node;
+  const { raft, machine, addresses } = node;
   const { routes: declare = () => {}, onDefect = printDefect } = options;
   const onNotice = (notice: Notice): void => {
     node.monitor.record(notice);
     options.onNotice?.(notice);
   };
-  const membership = new MembershipMonitor({ nodeId, node: raft, addresses, clock, onNotice });
+  const membership = new MembershipMonitor({ node: raft, addresses, clock, onNotice });
   membership.follow(raft.events()).catch(onDefect);
   const maxStreams = http.limits?.maxWatches ?? defaultHttpLimits.maxWatches;
   const events = new EventStreams({ node: raft, machine, clock, maxStreams, onDefect });
@@ -68,7 +68,7 @@ export function nodeService<S extends State>(
     (member) => URL.parse(addresses.of(member)?.http ?? "")?.host,
     clock,
   );
-  const feed = new EventFeed({ id: nodeId, monitor: node.monitor, clock });
+  const feed = new EventFeed({ node, monitor: node.monitor, clock });
   const metrics = metricsRoute(node, {
     quorate_events_dropped_total: ["Events that readers of /v1/events missed", () => feed.dropped],
     ...options.metrics,
@@ -89,7 +89,7 @@ export function nodeService<S extends State>(
     explain: () => membership.explain(),
     committedMsAgo: (index) => membership.commits.msSince(index, clock.now()),
     events,
-    changes: new ChangeStreams({ id: nodeId, watches: events, clock, maxStreams }),
+    changes: new ChangeStreams({ node, watches: events, clock, maxStreams }),
     describeRefusal: options.describeRefusal ?? (() => undefined),
     isDraining: () => draining !== undefined,
     onDefect,

@@ -22,6 +22,11 @@ export type Context = {
    * faster than real time, even if a clock is set. A query on a follower gets an estimate.
    */
   readonly elapsedMs: number;
+  /**
+   * Present for commands if the leader has the option `ephemeral`. Such a cluster may have replaced
+   * a lost cluster only `elapsedMs` ago, and the leases of that cluster may still run.
+   */
+  readonly isEphemeral?: true;
 };
 
 /** The answer of a command or query: plain data, returned at once. */

@@ -29,8 +29,7 @@ const table: Readonly<Record<string, Arrows>> = {
     testsMayImport: ["node", "memory", "simulator", "linearizability"],
   },
   "packages/node": {
-    mayImport: ["core", "contracts", "state"],
-    testsMayImport: ["memory"],
+    mayImport: ["core", "contracts", "memory", "state"],
     outsideLibraries: Infinity,
   },
   "packages/connection": { mayImport: ["contracts"], testsMayImport: ["certificates"] },

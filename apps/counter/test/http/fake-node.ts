@@ -119,7 +119,7 @@ export class FakeService {
       explain: () => this.explanation,
       committedMsAgo: () => this.lagMs,
       events,
-      changes: new ChangeStreams({ id: node.id, watches: events, clock: this.clock, maxStreams }),
+      changes: new ChangeStreams({ node, watches: events, clock: this.clock, maxStreams }),
       describeRefusal: (code, facts) =>
         describeRefusal({ code, facts } as RefusalsOf<typeof serviceState>),
       isDraining: () => this.draining,

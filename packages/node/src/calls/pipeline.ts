@@ -28,6 +28,7 @@ export type PipelineParts = {
   readonly random: Random;
   readonly wallClock: () => number;
   readonly timeLimit: TimeLimit;
+  readonly isEphemeral?: boolean;
 };
 
 /** `timedOut` leaves the engines in an arbitrary state: undo the pipeline. */
@@ -316,7 +317,9 @@ export class Pipeline {
   }
 
   #contextAt(elapsedMs: number): EngineContext {
-    return { revision: this.#revision + 1, now: Math.floor(this.#parts.wallClock()), elapsedMs };
+    const { wallClock, isEphemeral } = this.#parts;
+    const context = { revision: this.#revision + 1, now: Math.floor(wallClock()), elapsedMs };
+    return isEphemeral === true ? { ...context, isEphemeral } : context;
   }
 }
 

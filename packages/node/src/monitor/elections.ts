@@ -57,7 +57,7 @@ export class Elections {
   };
   /** The time of the last contact with a leader, or of the start. */
   contactMs: number;
-  readonly #id: NodeId;
+  #id: NodeId;
   readonly #asked = new Set<NodeId>();
   #reason: ElectionCompleted["reason"] = "start";
   #leaderId: NodeId | undefined;
@@ -66,6 +66,15 @@ export class Elections {
   constructor(id: NodeId, nowMs: number) {
     this.#id = id;
     this.contactMs = nowMs;
+  }
+
+  /** The node has begun again as a new member. Only the counts go on. */
+  restart(id: NodeId): void {
+    this.#id = id;
+    this.#asked.clear();
+    this.#reason = "start";
+    this.#leaderId = undefined;
+    this.#campaign = undefined;
   }
 
   onSent(message: MessageFacts): void {

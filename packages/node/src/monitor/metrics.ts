@@ -49,7 +49,6 @@ export function registerMetrics(
 }
 
 function collectors(node: MonitoredNode, more: MetricTable) {
-  const { clusterName, id } = node.raft.currentStatus();
   const own = {
     ...raftMetrics(node),
     ...healthMetrics(node),
@@ -61,6 +60,8 @@ function collectors(node: MonitoredNode, more: MetricTable) {
     type: declared ?? (name.endsWith("_total") ? ("counter" as const) : ("gauge" as const)),
     reset: () => {},
     get(): MetricValues {
+      // An ephemeral node changes its id.
+      const { clusterName, id } = node.raft.currentStatus();
       const found = read();
       const series: readonly Series[] =
         typeof found === "object" && !(found instanceof Histogram) ? found : [[{}, found]];

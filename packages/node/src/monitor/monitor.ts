@@ -144,6 +144,16 @@ export class NodeMonitor {
     return this.measurements.operations;
   }
 
+  /** Called by an ephemeral node that has dropped its data. Its terms and indexes begin again. */
+  restart(id: NodeId): void {
+    this.elections.restart(id);
+    this.lastElection = undefined;
+    this.#written.index = 0;
+    this.#written.waitsSinceMs = undefined;
+    this.#commit.index = 0;
+    this.#checkpoint = { index: 0, atMs: 0, previousIndex: 0 };
+  }
+
   /** Called by the node. An event of a worker thread has happened `delayMs` ago. */
   onEvent(event: NodeEvent, delayMs = 0): void {
     const nowMs = this.#clock.now() - delayMs;

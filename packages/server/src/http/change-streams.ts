@@ -8,7 +8,7 @@ import type { OpenWatches } from "../watches.ts";
 import { comments, liveStream } from "./event-streams.ts";
 
 type Parts = {
-  readonly id: string;
+  readonly node: { readonly id: string };
   readonly watches: OpenWatches;
   readonly clock: Clock;
   readonly maxStreams: number;
@@ -46,8 +46,8 @@ export class ChangeStreams {
    * Rejects with `QUORATE_BUSY` and the errors of a feed. A later error is the last event.
    */
   async open(table: string, view: ChangesView): Promise<ReadableStream<Uint8Array>> {
-    const { id, watches, clock, maxStreams } = this.#parts;
-    if (this.#count >= maxStreams) throw tooManyStreams(id, maxStreams);
+    const { node, watches, clock, maxStreams } = this.#parts;
+    if (this.#count >= maxStreams) throw tooManyStreams(node.id, maxStreams);
     const ending = new AbortController();
     const { signal } = ending;
     this.#count += 1;

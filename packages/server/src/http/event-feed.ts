@@ -23,7 +23,11 @@ export type ServiceEvent = (RecordedEvent | EventsDropped) & {
 
 /** The last event that a reader has received. */
 type Position = { sequence: number | undefined };
-type Parts = { readonly id: string; readonly monitor: NodeMonitor; readonly clock: Clock };
+type Parts = {
+  readonly node: { readonly id: string };
+  readonly monitor: NodeMonitor;
+  readonly clock: Clock;
+};
 
 const MAX_READERS = 64;
 
@@ -74,9 +78,9 @@ export class EventFeed {
   }
 
   #open(position: Position): ReadableStream<Uint8Array> {
-    const { id, monitor, clock } = this.#parts;
+    const { node, monitor, clock } = this.#parts;
     if (this.#readers.size >= MAX_READERS) {
-      const message = `${id} already sends its events to ${MAX_READERS} readers.`;
+      const message = `${node.id} already sends its events to ${MAX_READERS} readers.`;
       throw new QuorateError({
         code: "QUORATE_BUSY",
         message,
@@ -133,7 +137,7 @@ export class EventFeed {
     const data = JSON.stringify({
       ...event,
       id,
-      node: this.#parts.id,
+      node: this.#parts.node.id,
       stack: undefined,
       details: undefined,
     });

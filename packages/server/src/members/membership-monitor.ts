@@ -13,7 +13,6 @@ import type {
 import { CommitHistory } from "./commit-history.ts";
 
 export type MonitorParts = {
-  readonly nodeId: string;
   readonly clock: Clock;
   readonly node: Pick<RaftNode<never, unknown, unknown>, "currentStatus" | "explain">;
   readonly addresses: AddressBook;
@@ -62,6 +61,11 @@ export class MembershipMonitor {
     this.#cancelTimer?.();
   }
 
+  /** The id of an ephemeral node changes. */
+  get #nodeId(): string {
+    return this.#parts.node.currentStatus().id;
+  }
+
   #onEvent(event: NodeEvent): void {
     switch (event.type) {
       case "commitAdvanced":
@@ -90,11 +94,10 @@ export class MembershipMonitor {
   }
 
   #reviewPlace(status: NodeStatus): void {
-    const { nodeId } = this.#parts;
     if (status.isRemoved) return this.#changePlace("removed", this.#describeRemoval());
     if (status.isWaitingToBeAdded) return this.#changePlace("joining", this.#describeWaiting());
     if (this.#place !== undefined && isInLog(status)) {
-      this.#changePlace("joined", `${nodeId} is now a member of the cluster`);
+      this.#changePlace("joined", `${status.id} is now a member of the cluster`);
     }
   }
 
@@ -122,16 +125,17 @@ export class MembershipMonitor {
   }
 
   #describeRemoval(): string {
-    const removal = `${this.#parts.nodeId} was removed from the cluster`;
+    const removal = `${this.#nodeId} was removed from the cluster`;
     return `${removal}. Stop this node, or add it again: ${this.#commandToAdd()}`;
   }
 
   #describeWaiting(): string {
-    return `${this.#parts.nodeId} waits to be added to the cluster: ${this.#commandToAdd()}`;
+    return `${this.#nodeId} waits to be added to the cluster: ${this.#commandToAdd()}`;
   }
 
   #commandToAdd(): string {
-    const { nodeId, addresses } = this.#parts;
+    const { addresses } = this.#parts;
+    const nodeId = this.#nodeId;
     const flags = flagsFor(addresses.of(nodeId) ?? { http: "ADDRESS" });
     return `quorate members add ${nodeId} ${flags}`;
   }

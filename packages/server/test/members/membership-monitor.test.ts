@@ -30,7 +30,6 @@ async function start(id: string, listed: readonly string[], formUntil?: string) 
   });
   const notices: Notice[] = [];
   const monitor = new MembershipMonitor({
-    nodeId: id,
     clock,
     node: node.raft,
     addresses: node.addresses,

@@ -231,6 +231,8 @@ function openTables(tables: UserFunction["tables"], transaction: Transaction): O
 }
 
 /** Returns a new object, because a command could change it. */
-function contextOf({ revision, now, elapsedMs }: EngineContext, usedRevisions: number): Context {
-  return { revision: revision + usedRevisions, now, elapsedMs };
+function contextOf(context: EngineContext, usedRevisions: number): Context {
+  const { revision, now, elapsedMs, isEphemeral } = context;
+  const own = { revision: revision + usedRevisions, now, elapsedMs };
+  return isEphemeral === true ? { ...own, isEphemeral } : own;
 }

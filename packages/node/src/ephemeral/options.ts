@@ -1,0 +1,71 @@
+// The options of a node that keeps nothing on a disk.
+
+import { check, shape } from "@quorate/contracts/adapter-kit";
+import type { Transport } from "@quorate/contracts";
+import type { State } from "@quorate/state";
+import type { SnapshotTuning } from "../api.ts";
+import { tuningFields } from "../options.ts";
+import type { StartNodeOptions } from "../start-node.ts";
+
+type Replaced = "ephemeral" | "storage" | "snapshots" | "transport" | "formUntil";
+/** `Omit` for each variant of a union. */
+type Without<Options, Name extends string> = Options extends unknown ? Omit<Options, Name> : never;
+
+/** The options of `startNode` for a node without a disk. */
+export type EphemeralNodeOptions<S extends State> = Without<StartNodeOptions<S>, Replaced> & {
+  /**
+   * **A lock can have two holders, and a job can run twice**: instances that cannot find each other
+   * form two clusters.
+   *
+   * Keeps the log and the state in memory, and always allows forming. After 20 s without a leader,
+   * the node drops its data, and joins or forms a cluster as a new member. Its calls in flight,
+   * watches and change feeds then end with `QUORATE_CLUSTER_CHANGED`. The node itself goes on.
+   */
+  readonly ephemeral: true;
+  /** A function, because the node needs a new transport each time that it drops its data. */
+  readonly transport?: (address: string) => Transport;
+  readonly snapshots?: SnapshotTuning;
+  readonly storage?: undefined;
+  readonly formUntil?: undefined;
+};
+
+const { is, object, optional } = shape;
+
+const absent = (reason: string): shape.Shape =>
+  is(`absent with the option ephemeral, because ${reason}`, (value) => value === undefined);
+
+const ephemeralOptions = object({
+  worker: is(
+    "absent with the option ephemeral, which runs Raft in the application's thread",
+    (value) => value === undefined || value === false,
+  ),
+  storage: absent("the log is in memory"),
+  snapshots: optional(object({ store: absent("snapshots are in memory"), ...tuningFields })),
+  formUntil: absent("forming is always allowed"),
+  transport: optional(
+    is(
+      "a function that makes a transport, because an ephemeral node may need several",
+      (value) => typeof value === "function",
+    ),
+  ),
+  raft: optional(
+    object({
+      checkQuorum: is(
+        "true with the option ephemeral, because a leader without a majority must step down",
+        (value) => value !== false,
+      ),
+    }),
+  ),
+});
+
+export function isEphemeral<S extends State>(options: object): options is EphemeralNodeOptions<S> {
+  // The options are not checked yet.
+  const { ephemeral }: { readonly ephemeral?: unknown } = Object(options);
+  return ephemeral === true;
+}
+
+/** Throws `QUORATE_OPTIONS_INVALID` for an option that contradicts `ephemeral`. */
+export function checkEphemeralOptions(options: unknown): void {
+  const hint = "correct this option of startNode, or remove the option ephemeral";
+  check(ephemeralOptions, { name: "", value: options, hint });
+}
