@@ -53,6 +53,12 @@ function outcomeOf(promise: Promise<unknown>): Promise<unknown> {
   return promise.catch((error: unknown) => error);
 }
 
+async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
+  const collected: T[] = [];
+  for await (const item of items) collected.push(item);
+  return collected;
+}
+
 describe("after 20 s without a leader", () => {
   test("the same node works in a new, empty cluster, and reports the loss", async () => {
     const { cluster, node } = await start();
@@ -107,8 +113,8 @@ describe("after 20 s without a leader", () => {
 
   test("events and statuses go on until the node is closed", async () => {
     const { cluster, node } = await start();
-    const events = Array.fromAsync(node.raft.events());
-    const statuses = Array.fromAsync(node.raft.status());
+    const events = collect(node.raft.events());
+    const statuses = collect(node.raft.status());
     await cluster.loseMajority();
     await cluster.settle(node.ready());
     const { clusterId } = node.raft;
