@@ -46,8 +46,8 @@ catalog:
   ajv: 8.20.0
   "@prometheus-io/client": 0.16.1
   dockerfile-utils: 0.16.3
-
-# `pnpm add` writes "catalog:", and an entry that nobody uses disappears.
+  dns-packet: 5.6.1
+  '@types/dns-packet': 5.6.5
 catalogMode: strict
 cleanupUnusedCatalogs: true
 

@@ -48,6 +48,11 @@ test.each([
   );
 });
 
+test("rejects a secret, which would protect nothing", () => {
+  const options = { servers: "broker", codec: plainCodec(), secret: "5c".repeat(32) };
+  expect(() => natsTransport(options)).toThrow("natsTransport has no option secret");
+});
+
 test("reads addresses and logins, and keeps the login out of the address", () => {
   expect(readOwnConnection({ servers: "broker" })).toStrictEqual({ servers: ["broker:4222"] });
   expect(

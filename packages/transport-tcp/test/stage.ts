@@ -1,6 +1,6 @@
 // Transports that find each other on ports the system chose, and everything that they report.
 
-import type { TransportEvent, TransportIdentity } from "@quorate/contracts";
+import type { Discovery, TransportEvent, TransportIdentity } from "@quorate/contracts";
 import { plainCodec } from "@quorate/contracts/conformance";
 import {
   type TcpAddress,
@@ -66,6 +66,11 @@ export function addressOf(actor: Actor): TcpAddress {
   const { address } = actor.transport;
   if (address === undefined) throw new Error(`${actor.nodeId} does not listen`);
   return address;
+}
+
+export function discoveryOf({ nodeId, transport }: Actor): Discovery {
+  if (transport.discovery === undefined) throw new Error(`${nodeId} has no discovery`);
+  return transport.discovery;
 }
 
 /** A message on the control lane. */

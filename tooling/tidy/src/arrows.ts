@@ -73,8 +73,10 @@ const table: Readonly<Record<string, Arrows>> = {
 
 /** The arrows of the package in a folder; `undefined` if the folder has no place in the design yet. */
 export function arrowsOf(folder: string, packageNames: readonly string[]): Arrows | undefined {
-  if (folder === "packages/transport-tcp")
-    return { ...adapter, mayImport: ["contracts", "connection"] };
+  if (folder === "packages/transport-tcp") {
+    const testsMayImport = ["certificates", "dns"];
+    return { ...adapter, mayImport: ["contracts", "connection"], testsMayImport };
+  }
   if (folder === "packages/storage-sqlite") return { ...adapter, testsMayImport: ["programs"] };
   if (/^packages\/(storage|codec|transport)-/.test(folder)) return adapter;
   const composesEverything = /^(apps\/counter|examples|tooling\/.+)$/.test(folder);
