@@ -9,6 +9,8 @@
 //    writes.
 
 import { encodeConfiguration, membersOf, recordOf, withRecord } from "./configuration.ts";
+import { invalid } from "./errors.ts";
+import { checkConfiguration } from "./options.ts";
 import { majorityOf } from "./quorum.ts";
 import type { Server } from "./server.ts";
 import type { Configuration, NodeId } from "./types.ts";
@@ -18,6 +20,18 @@ export function allowForming(server: Server, isAllowed: boolean): void {
   server.mayForm = isAllowed;
   if (isAllowed || server.log.lastIndex > 0 || server.role.name === "follower") return;
   server.becomeFollower(undefined);
+}
+
+/** Replaces the initial configuration of a server with an empty log. A campaign in progress ends. */
+export function setFounders(server: Server, configuration: Configuration): void {
+  checkConfiguration(configuration);
+  if (server.log.lastIndex > 0) {
+    throw invalid("the log is not empty", "change the members with proposeConfiguration");
+  }
+  // Votes that were granted for other founders must not count.
+  if (server.role.name !== "follower") server.becomeFollower(undefined);
+  server.configurations.rebase({ index: 0, configuration }, { keepsTail: false });
+  server.emit({ type: "configurationChanged", ...server.configurations.current });
 }
 
 /** Returns the data of the first entry: the founders, with the incarnations that voted. */

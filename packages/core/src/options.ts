@@ -248,7 +248,8 @@ function checkRequired(options: Partial<RaftOptions> | undefined): void {
     throw invalid("the configuration is missing", 'use { voters: ["n1"], learners: [] }');
 }
 
-function checkConfiguration({ voters, learners, outgoing, records = [] }: Configuration): void {
+export function checkConfiguration(configuration: Configuration): void {
+  const { voters, learners, outgoing, records = [] } = configuration ?? {};
   if (!Array.isArray(voters) || !Array.isArray(learners)) {
     throw invalid(
       "the configuration has no lists of voters and learners",

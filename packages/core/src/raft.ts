@@ -8,7 +8,7 @@ import { campaignEarly, onCandidateDurable, onElectionTimer, onVoteStored } from
 import { onLeaderDisconnected } from "./election-timer.ts";
 import { invalid } from "./errors.ts";
 import { expectPause } from "./expected-pause.ts";
-import { allowForming, shortLists } from "./forming.ts";
+import { allowForming, setFounders, shortLists } from "./forming.ts";
 import { wake } from "./idle-leader.ts";
 import { checkState, checkStep, observe } from "./invariants.ts";
 import { leaderDeadline, onLeaderTick, onPeerDisconnected, serveWaitingReads } from "./leader.ts";
@@ -169,6 +169,15 @@ export class Raft {
    */
   allowForming(isAllowed: boolean): void {
     this.#input(undefined, (server) => allowForming(server, isAllowed));
+  }
+
+  /**
+   * Replaces `options.configuration` while the log is empty, for servers that find their founders
+   * after the start. The caller must keep the founders of a server that has voted, or that vote
+   * could form two clusters. Throws a `RaftOptionsError` if the log has an entry.
+   */
+  setFounders(configuration: Configuration): void {
+    this.#input(undefined, (server) => setFounders(server, configuration));
   }
 
   /**

@@ -13,6 +13,9 @@ export type MemberAddress = {
   readonly client?: string;
 };
 
+/** A member's addresses for clients. `{host}` stands for the host of its address for peers. */
+export type Advertised = Omit<MemberAddress, "peer">;
+
 const matching = (expected: string, form: RegExp): shape.Shape =>
   shape.optional(shape.is(expected, (value) => typeof value === "string" && form.test(value)));
 
@@ -45,12 +48,38 @@ export function decodeAddress(text: string): MemberAddress | undefined {
   }
 }
 
+/** Returns the parts of `host:port`; undefined for another form. An IPv6 host keeps its brackets. */
+export function splitAddress(address: string): { host: string; port: number } | undefined {
+  const [, host, digits] = /^(\[[^\]\s]+\]|[^\s:/,[\]]+):(\d{1,5})$/.exec(address) ?? [];
+  const port = Number(digits);
+  return host !== undefined && port >= 1 && port <= 65_535 ? { host, port } : undefined;
+}
+
+export function advertisedAt(host: string, { http, client }: Advertised = {}): Advertised {
+  return {
+    ...(http !== undefined && { http: http.replaceAll("{host}", host) }),
+    ...(client !== undefined && { client: client.replaceAll("{host}", host) }),
+  };
+}
+
+/** Returns the text for the log of a member with a random id. `peer` is undefined if it is alone. */
+export function encodeOwnAddress(peer: string | undefined, advertise?: Advertised): string {
+  const host = splitAddress(peer ?? "")?.host ?? "127.0.0.1";
+  return encodeAddress({ ...(peer !== undefined && { peer }), ...advertisedAt(host, advertise) });
+}
+
+export function peerAddressIn(text: string): string | undefined {
+  return decodeAddress(text)?.peer;
+}
+
 type AddressSources = {
   /** The id of this node. */
   readonly id: NodeId;
   /** The members that the options of this node name. */
   readonly members: ReadonlyMap<NodeId, MemberAddress>;
   readonly configuration: () => Configuration;
+  /** The addresses that this node has found for itself, in the form that the log stores. */
+  readonly ownAddress?: () => string | undefined;
 };
 
 /** The addresses that one node knows. */
@@ -71,7 +100,13 @@ export class AddressBook {
   of(id: NodeId): MemberAddress | undefined {
     const given = this.#known.members.get(id);
     // A node that has moved knows its address before the leader has written it to the log.
-    return id === this.#known.id ? (given ?? this.#inLog(id)) : (this.#inLog(id) ?? given);
+    if (id === this.#known.id) return given ?? this.#own() ?? this.#inLog(id);
+    return this.#inLog(id) ?? given;
+  }
+
+  #own(): MemberAddress | undefined {
+    const text = this.#known.ownAddress?.();
+    return text === undefined ? undefined : decodeAddress(text);
   }
 
   #inLog(id: NodeId): MemberAddress | undefined {

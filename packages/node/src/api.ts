@@ -23,6 +23,7 @@ import type {
   TimingOptions,
 } from "@quorate/core";
 import type { NodeMonitor } from "./monitor/monitor.ts";
+import type { PeersOptions } from "./place.ts";
 
 /** Timing and behaviour of the protocol. Each option but `adaptive` has the default of the core. */
 export type RaftTuning = Partial<
@@ -41,22 +42,28 @@ export type NodeLimits = Partial<
 >;
 
 /** Everything a node is made of. */
-export type RaftNodeOptions<Query, Answer, Result> = {
+export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   /** A label. Servers with another name are refused, and so are servers with another cluster id. */
   readonly clusterName: string;
-  readonly nodeId: NodeId;
+  /**
+   * Pass it with `configuration`, or omit both. The node then draws an id and stores it with its
+   * data. It finds its cluster through `peers`, or else is a cluster of its own.
+   */
+  readonly nodeId?: NodeId | undefined;
   /**
    * The servers that this node contacts at its start, with their addresses in `records`. The list
    * may change at any start. If all of its voters are empty and list the same voters, they form a
    * cluster. From then on, the log decides who is a member.
    */
-  readonly configuration: Configuration;
+  readonly configuration?: Configuration | undefined;
   /**
    * Lets empty nodes form a cluster only in the 24 hours before this time, such as
    * `"2027-01-15T12:00Z"`. Set it in production: lost volumes look like a first start. It may stay
    * in the options for ever. Default: empty nodes may always form a cluster.
    */
   readonly formUntil?: string | undefined;
+  /** True if the stores are in memory on purpose. DNS in `peers` then needs no `formUntil`. */
+  readonly ephemeral?: boolean | undefined;
   /**
    * The number of voters, from 1 on. With it, the leader adds every node of this cluster as a
    * learner, keeps this many voters, and replaces voters that leave or are silent. Default: the
@@ -235,6 +242,8 @@ export type NodeStatus = RaftStatus & {
   readonly warnings: readonly MemberWarning[];
   /** True if the store is empty, and the leader has reported that this node is not a member. */
   readonly isWaitingToBeAdded: boolean;
+  /** This node's own address in the form that the log stores; undefined while it is unknown. */
+  readonly address?: string | undefined;
   readonly incarnation: string;
   /** A node that is not `running` reports the role `follower` and no leader, and rejects every call. */
   readonly state: "running" | "failed" | "closed";

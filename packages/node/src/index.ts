@@ -1,6 +1,7 @@
 // Runs one Raft core against a storage, a transport, a state machine and a clock.
 
 export type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";
+export type { Advertised } from "./addresses.ts";
 export { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
 export type * from "./api.ts";
 export type { CloseHook, CloseOptions } from "./closing.ts";
@@ -16,6 +17,7 @@ export {
 } from "./new-cluster.ts";
 export type { Beginning, Founder, SnapshotSource, Stores } from "./new-cluster.ts";
 export type { PeerCalls } from "./peer-calls.ts";
+export type { PeersOptions } from "./place.ts";
 export { RaftNode } from "./raft-node.ts";
 export { isInPlace } from "./readiness.ts";
 export type { ReplicatedState, StateSize } from "./replicated-state.ts";

@@ -1,7 +1,7 @@
 // Validates the options and arguments of a node for callers without a type checker, and derives the options of the core. Invalid
 // values are rejected before they have any effect, with an error that names them.
 
-import { QuorateError } from "@quorate/contracts";
+import { QuorateError, type StoreIdentity } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
 import {
   type Configuration,
@@ -12,6 +12,7 @@ import {
 import { addressShape } from "./addresses.ts";
 import type * as api from "./api.ts";
 import { formUntilShape } from "./members/form-until.ts";
+import { checkPlace, listenShape, peersFields } from "./place.ts";
 
 const {
   callback,
@@ -120,6 +121,8 @@ export const transportShape: shape.Shape = port(
 );
 
 const commonOptions = {
+  ...peersFields,
+  ephemeral: optional(flag),
   formUntil: optional(formUntilShape),
   voters: count,
   wallClock: optional(callback),
@@ -137,8 +140,8 @@ type NodeOptions = api.RaftNodeOptions<never, unknown, unknown>;
 
 const nodeFields = {
   clusterName: text,
-  nodeId: text,
-  configuration: configurationShape,
+  nodeId: optional(text),
+  configuration: optional(configurationShape),
   ...commonOptions,
   transport: transportShape,
   stateMachine: optional(stateMachineShape),
@@ -160,14 +163,15 @@ export const startFields: Readonly<
   Record<string, shape.Shape> & Record<"raft" | "limits", shape.Shape>
 > = {
   cluster: text,
-  id: text,
-  members: recordOf((value, path) =>
-    (typeof value === "object" ? addressShape : text)(value, path),
+  id: optional(text),
+  members: optional(
+    recordOf((value, path) => (typeof value === "object" ? addressShape : text)(value, path)),
   ),
+  listen: listenShape,
   ...commonOptions,
-  transport: (value: unknown, path: string) =>
+  transport: optional((value, path) =>
     typeof value === "function" ? undefined : transportShape(value, path),
-  ephemeral: optional(flag),
+  ),
   stateLimits: optional(object({})),
   closeTimeoutMs: optional(duration),
   onCommandFailed: optional(callback),
@@ -193,6 +197,7 @@ export function checkNodeOptions(options: NodeOptions): void {
   check(object({}), checked);
   const isDurable = options.durableStateMachine !== undefined;
   check(isDurable ? durableNodeOptions : nodeOptions, checked);
+  checkPlace(options, { nodeId: options.nodeId, configuration: options.configuration });
   if (isDurable !== (options.stateMachine !== undefined)) return;
   const found = isDurable ? "both stateMachine and" : "neither stateMachine nor";
   throw new QuorateError({
@@ -261,7 +266,7 @@ const MESSAGE_OVERHEAD_BYTES = 4 * 1024;
 /** The options for the core of a node. */
 export function coreOptions(
   options: api.RaftNodeOptions<never, unknown, unknown>,
-  incarnation: string,
+  { nodeId, incarnation }: StoreIdentity,
 ): RaftOptions {
   // The core takes the options of each group from these.
   const tuning = options.raft ?? {};
@@ -270,9 +275,10 @@ export function coreOptions(
   const { maxCommandBytes = defaultLimits.maxCommandBytes } = options.limits ?? {};
   const room = options.transport.maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
   return {
-    id: options.nodeId,
+    id: nodeId,
     incarnation,
-    configuration: options.configuration,
+    // With `peers`, the founders replace this before the first election.
+    configuration: options.configuration ?? { voters: [nodeId], learners: [] },
     random: options.random ?? Math.random,
     timing: { ...tuning, adaptive: tuning.adaptive ?? hasDefaultTimeouts },
     protection: tuning,

@@ -55,6 +55,7 @@ import {
   optionsOf,
 } from "./options.ts";
 import { PeerCalls } from "./peer-calls.ts";
+import { checkDiscovery } from "./place.ts";
 import { ownBytes, type Proposal } from "./proposals.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
@@ -105,7 +106,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     const { identity, restored, lastApplied, snapshotBytes, notes } = recovered;
     const replica = this.#newReplica(machine, lastApplied);
     const loop: Loop = {
-      raft: new Raft(coreOptions(options, identity.incarnation), restored),
+      raft: new Raft(coreOptions(options, identity), restored),
       clock,
       storage,
       transport,
@@ -135,7 +136,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       incarnation: identity.incarnation,
       notes,
       formUntilMs: parseFormUntil(options.formUntil),
-      peerAddress: options.peerAddress,
+      place: options,
       isReceivingSnapshot: () => this.#snapshots?.incoming !== undefined,
       wallClock: options.wallClock ?? (() => clock.wallTime()),
       random,
@@ -151,6 +152,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     const store = machine.snapshots;
     this.#snapshots =
       store && new SnapshotWork({ ...loop, store, options: snapshots, replica }, snapshotBytes);
+    monitor?.setNodeId(identity.nodeId);
     this.#operations = monitor?.attach(loop.raft.options.timing, this.#calls);
     this.#writes = options.measuresProposals === false ? undefined : this.#operations?.write;
     const status = () => this.currentStatus();
@@ -171,6 +173,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     checkNodeOptions(options);
     const machine = durableMachineOf(options);
     try {
+      checkDiscovery(options, options.transport);
       const node = new RaftNode(options, await recover(options, machine), machine);
       await node.#join();
       return node;
@@ -319,6 +322,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       clusterId: this.#members.clusterId,
       warnings: this.#members.warnings,
       isWaitingToBeAdded: this.#members.isWaitingToBeAdded,
+      address: this.#members.ownAddress,
       incarnation,
       state,
       isShortOfSpace,
@@ -398,6 +402,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       onMessage: (message, sender) => this.#members.receive(message, sender),
       onEvent: (event) => this.#handle({ type: "transportEvent", event }),
     });
+    this.#members.onListening();
     const { term, lastIndex } = this.#raft.status();
     this.#loop.publish({ type: "started", term, lastIndex, incarnation });
     if (storage.supports.durable && this.#snapshots === undefined) {

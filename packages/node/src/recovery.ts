@@ -48,7 +48,7 @@ export async function recover(
   // formed a cluster with that id, two clusters would have one id.
   const clusterId = clusterIdOf(stored, snapshot) ?? randomId(random);
   const history = withNewRun(previous?.history, random);
-  const promiseMs = await outlastEarlierPromise(options, previous?.promiseMs);
+  const promiseMs = await outlastEarlierPromise(options, identity, previous?.promiseMs);
   const { incarnation } = identity;
   const notes = { peers: [], ...previous, clusterId, incarnation, history, promiseMs };
   // The new run is durable before peers learn of it, so that they can distinguish it from a start
@@ -165,9 +165,10 @@ async function claimIdentity(
   snapshot: StoredSnapshot | undefined,
   options: Options,
 ) {
-  const { clusterName, nodeId, storage, random = secureRandom } = options;
+  const { clusterName, storage, random = secureRandom } = options;
   if (stored.identity === undefined) {
     checkFresh(stored, snapshot);
+    const { nodeId = randomId(random) } = options;
     const identity = { clusterName, nodeId, incarnation: randomId(random) };
     await storage.initialise(identity);
     return identity;
@@ -185,7 +186,7 @@ function checkIdentity(stored: StoreIdentity, claimed: Options): void {
       details: { stored: stored.clusterName, configured: claimed.clusterName },
     });
   }
-  if (stored.nodeId !== claimed.nodeId) {
+  if (claimed.nodeId !== undefined && stored.nodeId !== claimed.nodeId) {
     throw new QuorateError({
       code: "QUORATE_NODE_MISMATCH",
       message: `the store belongs to node "${stored.nodeId}", but this node is configured as "${claimed.nodeId}"`,

@@ -1,10 +1,11 @@
 // Starts a member of a cluster with a replicated state.
 
 import { QuorateError, systemClock, type Transport } from "@quorate/contracts";
+import { check } from "@quorate/contracts/adapter-kit";
 import type { Configuration, NodeId } from "@quorate/core";
 import type { Call, CommandFailure, State, StateLimits } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
-import { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
+import { AddressBook, encodeAddress, type MemberAddress, peerAddressIn } from "./addresses.ts";
 import type { NodeEvent, NodeWarning, RaftNodeOptions } from "./api.ts";
 import { type TimeLimit, vmTimeLimit } from "./calls/time-limit.ts";
 import { warmUp } from "./calls/warm-up.ts";
@@ -15,7 +16,8 @@ import { printCommandFailure, printProblem } from "./events.ts";
 import { secureRandom } from "./members/random-id.ts";
 import { logLimitsWithin, memoryOfProcess } from "./memory.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
-import { checkStartOptions } from "./options.ts";
+import { checkStartOptions, transportShape } from "./options.ts";
+import { checkPlace, listenAddress, noTransport, type PeersOptions } from "./place.ts";
 import { RaftNode } from "./raft-node.ts";
 import { ReplicatedState } from "./replicated-state.ts";
 import { StateNode } from "./state-node.ts";
@@ -31,6 +33,7 @@ import { RemoteRaft } from "./worker/remote-raft.ts";
 import { startThread } from "./worker/thread.ts";
 
 type SharedOption =
+  | keyof PeersOptions
   | "formUntil"
   | "voters"
   | "storage"
@@ -48,19 +51,31 @@ export type StartNodeOptions<S extends State> = Pick<
 > & {
   /** A label. Servers with another name are refused, and so are servers with another cluster id. */
   readonly cluster: string;
-  /** The name of this member. */
-  readonly id: NodeId;
+  /**
+   * The name of this member. Pass it with `members`, or omit both. The node then draws an id and
+   * stores it with its data. It finds its cluster through `peers`, or else is a cluster of its own.
+   */
+  readonly id?: NodeId | undefined;
   /**
    * This member and the others, with their addresses. A string is the address for the other
    * members. If all of them are empty and list the same members, they form a cluster. From then on,
    * the log decides who is a member, and the list may change at any start. A member that is to be
    * added (`raft.changeMembership`) lists itself and the members of the running cluster.
    */
-  readonly members: Readonly<Record<NodeId, string | MemberAddress>>;
+  readonly members?: Readonly<Record<NodeId, string | MemberAddress>> | undefined;
+  /**
+   * Where the transport listens: `host:port`, or a port on all interfaces. Default: this member's
+   * entry in `members`, or the port of `peers` on all interfaces (`[::]`). Required with an SRV name
+   * and with a list of several ports, unless `address` has the port.
+   */
+  readonly listen?: string | number | undefined;
   /** The definitions by name. Those of the leader decide what a command does. */
   readonly state: S;
-  /** A transport, or a function that makes one from this member's address. */
-  readonly transport: Transport | ((address: string) => Transport);
+  /**
+   * A transport, or a function that makes one from the address to listen on. Without `members` and
+   * `peers`, it is not needed and not started.
+   */
+  readonly transport?: Transport | ((address: string) => Transport) | undefined;
   /** Limits of the state. Those of the leader apply. */
   readonly stateLimits?: Partial<StateLimits>;
   /**
@@ -135,9 +150,10 @@ async function startMember<S extends State>(
   ending: AbortController,
 ): Promise<StateNode<S>> {
   (usesWorker(options) ? checkWorkerOptions : checkStartOptions)(options);
-  const { cluster, id, state } = options;
+  const { cluster, state, members = {} } = options;
+  const address = checkedListenAddress(options);
   const { onEvent = printProblem, clock = systemClock, wallClock = Date.now } = options;
-  const { monitor = new NodeMonitor({ id, clock, wallClock }) } = options;
+  const { monitor = new NodeMonitor({ clock, wallClock }) } = options;
   const onWarning = (warning: NodeWarning): void => {
     monitor.onEvent(warning);
     onEvent(warning);
@@ -145,7 +161,7 @@ async function startMember<S extends State>(
   const timeLimit = options.host?.timeLimit ?? vmTimeLimit();
   const machine = newMachine(options, { timeLimit, onWarning });
   const listed = new Map(
-    Object.entries(options.members).map(([member, address]) => [member, recordOf(address)]),
+    Object.entries(members).map(([member, entry]) => [member, recordOf(entry)]),
   );
   // Members may call before the node is there to answer.
   const started = Promise.withResolvers<StateNode<S>>();
@@ -168,17 +184,16 @@ async function startMember<S extends State>(
     onCall: async (data: Uint8Array) => (await started.promise).answer(data),
     onEvent: onRaftEvent,
   };
-  const address = listed.get(id)?.peer ?? "";
   const { raft, store } = usesWorker(options)
     ? await startInWorker(setup, options, address)
     : await startHere(setup, options, address);
-  const configuration = () => raft.currentStatus().configuration;
+  const { id } = raft.currentStatus();
   const stateNode = new StateNode(state, {
     id,
     cluster,
     machine,
     raft,
-    addresses: new AddressBook({ id, members: listed, configuration }),
+    addresses: addressBookOf(raft, listed),
     monitor,
     peers: raft.peerCalls,
     clock,
@@ -192,6 +207,26 @@ async function startMember<S extends State>(
   // In virtual time, compiling costs nothing.
   if (clock === systemClock) warmUpWhenLeaderIsLost(stateNode, timeLimit);
   return stateNode;
+}
+
+/** Returns undefined for a member that runs alone. Throws if the options do not fit together. */
+function checkedListenAddress<S extends State>(options: AnyOptions<S>): string | undefined {
+  const { id, members, peers, listen, transport } = options;
+  checkPlace(options, { id, members });
+  if (members === undefined && peers === undefined) return undefined;
+  const hint = "a node with members or peers needs one, such as tcp({ codec, secret })";
+  if (transport === undefined) check(transportShape, { name: "transport", value: transport, hint });
+  if (id === undefined || listen !== undefined) return listenAddress(options);
+  return recordOf(members?.[id] ?? {}).peer ?? "";
+}
+
+function addressBookOf(raft: StateRaft, members: ReadonlyMap<NodeId, MemberAddress>): AddressBook {
+  return new AddressBook({
+    id: raft.currentStatus().id,
+    members,
+    configuration: () => raft.currentStatus().configuration,
+    ownAddress: () => raft.currentStatus().address,
+  });
 }
 
 function warmUpWhenLeaderIsLost<S extends State>(node: StateNode<S>, timeLimit: TimeLimit): void {
@@ -226,21 +261,26 @@ function newMachine<S extends State>(
 async function startHere<S extends State>(
   setup: CommonSetup,
   { storage, snapshots, transport, host }: StartNodeOptions<S>,
-  address: string,
+  address: string | undefined,
 ) {
   const raft = await (host?.startRaft ?? startRaft)({
     ...setup,
     storage,
-    transport: typeof transport === "function" ? transport(address) : transport,
+    transport: transportAt(address, transport),
     ...(snapshots !== undefined && { snapshots }),
   });
   return { raft, store: snapshots?.store };
 }
 
+function transportAt(address: string | undefined, given: StartNodeOptions<State>["transport"]) {
+  if (typeof given === "function") return address === undefined ? noTransport() : given(address);
+  return address === undefined || given === undefined ? noTransport(given) : given;
+}
+
 async function startInWorker<S extends State>(
   setup: CommonSetup,
   { worker, storage, snapshots = {}, transport }: WorkerNodeOptions<S>,
-  address: string,
+  address: string | undefined,
 ) {
   const { hangMs = DEFAULT_HANG_MS, maxHeapBytes } = worker === true ? {} : worker;
   const { store, ...tuning } = snapshots;
@@ -269,10 +309,14 @@ function raftOptionsOf<S extends State>(
   return {
     clusterName: options.cluster,
     nodeId: id,
-    configuration: configurationOf([...listed]),
+    configuration: id === undefined ? undefined : configurationOf([...listed]),
+    ephemeral: isEphemeral(options),
+    peers: options.peers,
+    address: options.address,
+    advertise: options.advertise,
     formUntil,
     voters,
-    peerAddress: (address: string) => decodeAddress(address)?.peer,
+    peerAddress: peerAddressIn,
     limits: logLimitsWithin(memoryOfProcess(), limits),
     ...(raft !== undefined && { raft }),
     ...(random !== undefined && { random }),

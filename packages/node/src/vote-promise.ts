@@ -4,7 +4,7 @@
 // restart, the core refuses votes for the promise of its present settings. If the previous run
 // promised more, the node could help to elect a second leader while the first still answers reads.
 
-import { systemClock } from "@quorate/contracts";
+import { type StoreIdentity, systemClock } from "@quorate/contracts";
 import { Raft } from "@quorate/core";
 import type { RaftNodeOptions } from "./api.ts";
 import { coreOptions } from "./options.ts";
@@ -15,11 +15,11 @@ import { coreOptions } from "./options.ts";
  */
 export async function outlastEarlierPromise(
   options: RaftNodeOptions<never, unknown, unknown>,
+  identity: StoreIdentity,
   earlierPromiseMs = 0,
 ): Promise<number> {
   const { clock = systemClock } = options;
-  // The promise depends only on the settings, so any incarnation serves.
-  const promiseMs = Raft.promiseMs(coreOptions(options, "any"));
+  const promiseMs = Raft.promiseMs(coreOptions(options, identity));
   if (earlierPromiseMs > promiseMs) {
     const endMs = clock.now() + earlierPromiseMs - promiseMs;
     await new Promise<void>((resolve) => void clock.schedule(endMs, resolve));

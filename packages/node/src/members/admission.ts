@@ -5,6 +5,7 @@
 import type { Message } from "@quorate/contracts";
 import type { Contact } from "./contacts.ts";
 import { areSameFounders } from "./forming.ts";
+import { foundersOf } from "./hello.ts";
 import type { Identity } from "./identity.ts";
 import { findKnownStore, type Notebook } from "./notes.ts";
 import type { PeerBook } from "./peer-book.ts";
@@ -58,5 +59,5 @@ export function admissionOf(
 /** The founders of a new cluster have no common id until one of them has won. */
 function isOfFirstElection(message: Message, { hello }: Contact, identity: Identity): boolean {
   if (identity.stage !== "forming" || hello.stage !== "forming") return false;
-  return voteMessages.has(message.type) && areSameFounders(hello.founders ?? [], identity.listed);
+  return voteMessages.has(message.type) && areSameFounders(foundersOf(hello), identity.listed);
 }

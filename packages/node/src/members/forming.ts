@@ -10,15 +10,25 @@
 import type { NodeId } from "@quorate/core";
 import type { Contact } from "./contacts.ts";
 import type { Permission } from "./form-until.ts";
+import {
+  chooseFounders,
+  type Instances,
+  type InstancesObstacle,
+  obstacleOfInstances,
+} from "./founders.ts";
+import { foundersOf, isSameList } from "./hello.ts";
 import { isRecent } from "./question.ts";
 
 /** The knowledge of a node whose store is empty. */
 export type EmptyNode = {
   readonly id: NodeId;
   readonly incarnation: string;
-  /** The voters that its options list. */
+  /** The voters that its options list. With `peers`, those that it has chosen; see founders.ts. */
   readonly founders: readonly NodeId[];
-  readonly permission: Permission;
+  /** Undefined without `peers`. */
+  readonly instances: Instances | undefined;
+  /** `missing`: it has no `formUntil`, and needs one. */
+  readonly permission: Permission | "missing";
   /** The most recent contact of each node id. */
   readonly contacts: readonly Contact[];
   readonly startedAtMs: number;
@@ -27,8 +37,10 @@ export type EmptyNode = {
 
 /** Why an empty node does not form a cluster. */
 export type Obstacle =
+  | InstancesObstacle
   | { readonly type: "twoClusters"; readonly leaders: readonly Contact[] }
   | { readonly type: "dataExists"; readonly holder: Contact }
+  | { readonly type: "notAdded" }
   | { readonly type: "notAFounder" }
   | { readonly type: "notPermitted" }
   | { readonly type: "otherFounders"; readonly peer: NodeId; readonly founders: readonly NodeId[] }
@@ -46,9 +58,11 @@ export function clusterIdToAdopt(node: EmptyNode): string | undefined {
   // This store has voted in that cluster's first election, or was readmitted to it. The cluster may
   // need its vote to elect a leader at all.
   const naming = current.filter(({ hello }) => hello.recordedIncarnation === node.incarnation);
-  if (naming.length > 0) return onlyClusterId(naming);
+  // With `peers`, a winner may appear after the others have given up and formed another cluster.
+  const prefersLeader = node.instances !== undefined && leadersOf(node).length > 0;
+  if (naming.length > 0 && !prefersLeader) return onlyClusterId(naming);
   // The first leader to answer may belong to another cluster of the same name.
-  const hasSurveyed = silentFounders(node).length === 0 || node.nowMs >= surveyEndMs(node);
+  const hasSurveyed = haveAllAnswered(node) || node.nowMs >= surveyEndMs(node);
   return hasSurveyed ? onlyClusterId(leadersOf(node)) : undefined;
 }
 
@@ -66,7 +80,7 @@ export function surveyEndMs({ startedAtMs }: Pick<EmptyNode, "startedAtMs">): nu
 
 /** True if an adopted id is of no use: every founder is empty, and no known server has data. */
 export function isClusterGone(node: EmptyNode): boolean {
-  return holdersOf(node).length === 0 && silentFounders(node).length === 0;
+  return holdersOf(node).length === 0 && haveAllAnswered(node);
 }
 
 /** Returns why this node must not even vote in a first election. */
@@ -77,17 +91,39 @@ export function ownObstacle(node: EmptyNode): Obstacle | undefined {
   // A server that has stopped answering counts too: it still has its data.
   const [holder] = holdersOf(node);
   if (holder !== undefined) return { type: "dataExists", holder };
+  if (node.instances !== undefined) return obstacleWithPeers(node, node.instances);
   if (!node.founders.includes(node.id)) return { type: "notAFounder" };
+  return obstacleOfPermission(node);
+}
+
+/** Returns the founders that a node with `peers` should change to, if there are any. */
+export function newFounders(node: EmptyNode): readonly NodeId[] | undefined {
+  if (node.instances === undefined || holdersOf(node).length > 0) return undefined;
+  return chooseFounders(node.instances);
+}
+
+function obstacleWithPeers(node: EmptyNode, instances: Instances): Obstacle | undefined {
+  // The instance that does not answer may have data. Advice to set `formUntil` would then be wrong.
+  if (instances.gap !== undefined) return { type: "gap", gap: instances.gap };
+  const obstacle = obstacleOfPermission(node) ?? obstacleOfInstances(instances);
+  if (obstacle !== undefined) return obstacle;
+  return isSameList(chooseFounders(instances), node.founders) ? undefined : { type: "hasVoted" };
+}
+
+function obstacleOfPermission(node: EmptyNode): Obstacle | undefined {
   return node.permission === "granted" ? undefined : { type: "notPermitted" };
 }
 
 /** Returns why the other founders are not ready for a first election. */
 export function obstacleOfFounders(node: EmptyNode): Obstacle | undefined {
-  for (const { nodeId: peer, hello } of node.contacts) {
-    if (!node.founders.includes(peer)) continue;
+  for (const contact of node.contacts) {
+    const { nodeId: peer, hello } = contact;
+    // An instance that is no founder here may be one in the choice of other instances.
+    const isOtherInstance = node.instances !== undefined && isCurrent(contact, node);
+    if (!node.founders.includes(peer) && !isOtherInstance) continue;
     if (hello.stage !== "forming") return { type: "peerWaits", peer };
     // With different lists, one founder could vote in the first elections of two clusters.
-    const { founders = [] } = hello;
+    const founders = foundersOf(hello);
     if (!areSameFounders(founders, node.founders)) return { type: "otherFounders", peer, founders };
   }
   const peers = silentFounders(node);
@@ -106,10 +142,15 @@ function leadersOf(node: EmptyNode): readonly Contact[] {
   return holdersOf(node).filter((holder) => holder.hello.isLeader && isCurrent(holder, node));
 }
 
+function haveAllAnswered(node: EmptyNode): boolean {
+  return node.instances?.gap === undefined && silentFounders(node).length === 0;
+}
+
+/** With `peers`, every instance must answer, not only the founders. */
 function silentFounders(node: EmptyNode): readonly NodeId[] {
   const answered = node.contacts.filter((contact) => isCurrent(contact, node));
   const isSilent = (id: NodeId) => id !== node.id && !answered.some(({ nodeId }) => nodeId === id);
-  return node.founders.filter(isSilent);
+  return (node.instances?.ids ?? node.founders).filter(isSilent);
 }
 
 function isCurrent({ answeredAtMs }: Contact, { nowMs }: EmptyNode): boolean {

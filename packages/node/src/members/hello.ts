@@ -20,6 +20,10 @@ export type Introduction = {
   readonly history: StoreHistory;
   /** The voters with which the sender would form a cluster on an empty disk; none if it may not. */
   readonly founders?: readonly NodeId[] | undefined;
+  /** The founders that an empty node with `peers` has chosen. */
+  readonly choice?: readonly NodeId[] | undefined;
+  /** The sender's own address, in the form that the log stores. */
+  readonly address?: string | undefined;
   /** The index of the latest configuration in the sender's log. */
   readonly configurationIndex: number;
 };
@@ -34,9 +38,7 @@ export type Hello = Introduction & {
   readonly isLeader: boolean;
   /** True if the sender stops, because its store is an older copy. */
   readonly isOlderCopy: boolean;
-  /** The sender's own address, in the form that the log stores. */
-  readonly address?: string | undefined;
-  /** The other members, with the peer addresses that the sender uses. */
+  /** The other members and instances, with the peer addresses that the sender uses. */
   readonly routes: readonly { readonly id: NodeId; readonly address: string }[];
   /** The latest generations of the receiver's stores that the sender knows. */
   readonly known: readonly StoreVersion[];
@@ -75,6 +77,7 @@ const helloShape = object<Hello>({
   stage: oneOf("forming", "waiting", "member"),
   history: historyShape,
   founders: optional(listUpTo(256, name)),
+  choice: optional(listUpTo(256, name)),
   configurationIndex: count,
   sequence: count,
   isQuestion: flag,
@@ -94,8 +97,15 @@ export function isSameIntroduction(one: Introduction, other: Introduction): bool
     one.stage === other.stage &&
     stampOf(one.history) === stampOf(other.history) &&
     isSameList(one.founders, other.founders) &&
+    isSameList(one.choice, other.choice) &&
+    one.address === other.address &&
     one.configurationIndex === other.configurationIndex
   );
+}
+
+/** Returns the founders of the first election in which an empty sender takes part. */
+export function foundersOf({ choice, founders }: Introduction): readonly NodeId[] {
+  return choice ?? founders ?? [];
 }
 
 /** True if both lists are missing, or have the same ids in the same order. */

@@ -2,11 +2,11 @@
 
 import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import { addressOf, incarnationOf } from "@quorate/core/configuration";
+import { incarnationOf } from "@quorate/core/configuration";
 import { storeOutdated } from "../errors.ts";
 import { encodeJson } from "../json.ts";
 import type { Loop } from "../loop.ts";
-import type { Contacts, ReceivedHello } from "./contacts.ts";
+import type { Contact, Contacts, ReceivedHello } from "./contacts.ts";
 import type { Duplicates } from "./duplicates.ts";
 import {
   decodeHello,
@@ -33,6 +33,8 @@ type Parts = {
   readonly contacts: Contacts;
   readonly duplicates: Duplicates;
   readonly peers: PeerBook;
+  /** True with the option `peers`. Nodes then also report the instances that are not members. */
+  readonly hasPeers: boolean;
   /** The highest term that the core has sent. A term that is not durable must not be sent. */
   readonly sentTerm: () => number;
   /** True if this process has accepted a message of Raft. */
@@ -162,7 +164,7 @@ export class Hellos {
     if (needsAnswer) peer.question.askSoon(nowMs);
     const store = { nodeId, ...versionOf(incarnation, history), founders };
     notebook.change(withKnownStore(notebook.latest, store));
-    if (hello.stage === "member") this.#learnMembers(hello, nowMs);
+    if (hello.stage === "member" || this.#parts.hasPeers) this.#learnMembers(hello, nowMs);
   }
 
   /**
@@ -178,17 +180,24 @@ export class Hellos {
   #learnAddress(peer: Peer, { nodeId, hello }: ReceivedHello, nowMs: number): void {
     const { contacts, peers } = this.#parts;
     const run = currentRun(hello.history);
-    if (contacts.of(nodeId).some((contact) => currentRun(contact.hello.history) === run)) return;
+    // With `peers`, a process learns its own address after its start.
+    const isRepeated = ({ hello: earlier }: Contact) =>
+      currentRun(earlier.history) === run && earlier.address === hello.address;
+    if (peer.route.address !== undefined && contacts.of(nodeId).some(isRepeated)) return;
     peer.route.onStarted(peers.peerAddressOf(hello.address), nowMs);
   }
 
-  /** Uses the members of a peer. Only a newer configuration adds servers to the book. */
+  /**
+   * Uses the members of a peer. Only a newer configuration adds servers to the book. An empty node
+   * with `peers` adds all: its own DNS answer may omit the instances that have data.
+   */
   #learnMembers({ configurationIndex, routes, excludedAtIndex }: Hello, nowMs: number): void {
-    const { loop, peers } = this.#parts;
+    const { loop, identity, peers, hasPeers } = this.#parts;
     if (excludedAtIndex !== undefined) loop.raft.reportRemoval(excludedAtIndex);
     const isNewer = configurationIndex > loop.raft.latestConfiguration.index;
     for (const { id, address } of routes) {
-      const peer = isNewer ? peers.keep(id, nowMs) : peers.get(id);
+      const peer =
+        isNewer || (hasPeers && !identity.hasData) ? peers.keep(id, nowMs) : peers.get(id);
       peer?.route.learn("reported", address);
     }
   }
@@ -204,8 +213,7 @@ export class Hellos {
       answers: this.#unanswered.get(to),
       isLeader: raft.isLeader,
       isOlderCopy: notebook.latest.refusal !== undefined,
-      address: addressOf(raft.options.configuration, id),
-      routes: this.#routesFor(to),
+      routes: this.#routesFor(to, nowMs),
       known: this.#storesOf(to),
       recordedIncarnation: incarnationOf(raft.latestConfiguration.configuration, to),
       excludedAtIndex: peers.isMember(to) ? undefined : peers.committedIndex,
@@ -214,12 +222,13 @@ export class Hellos {
     transport.send({ type: "hello", from: id, to, term: sentTerm(), data: encodeJson(hello) });
   }
 
-  #routesFor(receiver: NodeId): Hello["routes"] {
-    const { peers } = this.#parts;
+  #routesFor(receiver: NodeId, nowMs: number): Hello["routes"] {
+    const { peers, hasPeers } = this.#parts;
     const routes: Hello["routes"][number][] = [];
     for (const { id, route } of peers.all()) {
       const { address } = route;
-      if (id !== receiver && peers.isMember(id) && address) routes.push({ id, address });
+      const isReported = peers.isMember(id) || (hasPeers && peers.isAnswering(id, nowMs));
+      if (id !== receiver && isReported && address) routes.push({ id, address });
     }
     return routes.slice(0, MAX_LISTED);
   }

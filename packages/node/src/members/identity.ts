@@ -2,28 +2,33 @@
 // rules of forming.ts while the store is empty.
 
 import type { Random } from "@quorate/contracts";
-import type { NodeId } from "@quorate/core";
+import type { Configuration, NodeId } from "@quorate/core";
 import { incarnationOf } from "@quorate/core/configuration";
 import type { MemberWarning } from "../api.ts";
 import type { Loop } from "../loop.ts";
-import type { Contacts } from "./contacts.ts";
-import { type Permission, permissionAt } from "./form-until.ts";
+import type { Contact, Contacts } from "./contacts.ts";
+import { permissionAt } from "./form-until.ts";
 import {
   clusterIdToAdopt,
   type EmptyNode,
   isClusterGone,
   isLeftOut,
+  newFounders,
   type Obstacle,
   obstacleOfFounders,
   ownObstacle,
   surveyEndMs,
 } from "./forming.ts";
-import type { Introduction, Stage } from "./hello.ts";
+import { FIRST_START_MS, LatestVote } from "./founders.ts";
+import { type Introduction, isSameList, type Stage } from "./hello.ts";
+import { LastingObstacle } from "./lasting-obstacle.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
+import { notFormed } from "./not-ready.ts";
 import type { Notebook } from "./notes.ts";
+import type { PeerBook } from "./peer-book.ts";
 import { randomId } from "./random-id.ts";
 import { withNewGeneration } from "./store-history.ts";
-import { notFormed } from "./warnings.ts";
+import type { Whereabouts } from "./whereabouts.ts";
 
 export type IdentityOptions = {
   readonly incarnation: string;
@@ -39,12 +44,12 @@ type Parts = IdentityOptions & {
   readonly loop: Loop;
   readonly notebook: Notebook;
   readonly contacts: Contacts;
+  readonly peers: PeerBook;
+  readonly whereabouts: Whereabouts;
 };
 
 /** How often a running node begins a new generation. A copy that is older is recognised. */
 const GENERATION_MS = 60_000;
-/** The founders of a new cluster do not start at one moment, so an obstacle may last this long. */
-const WARN_AFTER_MS = 3000;
 /** A snapshot counts as arriving for this long after its latest chunk. */
 const CHUNK_PAUSE_MS = 3000;
 
@@ -52,6 +57,8 @@ const CHUNK_PAUSE_MS = 3000;
 export class Identity {
   readonly #parts: Parts;
   readonly #startedAtMs: number;
+  readonly #latestVote = new LatestVote();
+  readonly #obstacles = new LastingObstacle();
   #stage: Stage = "waiting";
   #hasData = false;
   /** True if the id came from another node. Otherwise this node has drawn it. */
@@ -59,8 +66,6 @@ export class Identity {
   #snapshotChunkAtMs = Number.NEGATIVE_INFINITY;
   #mayCampaign = false;
   #isLeftOut = false;
-  #obstacle: { readonly cause: Obstacle; readonly text: MemberWarning } | undefined;
-  #obstacleSinceMs = 0;
   #nextGenerationMs: number;
 
   constructor(parts: Parts) {
@@ -85,42 +90,52 @@ export class Identity {
     return latest.clusterId === durable.clusterId ? durable.clusterId : undefined;
   }
 
-  /** The voters that the options of this node list. */
+  /** The voters that the options of this node list. With `peers`, the founders of its choice. */
   get listed(): readonly NodeId[] {
-    return this.#parts.loop.raft.options.configuration.voters;
+    const { loop, notebook, whereabouts } = this.#parts;
+    if (whereabouts.survey !== undefined) return notebook.durable.choice ?? [];
+    return loop.raft.options.configuration.voters;
   }
 
   /** Why this node forms no cluster; undefined if it has a cluster or is about to have one. */
   get obstacle(): MemberWarning | undefined {
-    return this.#obstacle?.text;
+    return this.#obstacles.present;
   }
 
   get isWaitingToBeAdded(): boolean {
     return this.#isLeftOut && !this.hasData;
   }
 
-  /** Returns the obstacle if it has lasted, and needs more than the start of another founder. */
-  warnings(nowMs: number): readonly MemberWarning[] {
-    if (this.#obstacle === undefined || this.#obstacle.cause.type === "noAnswer") return [];
-    return nowMs - this.#obstacleSinceMs >= WARN_AFTER_MS ? [this.#obstacle.text] : [];
+  /** Returns why the store is still empty, if that has lasted longer than in a usual start. */
+  warnings(): readonly MemberWarning[] {
+    return this.#obstacles.warnings;
   }
 
   introduction(): Introduction {
-    const { loop, notebook } = this.#parts;
-    const { clusterId, history } = notebook.durable;
-    const configurationIndex = loop.raft.latestConfiguration.index;
-    const founders = this.#founders();
-    return { clusterId, stage: this.#stage, history, founders, configurationIndex };
+    const { loop, notebook, whereabouts } = this.#parts;
+    const { clusterId, history, choice } = notebook.durable;
+    return {
+      clusterId,
+      stage: this.#stage,
+      history,
+      founders: this.#founders(),
+      choice: this.#stage === "member" || whereabouts.survey === undefined ? undefined : choice,
+      address: whereabouts.ownAddress,
+      configurationIndex: loop.raft.latestConfiguration.index,
+    };
   }
 
   /** Returns the founders of this node, and those that each peer has reported last. */
   foundersByMember(): ReadonlyMap<NodeId, readonly NodeId[]> {
-    const { loop, notebook } = this.#parts;
+    const { loop, notebook, whereabouts } = this.#parts;
     const { configuration } = loop.raft.latestConfiguration;
     const byMember = new Map<NodeId, readonly NodeId[]>();
     const note = (id: NodeId, founders: readonly NodeId[] | undefined) =>
       founders === undefined ? byMember.delete(id) : byMember.set(id, founders);
-    const { peers } = notebook.latest;
+    // A node whose disk was replaced never updates its list. Its successor reports its own.
+    const peers = notebook.latest.peers.filter(
+      ({ nodeId }) => whereabouts.survey?.isReplaced(nodeId) !== true,
+    );
     for (const { nodeId, founders } of peers) note(nodeId, founders);
     // The report of the member itself counts, even if a duplicate has reported later.
     for (const { nodeId, incarnation, founders } of peers) {
@@ -143,7 +158,7 @@ export class Identity {
     }
     if (this.#stage === "member") return;
     if (!this.hasData) return this.#reviewEmptyStore(nowMs);
-    this.#obstacle = undefined;
+    this.#obstacles.clear();
     // Other nodes adopt the id of a member. If the winner of the first election announced it before
     // its first entry is durable, it could crash and help to form a second cluster.
     if (loop.raft.status().durableIndex > 0) this.#stage = "member";
@@ -159,13 +174,15 @@ export class Identity {
   }
 
   #reviewEmptyStore(nowMs: number): void {
-    const { loop, contacts, incarnation } = this.#parts;
+    const { loop, incarnation, whereabouts } = this.#parts;
+    this.#latestVote.follow(loop.raft.status(), nowMs);
     const node: EmptyNode = {
       id: loop.raft.options.id,
       incarnation,
       founders: this.listed,
+      instances: whereabouts.instances,
       permission: this.#permission(),
-      contacts: contacts.latest(),
+      contacts: this.#rememberedContacts(nowMs),
       startedAtMs: this.#startedAtMs,
       nowMs,
     };
@@ -179,7 +196,30 @@ export class Identity {
     const obstacle = own ?? obstacleOfFounders(node);
     this.#stage = isForming ? "forming" : "waiting";
     this.#noteObstacle(node, adopted === undefined ? obstacle : undefined);
+    if (isForming && node.instances !== undefined) this.#passFoundersToCore();
     this.#allowCampaign(isForming && obstacle === undefined, nowMs);
+  }
+
+  /**
+   * A random id does not return after a crash without a volume. If the winner of the first election
+   * were remembered for ever, its crash would block the first start for ever.
+   */
+  #rememberedContacts(nowMs: number): readonly Contact[] {
+    const { contacts, whereabouts } = this.#parts;
+    if (whereabouts.survey === undefined) return contacts.latest();
+    return contacts.latest().filter(({ receivedAtMs }) => nowMs - receivedAtMs < FIRST_START_MS);
+  }
+
+  #passFoundersToCore(): void {
+    const { loop, contacts, whereabouts } = this.#parts;
+    const records = this.listed.map((id) => {
+      const isOwn = id === loop.raft.options.id;
+      const address = isOwn ? whereabouts.ownAddress : contacts.of(id)[0]?.hello.address;
+      return { id, ...(address !== undefined && { address }) };
+    });
+    const founders: Configuration = { voters: this.listed, learners: [], records };
+    const { configuration } = loop.raft.latestConfiguration;
+    if (JSON.stringify(founders) !== JSON.stringify(configuration)) loop.raft.setFounders(founders);
   }
 
   #chooseClusterId(node: EmptyNode, adopted: string | undefined): void {
@@ -190,7 +230,16 @@ export class Identity {
       // Clients may know the id of the lost cluster, so a new cluster must not have it.
       this.#hasAdopted = false;
       this.#changeClusterId(randomId(this.#parts.random));
+    } else if (!this.#hasAdopted && !this.#latestVote.isBinding(node.nowMs)) {
+      this.#changeFounders(newFounders(node));
     }
+  }
+
+  /** With the new id, no message of an election among the former founders is accepted any more. */
+  #changeFounders(choice: readonly NodeId[] | undefined): void {
+    const { notebook, random } = this.#parts;
+    if (choice === undefined || isSameList(choice, notebook.latest.choice)) return;
+    this.#beginGeneration(randomId(random), choice);
   }
 
   /** A new generation has a new stamp, so peers can tell for which cluster a message was meant. */
@@ -198,15 +247,19 @@ export class Identity {
     if (clusterId !== this.#parts.notebook.latest.clusterId) this.#beginGeneration(clusterId);
   }
 
-  #beginGeneration(clusterId: string): void {
+  #beginGeneration(clusterId: string, choice?: readonly NodeId[]): void {
     const { loop, notebook, random } = this.#parts;
     const history = withNewGeneration(notebook.latest.history, random, loop.clock.now());
-    notebook.change({ ...withCommittedIndex(notebook.latest, loop.raft), clusterId, history });
+    const notes = withCommittedIndex(notebook.latest, loop.raft);
+    notebook.change({ ...notes, clusterId, history, ...(choice !== undefined && { choice }) });
   }
 
   #noteObstacle(node: EmptyNode, cause: Obstacle | undefined): void {
-    if (cause?.type !== this.#obstacle?.cause.type) this.#obstacleSinceMs = node.nowMs;
-    this.#obstacle = cause && { cause, text: notFormed(node, cause, this.#parts.wallClock()) };
+    const { wallClock, peers } = this.#parts;
+    const lasting = cause ?? (this.#isLeftOut ? { type: "notAdded" } : undefined);
+    if (lasting === undefined) return this.#obstacles.clear();
+    const text = notFormed(node, lasting, { wallMs: wallClock(), peers });
+    this.#obstacles.note(lasting, text, node.nowMs);
   }
 
   #allowCampaign(isAllowed: boolean, nowMs: number): void {
@@ -223,11 +276,17 @@ export class Identity {
 
   /** See `Introduction.founders`. */
   #founders(): readonly NodeId[] | undefined {
-    const isListed = this.listed.includes(this.#parts.loop.raft.options.id);
-    return isListed && this.#permission() !== "expired" ? this.listed : undefined;
+    const { loop, whereabouts } = this.#parts;
+    if (this.#permission() === "expired") return undefined;
+    if (whereabouts.survey !== undefined) return whereabouts.listedInstances;
+    return this.listed.includes(loop.raft.options.id) ? this.listed : undefined;
   }
 
-  #permission(): Permission {
-    return permissionAt(this.#parts.wallClock(), this.#parts.formUntilMs);
+  #permission(): EmptyNode["permission"] {
+    const { wallClock, formUntilMs, whereabouts } = this.#parts;
+    if (whereabouts.isAlone) return "granted";
+    const needsDate = whereabouts.instances?.isDns === true && !whereabouts.isEphemeral;
+    if (formUntilMs === undefined && needsDate) return "missing";
+    return permissionAt(wallClock(), formUntilMs);
   }
 }

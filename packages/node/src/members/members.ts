@@ -4,14 +4,20 @@
 //   hello.ts, hellos.ts, question.ts    how nodes introduce themselves
 //   contacts.ts, admission.ts           whose messages are accepted
 //   identity.ts, forming.ts             how a store gets its cluster id
+//   survey.ts, founders.ts              how nodes with random ids find each other, and form
+//   warnings.ts, not-ready.ts           the texts of the problems
+//   lasting-obstacle.ts                 when an empty node reports a problem
 //   other-clusters.ts, duplicates.ts    servers with the same name
 //   store-history.ts, lost-writes.ts    older copies of a store
 //   notes.ts                            the facts that survive a restart
 //   peer-book.ts, route.ts, moves.ts    addresses
+//   whereabouts.ts                      the own address, and what the option `peers` leads to
 
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
-import type { MemberWarning, PeerAddress } from "../api.ts";
+import { votersOf } from "@quorate/core/configuration";
+import { peerAddressIn } from "../addresses.ts";
+import type { MemberWarning } from "../api.ts";
 import type { Loop } from "../loop.ts";
 import { admissionOf, type Receiver } from "./admission.ts";
 import { Contacts } from "./contacts.ts";
@@ -20,6 +26,7 @@ import { Hellos } from "./hellos.ts";
 import { Identity, type IdentityOptions } from "./identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./lost-writes.ts";
 import { dueMoves } from "./moves.ts";
+import { noLeader } from "./not-ready.ts";
 import { Notebook, type Notes } from "./notes.ts";
 import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
 import { PeerBook } from "./peer-book.ts";
@@ -27,11 +34,12 @@ import { RETRY_MS } from "./question.ts";
 import { stampOf } from "./store-history.ts";
 import { type Received, WaitingMessages } from "./waiting-messages.ts";
 import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./warnings.ts";
+import { type Place, Whereabouts } from "./whereabouts.ts";
 
 export type MembersOptions = IdentityOptions & {
   /** The notes, including the run that this start added. Already on disk. */
   readonly notes: Notes;
-  readonly peerAddress: PeerAddress | undefined;
+  readonly place: Place;
 };
 
 /** A message for the core, or for the calls between members. */
@@ -41,6 +49,10 @@ export type Admitted = RaftMessage | CallRequest | CallResponse;
 const UNSETTLED_REVIEW_MS = 250;
 /** Over a broker, a namesake can answer just before the member of the same node id does. */
 const WRONG_DISK_MS = 1000;
+/** An election, and the start of the other members, usually take less. */
+const NO_LEADER_MS = 5000;
+/** The members need a moment to find a new instance at an address of their lists. */
+const SHORT_LIST_MS = 3000;
 
 /** The membership of one node. */
 export class Members {
@@ -48,6 +60,7 @@ export class Members {
   readonly #notebook: Notebook;
   readonly #peers: PeerBook;
   readonly #contacts: Contacts;
+  readonly #whereabouts: Whereabouts;
   readonly #identity: Identity;
   readonly #hellos: Hellos;
   readonly #receiver: Receiver;
@@ -61,13 +74,20 @@ export class Members {
   #warnings: readonly MemberWarning[] = [];
   #leaderlessSinceMs: number | undefined;
   #outvotedSinceMs: number | undefined;
+  #shortListSinceMs: number | undefined;
   #reviewAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(loop: Loop, options: MembersOptions) {
     const notebook = new Notebook(loop, options.notes);
-    const peers = new PeerBook(loop, options.peerAddress);
+    const { place } = options;
+    const peers = new PeerBook(
+      loop,
+      place.nodeId === undefined ? peerAddressIn : place.peerAddress,
+    );
+    const whereabouts = new Whereabouts({ loop, place, peers, onChange: () => this.#reviewSoon() });
     const contacts = new Contacts((id) => peers.isMember(id));
-    const identity = new Identity({ ...options, loop, notebook, contacts });
+    const identity = new Identity({ ...options, loop, notebook, contacts, peers, whereabouts });
+    this.#whereabouts = whereabouts;
     this.#loop = loop;
     this.#notebook = notebook;
     this.#peers = peers;
@@ -81,6 +101,7 @@ export class Members {
       loop,
       contacts,
       duplicates: this.#duplicates,
+      hasPeers: whereabouts.survey !== undefined,
       sentTerm: () => this.#sentTerm,
       hasTakenPart: () => this.#hasTakenPart,
     });
@@ -111,11 +132,22 @@ export class Members {
     return this.#identity.isWaitingToBeAdded;
   }
 
+  /** In the form that the log stores. */
+  get ownAddress(): string | undefined {
+    return this.#whereabouts.ownAddress;
+  }
+
   /** Gives the transport its first peers. */
   start(nowMs: number): void {
     this.#peers.followConfiguration(nowMs);
     this.#peers.keepListed(nowMs);
     this.#peers.updateTransport();
+  }
+
+  /** Called when the transport has started. */
+  onListening(): void {
+    this.#whereabouts.survey?.onListening();
+    this.#reviewSoon();
   }
 
   send(message: Admitted): void {
@@ -139,6 +171,8 @@ export class Members {
     this.#inbox = [];
     for (const message of inbox) {
       if (message.type === "hello") {
+        const isNew = this.#contacts.of(message.from).length === 0;
+        if (isNew) this.#whereabouts.survey?.onNewContact(message.from);
         this.#hellos.receive(message, nowMs);
         this.#reviewSoon();
       }
@@ -207,6 +241,7 @@ export class Members {
     // The transport also reports the connections that this node has closed itself.
     if (event.type === "peerDisconnected" && this.#peers.get(event.peer) === undefined) return;
     publish(event);
+    this.#peers.noteFailure(event);
     if (event.type === "peerConnected") {
       // The process behind a new connection may be another one, or may have been set back.
       this.#peers.get(event.peer)?.question.askNow(nowMs);
@@ -251,10 +286,17 @@ export class Members {
     raft.reportFounders(identity.foundersByMember());
     const isSearching = this.#searchWithoutLeader(nowMs);
     const ofOtherClusters = this.#watchOtherClusters(nowMs);
-    const ofEmptyStore = identity.warnings(nowMs);
-    const ofLists = identity.hasData ? raft.membersThatListTooFew.map(listsTooFew) : [];
+    const ofEmptyStore = identity.warnings();
+    const ofElections = this.#watchLeader(nowMs);
+    const ofLists = this.#watchLists(nowMs);
     const ofDuplicates = this.#duplicates.find(nowMs).map(duplicate);
-    this.#setWarnings([...ofOtherClusters, ...ofEmptyStore, ...ofLists, ...ofDuplicates]);
+    this.#setWarnings([
+      ...ofOtherClusters,
+      ...ofEmptyStore,
+      ...ofLists,
+      ...ofDuplicates,
+      ...ofElections,
+    ]);
     this.#peers.expire(nowMs);
     this.#hellos.send(nowMs);
     const isMoving = this.#proposeMoves();
@@ -263,6 +305,7 @@ export class Members {
     this.#reviewAtMs = Math.min(
       this.#reviewAtMs,
       isUnsettled ? nowMs + UNSETTLED_REVIEW_MS : Number.POSITIVE_INFINITY,
+      this.#whereabouts.survey?.review(nowMs, { isSearching }) ?? Number.POSITIVE_INFINITY,
       identity.nextDeadline(nowMs),
       this.#peers.nextDeadline(),
       this.#hellos.nextDeadline(),
@@ -286,11 +329,48 @@ export class Members {
     return true;
   }
 
+  #watchLeader(nowMs: number): readonly MemberWarning[] {
+    const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
+    if (!this.#identity.hasData || leaderlessMs < NO_LEADER_MS) return [];
+    const { id, configuration, isRemoved } = this.#loop.raft.status();
+    // The event `removed` has named the cause.
+    if (isRemoved) return [];
+    const peers = this.#peers;
+    const voters = votersOf(configuration);
+    const silent = voters.filter((voter) => voter !== id && !peers.isAnswering(voter, nowMs));
+    return [noLeader({ id, voters, silent, gap: this.#whereabouts.instances?.gap, peers })];
+  }
+
+  #watchLists(nowMs: number): readonly MemberWarning[] {
+    const ids = this.#identity.hasData ? this.#loop.raft.membersThatListTooFew : [];
+    this.#shortListSinceMs = ids.length > 0 ? (this.#shortListSinceMs ?? nowMs) : undefined;
+    const warnAtMs = (this.#shortListSinceMs ?? Number.NEGATIVE_INFINITY) + SHORT_LIST_MS;
+    if (this.#whereabouts.survey === undefined || nowMs >= warnAtMs) return ids.map(listsTooFew);
+    this.#reviewAtMs = Math.min(this.#reviewAtMs, warnAtMs);
+    return [];
+  }
+
+  /**
+   * Returns the nodes whose majority decides whether this node is on the wrong disk. With `peers`,
+   * many new instances that have formed by mistake must not stop the cluster that has the data.
+   */
+  #judgesOfDisk(clusterId: string): readonly NodeId[] {
+    const { instances } = this.#whereabouts;
+    if (instances === undefined) return this.#identity.listed;
+    const ofOwnCluster = this.#contacts.filter(({ hello }) => hello.clusterId === clusterId);
+    return ofOwnCluster.length > 0 || instances.gap !== undefined ? [] : instances.ids;
+  }
+
   #watchOtherClusters(nowMs: number): readonly MemberWarning[] {
     const { clusterId } = this;
     if (clusterId === undefined) return [];
     const own = { id: this.#loop.raft.options.id, clusterId };
-    const node = { clusterId, listed: this.#identity.listed, contacts: this.#contacts, nowMs };
+    const node = {
+      clusterId,
+      listed: this.#judgesOfDisk(clusterId),
+      contacts: this.#contacts,
+      nowMs,
+    };
     const namesakes = namesakesOf(node);
     const majority = namesakes.length > 0 ? majorityOfOtherCluster(node) : undefined;
     this.#outvotedSinceMs = majority && (this.#outvotedSinceMs ?? nowMs);
@@ -311,9 +391,15 @@ export class Members {
   /** Returns true while an address in the log is outdated. A refused change is proposed again. */
   #proposeMoves(): boolean {
     const { raft } = this.#loop;
-    const { clusterId } = this;
+    const { clusterId, ownAddress } = this;
     if (!raft.isLeader || clusterId === undefined) return false;
-    const changes = dueMoves({ raft, clusterId, contacts: this.#contacts, peers: this.#peers });
+    const changes = dueMoves({
+      raft,
+      clusterId,
+      ownAddress,
+      contacts: this.#contacts,
+      peers: this.#peers,
+    });
     if (changes.length > 0) raft.proposeConfiguration({ changes });
     return changes.length > 0;
   }

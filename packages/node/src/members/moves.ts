@@ -9,6 +9,7 @@ import type { PeerBook } from "./peer-book.ts";
 export type Leader = {
   readonly raft: Raft;
   readonly clusterId: string;
+  readonly ownAddress: string | undefined;
   readonly contacts: Contacts;
   readonly peers: PeerBook;
 };
@@ -19,8 +20,7 @@ export function dueMoves(leader: Leader): readonly MembershipChange[] {
   const { configuration } = latestConfiguration;
   const moves: MembershipChange[] = [];
   for (const id of membersOf(configuration)) {
-    const address =
-      id === options.id ? addressOf(options.configuration, id) : confirmedAddress(leader, id);
+    const address = id === options.id ? leader.ownAddress : confirmedAddress(leader, id);
     if (address !== undefined && address !== addressOf(configuration, id)) {
       moves.push({ type: "move", id, address });
     }

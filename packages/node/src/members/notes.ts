@@ -28,6 +28,8 @@ export type Notes = {
   readonly history: StoreHistory;
   /** Oldest report first. */
   readonly peers: readonly KnownStore[];
+  /** With `peers`: the founders that this store chose while it was empty. Its votes were for them. */
+  readonly choice?: readonly NodeId[];
   /** For how long the latest process refused votes after a message of its leader. */
   readonly promiseMs?: number;
   /** Set if a peer has recognised this store as an older copy. No node starts from it again. */

@@ -2,7 +2,7 @@
 // configurations in use, the servers in its options, and for a while every server that sends a
 // hello. A lagging node's log may lack the newest members, and one of them may lead. Thesis 4.1.
 
-import type { PeerDirectory } from "@quorate/contracts";
+import type { PeerDirectory, TransportEvent } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { addressOf, membersOf } from "@quorate/core/configuration";
 import type { PeerAddress } from "../api.ts";
@@ -16,6 +16,8 @@ export type Peer = {
   readonly question: Question;
   /** A server that is not a member leaves the book at this time. */
   keptUntilMs: number;
+  /** Why the transport could not reach it, if it has not connected since. */
+  failure?: string | undefined;
 };
 
 /** How long a server that is not a member stays in the book after the last reason to keep it. */
@@ -68,6 +70,27 @@ export class PeerBook {
     const peer = hasRoom ? this.#add(id, nowMs) : this.#peers.get(id);
     if (peer !== undefined) peer.keptUntilMs = nowMs + KEEP_MS;
     return peer;
+  }
+
+  /** True if a server answers at the address in use, as far as this node knows. */
+  isAnswering(id: NodeId, nowMs: number): boolean {
+    const peer = this.#peers.get(id);
+    return peer !== undefined && peer.route.isConfirmed && !peer.question.isOverdue(nowMs);
+  }
+
+  /** Keeps a server that has named its id at an address. An address that works stays in use. */
+  onFound(id: NodeId, address: string, nowMs: number): void {
+    const peer = this.keep(id, nowMs);
+    if (peer === undefined || this.isAnswering(id, nowMs)) return;
+    peer.route.onFound(address, nowMs);
+    peer.question.askNow(nowMs);
+  }
+
+  /** Keeps the cause of a failed connection, for the warnings. */
+  noteFailure(event: TransportEvent): void {
+    if (event.type !== "peerUnreachable" && event.type !== "peerConnected") return;
+    const peer = this.#peers.get(event.peer);
+    if (peer !== undefined) peer.failure = "detail" in event ? event.detail : undefined;
   }
 
   /** Keeps the servers that the options of this node list, even if they are not members. */

@@ -27,6 +27,11 @@ export class Question {
     return this.#openSinceMs;
   }
 
+  /** True if an answer has been missing for so long that a hello was repeated. */
+  isOverdue(nowMs: number): boolean {
+    return nowMs - (this.#openSinceMs ?? nowMs) >= RETRY_MS;
+  }
+
   /** When the next hello is due; Infinity if no answer is needed. */
   get dueAtMs(): number {
     return this.#dueAtMs;

@@ -3,10 +3,10 @@
 // the same node id therefore cannot take the place of a member that still runs.
 
 /**
- * The sources of an address, in the order in which they are tried: the peer's own hello, the
- * options of this node, the log, the hello of another peer.
+ * The sources of an address, in the order in which they are tried: an answer at an address of
+ * `peers`, the peer's own hello, the options of this node, the log, the hello of another peer.
  */
-const sources = ["announced", "configured", "logged", "reported"] as const;
+const sources = ["found", "announced", "configured", "logged", "reported"] as const;
 
 export type AddressSource = (typeof sources)[number];
 
@@ -22,6 +22,7 @@ export class Route {
   /** Addresses that gave no answer. */
   readonly #tried = new Set<string | undefined>();
   #hasFailed = false;
+  #hasAnswered = false;
   #changedAtMs = Number.NEGATIVE_INFINITY;
   #patienceMs = FIRST_PATIENCE_MS;
 
@@ -29,11 +30,24 @@ export class Route {
     return this.#address;
   }
 
+  /** True if the peer has answered at the address in use, and no connection has failed since. */
+  get isConfirmed(): boolean {
+    return this.#hasAnswered && !this.#hasFailed;
+  }
+
   /** Records the address that a source has now. */
   learn(source: AddressSource, address: string | undefined): void {
     this.#known.set(source, address);
     const candidates = this.#candidates();
-    if (!candidates.some((candidate) => candidate === this.#address)) this.#address = candidates[0];
+    if (candidates.some((candidate) => candidate === this.#address)) return;
+    this.#hasAnswered &&= this.#address === candidates[0];
+    this.#address = candidates[0];
+  }
+
+  /** Changes to an address at which the peer has just named its id. */
+  onFound(address: string, nowMs: number): void {
+    this.#known.set("found", address);
+    if (address !== this.#address) this.#use(address, nowMs);
   }
 
   /**
@@ -53,6 +67,7 @@ export class Route {
   }
 
   onAnswer(): void {
+    this.#hasAnswered = true;
     this.#hasFailed = false;
     this.#tried.clear();
     this.#patienceMs = FIRST_PATIENCE_MS;
@@ -72,6 +87,7 @@ export class Route {
   #use(address: string, nowMs: number): void {
     this.#tried.add(this.#address);
     this.#address = address;
+    this.#hasAnswered = false;
     this.#hasFailed = false;
     this.#changedAtMs = nowMs;
   }

@@ -5,59 +5,13 @@ import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { MemberWarning } from "../api.ts";
 import type { Contact } from "./contacts.ts";
-import { suggestFormUntil } from "./form-until.ts";
-import type { EmptyNode, Obstacle } from "./forming.ts";
 
-const list = (ids: readonly NodeId[]): string => printable(ids.toSorted().join(", "));
+export function list(ids: readonly NodeId[]): string {
+  return printable(ids.toSorted().join(", "));
+}
 
-function clusterOf({ nodeId, hello }: Contact): string {
+export function clusterOf({ nodeId, hello }: Contact): string {
   return printable(`${nodeId} has the data of cluster ${hello.clusterId}`);
-}
-
-/** Explains why an empty node forms no cluster. `wallMs` is the time of its wall clock. */
-export function notFormed(node: EmptyNode, obstacle: Obstacle, wallMs: number): MemberWarning {
-  const [reason, hint] = reasonAndHint(node, obstacle, wallMs);
-  const detail = `${node.id} has no data and forms no cluster: ${reason}`;
-  return { code: "QUORATE_NOT_FORMED", detail, hint };
-}
-
-function reasonAndHint(node: EmptyNode, obstacle: Obstacle, wallMs: number): [string, string] {
-  switch (obstacle.type) {
-    case "twoClusters":
-      return [
-        `two clusters of this name have a leader (${obstacle.leaders.map(clusterOf).join("; ")})`,
-        "stop the nodes of the wrong cluster",
-      ];
-    case "dataExists":
-      return [
-        `${clusterOf(obstacle.holder)}, and no leader of that cluster has answered`,
-        "start a majority of that cluster, or recover it from a node with data. To form a new " +
-          "cluster instead, stop the nodes with data, then restart the empty nodes",
-      ];
-    case "notAFounder":
-      return ["it does not list itself as a voter", "start the cluster that it is to join"];
-    case "notPermitted":
-      return [
-        node.permission === "expired"
-          ? "its formUntil has passed"
-          : "its formUntil is more than 24 hours ahead",
-        "missing volumes look the same, so check them first. If this is a new cluster, set " +
-          `"formUntil": "${suggestFormUntil(wallMs)}" on all founders`,
-      ];
-    case "otherFounders":
-      return [
-        `it lists ${list(node.founders)}, but ${obstacle.peer} lists ${list(obstacle.founders)}`,
-        "give all founders the same members",
-      ];
-    case "peerWaits":
-      return [`${obstacle.peer} waits for a leader`, `see the warning of ${obstacle.peer}`];
-    case "noAnswer":
-      return [
-        `forming a cluster requires all ${node.founders.length} voters. ` +
-          `No answer: ${list(obstacle.peers)}`,
-        "start all founders",
-      ];
-  }
 }
 
 export function otherCluster(

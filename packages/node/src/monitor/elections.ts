@@ -57,20 +57,21 @@ export class Elections {
   };
   /** The time of the last contact with a leader, or of the start. */
   contactMs: number;
-  #id: NodeId;
+  /** A node with a random id sets it when it starts. */
+  id: NodeId;
   readonly #asked = new Set<NodeId>();
   #reason: ElectionCompleted["reason"] = "start";
   #leaderId: NodeId | undefined;
   #campaign: Campaign | undefined;
 
   constructor(id: NodeId, nowMs: number) {
-    this.#id = id;
+    this.id = id;
     this.contactMs = nowMs;
   }
 
   /** The node has begun again as a new member. Only the counts go on. */
   restart(id: NodeId): void {
-    this.#id = id;
+    this.id = id;
     this.#asked.clear();
     this.#reason = "start";
     this.#leaderId = undefined;
@@ -107,11 +108,11 @@ export class Elections {
     } else if (
       event.type === "leaderChanged" &&
       event.leaderId !== undefined &&
-      event.leaderId !== this.#id
+      event.leaderId !== this.id
     ) {
       this.#follow(event.leaderId, nowMs);
     } else if (event.type === "steppedDown") {
-      this.#follow(this.#id, this.contactMs);
+      this.#follow(this.id, this.contactMs);
     }
   }
 
@@ -123,7 +124,7 @@ export class Elections {
     const election: ElectionCompleted = {
       type: "electionCompleted",
       term: victory.term,
-      leaderId: this.#id,
+      leaderId: this.id,
       reason: this.#reason,
       previousLeaderId: this.#leaderId,
       silentMs: Math.round(startedMs - this.contactMs),
@@ -136,13 +137,13 @@ export class Elections {
       committedAtMs: Math.round(offsetMs + nowMs),
       pauseMs: Math.round(nowMs - this.contactMs),
     };
-    this.#follow(this.#id, nowMs);
+    this.#follow(this.id, nowMs);
     return election;
   }
 
   #follow(leaderId: NodeId, contactMs: number): void {
     this.#leaderId = leaderId;
-    this.#reason = leaderId === this.#id ? "steppedDown" : "leaderSilent";
+    this.#reason = leaderId === this.id ? "steppedDown" : "leaderSilent";
     this.contactMs = contactMs;
     this.#campaign = undefined;
     this.#asked.clear();

@@ -142,9 +142,10 @@ function memberProblems({
 
 function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): Generator<Problem> {
   const { id } = status;
+  const hasCause = status.warnings.some(({ code }) => code === "QUORATE_NO_LEADER");
   if (status.state !== "running")
     yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; its log has the cause` };
-  else if (status.leaderId === undefined)
+  else if (status.leaderId === undefined && !hasCause)
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
   for (const { hint, detail, ...warning } of status.warnings) {
     yield { ...warning, detail: `${detail}. To do: ${hint}` };

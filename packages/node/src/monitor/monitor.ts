@@ -27,7 +27,8 @@ export type BrokerStatus = {
 
 /** The node's id and clocks. Defaults: the system's monotonic clock and `Date.now`. */
 export type MonitorOptions = {
-  readonly id: NodeId;
+  /** Default: the id of the node that gets this monitor. */
+  readonly id?: NodeId | undefined;
   readonly clock?: Clock;
   readonly wallClock?: () => number;
 };
@@ -79,16 +80,22 @@ export class NodeMonitor {
 
   constructor(options: MonitorOptions) {
     checkArgument(
-      shape.object({ id: shape.text, wallClock: shape.optional(shape.callback) }),
+      shape.object({ id: shape.optional(shape.text), wallClock: shape.optional(shape.callback) }),
       "options",
       options,
     );
-    const { id, clock = systemClock, wallClock = Date.now } = options;
+    const { id = "this node", clock = systemClock, wallClock = Date.now } = options;
     this.#clock = clock;
     this.wallClock = wallClock;
     this.#leaderlessSinceMs = clock.now();
     this.measurements = new Measurements(clock);
     this.elections = new Elections(id, clock.now());
+  }
+
+  /** Called by the node, because a random id is known only after its store is loaded. */
+  setNodeId(id: NodeId): void {
+    checkArgument(shape.text, "id", id);
+    this.elections.id = id;
   }
 
   /** The time since this node last had a leader; 0 while it has one. */

@@ -9,15 +9,16 @@ import {
 } from "@quorate/contracts";
 import { check, messageOf, shape } from "@quorate/contracts/adapter-kit";
 import { snapshotStoreShape, storageShape, transportShape } from "../options.ts";
+import { noTransport } from "../place.ts";
 import { type AdapterModule, isAdapterModule, isPlainObject } from "./options.ts";
 import type { Adapters } from "./raft-host.ts";
 
 export type AdapterModules = {
   readonly storage: AdapterModule;
   readonly store: AdapterModule | undefined;
-  readonly transport: AdapterModule;
-  /** This member's address for the other members. */
-  readonly address: string;
+  readonly transport: AdapterModule | undefined;
+  /** Where the transport listens; undefined for a member that runs alone. */
+  readonly address: string | undefined;
 };
 
 /** Rejects with `QUORATE_OPTIONS_INVALID`, or with the coded error of an adapter. */
@@ -32,8 +33,7 @@ export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
         };
   const includedStore = isPlainObject(snapshots) ? snapshots["store"] : undefined;
   const store = modules.store ? await make(modules.store, "snapshots.store") : includedStore;
-  const made = await make(modules.transport, "transport");
-  const transport: unknown = typeof made === "function" ? made(modules.address) : made;
+  const transport = await makeTransport(modules);
   checkAdapter(storageShape, "storage", storage);
   checkAdapter(shape.optional(snapshotStoreShape), "snapshots.store", store);
   checkAdapter(transportShape, "transport", transport);
@@ -43,6 +43,12 @@ export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
     store: store as SnapshotStore | undefined,
     transport: transport as Transport,
   };
+}
+
+async function makeTransport({ transport, address }: AdapterModules): Promise<unknown> {
+  if (transport === undefined || address === undefined) return noTransport();
+  const made = await make(transport, "transport");
+  return typeof made === "function" ? made(address) : made;
 }
 
 async function make(adapter: AdapterModule, option: string): Promise<unknown> {

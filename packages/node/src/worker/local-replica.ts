@@ -14,7 +14,7 @@ import { type Channel, scalarsOf } from "./channel.ts";
 import type { WorkerMethods } from "./protocol.ts";
 
 type ReplicaParts<Query> = {
-  readonly id: string;
+  readonly id: () => string;
   readonly machine: DurableStateMachine<Query, unknown, undefined>;
   readonly channel: Channel<WorkerMethods>;
   readonly clock: Clock;
@@ -85,7 +85,7 @@ export class LocalReplica<Query> {
       this.#advanceTo(confirmed);
       // This thread may have been blocked since the worker checked the age.
       const ageMs = contactAtMs === undefined ? 0 : clock.now() - contactAtMs;
-      if (ageMs > maxAgeMs) throw tooOld(id, { ageMs, maxAgeMs });
+      if (ageMs > maxAgeMs) throw tooOld(id(), { ageMs, maxAgeMs });
       const { answer, thrown } = this.#reads.get(readId) ?? {};
       if (thrown !== undefined) throw thrown.error;
       return { ...confirmed, answer };

@@ -31,6 +31,11 @@ export class Mirror {
     return this.#report;
   }
 
+  /** Undefined before the first report. */
+  get id(): string | undefined {
+    return this.#report?.status.id;
+  }
+
   update(report: Report): void {
     const before = this.#report?.status;
     const { lastApplied, role } = report.status;

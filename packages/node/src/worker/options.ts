@@ -5,6 +5,7 @@ import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { State } from "@quorate/state";
 import type { SnapshotTuning } from "../api.ts";
 import { startFields, tuningFields } from "../options.ts";
+import { peersFields } from "../place.ts";
 import type { StartNodeOptions } from "../start-node.ts";
 
 /** Names a function that makes an adapter. The worker imports it and calls it with `options`. */
@@ -44,7 +45,7 @@ export type WorkerNodeOptions<S extends State> = Omit<
   /** Its function returns a log storage, or both stores as `files` does. */
   readonly storage: AdapterModule;
   /** Its function returns a transport, or a function of this member's address as `tcp` does. */
-  readonly transport: AdapterModule;
+  readonly transport?: AdapterModule | undefined;
   readonly snapshots?: SnapshotTuning & { readonly store?: AdapterModule };
   readonly clock?: undefined;
   readonly random?: undefined;
@@ -88,7 +89,8 @@ const workerNodeOptions = object({
   worker: (value: unknown, path: string) =>
     value === true ? undefined : workerFields(value, path),
   storage: adapter,
-  transport: adapter,
+  transport: optional(adapter),
+  advertise: copied(peersFields.advertise),
   snapshots: copied(optional(object({ store: optional(adapter), ...tuningFields }))),
   raft: copied(startFields.raft),
   limits: copied(startFields.limits),

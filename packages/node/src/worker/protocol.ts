@@ -11,13 +11,21 @@ import type { CommittedCommand, SnapshotPosition, StoredSnapshot } from "@quorat
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type * as api from "../api.ts";
 import type { NodeMonitor, Observation } from "../monitor/monitor.ts";
+import type { PeersOptions } from "../place.ts";
 import type { StoreMethods } from "./remote-store.ts";
 import type { EncodedError } from "./thrown.ts";
 
 /** The options of `RaftNode.start` that are plain data, and those of the worker. */
 export type HostSettings = Pick<
   api.RaftNodeOptions<never, unknown, unknown>,
-  "clusterName" | "nodeId" | "configuration" | "formUntil" | "voters" | "raft" | "limits"
+  | "clusterName"
+  | "nodeId"
+  | "configuration"
+  | "formUntil"
+  | "voters"
+  | "raft"
+  | "limits"
+  | keyof PeersOptions
 > & {
   readonly snapshots: api.SnapshotTuning;
   readonly hangMs: number;

@@ -9,7 +9,7 @@ import {
   type SnapshotStore,
   type Transport,
 } from "@quorate/contracts";
-import { decodeAddress } from "../addresses.ts";
+import { peerAddressIn } from "../addresses.ts";
 import type { QueryOptions } from "../api.ts";
 import { failureOf } from "../errors.ts";
 import { RaftNode } from "../raft-node.ts";
@@ -93,7 +93,7 @@ export class RaftHost {
     const { clock, random } = this.#parts;
     const { storage, store, transport } = await this.#parts.loadAdapters();
     const channel = this.#channel;
-    const reporter = new Reporter(options.nodeId, channel, clock);
+    const reporter = new Reporter(channel, clock);
     this.#store = store;
     const raft = await RaftNode.start({
       ...options,
@@ -104,7 +104,7 @@ export class RaftHost {
       monitor: reporter,
       clock,
       wallClock: () => clock.wallTime() + wallClockAheadMs,
-      peerAddress: (address) => decodeAddress(address)?.peer,
+      peerAddress: peerAddressIn,
       onCall: (data) => channel.call("answerPeer", withOwnBuffer(data)).catch(noAnswer),
       onEvent: ({ type }) => type === "failed" && this.#stopTimers(),
     });

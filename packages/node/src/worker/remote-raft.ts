@@ -49,7 +49,7 @@ export class RemoteRaft implements StateRaft {
 
   /** Use {@link RemoteRaft.start}. */
   constructor(setup: RemoteSetup, thread: Thread) {
-    const { nodeId: id, clock, hangMs } = setup;
+    const { clock, hangMs } = setup;
     const channel = new Channel<protocol.WorkerMethods>({
       port: thread,
       clock,
@@ -61,7 +61,7 @@ export class RemoteRaft implements StateRaft {
     this.#setup = setup;
     this.#thread = thread;
     this.#channel = channel;
-    this.#replica = new LocalReplica({ id, machine, channel, clock });
+    this.#replica = new LocalReplica({ id: () => this.#id, machine, channel, clock });
     this.#mirror = new Mirror({ clock, hangMs, lastApplied: () => this.#replica.last.index });
     this.#activeTime = new ActiveTime(clock);
     this.peerCalls = { call: (to, data, options) => this.#callPeer(to, data, options) };
@@ -173,6 +173,10 @@ export class RemoteRaft implements StateRaft {
     return this.close();
   }
 
+  get #id(): NodeId {
+    return this.#mirror.id ?? this.#setup.nodeId ?? "this node";
+  }
+
   get #operations() {
     return this.#setup.monitor.measurements.operations;
   }
@@ -186,6 +190,7 @@ export class RemoteRaft implements StateRaft {
       answerPeer: (data) => this.#setup.onCall(data).then(withOwnBuffer),
       report: (report) => {
         this.#activeTime.onContact();
+        this.#setup.monitor.setNodeId(report.status.id);
         this.#mirror.update(report);
       },
       event: ({ event, atMs }) => this.#onEvent(event, atMs),
@@ -204,7 +209,9 @@ export class RemoteRaft implements StateRaft {
     const { raft = {}, limits = {}, monitor, clock, wallClock } = this.#setup;
     const wallClockAheadMs = wallClock() - clock.wallTime();
     const identity = { clusterName, nodeId, configuration, formUntil, voters };
-    const settings = { ...identity, raft, limits, snapshots, hangMs, wallClockAheadMs };
+    const { peers, address, advertise } = this.#setup;
+    const place = { peers, address, advertise };
+    const settings = { ...identity, ...place, raft, limits, snapshots, hangMs, wallClockAheadMs };
     const started = await this.#channel.call("start", settings);
     this.#limits = started.limits;
     this.#thread.keepProcessAlive(this.#mirror.state === "running");
@@ -245,7 +252,7 @@ export class RemoteRaft implements StateRaft {
   }
 
   #stopped(outcome: Outcome): QuorateError {
-    return stopped(this.#setup.nodeId, outcome, this.#mirror.failure);
+    return stopped(this.#id, outcome, this.#mirror.failure);
   }
 
   #onEvent(event: api.NodeEvent, atMs: number): void {
@@ -274,9 +281,7 @@ export class RemoteRaft implements StateRaft {
   #onCrash(error: QuorateError): void {
     const hasStarted = this.#limits !== undefined;
     this.#hasCrashed = true;
-    this.#channel.close((outcome) =>
-      hasStarted ? stopped(this.#setup.nodeId, outcome, error) : error,
-    );
+    this.#channel.close((outcome) => (hasStarted ? stopped(this.#id, outcome, error) : error));
     if (hasStarted) this.fail(error);
   }
 

@@ -22,8 +22,8 @@ export class Reporter extends NodeMonitor {
   #unread = { events: 0, measurements: 0 };
   #cancelFlush: (() => void) | undefined;
 
-  constructor(id: string, channel: Channel<ApplicationMethods>, clock: Clock) {
-    super({ id, clock });
+  constructor(channel: Channel<ApplicationMethods>, clock: Clock) {
+    super({ clock });
     this.#channel = channel;
     this.#clock = clock;
   }

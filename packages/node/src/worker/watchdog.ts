@@ -78,6 +78,7 @@ export function refusingTransfers(transport: Transport, isHanging: () => boolean
     get maxMessageBytes() {
       return transport.maxMessageBytes;
     },
+    discovery: transport.discovery,
     start: (receiver) =>
       transport.start({
         ...receiver,

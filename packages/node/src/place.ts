@@ -1,0 +1,140 @@
+// The options that say who a node is and where its peers are. There are three forms: named
+// `members`, `peers` with random ids, and one member alone.
+
+import { QuorateError, type Transport } from "@quorate/contracts";
+import { shape } from "@quorate/contracts/adapter-kit";
+import { type Advertised, advertisedAt, addressShape, splitAddress } from "./addresses.ts";
+
+/** The options of a node that has a random id. They exclude named members. */
+export type PeersOptions = {
+  /**
+   * Where the instances of this cluster are, this one included:
+   *
+   * - a DNS name with a port, `"app.internal:7100"`, that has an address for each instance;
+   * - the name of an SRV record, `"_quorate._tcp.app.internal"`;
+   * - a list with one `host:port` for each instance.
+   *
+   * Requires `voters`, and a transport with `discovery`. With DNS, empty nodes form a cluster only
+   * with `formUntil`. Without `peers` and named members, the node is a cluster of its own.
+   */
+  readonly peers?: string | readonly string[] | undefined;
+  /**
+   * The `host:port` at which the other members reach this node. Default: the address among `peers`
+   * at which this node answers, or else the address from which it connects.
+   */
+  readonly address?: string | undefined;
+  /**
+   * This node's addresses for clients, as in an entry of `members`. `{host}` stands for the host of
+   * its own address: `{ http: "http://{host}:8100", client: "{host}:8200" }`. Without `peers`, that
+   * host is 127.0.0.1.
+   */
+  readonly advertise?: Advertised | undefined;
+};
+
+type Place = PeersOptions & {
+  readonly voters?: number | undefined;
+  readonly listen?: string | number | undefined;
+};
+
+/** An entry that one member has accepted alone must fit the transport of its later cluster. */
+const ALONE_MESSAGE_BYTES = 8 * 1024 * 1024;
+const MAX_PEERS = 64;
+
+const { is, listOf, optional } = shape;
+
+const isAddress = (value: unknown) => typeof value === "string" && !!splitAddress(value);
+const isSrvName = (value: unknown) => typeof value === "string" && /^_[\w-]+\.[\w.-]+$/.test(value);
+const peerName = is(
+  'host:port or the name of an SRV record, such as "app.internal:7100" or "_app._tcp.internal"',
+  (value) => isAddress(value) || isSrvName(value),
+);
+const peerCount = is(
+  `a list of 1 to ${MAX_PEERS} addresses`,
+  (value) => Array.isArray(value) && value.length > 0 && value.length <= MAX_PEERS,
+);
+const peerList: shape.Shape = (value, path) =>
+  peerCount(value, path) ?? listOf(peerName)(value, path);
+const templates = shape.exactObject<Advertised>({
+  http: optional(shape.text),
+  client: optional(shape.text),
+});
+
+export const peersFields: Readonly<Record<keyof PeersOptions, shape.Shape>> = {
+  peers: optional((value, path) => (Array.isArray(value) ? peerList : peerName)(value, path)),
+  address: optional(is('host:port, such as "10.0.0.1:7100"', isAddress)),
+  advertise: optional(
+    // The first shape has checked the type.
+    (value, path) =>
+      templates(value, path) ?? addressShape(advertisedAt("host", value as Advertised), path),
+  ),
+};
+
+export const listenShape: shape.Shape = optional(
+  is('a port or host:port, such as 7101 or "127.0.0.1:7101"', (value) =>
+    isAddress(typeof value === "number" ? `host:${value}` : value),
+  ),
+);
+
+/**
+ * Throws `QUORATE_OPTIONS_INVALID` if the options mix the forms. `naming` has the two options that
+ * name the node and its members.
+ */
+export function checkPlace(place: Place, naming: Readonly<Record<string, unknown>>): void {
+  const names = Object.keys(naming);
+  const missing = names.filter((name) => naming[name] === undefined);
+  const isNamed = missing.length < names.length;
+  const both = names.join(" and ");
+  for (const option of isNamed ? (["peers", "address", "advertise"] as const) : []) {
+    if (place[option] === undefined) continue;
+    const hint = `remove ${both}, so that the node draws its id; or remove ${option}`;
+    throw invalid(option, { message: `${option} cannot be combined with ${both}`, hint });
+  }
+  if (isNamed && missing[0] !== undefined) {
+    const hint = `pass both ${both}; or neither, so that the node draws its id`;
+    throw invalid(missing[0], { message: `${missing[0]} is missing`, hint });
+  }
+  if (place.peers !== undefined && place.voters === undefined) {
+    const hint = "set it to the number of instances that vote, usually 3";
+    throw invalid("voters", { message: "peers requires the option voters", hint });
+  }
+}
+
+/** Returns the `host:port` for the transport. `[::]` stands for all interfaces. */
+export function listenAddress({ listen, peers = [], address }: Place): string {
+  if (typeof listen === "string") return listen;
+  const portOf = (name: string) => splitAddress(name)?.port;
+  const [first, ...others] = [peers].flat().map(portOf);
+  const shared = others.every((port) => port === first) ? first : undefined;
+  const port = listen ?? shared ?? portOf(address ?? "");
+  if (port !== undefined) return `[::]:${port}`;
+  throw invalid("listen", {
+    message: "peers has no single port, so the port of this instance is unknown",
+    hint: 'set listen to the port of this instance, such as 7101 or "127.0.0.1:7101"',
+  });
+}
+
+/** Throws `QUORATE_OPTIONS_INVALID` if a node with `peers` could not find them. */
+export function checkDiscovery({ peers }: Place, transport: Transport): void {
+  if (peers === undefined || transport.discovery !== undefined) return;
+  throw invalid("peers", {
+    message:
+      "peers draws random node ids, but this transport cannot find nodes whose ids are unknown. " +
+      "NATS and TCP with a certificate for each node cannot",
+    hint: "use tcp({ codec, secret }), or name the members instead of peers",
+  });
+}
+
+/** Returns the transport of a member that runs alone. It only closes `unused`. */
+export function noTransport(unused?: Transport): Transport {
+  return {
+    maxMessageBytes: unused?.maxMessageBytes ?? ALONE_MESSAGE_BYTES,
+    start: async () => {},
+    setPeers: () => {},
+    send: () => {},
+    close: async () => unused?.close(),
+  };
+}
+
+function invalid(option: string, facts: { readonly message: string; readonly hint: string }) {
+  return new QuorateError({ ...facts, code: "QUORATE_OPTIONS_INVALID", details: { option } });
+}

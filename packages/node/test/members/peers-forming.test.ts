@@ -1,0 +1,184 @@
+// When instances with `peers` form a cluster, and when they must not.
+
+import type { Message } from "@quorate/contracts";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import {
+  addressOf,
+  Fleet,
+  idsOf,
+  type Instance,
+  NAME,
+  reported,
+  votersOf,
+  YESTERDAY,
+} from "../support/fleet.ts";
+
+let fleet: Fleet;
+beforeEach(() => void (fleet = new Fleet()));
+afterEach(() => fleet.crash());
+
+const LIST = { peers: [1, 2, 3].map(addressOf), formUntil: undefined };
+const hasData = ({ raft }: Instance) => raft.clusterId !== undefined;
+
+test("a list forms a cluster at once, without formUntil", async () => {
+  const instances = await fleet.form(LIST);
+  expect(fleet.clock.now()).toBeLessThan(2000);
+  expect(votersOf(instances[0])).toEqual(idsOf(instances));
+  expect(instances.flatMap(reported)).toEqual([]);
+});
+
+test("DNS forms a cluster after 5 s, without a warning", async () => {
+  const instances = await fleet.form();
+  expect(fleet.clock.now()).toBeGreaterThanOrEqual(5000);
+  expect(fleet.clock.now()).toBeLessThan(7000);
+  expect(instances.flatMap(reported)).toEqual([]);
+});
+
+test.each([
+  ["a DNS name without formUntil", { formUntil: undefined }],
+  ["a DNS name inside a list", { formUntil: undefined, peers: [NAME, NAME, NAME] }],
+  ["a list after formUntil", { ...LIST, formUntil: YESTERDAY }],
+])("%s forms no cluster, and says once which line to add", async (_, options) => {
+  fleet.publish([1, 2, 3]);
+  const instances = await fleet.startEach([1, 2, 3], options);
+  await fleet.run(15_000);
+  expect(fleet.clusterIds).toEqual([]);
+  const line = expect.stringMatching(/missing volumes.*"formUntil": "2027-01-15T10:00Z"/);
+  expect(instances.map(reported)).toEqual([[line], [line], [line]]);
+});
+
+test("new instances behind a partition form no cluster", async () => {
+  await fleet.form();
+  fleet.publish([1, 2, 3, 4, 5, 6]);
+  fleet.partition([1, 2, 3], [4, 5, 6]);
+  const four = await fleet.start(4);
+  await fleet.startEach([5, 6]);
+  await fleet.run(30_000);
+  expect(fleet.clusterIds).toHaveLength(1);
+  expect(reported(four)).toEqual([expect.stringContaining("no instance answers at 10.0.0.1:7100")]);
+});
+
+test("empty instances form no cluster while one answer has data", async () => {
+  const [one, ...lost] = await fleet.form();
+  await fleet.crash(lost);
+  fleet.publish([1, 4, 5, 6]);
+  const four = await fleet.start(4);
+  await fleet.startEach([5, 6]);
+  await fleet.run(30_000);
+  expect(fleet.clusterIds).toHaveLength(1);
+  expect(reported(four)).toEqual([expect.stringContaining(`${one.id} has the data of cluster`)]);
+});
+
+test("a DNS answer that omits the cluster for 4 s forms no second one", async () => {
+  await fleet.form();
+  fleet.publish([4, 5, 6]);
+  await fleet.startEach([4, 5, 6]);
+  await fleet.run(4000);
+  fleet.publish([1, 2, 3, 4, 5, 6]);
+  await fleet.run(10_000);
+  expect(fleet.clusterIds).toHaveLength(1);
+});
+
+test("DNS answers that keep changing form no cluster", async () => {
+  const sees = () => (fleet.clock.now() % 6000 < 3000 ? [1, 2, 3] : [1, 2, 3, 4]);
+  const one = await fleet.start(1, { sees });
+  await fleet.startEach([2, 3, 4], { sees });
+  await fleet.run(20_000);
+  expect(fleet.clusterIds).toEqual([]);
+  expect(reported(one)).toEqual([expect.stringContaining("must stay the same for 5 s")]);
+});
+
+test("one instance that sees the cluster reports it to those that do not", async () => {
+  await fleet.form();
+  await fleet.start(7, { sees: () => [1, 4, 7] });
+  await fleet.run(500);
+  await fleet.startEach([4, 5, 6], { sees: () => [4, 5, 6] });
+  await fleet.run(15_000);
+  expect(fleet.clusterIds).toHaveLength(1);
+});
+
+test.each([6, 7, 8])("%i instances form one cluster of the three lowest ids", async (count) => {
+  const numbers = Array.from({ length: count }, (_, at) => at + 1);
+  fleet.publish(numbers);
+  const instances = await fleet.startEach(numbers);
+  await fleet.until(() => instances.some(hasData));
+  expect(instances.filter(hasData).map(votersOf)).toContainEqual(idsOf(instances).slice(0, 3));
+  await fleet.run(10_000);
+  expect(fleet.clusterIds).toHaveLength(1);
+});
+
+test("founders form no cluster while another instance has chosen other founders", async () => {
+  await fleet.startEach([1, 2, 3], { sees: () => [1, 2, 3] });
+  await fleet.startEach([4, 5, 6], { sees: () => [4, 5, 6] });
+  await fleet.start(7, { sees: () => [1, 2, 3, 4, 5, 6, 7] });
+  await fleet.run(20_000);
+  expect(fleet.clusterIds.length).toBeLessThanOrEqual(1);
+  expect(fleet.instances.flatMap(reported).join()).toContain("has chosen the founders");
+});
+
+test("too few instances say so, and form a cluster with the last one", async () => {
+  fleet.publish([1, 2]);
+  const one = await fleet.start(1);
+  await fleet.start(2);
+  await fleet.run(10_000);
+  expect(reported(one)).toEqual([expect.stringMatching(/voters is 3, but .* only 2/)]);
+  fleet.publish([1, 2, 3]);
+  await fleet.start(3);
+  await fleet.ready(fleet.instances);
+});
+
+describe("a first start that is interrupted", () => {
+  /** Lets one founder win, and keeps that secret from the others. */
+  async function winUnnoticed(): Promise<{ winner: Instance; others: Instance[] }> {
+    fleet.publish([1, 2, 3]);
+    const instances = await fleet.startEach([1, 2, 3]);
+    const isFromWinner = ({ from }: Message) =>
+      instances.some((each) => each.id === from && hasData(each));
+    fleet.isLost = isFromWinner;
+    await fleet.until(() => instances.some(hasData));
+    const [winner] = instances.filter(hasData);
+    if (winner === undefined) throw new Error("no winner");
+    return { winner, others: instances.filter((each) => each !== winner) };
+  }
+
+  test.each([
+    ["that runs on", (voter: Instance) => Promise.resolve(voter)],
+    [
+      "that restarts",
+      (voter: Instance) =>
+        voter.close().then(() => fleet.start(voter.number, { disk: voter.disk })),
+    ],
+  ])("a founder %s votes in no second first election for 20 s", async (_, resume) => {
+    const { others } = await winUnnoticed();
+    const voters = await Promise.all(others.map(resume));
+    fleet.publish([...voters.map(({ number }) => number), 4]);
+    await fleet.start(4);
+    await fleet.run(18_000);
+    expect(fleet.clusterIds).toHaveLength(1);
+    fleet.isLost = () => false;
+    await fleet.ready(voters);
+    expect(fleet.clusterIds).toHaveLength(1);
+  });
+
+  test("other founders form the cluster if the winner never returns", async () => {
+    const { winner, others } = await winUnnoticed();
+    fleet.isLost = ({ type }) => type !== "hello";
+    await fleet.run(2000);
+    await fleet.crash([winner]);
+    fleet.isLost = () => false;
+    fleet.publish([...others.map(({ number }) => number), 4]);
+    const four = await fleet.start(4);
+    await fleet.ready([...others, four]);
+    expect(votersOf(four)).toEqual(idsOf([...others, four]));
+  });
+
+  test("a founder that crashes before the election is replaced", async () => {
+    fleet.publish([1, 2, 3]);
+    const one = await fleet.start(1);
+    const others = await fleet.startEach([2, 3]);
+    await fleet.run(4500);
+    await fleet.crash([one]);
+    await fleet.ready([...others, await fleet.start(1)]);
+    expect(fleet.clusterIds).toHaveLength(1);
+  });
+});

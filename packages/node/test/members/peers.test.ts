@@ -1,0 +1,191 @@
+// Nodes with random ids: their identity, their addresses, their options and their warnings.
+
+import { QuorateError, type Transport } from "@quorate/contracts";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { healthOf } from "../../src/index.ts";
+import {
+  addressOf,
+  Fleet,
+  idsOf,
+  type InstanceOptions,
+  NAME,
+  reported,
+  votersOf,
+  YESTERDAY,
+} from "../support/fleet.ts";
+import { hit } from "../support/state-cluster.ts";
+
+let fleet: Fleet;
+beforeEach(() => void (fleet = new Fleet()));
+afterEach(() => fleet.crash());
+
+const ALONE = { peers: undefined, voters: undefined, transport: undefined };
+
+describe("a member without peers", () => {
+  test("makes no transport, ignores formUntil, and keeps its id and its data", async () => {
+    const transport = vi.fn<() => never>();
+    const first = await fleet.start(1, { ...ALONE, transport, formUntil: YESTERDAY });
+    await fleet.settle(first.call.counters.add(hit));
+    await first.close();
+    const second = await fleet.start(1, { ...ALONE, disk: first.disk });
+    expect(await fleet.settle(second.read.counters.get("hits"))).toBe(1);
+    expect(second.id).toBe(first.id);
+    expect((await fleet.start(2, ALONE)).id).not.toBe(first.id);
+    expect(transport).not.toHaveBeenCalled();
+  });
+});
+
+describe("addresses", () => {
+  test("all members restart with each other's addresses and new ones", async () => {
+    const before = await fleet.form();
+    await fleet.settle(before[0].call.counters.add(hit));
+    await fleet.crash();
+    fleet.publish([2, 3, 4]);
+    const restartedAtMs = fleet.clock.now();
+    const after = await Promise.all(
+      before.map(({ number, disk }) => fleet.start(number + 1, { disk, formUntil: YESTERDAY })),
+    );
+    await fleet.ready(after);
+    expect(fleet.clock.now() - restartedAtMs).toBeLessThan(1500);
+    await fleet.run(1000);
+    for (const { addresses, read } of after) {
+      expect(after.map(({ id }) => addresses.of(id)?.peer)).toEqual([2, 3, 4].map(addressOf));
+      expect(await fleet.settle(read.counters.get("hits"))).toBe(1);
+    }
+  });
+
+  test("a member that DNS does not list yet returns at a new address", async () => {
+    const [one] = await fleet.form();
+    await one.close();
+    const moved = await fleet.start(9, { disk: one.disk });
+    await fleet.ready([moved]);
+    expect(moved.addresses.of(moved.id)).toEqual({ peer: addressOf(9) });
+  });
+
+  test("empty instances at the addresses of lost voters inherit no vote", async () => {
+    const founders = await fleet.form();
+    const [one, ...lost] = founders;
+    await fleet.crash(lost);
+    await fleet.startEach([2, 3]);
+    await fleet.run(15_000);
+    expect(one.raft.currentStatus().leaderId).toBeUndefined();
+    expect(votersOf(one)).toEqual(idsOf(founders));
+    expect(reported(one)).toEqual([expect.stringMatching(/NO_LEADER.*reaches 1 of 3 voters/)]);
+    const { problems } = healthOf(one);
+    expect(problems.filter(({ code }) => code === "QUORATE_NO_LEADER")).toHaveLength(1);
+  });
+
+  test("advertise gives every member the addresses for clients", async () => {
+    const advertise = { http: "https://{host}:8100", client: "{host}:8200" };
+    const [one, two] = await fleet.form({ advertise });
+    const expected = { peer: addressOf(2), http: "https://10.0.0.2:8100", client: "10.0.0.2:8200" };
+    expect(one.addresses.of(two.id)).toEqual(expected);
+    expect(two.addresses.of(two.id)).toEqual(expected);
+  });
+
+  test("the option address replaces the address that a node finds", async () => {
+    fleet.publish([1]);
+    const one = await fleet.start(1, { voters: 1, address: "one.example:9000" });
+    await fleet.ready([one]);
+    const { records } = one.raft.currentStatus().configuration;
+    expect(records?.[0]?.address).toContain("one.example:9000");
+  });
+
+  test.each<[InstanceOptions, string]>([
+    [{}, "[::]:7100"],
+    [{ peers: ["a:7", "b:7"] }, "[::]:7"],
+    [{ peers: ["a:7", "b:8"], listen: 8 }, "[::]:8"],
+    [{ peers: "_app._tcp.internal", address: "a:9" }, "[::]:9"],
+    [{ listen: "127.0.0.2:7100" }, "127.0.0.2:7100"],
+  ])("with %j, the transport listens on %s", async (options, expected) => {
+    const transport = vi.fn<() => Transport>(() => fleet.transport(1));
+    await fleet.start(1, { ...options, transport });
+    expect(transport).toHaveBeenCalledWith(expected);
+  });
+
+  test("an idle cluster makes two lookups a minute on each node, and no handshake", async () => {
+    await fleet.form();
+    await fleet.run(5000);
+    Object.assign(fleet.counts, { hellos: 0, lookups: 0, handshakes: 0 });
+    await fleet.run(60_000);
+    expect(fleet.counts).toMatchObject({ lookups: 6, handshakes: 0 });
+    // A question and an answer on each link, for the new generation of each store.
+    expect(fleet.counts.hellos).toBeLessThanOrEqual(12);
+  });
+});
+
+describe("warnings", () => {
+  test("a name without addresses is reported once", async () => {
+    const one = await fleet.start(1);
+    await fleet.run(20_000);
+    expect(reported(one)).toEqual([expect.stringContaining(`${NAME} does not resolve`)]);
+  });
+
+  test("a refused handshake is reported, and not the missing permission", async () => {
+    fleet.publish([1, 2]);
+    const inner = fleet.transport(1);
+    const refusal = new QuorateError({ code: "QUORATE_TLS_FAILED", message: "another secret" });
+    const discovery = {
+      resolve: async () => [addressOf(2)],
+      identify: () => Promise.reject(refusal),
+    };
+    const one = await fleet.start(1, { transport: { ...inner, discovery }, formUntil: YESTERDAY });
+    await fleet.run(20_000);
+    expect(reported(one)).toEqual([
+      expect.stringMatching(/10.0.0.2:7100 fails \(another secret\).*same secret/),
+    ]);
+  });
+
+  test("two clusters under one name report each other, and both run on", async () => {
+    await fleet.form();
+    fleet.publish([4, 5, 6, 7]);
+    const second = await fleet.startEach([4, 5, 6, 7], { voters: 4 });
+    await fleet.ready(second);
+    fleet.publish([1, 2, 3, 4, 5, 6, 7]);
+    await fleet.run(35_000);
+    for (const instance of fleet.instances) {
+      expect(reported(instance).join()).toContain("QUORATE_CLUSTER_MISMATCH");
+      expect(instance.raft.currentStatus().state).toBe("running");
+    }
+  });
+
+  test("an instance on the volume of another cluster stops", async () => {
+    const staging = await fleet.start(9, ALONE);
+    await fleet.ready([staging]);
+    await staging.close();
+    await fleet.form();
+    fleet.publish([1, 2, 3, 4]);
+    const wrong = await fleet.start(4, { disk: staging.disk });
+    await fleet.run(3000);
+    expect(wrong.signal.reason).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
+  });
+});
+
+describe("options", () => {
+  test.each<[InstanceOptions, string]>([
+    [{ peers: "app.internal" }, "peers"],
+    [{ peers: "a:1,b:1" }, "peers"],
+    [{ peers: [] }, "peers"],
+    [{ voters: undefined }, "peers requires the option voters"],
+    [{ id: "a", members: { a: "a:1" } }, "peers cannot be combined with id and members"],
+    [{ ...ALONE, id: "a" }, "members is missing"],
+    [{ transport: undefined }, "transport"],
+    [{ peers: "_app._tcp.internal" }, "peers has no single port"],
+    [{ peers: ["a:1", "a:2"] }, "peers has no single port"],
+    [{ listen: 0 }, "listen"],
+    [{ address: "10.0.0.1" }, "address"],
+    [{ advertise: { http: "{host}:80" } }, "advertise.http"],
+  ])("%j is refused", async (options, text) => {
+    await expect(fleet.start(1, options)).rejects.toMatchObject({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: expect.stringContaining(text),
+    });
+  });
+
+  test("a transport without discovery is refused, and closed", async () => {
+    const transport = fleet.network.transport("a");
+    const close = vi.spyOn(transport, "close");
+    await expect(fleet.start(1, { transport })).rejects.toThrow(/cannot find nodes.*NATS/);
+    expect(close).toHaveBeenCalled();
+  });
+});

@@ -1,0 +1,178 @@
+// Instances of `startNode` with `peers`, in virtual time on a network in memory. Instance number n
+// listens at 10.0.0.n:7100.
+
+import type { Message, Transport } from "@quorate/contracts";
+import {
+  memoryDisk,
+  type MemoryDisk,
+  memoryLogStorage,
+  memoryNetwork,
+  type MemoryNetwork,
+  memorySnapshotStore,
+} from "@quorate/memory";
+import { type NodeEvent, startNode, type StartNodeOptions } from "../../src/index.ts";
+import { WALL_START } from "./site.ts";
+import { counters, type Node } from "./state-cluster.ts";
+import { VirtualClock } from "./virtual-clock.ts";
+
+export type InstanceOptions = Partial<StartNodeOptions<{ readonly counters: typeof counters }>> & {
+  readonly disk?: MemoryDisk;
+  /** The addresses that DNS returns to this instance alone. */
+  readonly sees?: () => readonly number[];
+};
+
+export type Instance = Node & {
+  readonly number: number;
+  readonly disk: MemoryDisk;
+  readonly events: readonly NodeEvent[];
+};
+
+export const NAME = "app.internal:7100";
+/** Allows forming during the whole test. */
+export const TODAY = "2027-01-15T12:00Z";
+export const YESTERDAY = "2027-01-14T12:00Z";
+
+export function addressOf(number: number): string {
+  return `10.0.0.${number}:7100`;
+}
+
+export class Fleet {
+  readonly clock = new VirtualClock();
+  readonly network: MemoryNetwork = memoryNetwork();
+  readonly instances: Instance[] = [];
+  readonly counts = { hellos: 0, lookups: 0, handshakes: 0 };
+  /** A message is dropped if this returns true. */
+  isLost: (message: Message) => boolean = () => false;
+  #seed: number;
+
+  constructor(seed = 1) {
+    this.#seed = seed;
+  }
+
+  /** Sets the answer of DNS. */
+  publish(numbers: readonly number[]): void {
+    this.network.dns.set(NAME, numbers.map(addressOf));
+  }
+
+  /** Defaults: an empty disk, the DNS name, three voters and the permission to form. */
+  async start(number: number, options: InstanceOptions = {}): Promise<Instance> {
+    const { disk = memoryDisk(), sees, ...others } = options;
+    const events: NodeEvent[] = [];
+    const node = await startNode({
+      cluster: "app",
+      peers: NAME,
+      voters: 3,
+      formUntil: TODAY,
+      state: { counters },
+      storage: memoryLogStorage(disk),
+      snapshots: { store: memorySnapshotStore(disk) },
+      transport: () => this.transport(number, sees),
+      closeTimeoutMs: 0,
+      onEvent: (event) => events.push(event),
+      clock: this.clock,
+      wallClock: () => Date.parse(WALL_START) + this.clock.now(),
+      random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
+      ...others,
+    });
+    const instance = Object.assign(node, { number, disk, events });
+    this.instances.push(instance);
+    return instance;
+  }
+
+  async startEach(numbers: readonly number[], options?: InstanceOptions): Promise<Instance[]> {
+    const started: Instance[] = [];
+    for (const number of numbers) started.push(await this.start(number, options));
+    return started;
+  }
+
+  /** Publishes and starts the instances 1, 2 and 3, and waits until they are ready. */
+  async form(options?: InstanceOptions): Promise<[Instance, Instance, Instance]> {
+    this.publish([1, 2, 3]);
+    const one = await this.start(1, options);
+    const two = await this.start(2, options);
+    const three = await this.start(3, options);
+    await this.ready([one, two, three]);
+    return [one, two, three];
+  }
+
+  async ready(instances: readonly Node[]): Promise<void> {
+    await this.settle(Promise.all(instances.map((instance) => instance.ready())));
+  }
+
+  /** Cuts all links between the two groups. */
+  partition(one: readonly number[], other: readonly number[]): void {
+    for (const from of one.map(addressOf)) {
+      for (const to of other.map(addressOf)) {
+        this.network.cut({ from, to });
+        this.network.cut({ from: to, to: from });
+      }
+    }
+  }
+
+  /** The ids of all clusters that an instance has had data of. */
+  get clusterIds(): readonly string[] {
+    return [...new Set(this.instances.flatMap(({ raft }) => raft.clusterId ?? []))];
+  }
+
+  async run(ms: number): Promise<void> {
+    for (let passedMs = 0; passedMs < ms; passedMs += 10) await this.clock.jump(10);
+  }
+
+  /** Lets time pass until the condition holds, for at most 60 s. */
+  async until(holds: () => boolean): Promise<void> {
+    for (let step = 0; !holds() && step < 6000; step += 1) await this.run(10);
+    if (holds()) return;
+    const explanations = this.instances.map(({ raft }) => raft.explain());
+    throw new Error(`not reached within 60 s:\n${explanations.join("\n")}`);
+  }
+
+  async settle<T>(promise: Promise<T>): Promise<T> {
+    let isSettled = false;
+    const note = () => void (isSettled = true);
+    promise.then(note, note);
+    await this.until(() => isSettled);
+    return promise;
+  }
+
+  /** Stops instances without a hand-over. */
+  async crash(instances: readonly Node[] = this.instances): Promise<void> {
+    await Promise.all(instances.map((instance) => instance.close()));
+  }
+
+  transport(number: number, sees?: InstanceOptions["sees"]): Transport {
+    const { counts } = this;
+    const inner = this.network.listen(addressOf(number));
+    return {
+      ...inner,
+      discovery: {
+        resolve: async (name) => {
+          counts.lookups += 1;
+          return sees?.().map(addressOf) ?? inner.discovery.resolve(name);
+        },
+        identify: (address) => {
+          counts.handshakes += 1;
+          return inner.discovery.identify(address);
+        },
+      },
+      send: (message) => {
+        if (message.type === "hello") counts.hellos += 1;
+        if (!this.isLost(message)) inner.send(message);
+      },
+    };
+  }
+}
+
+/** Returns the warnings that an instance has reported, each with its hint. */
+export function reported({ events }: Pick<Instance, "events">): readonly string[] {
+  return events.flatMap((event) =>
+    event.type === "nodeWarning" ? `${event.code}: ${event.detail}. ${event.hint}` : [],
+  );
+}
+
+export function votersOf({ raft }: Node): readonly string[] {
+  return raft.currentStatus().configuration.voters.toSorted();
+}
+
+export function idsOf(instances: readonly Node[]): readonly string[] {
+  return instances.map(({ id }) => id).toSorted();
+}
