@@ -1,24 +1,47 @@
-// Runs the conformance suite, which every adapter of this kind must pass.
+// Runs the conformance suites, which every log storage and every snapshot store must pass.
+// Tests that need more than this setup, such as crashes, are reported as skipped, with the reason.
 
-import { mkdtemp, rm } from "node:fs/promises";
+import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
-import { storageConformance } from "@quorate/contracts/conformance";
-import { journalLogStorage } from "../src/index.ts";
+import { snapshotStoreConformance, storageConformance } from "@quorate/contracts/conformance";
+import { journal } from "../src/index.ts";
 
-const directory = await mkdtemp(join(tmpdir(), "journal-"));
-after(() => rm(directory, { recursive: true }));
-let journals = 0;
+const root = await mkdtemp(join(tmpdir(), "journal-"));
+after(() => rm(root, { recursive: true }));
+const newLocation = () => mkdtemp(join(root, "server-"));
+const cannotLock = "it is short: give each node a directory of its own";
 
 storageConformance(
   { describe, test },
   {
     name: "journalLogStorage",
-    newLocation: () => join(directory, `${(journals += 1)}.journal`),
-    open: journalLogStorage,
+    newLocation,
+    open: (directory) => journal(directory).storage,
     supports: { durable: true },
-    // Laws that need more than this, such as crashes and damaged files, are reported as skipped, with the reason.
-    cannotLock: "it is short: give each node a file of its own",
+    cannotLock,
+  },
+);
+
+snapshotStoreConformance(
+  { describe, test },
+  {
+    name: "journalSnapshotStore",
+    newLocation,
+    open: (directory) => journal(directory).snapshots.store,
+    isDurable: true,
+    cannotLock,
+    // Lets the suite damage the file.
+    files: {
+      list: (directory) => readdir(directory),
+      read: async (directory, name) => new Uint8Array(await readFile(join(directory, name))),
+      write: (directory, name, bytes) => writeFile(join(directory, name), bytes),
+      async copy(directory) {
+        const copy = await newLocation();
+        await cp(directory, copy, { recursive: true });
+        return copy;
+      },
+    },
   },
 );

@@ -1,0 +1,43 @@
+// Reads and replaces whole files, so that a crash leaves the old content or the new one.
+
+import { fdatasync } from "node:fs";
+import { mkdir, open, readFile, rename } from "node:fs/promises";
+import { dirname } from "node:path";
+import { promisify } from "node:util";
+import { crc32 } from "@quorate/contracts/adapter-kit";
+
+// Unlike `FileHandle.datasync`, this also works with Yarn's Plug'n'Play.
+export const sync = promisify(fdatasync);
+
+/** Resolves when the new content is durable. Creates the directory if it is missing. */
+export async function replaceFile(path: string, content: string | Uint8Array): Promise<void> {
+  await mkdir(dirname(path), { recursive: true });
+  const file = await open(`${path}.new`, "w", 0o600);
+  try {
+    await file.writeFile(content);
+    await sync(file.fd);
+  } finally {
+    await file.close();
+  }
+  await rename(`${path}.new`, path);
+  // Without this sync, a loss of power can undo the rename.
+  const directory = await open(dirname(path));
+  try {
+    await sync(directory.fd);
+  } finally {
+    await directory.close();
+  }
+}
+
+export function readIfPresent(path: string): Promise<Buffer | undefined> {
+  return readFile(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === "ENOENT") return undefined;
+    throw error;
+  });
+}
+
+/** Returns the CRC-32 as eight hexadecimal digits. */
+export function checksumOf(content: string | Uint8Array): string {
+  const bytes = typeof content === "string" ? Buffer.from(content) : content;
+  return crc32(bytes).toString(16).padStart(8, "0");
+}

@@ -1,0 +1,63 @@
+// A snapshot store that is one file: a checksum, a line of JSON, and the content. It holds whole
+// snapshots in memory. The adapter kit adds the order of calls, validation and errors.
+
+import { rm } from "node:fs/promises";
+import { type ChecksummedSnapshot, QuorateError } from "@quorate/contracts";
+import type { SnapshotReader, SnapshotStore } from "@quorate/contracts";
+import { createSnapshotStore, type SnapshotDraft } from "@quorate/contracts/adapter-kit";
+import { checksumOf, readIfPresent, replaceFile } from "./disk.ts";
+
+type Snapshot = { readonly stored: ChecksummedSnapshot; readonly content: Uint8Array };
+
+const CHECKSUM_BYTES = 8;
+
+/** Keeps one server's latest snapshot in the file at `path`. */
+export function journalSnapshotStore(path: string): SnapshotStore {
+  return createSnapshotStore(path, async () => {
+    // A crash may have left an unfinished snapshot.
+    await rm(`${path}.new`, { force: true });
+    const found = await readSnapshot(path);
+    return {
+      found: found?.stored,
+      begin: async () => draftOf(path),
+      async open() {
+        const latest = await readSnapshot(path);
+        return latest && readerOf(latest);
+      },
+    };
+  });
+}
+
+function draftOf(path: string): SnapshotDraft {
+  const blocks: Uint8Array[] = [];
+  return {
+    append: async (block) => void blocks.push(block),
+    async install(stored) {
+      const body = Buffer.concat([Buffer.from(`${JSON.stringify(stored)}\n`), ...blocks]);
+      await replaceFile(path, Buffer.concat([Buffer.from(checksumOf(body)), body]));
+    },
+    discard: async () => void blocks.splice(0),
+  };
+}
+
+/** The reader has its own copy, so it stays readable when a newer snapshot replaces the file. */
+function readerOf({ stored, content }: Snapshot): SnapshotReader {
+  return {
+    snapshot: stored,
+    read: async (offsetBytes, lengthBytes) => content.slice(offsetBytes, offsetBytes + lengthBytes),
+    close: async () => undefined,
+  };
+}
+
+async function readSnapshot(path: string): Promise<Snapshot | undefined> {
+  const file = await readIfPresent(path);
+  if (file === undefined) return undefined;
+  const body = file.subarray(CHECKSUM_BYTES);
+  if (file.toString("latin1", 0, CHECKSUM_BYTES) !== checksumOf(body)) {
+    const message = `The snapshot in ${path} does not match its checksum.`;
+    throw new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message });
+  }
+  const lineEnd = body.indexOf("\n");
+  const stored: ChecksummedSnapshot = JSON.parse(body.toString("utf8", 0, lineEnd));
+  return { stored, content: new Uint8Array(body.subarray(lineEnd + 1)) };
+}
