@@ -489,27 +489,21 @@ importers:
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../codec-msgpack
-      '@quorate/node':
+      '@quorate/demo':
         specifier: workspace:^
-        version: link:../node
-      '@quorate/server':
-        specifier: workspace:^
-        version: link:../server
-      '@quorate/state':
-        specifier: workspace:^
-        version: link:../state
-      '@quorate/storage-file':
-        specifier: workspace:^
-        version: link:../storage-file
-      '@quorate/transport-tcp':
-        specifier: workspace:^
-        version: link:../transport-tcp
+        version: link:../../apps/demo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      quorate:
+        specifier: workspace:^
+        version: link:../quorate
       typescript:
         specifier: 'catalog:'
         version: 7.0.2
+      valibot:
+        specifier: 'catalog:'
+        version: 1.5.0(typescript@7.0.2)
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
@@ -612,6 +606,58 @@ importers:
         specifier: workspace:^
         version: link:../state
     devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
+
+  packages/quorate:
+    dependencies:
+      '@quorate/client':
+        specifier: workspace:^
+        version: link:../client
+      '@quorate/codec-msgpack':
+        specifier: workspace:^
+        version: link:../codec-msgpack
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../contracts
+      '@quorate/locks':
+        specifier: workspace:^
+        version: link:../locks
+      '@quorate/node':
+        specifier: workspace:^
+        version: link:../node
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../server
+      '@quorate/state':
+        specifier: workspace:^
+        version: link:../state
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../storage-file
+      '@quorate/transport-tcp':
+        specifier: workspace:^
+        version: link:../transport-tcp
+    devDependencies:
+      '@quorate/codec-json':
+        specifier: workspace:^
+        version: link:../codec-json
+      '@quorate/demo':
+        specifier: workspace:^
+        version: link:../../apps/demo
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
+      '@quorate/storage-sqlite':
+        specifier: workspace:^
+        version: link:../storage-sqlite
+      '@quorate/transport-nats':
+        specifier: workspace:^
+        version: link:../transport-nats
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

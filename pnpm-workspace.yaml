@@ -47,7 +47,7 @@ catalog:
   "@prometheus-io/client": 0.16.1
   dockerfile-utils: 0.16.3
   dns-packet: 5.6.1
-  '@types/dns-packet': 5.6.5
+  "@types/dns-packet": 5.6.5
 catalogMode: strict
 cleanupUnusedCatalogs: true
 

@@ -31,6 +31,11 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "An argument of a call has the wrong type",
     "Correct the argument in the message. The call had no effect.",
   ),
+  QUORATE_RUNS_ALONE: permanent(
+    "An instance with a secret runs alone",
+    "In a cluster, set peers, and empty the data directories of all instances but one. " +
+      "On a laptop, unset the secret.",
+  ),
   QUORATE_TIMEOUTS_UNSAFE: permanent(
     "The timeouts are not valid",
     "Use the values in the message.",

@@ -2,4 +2,6 @@
 // release.
 
 export { CurrentWatches, type WatchPatience } from "./current-watches.ts";
+export { printProblem } from "./events.ts";
+export { optionNames } from "./option-names.ts";
 export { ReplicatedState } from "./replicated-state.ts";

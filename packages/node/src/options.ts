@@ -88,7 +88,7 @@ export const configurationShape: shape.Shape = object<Configuration>({
 });
 
 /** Types alone: bounds, and which values go together, are checked by the core. */
-const raft = object<api.RaftTuning>({
+export const raftFields: Readonly<Record<keyof api.RaftTuning, shape.Shape>> = {
   electionTimeoutMs: optional(
     is("[minimum, maximum] in milliseconds", (value) => Array.isArray(value) && value.length === 2),
   ),
@@ -101,16 +101,18 @@ const raft = object<api.RaftTuning>({
   leaseReads: optional(flag),
   maxClockDrift: optional(is("a share from 0 to below 1", (value) => typeof value === "number")),
   readmission: optional(oneOf("automatic", "manual")),
-});
+};
+const raft = object(raftFields);
 
-const limits = object<api.NodeLimits>({
+export const limitFields: Readonly<Record<keyof api.NodeLimits, shape.Shape>> = {
   maxCommandBytes: count,
   maxUncommittedBytes: count,
   maxPendingReads: count,
   maxInflightMessages: count,
   maxInflightBytes: count,
   maxPromotionLag: count,
-});
+};
+const limits = object(limitFields);
 
 export const transportShape: shape.Shape = port(
   "a transport",

@@ -1,6 +1,7 @@
 // New projects install all packages from the local registry, one project for each package manager, and run the first example of
 // every README and every command.
 import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { publishedPackages, root } from "../../checks/src/workspace.ts";
@@ -86,6 +87,9 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
     await check(`${manager.name}: three processes of the locks' README elect one`, () =>
       runLocksExample(rehearsal, manager),
     );
+    await check(`${manager.name}: the README's ten lines run a job in three processes`, () =>
+      runTenLines(rehearsal, manager),
+    );
     await check(
       `${manager.name}: the demo starts, kills the leader and loses nothing`,
       async () => {
@@ -100,6 +104,9 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
       forAll(["file", "sqlite"], (storage) => runService(manager, project, storage)),
     );
   }
+  await check("an empty folder needs only quorate, also for a worker thread", () =>
+    runWithQuorateAlone(rehearsal),
+  );
   await check("the commands in the service's README run three nodes", async () =>
     runServiceExample(await install(rehearsal, npm)),
   );
@@ -178,6 +185,49 @@ async function runLocksExample(rehearsal: Rehearsal, manager: Manager): Promise<
   await Promise.race(["a", "b", "c"].map((id) => instances.use(launch(id)).printed(" works ")));
 }
 
+/** The repository's README begins with a program that does not end by itself. */
+async function runTenLines(rehearsal: Rehearsal, manager: Manager): Promise<void> {
+  const project = await install(rehearsal, manager);
+  const readme = readText(rehearsal.checkout, "README.md");
+  writeFiles(project.cwd, { "job.mjs": /^```js\n([^]*?)^```/m.exec(readme)?.[1] ?? "" });
+  const addresses = [await freeAddress(), await freeAddress(), await freeAddress()];
+  const shared = {
+    ...project.env,
+    PEERS: addresses.join(),
+    SECRET: randomBytes(32).toString("hex"),
+  };
+  await using instances = new AsyncDisposableStack();
+  const reports = addresses.map((address, position) => {
+    const env = { ...shared, LISTEN: address, DATA: `job-${position}` };
+    const instance = start([...manager.node, "job.mjs"], { ...project, env, deadlineMs: 120_000 });
+    return instances.use(instance).printed(" runs the report ");
+  });
+  await Promise.race(reports);
+}
+
+/** With pnpm, a project cannot import the dependencies of its dependencies. */
+async function runWithQuorateAlone(rehearsal: Rehearsal): Promise<void> {
+  const cwd = join(rehearsal.projects, "quorate-alone");
+  writeFiles(cwd, {
+    "package.json": { private: true },
+    ".npmrc": npmSettings(rehearsal),
+    "pnpm-workspace.yaml": `minimumReleaseAge: 0\ncacheDir: ${cwd}/cache\n`,
+    "app.mjs": `import { locks, start } from "quorate";
+      const node = await start({ state: { locks: locks.state }, worker: true });
+      console.log((await locks(node).acquire("import")).name);
+      await node.close();`,
+  });
+  await run(["pnpm", "add", specifierOf(rehearsal, "quorate")], { cwd });
+  assert.match(await run([...node, "app.mjs"], { cwd, deadlineMs: 120_000 }), /^import$/m);
+}
+
+/** Only a scope can have a registry of its own. A package without one is named by its address. */
+export function specifierOf({ checkout, registry }: Rehearsal, name: string): string {
+  if (name.startsWith("@")) return name;
+  const found = publishedPackages(checkout).find(({ manifest }) => manifest.name === name);
+  return `${name}@${registry}${name}/-/${name}-${found?.manifest.version}.tgz`;
+}
+
 /** Fails unless the project and all its packages use one copy of each package, in the latest version. */
 export async function assertVersions(rehearsal: Rehearsal, manager: Manager): Promise<void> {
   const output = await run(
@@ -223,9 +273,8 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
       enableTelemetry: false,
     },
   });
-  // Only a scope can have a registry of its own. A package without one is named by its address there.
-  const wanted = publishedPackages(checkout).map(({ manifest: { name, version } }) =>
-    name.startsWith("@") ? name : `${name}@${registry}${name}/-/${name}-${version}.tgz`,
+  const wanted = publishedPackages(checkout).map(({ manifest }) =>
+    specifierOf(rehearsal, manifest.name),
   );
   await run([...manager.add, ...wanted], project);
   if (manager === npm) await compile(checkout, cwd);
@@ -270,5 +319,5 @@ async function compile(checkout: string, cwd: string): Promise<void> {
 export function compileProblems({ exitCode, output }: Ended): readonly string[] {
   const errors = output.split(/\n(?! )/).filter((text) => text.includes("error TS"));
   if (exitCode !== 0 && errors.length === 0) return [`the compiler did not run: ${output}`];
-  return errors.filter((text) => !/^node_modules\/(?!@quorate)/.test(text));
+  return errors.filter((text) => !/^node_modules\/(?!@quorate|quorate\/)/.test(text));
 }

@@ -43,10 +43,24 @@ const table: Readonly<Record<string, Arrows>> = {
     testsMayImport: ["certificates", "locks", "memory"],
     outsideLibraries: 5,
   },
+  "packages/quorate": {
+    mayImport: [
+      "client",
+      "codec-msgpack",
+      "contracts",
+      "locks",
+      "node",
+      "server",
+      "state",
+      "storage-file",
+      "transport-tcp",
+    ],
+    testsMayImport: ["codec-json", "demo", "memory", "storage-sqlite", "transport-nats"],
+  },
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {
     mayImport: ["contracts"],
-    testsMayImport: ["codec-msgpack", "node", "server", "state", "storage-file", "transport-tcp"],
+    testsMayImport: ["codec-msgpack", "demo", "quorate"],
   },
   "packages/simulator": {
     mayImport: ["core", "contracts", "node", "memory", "state"],

@@ -83,12 +83,17 @@ type Export = {
   readonly entry: string;
   readonly name: string;
   readonly arity: number;
+  readonly value: unknown;
   call(list: unknown[]): unknown;
 };
 
 // Only Quorate's own typed code calls the exports of an entry point named `internal`.
 const forUsers = entryPoints().filter(({ entry }) => !entry.endsWith("/internal"));
-const all = (await Promise.all(forUsers.map(exportsOf))).flat();
+const exported = (await Promise.all(forUsers.map(exportsOf))).flat();
+// The package `quorate` exports functions of the others again. They are called under their first name.
+const isOfOther = ({ entry }: Export) => !/^quorate\b/.test(entry);
+const ofOthers = new Set(exported.filter(isOfOther).map(({ value }) => value));
+const all = exported.filter((each) => isOfOther(each) || !ofOthers.has(each.value));
 const excepted = exceptions.flatMap(({ names }) => names);
 
 // Some functions take "text" for a path.
@@ -137,7 +142,7 @@ async function exportsOf({
       const call = (list: unknown[]): unknown =>
         isClass ? Reflect.construct(value, list) : Reflect.apply(value, owner, list);
       return [
-        { entry, name, arity: value.length, call },
+        { entry, name, arity: value.length, value, call },
         ...(isClass ? functionsOf(value, `${name}.`) : []),
       ];
     });

@@ -73,10 +73,10 @@ const absent = is(
   "absent with the option worker, because the worker thread cannot call it",
   (value) => value === undefined,
 );
-const workerFields = object<WorkerOptions>({
+export const workerFields: Readonly<Record<keyof WorkerOptions, shape.Shape>> = {
   hangMs: optional(wholeNumber({ from: 1 })),
   maxHeapBytes: optional(wholeNumber({ from: 16 * 2 ** 20 })),
-});
+};
 const adapter: shape.Shape = (value, path) => notAnObject(value, path) ?? moduleAt(0)(value, path);
 /** The type check of a group of options, and the check that a port can copy it. */
 const copied =
@@ -87,7 +87,7 @@ const copied =
 const workerNodeOptions = object({
   ...startFields,
   worker: (value: unknown, path: string) =>
-    value === true ? undefined : workerFields(value, path),
+    value === true ? undefined : object(workerFields)(value, path),
   storage: adapter,
   transport: optional(adapter),
   advertise: copied(peersFields.advertise),

@@ -8,6 +8,8 @@ import type { Findings, Package, Repository } from "../repository.ts";
 import { packageName } from "../source.ts";
 
 const scope = "@quorate/";
+/** `npm install quorate` and `npm create quorate` require names without a scope. */
+const unscoped = ["quorate", "create-quorate"];
 const nodeRange = ">=22.12";
 /** Tools that every package may use to build and test itself, and independent implementations to compare results with. */
 const testTools =
@@ -17,9 +19,9 @@ const neverImported = /^(@types\/.+|vitest)$/;
 
 /** Manifests declare only the dependencies that the design allows; development dependencies count. */
 export function* manifestArrows({ packages }: Repository): Findings {
-  const all = packages.map(({ manifest }) => manifest.name.slice(scope.length));
+  const all = packages.map(({ manifest }) => shortName(manifest.name));
   const forbidden = (names: readonly string[], allowed: readonly string[]) =>
-    names.filter((name) => name.startsWith(scope) && !allowed.includes(name.slice(scope.length)));
+    names.filter((name) => isOwn(name) && !allowed.includes(shortName(name)));
   for (const { folder, manifest, about } of packages) {
     const arrows = arrowsOf(folder, all);
     if (arrows === undefined) {
@@ -34,7 +36,7 @@ export function* manifestArrows({ packages }: Repository): Findings {
       Object.keys(manifest.devDependencies ?? {}),
     ];
     const inTests = [...mayImport, ...testsMayImport];
-    const outside = used.filter((name) => !name.startsWith(scope));
+    const outside = used.filter((name) => !isOwn(name));
     for (const name of forbidden(used, mayImport))
       yield about(
         name,
@@ -52,11 +54,7 @@ export function* manifestArrows({ packages }: Repository): Findings {
       );
     if (outsideLibraries > 1) continue;
     for (const name of usedByTests) {
-      if (
-        !name.startsWith(scope) &&
-        !testTools.test(name) &&
-        ![...outside, ...bundles].includes(name)
-      )
+      if (!isOwn(name) && !testTools.test(name) && ![...outside, ...bundles].includes(name))
         yield about(name, `the tests of ${folder} need only the test tools: remove ${name}`);
     }
   }
@@ -174,9 +172,8 @@ export function* manifests({ published, files }: Repository): Findings {
       dependencies = {},
       scripts = {},
     } = manifest;
-    // `npm create quorate` requires a name without a scope.
-    const name =
-      folder === "packages/create-quorate" ? "create-quorate" : scope + folder.split("/")[1];
+    const [, folderName = ""] = folder.split("/");
+    const name = unscoped.includes(folderName) ? folderName : scope + folderName;
     const expectations: Record<string, boolean> = {
       [`the name is ${name}`]: manifest.name === name,
       '"type" is "module"': type === "module",
@@ -222,6 +219,14 @@ export function* places({ files, packages }: Repository): Findings {
         message: "only a package's entry is called index: name the file after the idea in it",
       };
   }
+}
+
+function isOwn(name: string): boolean {
+  return name.startsWith(scope) || unscoped.includes(name);
+}
+
+function shortName(name: string): string {
+  return name.replace(scope, "");
 }
 
 function runtimeDependencies({

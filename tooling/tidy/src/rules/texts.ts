@@ -46,7 +46,7 @@ export function* firstScreen({ published, files }: Repository): Findings {
     const installed = (readme.match(/npm install [^\n`#]+/g) ?? []).flatMap((command) =>
       command.split(" "),
     );
-    for (const name of new Set(example?.match(/(?<=from ")@quorate\/[\w-]+/g))) {
+    for (const name of new Set(example?.match(/(?<=from ")(@quorate\/[\w-]+|quorate\b)/g))) {
       if (!installed.includes(name)) yield { path, message: `add ${name} to the install command` };
     }
   }

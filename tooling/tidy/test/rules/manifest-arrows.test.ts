@@ -30,7 +30,7 @@ test.each([
   ["packages/core", { dependencies: ["left-pad"] }],
   ["packages/core", { devDependencies: ["left-pad"] }],
   ["packages/contracts", { dependencies: ["@quorate/node"] }],
-  ["packages/node", { dependencies: ["@quorate/memory"] }],
+  ["packages/node", { dependencies: ["@quorate/storage-file"] }],
   ["packages/node", { devDependencies: ["@quorate/storage-file"] }],
   ["packages/storage-file", { dependencies: ["@quorate/memory"] }],
   ["packages/storage-file", { devDependencies: ["@quorate/node"] }],

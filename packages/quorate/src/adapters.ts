@@ -1,0 +1,44 @@
+// Chooses the stores and the transport: those in the options, or files and TCP with msgpack.
+
+import { existsSync } from "node:fs";
+import { msgpackCodec } from "@quorate/codec-msgpack";
+import { type Codec, QuorateError } from "@quorate/contracts";
+import type { AdapterModule } from "@quorate/node";
+import { files } from "@quorate/storage-file";
+import { tcp } from "@quorate/transport-tcp";
+import type { OwnOptions } from "./options.ts";
+import type * as workerAdapters from "./worker-adapters.ts";
+
+export function storesOf(options: OwnOptions): Pick<OwnOptions, "storage" | "snapshots"> {
+  const { data = "./data", snapshots, ephemeral, worker } = options;
+  if (ephemeral) return { snapshots };
+  const stores = options.storage ?? (worker ? inWorker("files", data) : files(data));
+  if (!("storage" in stores)) return { storage: stores, snapshots };
+  return { storage: stores.storage, snapshots: { ...stores.snapshots, ...snapshots } };
+}
+
+export function transportOf({
+  transport,
+  codec,
+  secret,
+  worker,
+}: OwnOptions): OwnOptions["transport"] {
+  if (transport !== undefined) return transport;
+  const protection = secret === undefined ? {} : { secret };
+  if (worker) return inWorker("tcp", { ...protection, codec: codec ?? inWorker("msgpackCodec") });
+  // `tcp` rejects anything but a codec.
+  return tcp({ ...protection, codec: (codec as Codec | undefined) ?? msgpackCodec() });
+}
+
+function inWorker(name: keyof typeof workerAdapters, options?: unknown): AdapterModule {
+  // A bundle for CommonJS has no URL, and one for ES modules has that of the bundle.
+  const meta: { readonly url?: string } = import.meta;
+  const url = meta.url ?? "";
+  const module = url.replace(/\/adapters\.([jt]s)(\?.*)?$/, "/worker-adapters.$1");
+  if (module !== url && existsSync(new URL(module))) return { module, export: name, options };
+  throw new QuorateError({
+    code: "QUORATE_WORKER_MISSING",
+    message: "the files of the worker thread are missing, probably because of a bundler",
+    hint: "keep the package external, as with --external:quorate of esbuild, or remove worker",
+  });
+}

@@ -1,0 +1,150 @@
+// Rejects wrong and contradictory options of `start`, before it creates a file or opens a port.
+
+import { QuorateError } from "@quorate/contracts";
+import { check, shape } from "@quorate/contracts/adapter-kit";
+import { optionNames } from "@quorate/node/internal";
+import type { OwnOptions } from "./options.ts";
+import { addressesOf, isLoopback } from "./place.ts";
+
+const { anyObject, flag, is, listOf, optional, text, wholeNumber } = shape;
+
+const textOrList: shape.Shape = (value, path) =>
+  (Array.isArray(value) ? listOf(text) : text)(value, path);
+
+/** `startNode` checks the contents of objects. */
+const ownShapes: Readonly<Record<keyof OwnOptions, shape.Shape>> = {
+  cluster: text,
+  data: text,
+  peers: textOrList,
+  voters: wholeNumber({ from: 1 }),
+  // Its own check does not quote the value.
+  secret: () => undefined,
+  listen: (value, path) => (typeof value === "number" ? undefined : text(value, path)),
+  address: text,
+  formUntil: text,
+  ephemeral: flag,
+  id: text,
+  members: anyObject,
+  worker: is("true, false or an object", (value) => ["boolean", "object"].includes(typeof value)),
+  storage: anyObject,
+  snapshots: anyObject,
+  transport: is("a transport or a function", (value) => Object(value) === value),
+  codec: anyObject,
+};
+
+/** Pairs of options that exclude each other. */
+const conflicts: readonly {
+  readonly options: readonly [keyof OwnOptions, keyof OwnOptions];
+  readonly cause: string;
+  readonly hint: string;
+}[] = [
+  {
+    options: ["data", "ephemeral"],
+    cause: "an ephemeral node writes no files",
+    hint: "remove ephemeral if the data must survive; otherwise remove data",
+  },
+  {
+    options: ["storage", "ephemeral"],
+    cause: "an ephemeral node keeps its log in memory",
+    hint: "remove ephemeral if the data must survive; otherwise remove storage",
+  },
+  {
+    options: ["formUntil", "ephemeral"],
+    cause: "ephemeral nodes may always form a cluster",
+    hint: "remove ephemeral if the data must survive; otherwise remove formUntil",
+  },
+  {
+    options: ["data", "storage"],
+    cause: "storage replaces the files in data",
+    hint: "remove data, and pass the directory to your storage",
+  },
+  {
+    options: ["secret", "transport"],
+    cause: "the secret protects only TCP, which transport replaces",
+    hint: "remove secret. Pass it to tcp({ secret }), or protect NATS with the broker's accounts",
+  },
+  {
+    options: ["codec", "transport"],
+    cause: "a transport has its own codec",
+    hint: "remove codec, and pass it to your transport",
+  },
+  {
+    options: ["peers", "members"],
+    cause: "instances either find each other, or have fixed names",
+    hint: "remove members and id, or remove peers",
+  },
+  {
+    options: ["peers", "id"],
+    cause: "with peers, the id is random and stored with the data",
+    hint: "remove id, or replace peers with members",
+  },
+];
+
+const NEW_SECRET = "create one with `openssl rand -base64 32`, and give it to all instances";
+
+/** Throws `QUORATE_OPTIONS_INVALID` with the first mistake and its remedy. */
+export function checkOptions(options: OwnOptions): void {
+  check(shape.object({}), { name: "", value: options, hint: "call start({ state })" });
+  const { names, groups } = optionNames();
+  checkKeys(options, [...Object.keys(ownShapes), ...names], "");
+  for (const [group, known] of Object.entries(groups)) {
+    checkKeys(Reflect.get(options, group), known, `${group}.`);
+  }
+  for (const [name, expected] of Object.entries(ownShapes)) {
+    const value: unknown = Reflect.get(options, name);
+    check(optional(expected), { name, value, hint: hintFor(name, value) });
+  }
+  const isSet = (name: keyof OwnOptions) => options[name] !== undefined && options[name] !== false;
+  for (const { options: pair, cause, hint } of conflicts) {
+    if (!pair.every(isSet)) continue;
+    throw invalid(pair[0], `${pair.join(" and ")} exclude each other: ${cause}`, hint);
+  }
+  if (isSet("id") !== isSet("members")) {
+    const hint = "set both, or remove them and set peers";
+    throw invalid("id", "id and members need each other: id names one of the members", hint);
+  }
+  checkSecret(options);
+}
+
+/** A misspelled option would be ignored: `peer` for `peers` would start one cluster for each. */
+function checkKeys(group: unknown, known: readonly string[], prefix: string): void {
+  if (typeof group !== "object" || group === null) return;
+  const unknown = Object.keys(group).find((key) => !known.includes(key));
+  if (unknown === undefined) return;
+  const hint = `use one of ${[...new Set(known)].toSorted().join(", ")}`;
+  throw invalid(prefix + unknown, `start has no option ${prefix}${unknown}`, hint);
+}
+
+/** The environment has only strings, and a variable that is set without a value is empty. */
+function hintFor(name: string, value: unknown): string {
+  if (value === "") return "give its environment variable a value, or unset the variable";
+  if (typeof value !== "string") return "correct this option of start";
+  if (name === "voters") return "convert the string: voters: Number(process.env.VOTERS ?? 3)";
+  if (name === "members") return "parse the string, or pass addresses without names as peers";
+  if (name === "storage") return "pass a directory as the option data";
+  const isFlag = name === "ephemeral" || name === "worker";
+  return isFlag ? `compare the string: ${name}: value === "true"` : "pass an adapter, not its name";
+}
+
+function checkSecret(options: OwnOptions): void {
+  const { secret, transport } = options;
+  const addresses = addressesOf(options);
+  if (optional(textOrList)(secret, "secret") !== undefined) {
+    throw invalid("secret", "secret must be a string or strings that are not empty", NEW_SECRET);
+  }
+  if (addresses.length === 0 || transport !== undefined || secret !== undefined) return;
+  if ("secret" in options) {
+    const message = "secret is undefined, probably because its environment variable is not set";
+    throw invalid("secret", message, NEW_SECRET);
+  }
+  const exposed = addresses.find((address) => !isLoopback(address));
+  if (exposed === undefined) return;
+  const message =
+    `${exposed} is not a loopback address, and the option secret is missing: ` +
+    "every program in that network could read and change the data";
+  throw invalid("secret", message, NEW_SECRET);
+}
+
+function invalid(option: string, message: string, hint: string): QuorateError {
+  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details: { option } });
+}

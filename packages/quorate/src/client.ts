@@ -1,0 +1,4 @@
+// Calls a replicated state from another program. This entry point also runs in browsers.
+
+export * from "@quorate/client";
+export * from "./state.ts";

@@ -1,0 +1,3 @@
+// Runs the jobs of croner on one instance.
+
+export * from "@quorate/locks/croner";

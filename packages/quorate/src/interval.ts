@@ -1,0 +1,3 @@
+// Runs the jobs of `setInterval` on one instance.
+
+export * from "@quorate/locks/interval";

@@ -1,0 +1,3 @@
+// Runs the jobs of node-cron on one instance.
+
+export * from "@quorate/locks/node-cron";

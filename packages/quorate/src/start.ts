@@ -1,0 +1,65 @@
+// Starts a member with the usual adapters, alone or in a cluster.
+
+import { errorCatalogue } from "@quorate/contracts";
+import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
+import { printProblem } from "@quorate/node/internal";
+import type { State } from "@quorate/state";
+import { storesOf, transportOf } from "./adapters.ts";
+import { checkOptions } from "./check-options.ts";
+import type { StartOptions } from "./options.ts";
+import { listenOf, splitList } from "./place.ts";
+
+/**
+ * Starts a member of a cluster, by default with files in `./data`, TCP and msgpack. Without `peers`
+ * and `members` it runs alone and opens no port, and its data can later grow into a cluster.
+ *
+ * Resolves before the cluster has a leader: see `ready()`. Rejects with `QUORATE_OPTIONS_INVALID`
+ * for an unknown, wrong or contradictory option, and otherwise like `startNode`.
+ *
+ * @example
+ * const { PEERS: peers, SECRET: secret, FORM_UNTIL: formUntil } = process.env;
+ * await using node = await start({ state: { counters }, peers, secret, formUntil });
+ * await node.ready();
+ * const hits = await node.call.counters.add({ name: "hits", by: 1 });
+ */
+export async function start<S extends State>(options: StartOptions<S>): Promise<StateNode<S>> {
+  checkOptions(options);
+  const { cluster = "quorate", data: _data, secret: _secret, codec: _codec, ...others } = options;
+  const isAlone = options.peers === undefined && options.members === undefined;
+  const place = isAlone ? alone : inCluster(options);
+  const composed = { ...others, cluster, ...place, ...storesOf(options) };
+  // The variants of its options depend on `worker` and `ephemeral`. `startNode` checks them.
+  const node = await startNode(composed as StartNodeOptions<S>);
+  if (isAlone) warnIfMeantForCluster(node, options);
+  return node;
+}
+
+/** The same file runs on a laptop and in a cluster, so these options are ignored on the laptop. */
+const alone = {
+  voters: undefined,
+  listen: undefined,
+  address: undefined,
+  formUntil: undefined,
+  transport: undefined,
+};
+
+function inCluster<S extends State>(options: StartOptions<S>) {
+  const { peers, voters = 3 } = options;
+  const network = { transport: transportOf(options), listen: listenOf(options) };
+  return peers === undefined ? network : { ...network, peers: splitList(peers), voters };
+}
+
+/** If a deploy forgets the variable for `peers`, each instance runs every job. */
+function warnIfMeantForCluster<S extends State>(
+  node: StateNode<S>,
+  options: StartOptions<S>,
+): void {
+  const { secret, onEvent = printProblem } = options;
+  if (secret === undefined) return;
+  const code = "QUORATE_RUNS_ALONE";
+  const detail = "this instance has a secret but no peers, so it shares no state and no locks";
+  const hint = errorCatalogue[code]?.hint ?? "";
+  const warning = { type: "nodeWarning", code, detail, hint } as const;
+  node.monitor.onEvent(warning);
+  onEvent(warning);
+}

@@ -1,0 +1,28 @@
+// Each entry point loads only what its users need.
+
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+
+/** Returns the URLs of all modules that an import loads, in a new process. */
+function modulesOf(specifier: string): readonly string[] {
+  const program = `
+    import { registerHooks } from "node:module";
+    registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
+    await import("${specifier}");`;
+  const flags = ["--conditions=quorate-source", "--input-type=module", "--eval", program];
+  const cwd = join(import.meta.dirname, "..");
+  return execFileSync(process.execPath, flags, { cwd, encoding: "utf8" }).trim().split("\n");
+}
+
+test("the main entry point loads no HTTP server and no scheduler", () => {
+  const modules = modulesOf("quorate");
+  expect(modules).toContainEqual(expect.stringContaining("/packages/node/"));
+  expect(modules.filter((url) => /\/packages\/server\/|hono|cron|nestjs/.test(url))).toEqual([]);
+});
+
+test("the entry point for browsers loads no module of Node and no member", () => {
+  const modules = modulesOf("quorate/client");
+  expect(modules).toContainEqual(expect.stringContaining("/quorate/src/state.ts"));
+  expect(modules.filter((url) => /^node:|\/packages\/node\//.test(url))).toEqual([]);
+});

@@ -1,0 +1,77 @@
+// Every wrong or contradictory option of `start` gets an error with its cause and its remedy.
+
+import { readdirSync } from "node:fs";
+import { inspect } from "node:util";
+import { jsonCodec } from "@quorate/codec-json";
+import { memoryLogStorage } from "@quorate/memory";
+import { natsTransport } from "@quorate/transport-nats";
+import { beforeEach, expect, test } from "vitest";
+import { locks, start } from "../src/index.ts";
+import { newFolder } from "./processes.ts";
+
+const secret = Buffer.alloc(32, "0123456789abcdefghijklmnopqrstuv").toString("base64");
+const peers = "app.internal:7100";
+const named = { id: "a", members: { a: "10.0.0.1:7100" } };
+const nats = () => natsTransport({ servers: ["nats://127.0.0.1:1"], codec: jsonCodec() });
+const startWith = (options: object) => start({ state: { locks: locks.state }, ...options });
+
+beforeEach(() => {
+  const before = process.cwd();
+  process.chdir(newFolder());
+  return () => process.chdir(before);
+});
+
+test.each<[object, RegExp, RegExp]>([
+  [{ peer: peers }, /no option peer$/, /peers/],
+  [{ peer: undefined }, /no option peer$/, /peers/],
+  [{ raft: { heartbeat: 5 } }, /no option raft.heartbeat$/, /heartbeatMs/],
+  [{ limits: { maxBytes: 5 } }, /no option limits.maxBytes$/, /maxCommandBytes/],
+  [{ snapshots: { every: 5 } }, /no option snapshots.every$/, /everyEntries/],
+  [{ worker: { hang: 5 } }, /no option worker.hang$/, /hangMs/],
+  [{ peers, secret: undefined }, /secret is undefined.*environment/, /openssl rand/],
+  [{ peers: "127.0.0.1:1,127.0.0.1:2", secret: undefined }, /secret is undefined/, /openssl/],
+  [{ peers, secret: "" }, /secret.*not empty/, /openssl rand/],
+  [{ peers, secret: [secret, undefined] }, /secret.*not empty/, /openssl rand/],
+  [{ peers, secret: null }, /secret must be/, /openssl rand/],
+  [{ peers, secret: "hunter2" }, /secret must be 32 random bytes.*openssl rand/, /password/],
+  [{ peers }, /app.internal:7100 is not a loopback address/, /openssl rand/],
+  [{ peers: "127.0.0.1:1, 10.0.0.2:1" }, /^10.0.0.2:1 is not a loopback/, /openssl rand/],
+  [{ peers: ["127.0.0.1:1"], listen: "0.0.0.0:1" }, /0.0.0.0:1 is not a loopback/, /openssl/],
+  [named, /10.0.0.1:7100 is not a loopback/, /openssl rand/],
+  [{ peers: "" }, /peers must be a string that is not empty/, /environment variable/],
+  [{ peers: [], secret }, /peers/, /./],
+  [{ peers: "app.internal", secret }, /peers must be host:port/, /correct/],
+  [{ data: "" }, /data must be a string that is not empty/, /environment variable/],
+  [{ voters: "3" }, /voters must be a whole number.*"3"/, /Number\(/],
+  [{ voters: Number(undefined) }, /voters must be a whole number.*NaN/, /./],
+  [{ closeTimeoutMs: "500" }, /closeTimeoutMs must be a number.*"500"/, /./],
+  [{ ephemeral: "false" }, /ephemeral must be true or false/, /=== "true"/],
+  [{ worker: "true" }, /worker must be true, false or an object/, /=== "true"/],
+  [{ storage: "./data" }, /storage must be an object/, /option data/],
+  [{ codec: "json" }, /codec must be an object/, /adapter/],
+  [{ peers, secret, formUntil: "tomorrow" }, /formUntil must be a date/, /./],
+  [{ data: "d", ephemeral: true }, /data and ephemeral exclude/, /remove data/],
+  [{ storage: memoryLogStorage(), ephemeral: true }, /storage and ephemeral/, /remove storage/],
+  [{ formUntil: "2027-01-15T12:00Z", ephemeral: true }, /formUntil and ephemeral/, /remove/],
+  [{ worker: true, ephemeral: true }, /worker.*ephemeral/, /remove/],
+  [{ data: "d", storage: memoryLogStorage() }, /data and storage/, /remove data/],
+  [{ ...named, secret, transport: nats() }, /secret and transport/, /NATS.*accounts/],
+  [{ ...named, codec: jsonCodec(), transport: nats() }, /codec and transport/, /remove codec/],
+  [{ peers, transport: nats() }, /peers/, /members/],
+  [{ ...named, peers, secret }, /peers and members/, /remove/],
+  [{ id: "a", peers, secret }, /peers and id/, /remove id/],
+  [{ id: "a" }, /id and members need each other/, /set both/],
+  [{ worker: true, storage: memoryLogStorage() }, /storage must be \{ module/, /worker/],
+])("the options %o are rejected, and no file is written", async (options, message, hint) => {
+  await expect(startWith(options)).rejects.toMatchObject({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: expect.stringMatching(message),
+    hint: expect.stringMatching(hint),
+  });
+  expect(readdirSync(".")).toEqual([]);
+});
+
+test("an error about the secret does not contain it", async () => {
+  const error = await startWith({ peers, secret: "hunter2" }).catch((thrown: unknown) => thrown);
+  expect(inspect(error, { depth: 9 })).not.toContain("hunter2");
+});

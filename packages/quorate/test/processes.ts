@@ -1,0 +1,45 @@
+// Runs programs in an empty folder that has installed only this package.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { onTestFinished } from "vitest";
+
+/** Returns a folder that is removed at the end of the test. */
+export function newFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-start-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+/** `lines` collects the output of all instances. */
+export function newProject(program: string) {
+  const folder = newFolder();
+  mkdirSync(join(folder, "node_modules"));
+  symlinkSync(join(import.meta.dirname, ".."), join(folder, "node_modules/quorate"));
+  writeFileSync(join(folder, "app.mjs"), program);
+  const lines: string[] = [];
+  const launch = (variables: Readonly<Record<string, string | undefined>> = {}) => {
+    const env = { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"], ...variables };
+    const flags = ["--conditions=quorate-source", "app.mjs"];
+    const child = spawn(process.execPath, flags, { cwd: folder, env });
+    const exitCode = once(child, "close").then(() => child.exitCode);
+    const own: string[] = [];
+    for (const input of [child.stdout, child.stderr]) {
+      createInterface({ input }).on("line", (line) => {
+        lines.push(line);
+        own.push(line);
+      });
+    }
+    const stop = (signal: NodeJS.Signals) => {
+      child.kill(signal);
+      return exitCode;
+    };
+    onTestFinished(async () => void (await stop("SIGKILL")));
+    return { lines: own, exitCode, stop };
+  };
+  return { folder, lines, launch };
+}

@@ -1,0 +1,128 @@
+// `start` composes a node: alone or in a cluster, with the default adapters or with others.
+
+import { randomBytes } from "node:crypto";
+import { readdirSync } from "node:fs";
+import { jsonCodec } from "@quorate/codec-json";
+import { findFreePorts } from "@quorate/demo/ports";
+import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { sqlite } from "@quorate/storage-sqlite";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { defineState, type NodeEvent, start, type StartOptions, table } from "../src/index.ts";
+import { newFolder } from "./processes.ts";
+
+const hits = defineState({
+  tables: { counts: table<number>("counts") },
+  commands: {
+    add({ counts }, by: number) {
+      counts.set("hits", (counts.get("hits") ?? 0) + by);
+      return counts.get("hits");
+    },
+  },
+  queries: {},
+});
+const state = { hits };
+const secret = randomBytes(32).toString("base64");
+type Options = Omit<StartOptions<typeof state>, "state">;
+
+async function member(options: Options) {
+  const node = await start({ state, closeTimeoutMs: 0, ...options });
+  onTestFinished(() => node.close());
+  return node;
+}
+
+/** Starts a node, counts one hit, takes a snapshot and stops. */
+async function countOnce(options: Options) {
+  await using node = await member(options);
+  await node.ready();
+  const count = await node.call.hits.add(1);
+  return { count, hasSnapshot: (await node.takeSnapshot()) !== undefined };
+}
+
+async function threeAddresses() {
+  return (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
+}
+
+/** Starts members together, and returns the counts of one call at each. */
+async function countAtEach(members: readonly Options[]) {
+  const nodes = await Promise.all(members.map(member));
+  await Promise.all(nodes.map((node) => node.ready()));
+  const counts = [];
+  for (const node of nodes) counts.push(await node.call.hits.add(1));
+  return counts;
+}
+
+test.each<[string, (directory: string) => Options]>([
+  ["files", (data) => ({ data })],
+  ["files in a worker thread", (data) => ({ data, worker: true })],
+  ["SQLite", (directory) => ({ storage: sqlite(directory) })],
+])("a node alone keeps its data and its snapshots in %s", async (_name, optionsIn) => {
+  const directory = newFolder();
+  await countOnce(optionsIn(directory));
+  expect(await countOnce(optionsIn(directory))).toEqual({ count: 2, hasSnapshot: true });
+});
+
+test("a node alone accepts a log storage without a snapshot store", async () => {
+  const node = await member({ storage: memoryLogStorage(), onEvent: () => {} });
+  expect(await node.call.hits.add(1)).toBe(1);
+});
+
+test("without peers, the options of a cluster open no port, and only a secret causes a warning", async () => {
+  const events: NodeEvent[] = [];
+  const place = {
+    peers: undefined,
+    voters: 3,
+    listen: "0.0.0.0:1",
+    formUntil: "2000-01-01T00:00Z",
+  };
+  const onEvent = (event: NodeEvent) => void events.push(event);
+  const warnings = () => events.filter(({ type }) => type === "nodeWarning");
+
+  await countOnce({ ...place, data: newFolder(), secret: undefined, onEvent });
+  expect(warnings()).toEqual([]);
+  await countOnce({ ...place, data: newFolder(), secret, onEvent });
+  expect(warnings()).toMatchObject([{ code: "QUORATE_RUNS_ALONE" }]);
+});
+
+test.each<[string, () => Options]>([
+  ["without a secret on loopback", () => ({ data: newFolder() })],
+  ["in worker threads", () => ({ data: newFolder(), secret, worker: true })],
+  [
+    "with two secrets",
+    () => ({ data: newFolder(), secret: `${secret},${randomBytes(32).toString("hex")}` }),
+  ],
+  ["without disks", () => ({ ephemeral: true, secret })],
+])("three instances find each other %s", async (_name, more) => {
+  const peers = await threeAddresses();
+  const members = peers.map((listen) => ({ peers: peers.join(), listen, ...more() }));
+  expect(await countAtEach(members)).toEqual([1, 2, 3]);
+});
+
+test("a port from the environment is sufficient as the address to listen at", async () => {
+  const peers = await threeAddresses();
+  const members = peers.map((peer) => ({ peers, listen: peer.split(":")[1], data: newFolder() }));
+  expect(await countAtEach(members)).toEqual([1, 2, 3]);
+});
+
+test("an ephemeral node writes no file", async () => {
+  const before = readdirSync(".");
+  await countOnce({ ephemeral: true });
+  expect(readdirSync(".")).toEqual(before);
+});
+
+test("named members use the codec of the options", async () => {
+  const [a = "", b = "", c = ""] = await threeAddresses();
+  const json = jsonCodec();
+  const encode = vi.fn<typeof json.encode>((envelope) => json.encode(envelope));
+  const shared = { members: { a, b, c }, secret, codec: { ...json, encode } };
+  const members = ["a", "b", "c"].map((id) => ({ ...shared, id, data: newFolder() }));
+  expect(await countAtEach(members)).toEqual([1, 2, 3]);
+  expect(encode).toHaveBeenCalled();
+});
+
+test("named members use the transport of the options", async () => {
+  const network = memoryNetwork();
+  const members = { a: "a", b: "b", c: "c" };
+  const placeOf = (id: string) => ({ id, members, transport: network.transport(id) });
+  const all = Object.keys(members).map((id) => ({ ...placeOf(id), data: newFolder() }));
+  expect(await countAtEach(all)).toEqual([1, 2, 3]);
+});
