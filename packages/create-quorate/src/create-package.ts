@@ -7,7 +7,7 @@ import { QuorateError } from "@quorate/contracts";
 /** The description of each template, by its folder in `templates`. */
 export const templates: Readonly<Record<string, string>> = {
   app: "A service whose state is replicated with Quorate.",
-  storage: "A log storage for Quorate.",
+  storage: "A log storage and a snapshot store for Quorate.",
   transport: "A transport for Quorate.",
   codec: "A codec for Quorate.",
 };
@@ -23,6 +23,7 @@ type File = { readonly path: string; readonly text: string };
 const ownFolder = join(import.meta.dirname, "..");
 /** Templates store these files under other names, so that npm and the compiler do not apply them to this package. */
 const renamedFiles: Readonly<Record<string, string>> = {
+  dockerignore: ".dockerignore",
   gitignore: ".gitignore",
   "workflow.yml": ".github/workflows/ci.yml",
   "tsconfig.template.json": "tsconfig.json",
@@ -93,7 +94,9 @@ function manifestOf(template: string, files: readonly File[]): object {
 }
 
 function importsOf(files: readonly File[]): readonly string[] {
-  return files.flatMap(({ text }) => text.match(/(?<=from ")@quorate\/[\w-]+/g) ?? []);
+  return files.flatMap(
+    ({ text }) => text.match(/(?<=from ")(@quorate\/[\w-]+|\w+(?=["/]))/g) ?? [],
+  );
 }
 
 /** Returns the versions with which the templates were tested: those in the manifest of this package. */

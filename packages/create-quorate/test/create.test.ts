@@ -19,9 +19,9 @@ const read = (path: string) => readFileSync(join(cwd, path), "utf8");
 
 test("without arguments it creates an application", () => {
   expect(create().stdout).toContain("cd my-quorate-app");
-  expect(Object.keys(JSON.parse(read("my-quorate-app/package.json")).dependencies)).toContain(
-    "@quorate/node",
-  );
+  const { dependencies } = JSON.parse(read("my-quorate-app/package.json"));
+  expect(Object.keys(dependencies)).toEqual(["quorate", "valibot"]);
+  expect(read("my-quorate-app/.dockerignore")).toContain(".env");
   expect(read("my-quorate-app/.gitignore")).toContain("node_modules");
 });
 
@@ -47,9 +47,9 @@ test.each([
 });
 
 test.each([
-  ["app", /^# pass 2$/, 0],
+  ["app", /^# pass 3$/, 0],
   ["codec", /^# pass \d\d+$/, 0],
-  ["storage", /^# pass 7\d$/, 7],
+  ["storage", /^# pass 11\d$/, 11],
   ["transport", /^# pass 2\d$/, 1],
 ])(
   "the template %s passes every test of its suite that applies to it",

@@ -9,7 +9,7 @@ export const readers: Readonly<Record<string, readonly string[]>> = {
     "apps/counter/README.md",
     "packages/node/README.md",
   ],
-  "apps/counter/test/deploy/files.test.ts": ["deploy/"],
+  "apps/counter/test/deploy/files.test.ts": ["deploy/", "packages/create-quorate/templates/app/"],
   "apps/counter/test/monitoring/metrics.test.ts": ["deploy/monitoring/", "docs/monitoring.md"],
   "apps/counter/test/operator-day.test.ts": [
     "apps/counter/ACCESS.md",

@@ -5,7 +5,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { run, start } from "../../programs/src/processes.ts";
 import { check, forAll } from "./checks.ts";
-import { npmSettings } from "./install.ts";
+import { npmSettings, specifierOf } from "./install.ts";
 import { assertPublint, download } from "./contents.ts";
 import { freeAddress, type Rehearsal, writeFiles } from "./rehearsal.ts";
 import { checkThirdParty } from "./third-party.ts";
@@ -40,7 +40,8 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
       async () => {
         const cwd = join(projects, template);
         writeFiles(cwd, { ".npmrc": npmSettings(rehearsal) });
-        await run(["npm", "install"], { cwd });
+        const unscoped = template === "app" ? ["--no-save", specifierOf(rehearsal, "quorate")] : [];
+        await run(["npm", "install", ...unscoped], { cwd });
         writeFiles(cwd, { ".npmrc": "" });
         // Publishing runs the build and the tests.
         assert.match(
@@ -60,15 +61,10 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
 }
 
 async function tryApplication(cwd: string): Promise<void> {
-  const http = `http://${await freeAddress()}`;
-  writeFiles(cwd, { "members.json": { a: { peer: await freeAddress(), http } } });
-  await using member = start(["npm", "start", "a"], { cwd });
-  await member.printed("a is ready");
+  const http = new URL(`http://${await freeAddress()}`);
+  await using instance = start(["npm", "start"], { cwd, env: { PORT: http.port } });
+  await instance.printed("ready");
   const body = JSON.stringify({ seat: "12", guest: "Ada" });
-  const response = await fetch(`${http}/v1/call/seats/book`, {
-    method: "POST",
-    headers: { "content-type": "application/json" },
-    body,
-  });
-  assert.match(await response.text(), /"answer":"12"/);
+  const response = await fetch(new URL("/bookings", http), { method: "POST", body });
+  assert.deepEqual(await response.json(), { seat: "12" });
 }

@@ -47,6 +47,10 @@ async function shell(folder: string, line: string): Promise<string> {
 
 beforeAll(async () => {
   cpSync(new URL("../../../../deploy", import.meta.url), copy, { recursive: true });
+  // The application of `npm create quorate` has such files too, and the tools are expensive.
+  const template = new URL("../../../../packages/create-quorate/templates/app", import.meta.url);
+  cpSync(template, join(copy, "app"), { recursive: true });
+  await shell("app", /```sh\n(echo "SECRET[^`]+)```/.exec(read("app/README.md"))?.[1] ?? "false");
   for (const [, folder = "", lines = ""] of read("README.md").matchAll(
     /```sh\ncd (\w+)\n([^`]+)\n```/g,
   )) {
@@ -66,8 +70,8 @@ test.each([
   expect(output).toBe(`The configuration is valid for ${id}.\n${forming}`);
 });
 
-test("the linter accepts the Dockerfile", () => {
-  expect(validate(read("Dockerfile"))).toEqual([]);
+test.each(["Dockerfile", "app/Dockerfile"])("the linter accepts %s", (file) => {
+  expect(validate(read(file))).toEqual([]);
 });
 
 test.runIf(process.platform === "linux")(
@@ -124,12 +128,21 @@ describe.each(installers.filter((path) => path !== undefined))(
       expect(mounted.filter((file) => !existsSync(file))).toEqual([]);
     });
 
+    test("Compose accepts the application's file, with the variables of its README", async () => {
+      const model = await tool("docker-compose", `-f ${copy}/app/compose.yaml config`);
+      expect(model.match(/^ {6}FORM_UNTIL: "?\d{4}-/gm)).toHaveLength(3);
+    });
+
     test("an API server of Kubernetes accepts the manifests without a warning", async () => {
       const kubectl = await startKubernetes();
       const output = await kubectl(
         `apply --validate=strict --warnings-as-errors -k ${copy}/kubernetes`,
       );
       expect(output).toContain("statefulset.apps/quorate created");
+      const ofApplication = await kubectl(
+        `apply --validate=strict --warnings-as-errors -f ${copy}/app/kubernetes.yaml`,
+      );
+      expect(ofApplication).toContain("statefulset.apps/seats created");
     });
   },
 );

@@ -1,19 +1,25 @@
 // The replicated state. A command can run several times, and only one run takes effect. So it must
 // change nothing but its tables.
 
-import { defineState, refusal, table } from "@quorate/state";
+import { checked, defineState, refusal, table } from "quorate";
+import * as v from "valibot";
+
+// Types do not protect a command from the input of other programs. `checked` does.
+const booking = v.strictObject({
+  seat: v.pipe(v.string(), v.regex(/^[\dA-Z]{1,8}$/, "must be 1 to 8 digits or capital letters")),
+  guest: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(100)),
+});
 
 const seats = defineState({
   tables: { guests: table<string>("guests") },
   commands: {
-    book({ guests }, { seat, guest }: { seat: string; guest: string }) {
-      if (guests.get(seat) !== undefined) return refusal("SEAT_TAKEN", { seat });
+    book: checked(booking, ({ guests }, { seat, guest }) => {
+      if (guests.has(seat)) return refusal("SEAT_TAKEN", { seat });
       guests.set(seat, guest);
       return seat;
-    },
+    }),
   },
   queries: { guest: ({ guests }, seat: string) => guests.get(seat) },
 });
 
-/** Other programs call it through `connect<typeof state>` of `@quorate/client`. */
 export const state = { seats };

@@ -1,34 +1,50 @@
-// Starts one of the members in members.json, with its data in files and an HTTP port: `npm start a`.
+// Starts one instance. Without PEERS it runs alone. The README lists the variables.
 
-import { readFileSync } from "node:fs";
-import { msgpackCodec } from "@quorate/codec-msgpack";
-import { startNode } from "@quorate/node";
-import { serve } from "@quorate/server";
-import { files } from "@quorate/storage-file";
-import { tcp } from "@quorate/transport-tcp";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { isQuorateError, start } from "quorate";
 import { state } from "./index.ts";
+import { routes } from "./routes.ts";
 
-const members: Record<string, { peer: string; http: string }> = JSON.parse(
-  readFileSync("members.json", "utf8"),
-);
-const id = process.argv[2] ?? "";
-const member = members[id];
-if (member === undefined) {
-  console.error(`Usage: npm start ${Object.keys(members).join("|")}`);
-  process.exit(2);
+const { PORT = "8080", HOST = "127.0.0.1", DATA, PEERS, SECRET, LISTEN, FORM_UNTIL } = process.env;
+if (!/^\d{1,5}$/.test(PORT) || Number(PORT) > 65_535) {
+  exitWith(`PORT must be a number from 0 to 65535, not "${PORT}".`);
 }
 
-const transport = tcp({ codec: msgpackCodec() });
-const node = await startNode({
-  cluster: "seats",
-  id,
-  members,
+// `start` checks its options, and its errors name the remedy.
+const node = await start({
   state,
-  transport,
-  ...files(`data/${id}`),
-});
-const service = await serve(node, { http: Number(new URL(member.http).port) });
-console.log(`${id} listens at ${service.url} and waits for a leader`);
-await node.ready();
-for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void service.close());
-console.log(`${id} is ready`);
+  data: DATA,
+  peers: PEERS,
+  secret: SECRET,
+  listen: LISTEN,
+  formUntil: FORM_UNTIL,
+}).catch(exitWith);
+const server = createServer(routes(node)).listen(Number(PORT), HOST);
+
+// The handlers come before the first wait: a deploy also stops instances that are not ready.
+let isStopping = false;
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void stop());
+// A node that has failed does not recover. The platform starts the process again.
+node.signal.addEventListener("abort", () => isStopping || exitWith(node.signal.reason));
+
+await once(server, "listening").catch(exitWith);
+console.log(`listening at http://${HOST}:${PORT}`);
+await node.ready().then(
+  () => console.log("ready"),
+  (error: unknown) => isStopping || exitWith(error),
+);
+
+async function stop(): Promise<void> {
+  if (isStopping) return;
+  isStopping = true;
+  // Requests in flight need the node, so it closes last. It then hands over leadership and vote.
+  setTimeout(() => server.closeAllConnections(), 3000).unref();
+  await once(server.close(), "close");
+  await node.close();
+}
+
+function exitWith(error: unknown): never {
+  console.error(isQuorateError(error) ? `${error.message}\n${error.hint}` : error);
+  process.exit(1);
+}

@@ -1,0 +1,20 @@
+FROM node:26-slim AS build
+WORKDIR /app
+COPY package.json package-lock.json ./
+RUN npm ci --ignore-scripts
+COPY . .
+RUN npm run build && npm prune --omit=dev --ignore-scripts
+
+FROM node:26-slim
+WORKDIR /app
+COPY --from=build /app/package.json ./
+COPY --from=build /app/node_modules node_modules
+COPY --from=build /app/dist/src dist/src
+RUN install -d -o node -g node -m 0700 /data
+# A number, so that Kubernetes can verify runAsNonRoot.
+USER 1000:1000
+ENV DATA=/data HOST=0.0.0.0 PORT=8080
+# HTTP, and the other instances.
+EXPOSE 8080 7100
+# Node itself must receive SIGTERM, so neither npm nor a shell starts it.
+CMD ["node", "dist/src/main.js"]

@@ -1,0 +1,70 @@
+// The HTTP interface. Every instance answers every request, so any load balancer can stand in front.
+
+import type { IncomingMessage, RequestListener } from "node:http";
+import { isQuorateError, refusalOf, type StateNode } from "quorate";
+import type { state } from "./index.ts";
+
+type Node = StateNode<typeof state>;
+type Answer = { readonly status: number; readonly body: object };
+
+const MAX_BODY_BYTES = 4096;
+const statusOfCode: Readonly<Record<string, number>> = {
+  QUORATE_INPUT_INVALID: 400,
+  QUORATE_DATA_INVALID: 400,
+  QUORATE_COMMAND_FAILED: 500,
+};
+
+export function routes(node: Node): RequestListener {
+  return (request, response) => {
+    const send = ({ status, body }: Answer): void => {
+      response.writeHead(status, { "content-type": "application/json" });
+      response.end(`${JSON.stringify(body)}\n`);
+    };
+    answer(node, request).catch(failure).then(send, console.error);
+  };
+}
+
+async function answer(node: Node, request: IncomingMessage): Promise<Answer> {
+  const [path = ""] = (request.url ?? "").split("?");
+  const route = `${request.method} ${path}`;
+  if (route === "GET /readyz") {
+    await node.ready({ timeoutMs: 1000 });
+    return { status: 200, body: {} };
+  }
+  if (route === "POST /bookings") return book(node, request);
+  if (route.startsWith("GET /bookings/")) {
+    const seat = path.slice("/bookings/".length);
+    const guest = await node.read.seats.guest(seat);
+    if (guest !== undefined) return { status: 200, body: { seat, guest } };
+  }
+  return { status: 404, body: { message: "not found" } };
+}
+
+async function book(node: Node, request: IncomingMessage): Promise<Answer> {
+  const chunks: Buffer[] = [];
+  let sizeBytes = 0;
+  for await (const chunk of request) {
+    sizeBytes += chunk.length;
+    if (sizeBytes <= MAX_BODY_BYTES) chunks.push(chunk);
+  }
+  if (sizeBytes > MAX_BODY_BYTES) {
+    return { status: 413, body: { message: `the body has more than ${MAX_BODY_BYTES} bytes` } };
+  }
+  const seat = await node.call.seats.book(JSON.parse(Buffer.concat(chunks).toString()));
+  return { status: 201, body: { seat } };
+}
+
+function failure(error: unknown): Answer {
+  if (error instanceof SyntaxError) {
+    return { status: 400, body: { message: "the body is not JSON" } };
+  }
+  const refused = refusalOf<typeof state>(error);
+  if (refused !== undefined) return { status: 409, body: refused };
+  if (!isQuorateError(error)) {
+    console.error(error);
+    return { status: 500, body: { message: "see the log of the server" } };
+  }
+  // The outcome "unknown" means that the booking may have taken effect.
+  const { code, message, outcome } = error;
+  return { status: statusOfCode[code] ?? 503, body: { code, message, outcome } };
+}
