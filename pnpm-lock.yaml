@@ -66,6 +66,9 @@ catalogs:
     commander:
       specifier: ^15.1.0
       version: 15.1.0
+    cron:
+      specifier: 4.4.0
+      version: 4.4.0
     croner:
       specifier: 11.2.0
       version: 11.2.0
@@ -568,6 +571,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      cron:
+        specifier: 'catalog:'
+        version: 4.4.0
       croner:
         specifier: 'catalog:'
         version: 11.2.0

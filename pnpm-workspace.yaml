@@ -22,6 +22,7 @@ catalog:
   axe-core: 4.14.1
   close-with-grace: ^2.5.0
   commander: ^15.1.0
+  cron: 4.4.0
   croner: 11.2.0
   fast-check: ^4.10.2
   hono: ^4.13.19

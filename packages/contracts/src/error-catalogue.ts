@@ -439,6 +439,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The lock is no longer held",
     "Stop the work and acquire the lock again. If locks expire often, raise their time to live.",
   ),
+  QUORATE_WAIT_TIMEOUT: retryable(
+    "The lock was not granted in time",
+    "Try again later, or raise waitMs. inspect(name) shows the holder.",
+  ),
   QUORATE_CLOCK_AHEAD: permanent(
     "The due time of a job is in the future",
     "Synchronise the clocks of this machine and of the members.",

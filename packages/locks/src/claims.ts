@@ -3,6 +3,7 @@
 // lock and a position, so the order of the keys is the order of arrival.
 
 import { type ReadableTables, table, type WritableTables } from "@quorate/state";
+import type { ListOptions } from "./inputs.ts";
 
 /** The place of one caller in the queue of a lock. */
 export type Claim = {
@@ -46,6 +47,19 @@ export function queueOf({ lockClaims }: Readable, name: string): StoredClaim[] {
     after = page.next;
   } while (after !== undefined);
   return queue;
+}
+
+/** Returns the first name after `after` that has a claim and begins with `prefix`. */
+export function nextLockName(
+  { lockClaims }: Readable,
+  { prefix = "", after }: ListOptions,
+): string | undefined {
+  const [entry] = lockClaims.page({
+    prefix: JSON.stringify(prefix).slice(0, -1),
+    after: after === undefined ? undefined : prefixOf(after) + "9".repeat(POSITION_DIGITS),
+    limit: 1,
+  }).entries;
+  return entry && String(JSON.parse(entry[0].slice(0, -POSITION_DIGITS - 1)));
 }
 
 /**

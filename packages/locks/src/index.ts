@@ -1,8 +1,11 @@
 // Leader election, locks with fencing tokens, and jobs that run once.
 
-export type { IncompleteRun, Job } from "./jobs.ts";
+export type { Claim } from "./claims.ts";
+export type { ListOptions } from "./inputs.ts";
+export type { FinishedRun, IncompleteRun, Job, JobRules } from "./jobs.ts";
 export type { LocksCaller } from "./lease.ts";
 export { Locks, locks } from "./locks.ts";
-export type { JobOptions, Lock, LockOptions, LocksOptions, RunOptions, Work } from "./locks.ts";
-export type { Claim } from "./claims.ts";
+export type { AcquireOptions, EveryOptions, Lock, LockOptions, LocksOptions } from "./locks.ts";
+export type { JobInfo, JobPage, ListedJob, LockInfo, LockPage } from "./queries.ts";
+export type { JobOptions, JobRun, RunOptions, Work } from "./runner.ts";
 export type { LocksState } from "./state.ts";

@@ -9,6 +9,16 @@ export type ClaimName = { readonly name: string; readonly id: string };
 
 export type ClaimInput = ClaimName & { readonly owner: string; readonly ttlMs: number };
 
+/** Selects a page of locks or jobs. */
+export type ListOptions = {
+  /** Only names that begin with it. Default: all names. */
+  readonly prefix?: string | undefined;
+  /** The `next` of the previous page. */
+  readonly after?: string | undefined;
+  /** The largest number of entries, 1 to 1000. Default 100. */
+  readonly limit?: number | undefined;
+};
+
 const textOf = (maxLength: number) =>
   shape.is(
     `a string of 1 to ${maxLength} characters`,
@@ -21,6 +31,18 @@ export const ttlMs = shape.wholeNumber({ from: 100, to: 24 * 60 * 60 * 1000 });
 export const natural = shape.wholeNumber({ from: 0 });
 export const claimName = { name: text, id: text };
 export const claim = { ...claimName, owner: text, ttlMs };
+export const everyMs = shape.wholeNumber({ from: 100 });
+export const jobRules = {
+  noOverlap: shape.optional(shape.flag),
+  maxAttempts: shape.optional(shape.wholeNumber({ from: 1, to: 100 })),
+  maxRuns: shape.optional(natural),
+  minGapMs: shape.optional(natural),
+};
+export const listOptions = {
+  prefix: shape.optional((value, path) => (value === "" ? undefined : text(value, path))),
+  after: shape.optional(text),
+  limit: shape.optional(shape.wholeNumber({ from: 1, to: 1000 })),
+};
 
 /** Returns the schema of an object with these members. */
 export function schema<T>(members: Parameters<typeof shape.object<T>>[0]): StandardSchema<T> {

@@ -12,7 +12,7 @@ import {
   table,
   type WritableTables,
 } from "@quorate/state";
-import { firstClaim } from "./claims.ts";
+import { firstClaim, firstLiveClaim, remainingMs } from "./claims.ts";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { acquire, type Grant, queueTables, release } from "./queue.ts";
 import { untilOldEnoughMs } from "./young-cluster.ts";
@@ -24,6 +24,26 @@ export type IncompleteRun =
   /** No instance started the due times from `after` (exclusive) to `dueAt` (inclusive). */
   | { readonly reason: "missed"; readonly dueAt: number; readonly after: number };
 
+/** A run whose work has ended while it held its lock. Times are ms since 1970. */
+export type FinishedRun = {
+  readonly dueAt: number;
+  readonly owner: string;
+  /** By the leader's clock. */
+  readonly finishedAt: number;
+  readonly outcome: "succeeded" | "failed";
+};
+
+/** A run that has started and not finished. */
+type Run = {
+  readonly number: number;
+  readonly dueAt: number;
+  readonly owner: string;
+  readonly id: string;
+  /** 1 for the first start of the due time. */
+  readonly attempt: number;
+  readonly manualLock?: string;
+};
+
 /** A row of the table of jobs. Runs have numbers, because a reset takes due times backwards. */
 export type Job = {
   readonly latestDueAt: number;
@@ -31,18 +51,51 @@ export type Job = {
   readonly latestRun: number;
   /** The highest number of a finished run. Its owner has reported all that was found until then. */
   readonly finishedRun: number;
-  readonly running: readonly {
-    readonly number: number;
-    readonly dueAt: number;
-    readonly owner: string;
-    readonly id: string;
-  }[];
+  /** The number of due times that have started since the job has `maxRuns`. */
+  readonly countedRuns: number;
+  readonly running: readonly Run[];
   /** `foundBy` is the number of the run that detected the incomplete run. */
   readonly incomplete: readonly { readonly run: IncompleteRun; readonly foundBy: number }[];
+  readonly lastRun?: FinishedRun;
 };
 
-export type StartInput = ClaimInput & { readonly dueAt: number; readonly previousDueAt: number };
-export type Started = Grant & { readonly incomplete?: readonly IncompleteRun[] };
+/** The rules of a job. Every instance passes them with each due time. */
+export type JobRules = {
+  /** Skips a due time while a run of the job is in progress on any instance. Default false. */
+  readonly noOverlap?: boolean | undefined;
+  /**
+   * An interrupted run starts again until it has started this often, from 1 to 100. A run that
+   * throws is not repeated. Default 1.
+   */
+  readonly maxAttempts?: number | undefined;
+  /** The job starts this many due times in all, on all instances together. Default: no limit. */
+  readonly maxRuns?: number | undefined;
+  /** Skips a due time that follows the latest due time by less than this. Default 0. */
+  readonly minGapMs?: number | undefined;
+};
+
+export type RepeatInput = ClaimInput & JobRules & { readonly dueAt: number };
+export type StartInput = RepeatInput & {
+  readonly previousDueAt: number;
+  /** Set while an instance with a slower clock may still ask for `previousDueAt`. */
+  readonly awaitsPrevious?: boolean | undefined;
+  /** The lock of a run outside the schedule. Such a run ignores the rules, and always starts. */
+  readonly manualLock?: string | undefined;
+};
+export type FinishInput = ClaimName & { readonly hasFailed?: boolean };
+
+export type Started = Grant & {
+  /** Present with the token. */
+  readonly attempt?: number;
+  /** The runs that the caller must report. */
+  readonly incomplete?: readonly IncompleteRun[];
+  /** Present if `noOverlap` has skipped the due time. */
+  readonly overlaps?: true;
+  /** Present if the job has `maxRuns`. */
+  readonly runsLeft?: number;
+  /** The due times of the unfinished runs that may start again. */
+  readonly repeatable?: readonly number[];
+};
 /** The facts of the refusal `QUORATE_JOB_BLOCKED`. */
 export type Blocked = { readonly name: string; readonly latestDueAt: number; readonly now: number };
 
@@ -54,42 +107,66 @@ const MAX_INCOMPLETE = 32;
 const MAX_RUNNING = 32;
 /** The clocks of the instances may be this much ahead of the leader's clock. */
 const MAX_AHEAD_MS = 60_000;
+const AWAIT_PREVIOUS_MS = 100;
 
-export function lockOfRun(name: string, dueAt: number): string {
-  return `${name}@${dueAt}`;
+export function lockOfRun(name: string, run: Pick<StartInput, "dueAt" | "manualLock">): string {
+  return run.manualLock ?? `${name}@${run.dueAt}`;
 }
 
-/**
- * Grants a due time to its first caller, which may repeat the call. Also returns the incomplete
- * runs that the caller must report.
- */
+/** Grants a due time to its first caller, which may repeat the call. */
 export function startRun(tables: Writable, input: StartInput, context: Context): Started {
-  const { name, id, dueAt } = input;
+  const { name, dueAt, maxRuns } = input;
   const { now } = context;
   if (dueAt > now + MAX_AHEAD_MS) throw refusal("QUORATE_CLOCK_AHEAD", { dueAt, now });
   const retryInMs = untilOldEnoughMs(input.ttlMs, context);
   if (retryInMs > 0) return { retryInMs };
-  const known = tables.lockJobs.get(name);
-  if (known !== undefined && isBlocked(known, context)) {
-    const facts: Blocked = { name, latestDueAt: known.latestDueAt, now };
+  const before = tables.lockJobs.get(name) ?? emptyJob(dueAt);
+  if (isBlocked(before, context)) {
+    const facts: Blocked = { name, latestDueAt: before.latestDueAt, now };
     throw refusal("QUORATE_JOB_BLOCKED", facts);
   }
-  const job = known === undefined || dueAt > known.latestDueAt ? addRun(tables, input) : known;
-  if (!job.running.some((run) => run.id === id && run.dueAt === dueAt)) return {};
-  const unreported = job.incomplete.filter(({ foundBy }) => foundBy > job.finishedRun);
-  const grant = acquire(tables, { ...input, name: lockOfRun(name, dueAt), waits: false }, context);
-  return { ...grant, incomplete: unreported.map(({ run }) => run) };
+  const started = decideStart(tables, { job: before, input }, context);
+  const { running, countedRuns } = tables.lockJobs.get(name) ?? before;
+  const repeatable = running.filter((run) => mayRepeat(run, input)).map((run) => run.dueAt);
+  if (maxRuns === undefined) return { ...started, repeatable };
+  return { ...started, repeatable, runsLeft: Math.max(0, maxRuns - countedRuns) };
+}
+
+/**
+ * Grants an interrupted run to its first caller. Lets the caller wait while the run is in progress.
+ * The answer is empty once the run has finished or has used all its attempts.
+ */
+export function repeatRun(tables: Writable, input: RepeatInput, context: Context): Started {
+  const { name, id, owner, dueAt } = input;
+  const job = tables.lockJobs.get(name);
+  const run = job?.running.find((each) => each.dueAt === dueAt && each.manualLock === undefined);
+  if (job === undefined || run === undefined) return {};
+  if (run.id === id) return grantRun(tables, { job, input }, context);
+  if (!mayRepeat(run, input)) return {};
+  for (const other of input.noOverlap === true ? job.running : [run]) {
+    const holder = firstLiveClaim(tables, lockOfRun(name, other));
+    if (holder === undefined) continue;
+    return { retryInMs: remainingMs(tables, holder.key), watchKey: holder.key };
+  }
+  const repeated = { ...run, id, owner, attempt: run.attempt + 1 };
+  const running = job.running.map((each) => (each === run ? repeated : each));
+  return grantRun(tables, { job: { ...job, running }, input }, context);
 }
 
 /** Records the end of a run and releases its lock. */
-export function finishRun(tables: Writable, { name, id }: ClaimName): void {
+export function finishRun(tables: Writable, input: FinishInput, { now }: Context): void {
+  const { name, id } = input;
   const job = tables.lockJobs.get(name);
   const run = job?.running.find((each) => each.id === id);
   if (job === undefined || run === undefined) return;
-  const running = job.running.filter((each) => each !== run);
-  const finishedRun = Math.max(job.finishedRun, run.number);
-  tables.lockJobs.set(name, { ...job, running, finishedRun });
-  release(tables, { name: lockOfRun(name, run.dueAt), id });
+  const outcome = input.hasFailed === true ? "failed" : "succeeded";
+  release(tables, { name: lockOfRun(name, run), id });
+  tables.lockJobs.set(name, {
+    ...job,
+    running: job.running.filter((each) => each !== run),
+    finishedRun: Math.max(job.finishedRun, run.number),
+    lastRun: { dueAt: run.dueAt, owner: run.owner, finishedAt: now, outcome },
+  });
 }
 
 /**
@@ -122,35 +199,103 @@ export function isBlocked({ latestDueAt }: Job, { now }: Context): boolean {
 /** Separates the unfinished runs that still hold their lock from the others. */
 export function runsOf(tables: Readable, name: string, job: Job) {
   const running = job.running.filter(
-    ({ id, dueAt }) => firstClaim(tables, lockOfRun(name, dueAt))?.claim.id === id,
+    (run) => firstClaim(tables, lockOfRun(name, run))?.claim.id === run.id,
   );
-  const interrupted = job.running
-    .filter((run) => !running.includes(run))
-    .map(({ dueAt, owner }): IncompleteRun => ({ reason: "interrupted", dueAt, owner }));
-  return { running, interrupted };
+  return { running, interrupted: job.running.filter((run) => !running.includes(run)) };
 }
 
-function addRun(tables: Writable, { name, id, owner, dueAt, previousDueAt }: StartInput): Job {
-  const before = tables.lockJobs.get(name) ?? emptyJob(dueAt);
-  const { running, interrupted: found } = runsOf(tables, name, before);
-  if (running.length >= MAX_RUNNING) throw refusal("QUORATE_BUSY", { maxRunning: MAX_RUNNING });
-  // After its clock was set back, a scheduler can name a previous due time in the future.
-  if (before.latestDueAt < previousDueAt && previousDueAt < dueAt) {
-    found.push({ reason: "missed", dueAt: previousDueAt, after: before.latestDueAt });
+export function describeInterruption({ dueAt, owner }: Run): IncompleteRun {
+  return { reason: "interrupted", dueAt, owner };
+}
+
+type Request = { readonly job: Job; readonly input: StartInput };
+
+function decideStart(tables: Writable, request: Request, context: Context): Started {
+  const { job, input } = request;
+  const { name, id, dueAt, maxRuns = Number.POSITIVE_INFINITY, minGapMs = 0 } = input;
+  if (job.running.some((run) => run.id === id)) return grantRun(tables, request, context);
+  if (input.manualLock === undefined) {
+    if (dueAt <= job.latestDueAt || job.countedRuns >= maxRuns) return {};
+    if (job.latestRun > 0 && dueAt < job.latestDueAt + minGapMs) return {};
+    const holdsLock = (run: Run) => firstLiveClaim(tables, lockOfRun(name, run)) !== undefined;
+    if (input.noOverlap === true && job.running.some(holdsLock)) {
+      // Without this record, a slower instance could start the due time, or report it as missed.
+      tables.lockJobs.set(name, { ...job, latestDueAt: dueAt });
+      return { overlaps: true };
+    }
+    if (awaitsSlowerClock(request)) return { retryInMs: AWAIT_PREVIOUS_MS };
   }
-  const number = before.latestRun + 1;
-  const incomplete = [...before.incomplete, ...found.map((run) => ({ run, foundBy: number }))];
-  const job = {
+  return grantRun(tables, { job: withNewRun(tables, request), input }, context);
+}
+
+/** Acquires the lock of a run. Stores the job only then, so that no run is recorded in vain. */
+function grantRun(
+  tables: Writable,
+  { job, input }: { readonly job: Job; readonly input: RepeatInput },
+  context: Context,
+): Started {
+  const claim = { ...input, name: lockOfRun(input.name, input), waits: false };
+  const grant = acquire(tables, claim, context);
+  if (grant.token === undefined) return grant;
+  tables.lockJobs.set(input.name, job);
+  const unreported = job.incomplete.filter(({ foundBy }) => foundBy > job.finishedRun);
+  const attempt = job.running.find(({ id }) => id === input.id)?.attempt ?? 1;
+  return { ...grant, attempt, incomplete: unreported.map(({ run }) => run) };
+}
+
+/** Returns the job with a new run, and with the incomplete runs that this run detects. */
+function withNewRun(tables: Readable, { job, input }: Request): Job {
+  const { name, id, owner, dueAt, manualLock } = input;
+  const number = job.latestRun + 1;
+  const run = { number, dueAt, owner, id, attempt: 1 };
+  if (manualLock !== undefined) {
+    return { ...job, latestRun: number, running: append(job.running, { ...run, manualLock }) };
+  }
+  const abandoned = runsOf(tables, name, job).interrupted.filter((each) => !mayRepeat(each, input));
+  const remaining = job.running.filter((each) => !abandoned.includes(each));
+  const found = [...abandoned.map(describeInterruption), ...findMissed({ job, input })];
+  const incomplete = [...job.incomplete, ...found.map((each) => ({ run: each, foundBy: number }))];
+  return {
+    ...job,
     latestDueAt: dueAt,
     latestRun: number,
-    finishedRun: before.finishedRun,
-    running: [...running, { number, dueAt, owner, id }],
+    countedRuns: input.maxRuns === undefined ? 0 : job.countedRuns + 1,
+    running: append(remaining, run),
     incomplete: incomplete.slice(-MAX_INCOMPLETE),
   };
-  tables.lockJobs.set(name, job);
-  return job;
 }
 
-function emptyJob(latestDueAt: number): Job {
-  return { latestDueAt, latestRun: 0, finishedRun: 0, running: [], incomplete: [] };
+function append(running: readonly Run[], run: Run): Run[] {
+  if (running.length >= MAX_RUNNING) throw refusal("QUORATE_BUSY", { maxRunning: MAX_RUNNING });
+  return [...running, run];
+}
+
+function findMissed({ job, input }: Request): IncompleteRun[] {
+  const { dueAt, previousDueAt } = input;
+  // A scheduler that prevents overlap does not ask for the due times during its own run.
+  const busyUntil = input.noOverlap === true ? (job.lastRun?.finishedAt ?? 0) : 0;
+  const after = Math.max(job.latestDueAt, busyUntil);
+  // After its clock was set back, a scheduler can name a previous due time in the future.
+  const isMissed = after < previousDueAt && previousDueAt < dueAt;
+  return isMissed ? [{ reason: "missed", dueAt: previousDueAt, after }] : [];
+}
+
+/**
+ * Returns true if another instance may be about to ask for the previous due time. A start of the
+ * later due time would lose that run. A long gap comes from an outage, not from the clocks.
+ */
+function awaitsSlowerClock(request: Request): boolean {
+  const { job, input } = request;
+  const isShortGap = input.previousDueAt - job.latestDueAt <= MAX_AHEAD_MS;
+  return input.awaitsPrevious === true && isShortGap && findMissed(request).length > 0;
+}
+
+function mayRepeat(run: Run, { maxAttempts = 1 }: JobRules): boolean {
+  return run.manualLock === undefined && run.attempt < maxAttempts;
+}
+
+/** A new job has missed no due time before its first one. */
+function emptyJob(firstDueAt: number): Job {
+  const counts = { latestRun: 0, finishedRun: 0, countedRuns: 0 };
+  return { latestDueAt: firstDueAt - 1, ...counts, running: [], incomplete: [] };
 }

@@ -5,6 +5,7 @@
 
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { Calls, Reads, Watches } from "@quorate/state";
+import type { Activity } from "./activity.ts";
 import type { ClaimInput } from "./inputs.ts";
 import type { Grant, WatchedClaim } from "./queue.ts";
 import type { state } from "./state.ts";
@@ -19,31 +20,26 @@ export type LocksCaller = {
   readonly watch: Watches<State>;
   readonly signal: AbortSignal;
   readonly id?: string;
+  /** Adds work that `close()` awaits. A node passes a signal that aborts when the time is over. */
+  readonly beforeClose?: (hook: (signal?: AbortSignal) => Promise<void>) => unknown;
 };
 
 export type LeaseParts = {
   readonly caller: LocksCaller;
   readonly clock: Clock;
   readonly maxClockDrift: number;
+  readonly owner: string;
+  readonly activity: Activity;
 };
 
+export const DEFAULT_TTL_MS = 10_000;
 const RENEWALS_PER_TTL = 3;
 /** Most locks are released sooner, and need no watch. */
 const WATCH_AFTER_MS = 250;
+/** A free lock is granted even if `waitMs` is shorter than the first call. */
+const MIN_ANSWER_MS = 1000;
 const MIN_PAUSE_MS = 20;
 const MAX_PAUSE_MS = 1000;
-
-const leases = new WeakMap<LocksCaller, Set<Lease>>();
-
-/** Returns the leases of a node or client that have not ended. They end when it is closed. */
-export function leasesOf(caller: LocksCaller): Set<Lease> {
-  const known = leases.get(caller);
-  if (known !== undefined) return known;
-  const open = new Set<Lease>();
-  leases.set(caller, open);
-  caller.signal.addEventListener("abort", () => open.forEach((lease) => lease.check()));
-  return open;
-}
 
 export class Lease {
   readonly claim: ClaimInput;
@@ -58,12 +54,17 @@ export class Lease {
   #hasNews = false;
   #watching: { readonly key: string; readonly stop: AbortController } | undefined;
   #lastError: unknown;
+  /** The limit of the wait behind other claims: its length, and its end by the monotonic clock. */
+  #waitLimit: { readonly waitMs: number; readonly untilMs: number } | undefined;
   #released: Promise<void> | undefined;
 
-  constructor(parts: LeaseParts, claim: Omit<ClaimInput, "id">) {
+  constructor(parts: LeaseParts, claim: Pick<ClaimInput, "name" | "ttlMs">) {
+    if (!parts.caller.signal.aborted) {
+      parts.activity.checkOpen();
+    }
     this.#parts = parts;
-    this.claim = { ...claim, id: randomId() };
-    leasesOf(parts.caller).add(this);
+    this.claim = { ...claim, owner: parts.owner, id: randomId() };
+    parts.activity.addLease(this);
     // After a stall, the holder's code may run before any timer. Its next look at the signal must show the loss.
     const { signal } = this.#ending;
     Object.defineProperty(signal, "aborted", { get: () => !this.check() });
@@ -89,7 +90,7 @@ export class Lease {
   end(code: string, reason: string, cause: unknown = this.#lastError): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
-    leasesOf(this.#parts.caller).delete(this);
+    this.#parts.activity.deleteLease(this);
     this.#cancelExpiry();
     this.#stopWatching();
     this.#wake();
@@ -102,26 +103,46 @@ export class Lease {
   /** Ends the lease and removes the claim. Never rejects: a claim that cannot be removed expires. */
   release(): Promise<void> {
     this.end("QUORATE_LOCK_LOST", "released");
-    const { call, signal } = this.#parts.caller;
+    const { caller, activity } = this.#parts;
     const { name, id } = this.claim;
-    this.#released ??= signal.aborted
-      ? Promise.resolve()
-      : call.locks.release({ name, id }).catch(() => {});
-    return this.#released;
+    if (this.#released === undefined && !caller.signal.aborted) {
+      this.#released = caller.call.locks.release({ name, id }).catch(() => {});
+      activity.addRelease(this.#released);
+    }
+    return this.#released ?? Promise.resolve();
+  }
+
+  /** Makes `obtain` reject with `QUORATE_WAIT_TIMEOUT` if the lock is not granted in this time. */
+  limitWait(waitMs: number): void {
+    const { clock } = this.#parts;
+    this.#waitLimit = { waitMs, untilMs: clock.now() + waitMs };
+    const giveUpMs = clock.now() + Math.max(waitMs, MIN_ANSWER_MS);
+    // The grant replaces this timer with the timer of the expiry.
+    this.#cancelExpiry = clock.schedule(giveUpMs, () => this.#giveUp());
+  }
+
+  /** Ends the pause of a lease that waits. */
+  askAgain(): void {
+    if (this.#leftMs !== undefined) return;
+    this.#hasNews = true;
+    this.#wake();
   }
 
   /** Asks until the lock is granted or denied. Tolerates temporary failures for `patienceMs`. */
-  async obtain<G extends Grant>(
-    ask: (bounds: Bounds) => Promise<G>,
-    patienceMs: number,
-  ): Promise<G> {
+  obtain<G extends Grant>(ask: (bounds: Bounds) => Promise<G>, patienceMs: number): Promise<G> {
+    const asking = this.#ask(ask, patienceMs);
+    // A call that failed may have left a claim behind.
+    asking.catch(() => this.release());
+    return this.#parts.activity.checked(asking);
+  }
+
+  async #ask<G extends Grant>(ask: (bounds: Bounds) => Promise<G>, patienceMs: number): Promise<G> {
     const { ttlMs } = this.claim;
     for (let lateGrants = 0; lateGrants < 3 || patienceMs === Number.POSITIVE_INFINITY; ) {
       const { answer, leftMs } = await this.send(ask, patienceMs);
       const { token, retryInMs, watchKey: key } = answer;
       if (retryInMs !== undefined) {
-        if (key !== undefined) void this.#watch({ key });
-        await this.#pauseUnlessNews(Math.min(retryInMs, ttlMs / RENEWALS_PER_TTL));
+        await this.#waitForTurn(retryInMs, key);
       } else if (key === undefined || token === undefined) {
         this.end("QUORATE_LOCK_LOST", "held by another owner");
         return answer;
@@ -166,6 +187,22 @@ export class Lease {
       }
       await this.#pause(pauseMs);
     }
+  }
+
+  async #waitForTurn(retryInMs: number, key: string | undefined): Promise<void> {
+    const untilMs = this.#waitLimit?.untilMs ?? Number.POSITIVE_INFINITY;
+    const allowedMs = untilMs - this.#parts.clock.now();
+    if (allowedMs <= 0) {
+      this.#giveUp();
+    } else if (key !== undefined) {
+      void this.#watch({ key });
+    }
+    const renewalMs = this.claim.ttlMs / RENEWALS_PER_TTL;
+    await this.#pauseUnlessNews(Math.min(retryInMs, renewalMs, allowedMs));
+  }
+
+  #giveUp(): void {
+    this.end("QUORATE_WAIT_TIMEOUT", `not granted within ${this.#waitLimit?.waitMs} ms`);
   }
 
   async #keep({ key, token }: { readonly key: string; readonly token: number }): Promise<void> {
@@ -273,7 +310,7 @@ function countdown(clock: Clock, ms: number): () => number {
   return () => ms - Math.max(clock.now() - startedMs, clock.wallTime() - startedAt);
 }
 
-function randomId(): string {
+export function randomId(): string {
   return Array.from(crypto.getRandomValues(new Uint32Array(3)), (part) =>
     part.toString(36).padStart(7, "0"),
   ).join("");

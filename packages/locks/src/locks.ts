@@ -1,10 +1,13 @@
 // The API of locks, leadership and jobs. It is the same on a member of the cluster and on a client.
 
-import { type Clock, isQuorateError, QuorateError, systemClock } from "@quorate/contracts";
+import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { Activity, activityOf, DRAIN_MS } from "./activity.ts";
 import * as inputs from "./inputs.ts";
-import { type Blocked, type IncompleteRun, lockOfRun } from "./jobs.ts";
-import { Lease, type LeaseParts, leasesOf, type LocksCaller } from "./lease.ts";
+import { oncePer, type PeriodOptions } from "./interval.ts";
+import { DEFAULT_TTL_MS, Lease, type LeaseParts, type LocksCaller } from "./lease.ts";
+import type { JobPage, LockPage } from "./queries.ts";
+import { type RunOptions, Runner, type Work } from "./runner.ts";
 import { state } from "./state.ts";
 
 /** The options of `locks`. */
@@ -25,6 +28,21 @@ export type LockOptions = {
   readonly signal?: AbortSignal;
 };
 
+/** The options of `acquire`. */
+export type AcquireOptions = LockOptions & {
+  /**
+   * The longest wait, from 0 on. The cluster has at least a second for its first answer, so 0 gets
+   * a free lock. Default: no limit.
+   */
+  readonly waitMs?: number | undefined;
+};
+
+/** The options of `every`. */
+export type EveryOptions = Omit<PeriodOptions, "name"> & {
+  /** Ends the schedule on this instance. A run in progress continues. */
+  readonly signal?: AbortSignal;
+};
+
 /** A lock that is held, and renewed until it is released or lost. */
 export type Lock = AsyncDisposable & {
   readonly name: string;
@@ -39,27 +57,11 @@ export type Lock = AsyncDisposable & {
   readonly release: () => Promise<void>;
 };
 
-/** The options of a job. */
-export type JobOptions = Pick<LockOptions, "ttlMs"> & {
-  /** Called at least once for each incomplete run, by the instance that starts a later one. Must not throw. Default: prints it. */
-  readonly onIncomplete?: (run: IncompleteRun & { readonly name: string }) => void;
-};
-
-/** The options of one run of a job. */
-export type RunOptions = JobOptions & {
-  /** The scheduled time in ms since 1970. It identifies the run, so it must be equal on all instances. */
-  readonly dueAt: number;
-  /** The scheduled time before `dueAt`. Without it, due times that no instance started are not reported. */
-  readonly previousDueAt?: number | undefined;
-};
-
-/** The work of a job. It receives the lock of its run. */
-export type Work = (run: Pick<Lock, "token" | "signal"> & { readonly dueAt: number }) => unknown;
-
-const DEFAULT_TTL_MS = 10_000;
 /** Covers failures that a second attempt overcomes, such as an expired session. */
 const TRY_PATIENCE_MS = 1000;
-const { callback, is, object, optional } = shape;
+/** Limits the delay of a period after the wall clock was set, or the machine was suspended. */
+const MAX_SLEEP_MS = 10_000;
+const { is, object, optional } = shape;
 const shapes = {
   caller: is('a node or client whose state has "locks: locks.state"', (caller) => {
     return (caller as Partial<LocksCaller> | undefined)?.call?.locks !== undefined; // any value may lack the members
@@ -72,12 +74,8 @@ const shapes = {
     clock: optional(shape.port("Clock", "now", "wallTime", "schedule")),
   }),
   lock: object<LockOptions>({ ttlMs: optional(inputs.ttlMs), signal: optional(shape.signal) }),
-  run: object<RunOptions>({
-    ttlMs: optional(inputs.ttlMs),
-    onIncomplete: optional(callback),
-    dueAt: inputs.natural,
-    previousDueAt: optional(inputs.natural),
-  }),
+  list: object<inputs.ListOptions>(inputs.listOptions),
+  close: object<{ timeoutMs?: number }>({ timeoutMs: optional(shape.duration) }),
 };
 
 /**
@@ -96,23 +94,32 @@ locks.state = state;
 export class Locks {
   readonly clock: Clock;
   readonly #parts: LeaseParts;
-  readonly #owner: string;
+  readonly #runner: Runner;
 
   constructor(caller: LocksCaller, options: LocksOptions) {
     checkArgument(shapes.caller, "the first argument of locks", caller);
     checkArgument(shapes.locks, "options", options);
     const { owner, clock = systemClock, maxClockDrift = 0.1 } = options;
     this.clock = clock;
-    this.#parts = { caller, clock, maxClockDrift };
-    this.#owner = owner ?? caller.id ?? "client";
+    const activity = new Activity(clock, activityOf(caller, clock));
+    this.#parts = { caller, clock, maxClockDrift, activity, owner: owner ?? caller.id ?? "client" };
+    this.#runner = new Runner(this.#parts);
   }
 
   /**
-   * Waits for a lock in the order of arrival, also while the cluster is unreachable. Locks are not reentrant.
-   * Rejects with `QUORATE_ABORTED`, `QUORATE_CLOSED`, or a permanent error of the node or client.
+   * Waits for a lock in the order of arrival, even while the cluster is unreachable. Locks are not
+   * reentrant. Rejects with `QUORATE_WAIT_TIMEOUT`, `QUORATE_ABORTED`, `QUORATE_CLOSED`, or a
+   * permanent error of the node or client.
    */
-  async acquire(name: string, options: LockOptions = {}): Promise<Lock> {
-    return this.#wait(this.#lease(name, options), options.signal);
+  async acquire(name: string, options: AcquireOptions = {}): Promise<Lock> {
+    checkArgument(shape.anyObject, "options", options);
+    const { waitMs = Number.POSITIVE_INFINITY } = options;
+    checkArgument(shape.duration, "options.waitMs", waitMs);
+    const lease = this.#lease(name, options);
+    if (Number.isFinite(waitMs)) {
+      lease.limitWait(waitMs);
+    }
+    return this.#wait(lease, options.signal);
   }
 
   /** Returns the lock, or undefined if another owner holds it. Rejects like any call if the cluster does not answer. */
@@ -128,7 +135,8 @@ export class Locks {
    */
   async *lead(name: string, options: LockOptions = {}): AsyncGenerator<Lock, void, undefined> {
     const stopped = this.#parts.caller.signal;
-    const isOver = () => stopped.aborted || options.signal?.aborted === true;
+    const { activity } = this.#parts;
+    const isOver = () => stopped.aborted || activity.isClosed || options.signal?.aborted === true;
     while (!isOver()) {
       const lease = this.#lease(name, options);
       const unlink = link(lease, options.signal);
@@ -147,37 +155,55 @@ export class Locks {
   }
 
   /**
-   * Runs `work` unless an instance has started this due time of the job, or a later one. Resolves
-   * with true if it ran here. Rejects with the error of `work`, with `QUORATE_CLOCK_AHEAD`, with
-   * `QUORATE_JOB_BLOCKED`, or like any call if the cluster does not answer for `ttlMs`.
+   * Runs `work` on one instance in each period of `everyMs`, beginning with the current period.
+   * Periods are counted from 1970 in UTC. The schedule ends when `signal` aborts, or when the node,
+   * the client or this object is closed. Throws `QUORATE_ARGUMENT_INVALID`.
+   *
+   * @example
+   * locks(node).every("cleanup", { everyMs: 60_000 }, cleanUp);
    */
-  async runOnce(name: string, options: RunOptions, work: Work): Promise<boolean> {
-    checkArgument(inputs.jobName, "name", name);
-    checkArgument(shapes.run, "options", options);
-    checkArgument(callback, "work", work);
-    const {
-      dueAt,
-      previousDueAt = 0,
-      ttlMs = DEFAULT_TTL_MS,
-      onIncomplete = printIncomplete,
-    } = options;
-    const { startRun, finishRun } = this.#parts.caller.call.locks;
-    const lease = this.#lease(lockOfRun(name, dueAt), { ttlMs });
-    const input = { ...lease.claim, name, dueAt, previousDueAt };
-    const starting = lease.obtain((bounds) => startRun(input, bounds), ttlMs);
-    const { token, incomplete = [] } = await this.#obtained(lease, starting.catch(explainBlock));
-    if (token === undefined) return false;
-    try {
-      for (const run of incomplete) onIncomplete({ name, ...run });
-      await work({ token, signal: lease.signal, dueAt });
-      return true;
-    } finally {
-      // If the lock is lost first, a later run reports this one as interrupted.
-      await this.#checked(lease.send((bounds) => finishRun({ name, id: input.id }, bounds))).then(
-        () => lease.end("QUORATE_LOCK_LOST", "the run has finished"),
-        () => void lease.release(),
-      );
-    }
+  every(name: string, options: EveryOptions, work: Work): void {
+    checkArgument(shapes.lock, "options", options);
+    const { signal, ...period } = options;
+    const guard = oncePer(this, { ...period, name }, work);
+    const { activity, caller, clock } = this.#parts;
+    const ended = AbortSignal.any([caller.signal, activity.draining, signal ?? caller.signal]);
+    let cancelTimer = (): void => {};
+    const tick = () => {
+      if (ended.aborted || !activity.startsRuns) return;
+      const untilNextMs = period.everyMs - (clock.wallTime() % period.everyMs);
+      cancelTimer = clock.schedule(clock.now() + Math.min(untilNextMs, MAX_SLEEP_MS), tick);
+      void guard();
+    };
+    ended.addEventListener("abort", () => cancelTimer());
+    tick();
+  }
+
+  /**
+   * Runs `work` unless an instance has started this due time of the job, or a later one. Resolves
+   * with true if it ran here, and with false once `close()` was called. Rejects with the error of
+   * `work`, with `QUORATE_CLOCK_AHEAD`, with `QUORATE_JOB_BLOCKED`, or like any call if the cluster
+   * does not answer for `ttlMs`.
+   */
+  runOnce(name: string, options: RunOptions, work: Work): Promise<boolean> {
+    return this.#runner.runOnce(name, options, work);
+  }
+
+  /**
+   * Returns a page of the locks that are held, each as `inspect` returns it. The lock of a job's
+   * run has the name `JOB@DUE_TIME`. A page with long queues may have fewer locks than `limit`.
+   */
+  async list(options: inputs.ListOptions = {}): Promise<LockPage> {
+    checkArgument(shapes.list, "options", options);
+    const { prefix, after, limit } = options;
+    return this.#checked(this.#parts.caller.read.locks.list({ prefix, after, limit }));
+  }
+
+  /** Returns a page of the jobs, each as `inspectJob` returns it, with `state` and `lastRun`. */
+  async listJobs(options: inputs.ListOptions = {}): Promise<JobPage> {
+    checkArgument(shapes.list, "options", options);
+    const { prefix, after, limit } = options;
+    return this.#checked(this.#parts.caller.read.locks.listJobs({ prefix, after, limit }));
   }
 
   /**
@@ -222,14 +248,24 @@ export class Locks {
     return this.#checked(this.#parts.caller.call.locks.revoke({ name, immediately }));
   }
 
+  /**
+   * Starts no more jobs, and waits for the running ones for `timeoutMs` (default 10 000). Then it
+   * aborts all signals, leaves all queues and releases all locks of this object, which takes at
+   * most another second. The `close()` of a node or client does the same. Idempotent.
+   */
+  async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+    checkArgument(shapes.close, "options", options);
+    await this.#parts.activity.close(options.timeoutMs ?? DRAIN_MS);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   #lease(name: string, options: LockOptions): Lease {
     checkArgument(inputs.text, "name", name);
     checkArgument(shapes.lock, "options", options);
-    return new Lease(this.#parts, {
-      name,
-      owner: this.#owner,
-      ttlMs: options.ttlMs ?? DEFAULT_TTL_MS,
-    });
+    return new Lease(this.#parts, { name, ttlMs: options.ttlMs ?? DEFAULT_TTL_MS });
   }
 
   async #wait(lease: Lease, signal?: AbortSignal): Promise<Lock> {
@@ -247,7 +283,7 @@ export class Locks {
     const { acquire } = this.#parts.caller.call.locks;
     const patienceMs = waits ? Infinity : TRY_PATIENCE_MS;
     const asking = lease.obtain((bounds) => acquire({ ...lease.claim, waits }, bounds), patienceMs);
-    const { token } = await this.#obtained(lease, asking.finally(unlink));
+    const { token } = await asking.finally(unlink);
     if (token === undefined) return undefined;
     const release = () => this.#checked(lease.release());
     return {
@@ -259,15 +295,8 @@ export class Locks {
     };
   }
 
-  /** A call that failed may have left a claim behind. */
-  #obtained<T>(lease: Lease, asking: Promise<T>): Promise<T> {
-    asking.catch(() => lease.release());
-    return this.#checked(asking);
-  }
-
-  /** Aborts the signals of all locks that have expired during a stall or a suspension, before the result is returned. */
   #checked<T>(result: Promise<T>): Promise<T> {
-    return result.finally(() => leasesOf(this.#parts.caller).forEach((lease) => lease.check()));
+    return this.#parts.activity.checked(result);
   }
 }
 
@@ -277,19 +306,4 @@ function link(lease: Lease, signal: AbortSignal | undefined): () => void {
   if (signal?.aborted === true) abort();
   signal?.addEventListener("abort", abort);
   return () => signal?.removeEventListener("abort", abort);
-}
-
-/** A scheduler usually only prints its errors, so the message must contain the cause. */
-function explainBlock(error: unknown): never {
-  if (!isQuorateError(error) || error.code !== "QUORATE_JOB_BLOCKED") throw error;
-  const details = error.details["refusal"] as Blocked; // the facts of this refusal
-  const message =
-    `job "${details.name}" is blocked: a wrong clock has started its due time ` +
-    `${new Date(details.latestDueAt).toISOString()}, ` +
-    `and the leader's clock now shows ${new Date(details.now).toISOString()}`;
-  throw new QuorateError({ code: error.code, message, details, cause: error });
-}
-
-function printIncomplete({ name, dueAt, reason }: IncompleteRun & { readonly name: string }): void {
-  console.warn(`job "${name}": the run of ${new Date(dueAt).toISOString()} was ${reason}`);
 }

@@ -1,7 +1,12 @@
-// The run coordinator of `node-cron`. Its keys consist of the name of a task, a colon, and the due time in ISO 8601.
+// The run coordinator of `node-cron`. Its keys consist of the name of a task, a colon, and the due
+// time in ISO 8601. node-cron calls the task itself, so the work of a run waits for its events.
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import type { JobOptions, Locks } from "./locks.ts";
+import type { TaskContext } from "node-cron";
+import { lastDueAt } from "./due-times.ts";
+import type { Locks } from "./locks.ts";
+import { findTask, type GetTasks, settingsOf, type Task } from "./node-cron-task.ts";
+import { Interruption, type JobOptions, jobOptions, type JobRun } from "./runner.ts";
 
 /** The interface `RunCoordinator` of node-cron. */
 export type RunCoordinator = {
@@ -9,41 +14,159 @@ export type RunCoordinator = {
   onComplete(key: string): Promise<void>;
 };
 
+/** The options of `coordinator`. */
+export type CoordinatorOptions = JobOptions & {
+  /** The `getTasks` of your node-cron. Needed only if the coordinator finds another copy. */
+  readonly getTasks?: GetTasks;
+};
+
 const TIME_LENGTH = "2030-01-01T00:00:00.000Z".length;
 
+const executionsByTask = new WeakMap<object, Executions>();
+
 /**
- * Returns a coordinator that lets one instance run each due time of a task. The task's `distributedLease` is the default of `ttlMs`.
+ * Returns a coordinator that lets one instance run each due time of a task. The options of the task
+ * hold across instances: see JOBS.md. Its `distributedLease` is the default of `ttlMs`.
  *
  * @example
  * cron.setRunCoordinator(coordinator(locks(node)));
  * cron.schedule("0 3 * * *", report, { name: "report", distributed: true });
  */
-export function coordinator(locks: Locks, options: JobOptions = {}): RunCoordinator {
+export function coordinator(locks: Locks, options: CoordinatorOptions = {}): RunCoordinator {
   checkArgument(shape.port("Locks", "runOnce"), "locks", locks);
-  checkArgument(shape.anyObject, "options", options);
-  const latestDueAt = new Map<string, number>();
-  const finishers = new Map<string, () => Promise<void>>();
-  return {
-    shouldRun: (key, ttlMs) =>
-      new Promise((resolve, reject) => {
-        const [name, dueAt] = [key.slice(0, -TIME_LENGTH - 1), Date.parse(key.slice(-TIME_LENGTH))];
-        const previousDueAt = latestDueAt.get(name);
-        latestDueAt.set(name, dueAt);
-        const task = Promise.withResolvers<void>();
-        const finish = () => {
-          finishers.delete(key);
-          task.resolve();
-          return run;
-        };
-        const work = () => {
-          finishers.set(key, finish);
-          resolve(true);
-          return task.promise;
-        };
-        const run: Promise<void> = locks
-          .runOnce(name, { ttlMs, ...options, dueAt, previousDueAt }, work)
-          .then(resolve, reject);
-      }),
-    onComplete: async (key) => finishers.get(key)?.(),
+  checkArgument(jobOptions, "options", options);
+  checkArgument(shape.optional(shape.callback), "options.getTasks", options.getTasks);
+  const finishing = new Map<string, Promise<void>>();
+  const self: RunCoordinator = {
+    async shouldRun(key, ttlMs) {
+      const name = key.slice(0, -TIME_LENGTH - 1);
+      const dueAt = Date.parse(key.slice(-TIME_LENGTH));
+      const task = findTask(name, { coordinator: self, registry: options.getTasks });
+      const executions = executionsByTask.get(task) ?? new Executions(task);
+      executionsByTask.set(task, executions);
+      const { noOverlap, maxExecutions = 0 } = settingsOf(task, options);
+      const next = (after: number) => task.timeMatcher.getNextMatch(new Date(after)).getTime();
+      const decision = Promise.withResolvers<boolean>();
+      const work = (run: JobRun) => {
+        if (run.attempt > 1) return executions.repeat(run);
+        decision.resolve(true);
+        return executions.awaitEnd(run);
+      };
+      const run = {
+        ttlMs,
+        noOverlap: Boolean(noOverlap),
+        onError: (error: unknown) => task.logger.error(error),
+        ...options,
+        dueAt,
+        previousDueAt: lastDueAt(next, dueAt),
+        // For node-cron, 0 means no limit.
+        maxRuns: maxExecutions > 0 && Number.isFinite(maxExecutions) ? maxExecutions : undefined,
+        onRunsLeft: (runsLeft: number) => executions.setRunsLeft(runsLeft),
+      };
+      const finished = locks
+        .runOnce(name, run, work)
+        .then(decision.resolve, decision.reject)
+        .finally(() => {
+          finishing.delete(key);
+          executions.destroyIfExhausted();
+        });
+      finishing.set(key, finished);
+      return decision.promise;
+    },
+    onComplete: async (key) => finishing.get(key),
   };
+  return self;
+}
+
+/**
+ * Returns the token and the signal of the run in progress. Returns undefined in a call by
+ * `execute()`, and in a background task.
+ *
+ * @example
+ * cron.schedule("0 3 * * *", (context) => report(runOf(context)?.signal), options);
+ */
+export function runOf(
+  context: Pick<TaskContext, "task" | "date" | "execution">,
+): JobRun | undefined {
+  checkArgument(shape.object({ date: shape.port("Date", "getTime") }), "context", context);
+  if (context.task === undefined || context.execution?.reason === "invoked") return undefined;
+  return executionsByTask.get(context.task)?.runs.get(context.date.getTime());
+}
+
+/** The runs of one task on this instance, by their due times. */
+class Executions {
+  readonly runs = new Map<number, JobRun>();
+  readonly #task: Task;
+  readonly #ends = new Map<number, PromiseWithResolvers<void>>();
+  #latest: TaskContext | undefined;
+  #isExhausted = false;
+
+  constructor(task: Task) {
+    this.#task = task;
+    task.on("execution:started", (context) => {
+      if (context.execution?.reason === "scheduled") {
+        this.#latest = context;
+      }
+    });
+    task.on("execution:finished", (context) => this.#endOf(context)?.resolve());
+    task.on("execution:failed", (context) =>
+      this.#endOf(context)?.reject(context.execution?.error),
+    );
+    task.on("task:stopped", () => this.#onStopped());
+  }
+
+  /** Settles when node-cron has executed the due time, or will never do so. */
+  async awaitEnd(run: JobRun): Promise<void> {
+    const end = Promise.withResolvers<void>();
+    const { forkProcess } = this.#task;
+    const onExit = () => end.reject(new Interruption("the process of the task has ended"));
+    forkProcess?.once("exit", onExit);
+    this.#ends.set(run.dueAt, end);
+    this.runs.set(run.dueAt, run);
+    try {
+      await end.promise;
+    } finally {
+      forkProcess?.off("exit", onExit);
+      this.#ends.delete(run.dueAt);
+      this.runs.delete(run.dueAt);
+    }
+  }
+
+  /** Calls the task with a past due time as its `date`. `execute()` would pass the present. */
+  async repeat(run: JobRun): Promise<void> {
+    const execution = { id: String(run.token), reason: "scheduled", startedAt: new Date() };
+    this.runs.set(run.dueAt, run);
+    try {
+      await this.#task.runner?.onMatch(new Date(run.dueAt), execution);
+    } finally {
+      this.runs.delete(run.dueAt);
+    }
+  }
+
+  setRunsLeft(runsLeft: number): void {
+    this.#isExhausted ||= runsLeft === 0;
+  }
+
+  /** node-cron counts only the runs of this instance, so it would never reach `maxExecutions`. */
+  destroyIfExhausted(): void {
+    const task = this.#task;
+    if (!this.#isExhausted || this.runs.size > 0 || task.getStatus() === "destroyed") return;
+    if (task.runner === undefined) {
+      Promise.resolve(task.destroy()).catch((error: unknown) => task.logger.error(error));
+    } else {
+      task.runner.onMaxExecutions(new Date());
+    }
+  }
+
+  /** A stop cancels a random delay without any event. The lock would be held for ever. */
+  #onStopped(): void {
+    const latest = this.#latest;
+    const hasDelay = (this.#task.runner?.maxRandomDelay ?? 0) > 0;
+    if (!hasDelay || latest === undefined || latest.execution?.startedAt !== undefined) return;
+    this.#endOf(latest)?.reject(new Interruption("the task was stopped during its delay"));
+  }
+
+  #endOf({ date, execution }: TaskContext): PromiseWithResolvers<void> | undefined {
+    return execution?.reason === "scheduled" ? this.#ends.get(date.getTime()) : undefined;
+  }
 }

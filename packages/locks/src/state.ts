@@ -2,14 +2,32 @@
 
 import { shape } from "@quorate/contracts/adapter-kit";
 import { checked, defineState } from "@quorate/state";
-import { queueOf, remainingMs } from "./claims.ts";
-import { claim, type ClaimName, claimName, natural, schema, text } from "./inputs.ts";
+import {
+  claim,
+  type ClaimName,
+  claimName,
+  jobRules,
+  type ListOptions,
+  listOptions,
+  natural,
+  schema,
+  text,
+} from "./inputs.ts";
 import * as jobs from "./jobs.ts";
+import * as queries from "./queries.ts";
 import * as queue from "./queue.ts";
 import { MAX_TOKEN_FLOOR, raiseTokens } from "./tokens.ts";
 
 const tokenFloor = schema<{ above: number }>({
   above: shape.wholeNumber({ from: 0, to: MAX_TOKEN_FLOOR }),
+});
+
+const run = { ...claim, ...jobRules, dueAt: natural };
+const runStart = schema<jobs.StartInput>({
+  ...run,
+  previousDueAt: natural,
+  awaitsPrevious: shape.optional(shape.flag),
+  manualLock: shape.optional(text),
 });
 
 const definition = defineState({
@@ -26,11 +44,12 @@ const definition = defineState({
      * commands.
      */
     check: checked(schema<queue.HeldLock>({ name: text, token: natural }), queue.check),
-    startRun: checked(
-      schema<jobs.StartInput>({ ...claim, dueAt: natural, previousDueAt: natural }),
-      jobs.startRun,
+    startRun: checked(runStart, jobs.startRun),
+    repeatRun: checked(schema<jobs.RepeatInput>(run), jobs.repeatRun),
+    finishRun: checked(
+      schema<jobs.FinishInput>({ ...claimName, hasFailed: shape.optional(shape.flag) }),
+      jobs.finishRun,
     ),
-    finishRun: checked(schema<ClaimName>(claimName), jobs.finishRun),
     revoke: checked(
       schema<queue.RevokeInput>({ name: text, immediately: shape.optional(shape.flag) }),
       queue.revoke,
@@ -42,32 +61,10 @@ const definition = defineState({
   onRestore: queue.onRestore,
   queries: {
     hasClaim: queue.hasClaim,
-    get(tables, name: string) {
-      const [first, ...others] = queueOf(tables, name);
-      if (first === undefined) return undefined;
-      const { owner, token, ttlMs, isRevoked } = first.claim;
-      return {
-        name,
-        owner,
-        token,
-        ttlMs,
-        remainingMs: Math.min(remainingMs(tables, first.key), ttlMs),
-        isRevoked,
-        waiting: others.map((other) => other.claim.owner),
-      };
-    },
-    job(tables, name: string, context) {
-      const job = tables.lockJobs.get(name);
-      if (job === undefined) return undefined;
-      const { running, interrupted } = jobs.runsOf(tables, name, job);
-      return {
-        latestDueAt: job.latestDueAt,
-        /** Present if `latestDueAt` is more than a minute in the future. */
-        blockedForMs: jobs.isBlocked(job, context) ? job.latestDueAt - context.now : undefined,
-        running: running.map(({ dueAt, owner }) => ({ dueAt, owner })),
-        incomplete: [...job.incomplete.map(({ run }) => run), ...interrupted],
-      };
-    },
+    get: queries.get,
+    list: checked(schema<ListOptions>(listOptions), queries.list),
+    job: queries.job,
+    listJobs: checked(schema<ListOptions>(listOptions), queries.listJobs),
   },
 });
 

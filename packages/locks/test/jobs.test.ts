@@ -52,6 +52,7 @@ const schedulers: Record<string, (locks: Locks, work: Work) => unknown> = {
     scheduledJobs.length = 0;
     return new Cron(pattern, { name }, once(locks, work));
   },
+  every: (locks, work) => setTimeout(() => locks.every(name, { everyMs }, work), 1600),
   setInterval: (locks, work) => {
     const guard = oncePer(locks, { name, everyMs }, work);
     return setInterval(() => void guard(), 1600);
@@ -106,6 +107,24 @@ test("a run that throws passes its error on and is finished", async () => {
     running: [],
     incomplete: [],
   });
+});
+
+test("jobs are listed in pages, with their state and their last run", async () => {
+  const { a, b } = await startCluster();
+  await settle(a.locks.runOnce("done", { dueAt: 1 }, () => {}));
+  await settle(a.locks.runOnce("failed", { dueAt: 2 }, () => Promise.reject(1)).catch(() => {}));
+  await settle(b.locks.runOnce("lost", { dueAt: 3, ttlMs: 500 }, b.isolate));
+  void a.locks.runOnce("slow", { dueAt: 4 }, () => new Promise(() => {}));
+  await pass(500);
+  const first = await settle(a.locks.listJobs({ limit: 2 }));
+  expect(first.jobs).toMatchObject([
+    { name: "done", state: "idle", lastRun: { dueAt: 1, owner: "a", outcome: "succeeded" } },
+    { name: "failed", state: "idle", lastRun: { outcome: "failed" } },
+  ]);
+  expect((await settle(a.locks.listJobs({ after: first.next }))).jobs).toMatchObject([
+    { name: "lost", state: "interrupted" },
+    { name: "slow", state: "running", running: [{ dueAt: 4, owner: "a" }] },
+  ]);
 });
 
 /** Runs a job in every second on all members. The leader's clock is a year ahead for a moment. */

@@ -161,6 +161,7 @@ test("an outage uses up no time, although the estimate of a follower runs on", a
   const { a, b, c, network } = await startCluster();
   await settle(a.locks.acquire("x", { ttlMs }));
   await pass(100);
+  a.isolate();
   await settle(a.node.close());
   b.isolate();
   await pass(3 * ttlMs);
@@ -305,6 +306,41 @@ test("a call that was abandoned after two lost leaders is repeated", async () =>
   const call = { locks: { ...node.call.locks, acquire } };
   const caller = { call, read: node.read, watch: node.watch, signal: node.signal };
   expect((await settle(locks(caller).acquire("x"))).signal.aborted).toBe(false);
+});
+
+test.each([0, 300, 5000])("a waiter gives up after a waitMs of %i and leaves", async (waitMs) => {
+  const { a, b } = await startCluster();
+  await settle(a.locks.acquire("x", { waitMs }));
+  const askedAt = Date.now();
+  await expect(settle(b.locks.acquire("x", { waitMs }))).rejects.toMatchObject({
+    code: "QUORATE_WAIT_TIMEOUT",
+    message: `lock "x": not granted within ${waitMs} ms`,
+  });
+  expect(Date.now() - askedAt).toSatisfy((ms: number) => ms >= waitMs && ms < waitMs + 50);
+  await pass(2000);
+  expect(await settle(a.locks.inspect("x"))).toMatchObject({ owner: "a", waiting: [] });
+});
+
+test("waitMs also ends the wait for an unreachable cluster", async () => {
+  const { b } = await startCluster();
+  b.isolate();
+  const askedAt = Date.now();
+  const waiting = b.locks.acquire("x", { waitMs: 2000 });
+  await expect(settle(waiting)).rejects.toMatchObject({ code: "QUORATE_WAIT_TIMEOUT" });
+  expect(Date.now() - askedAt).toBeLessThan(2050);
+});
+
+test("locks are listed in pages, with their holders and waiters", async () => {
+  const { a, b } = await startCluster();
+  await settle(Promise.all(["x", 'x"', "x1", "y"].map((name) => a.locks.acquire(name))));
+  void b.locks.acquire("x");
+  await pass(50);
+  const first = await settle(b.locks.list({ prefix: "x", limit: 2 }));
+  expect(first.locks).toMatchObject([{ name: "x", owner: "a", waiting: ["b"] }, { name: "x1" }]);
+  const second = await settle(b.locks.list({ prefix: "x", after: first.next }));
+  expect(second).toEqual({ locks: [expect.objectContaining({ name: 'x"' })] });
+  expect((await settle(b.locks.list({ limit: 4 }))).next).toBeUndefined();
+  await expect(b.locks.list({ limit: 0 })).rejects.toThrow("options.limit must be");
 });
 
 test("invalid arguments are named", async () => {

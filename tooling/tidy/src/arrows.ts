@@ -27,6 +27,8 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/locks": {
     mayImport: ["contracts", "state"],
     testsMayImport: ["node", "memory", "simulator", "linearizability"],
+    // Optional peers: the calendars of node-cron and NestJS, each for its own entry point.
+    outsideLibraries: 2,
   },
   "packages/node": {
     mayImport: ["core", "contracts", "memory", "state"],

@@ -75,6 +75,7 @@ const entries: Readonly<
   ),
   QUORATE_CLUSTER_CHANGED: known(412),
   QUORATE_LOCK_LOST: known(412),
+  QUORATE_WAIT_TIMEOUT: known(409),
   QUORATE_CLOCK_AHEAD: known(422),
   QUORATE_JOB_BLOCKED: known(409),
   QUORATE_KEY_REUSED: known(422, "Use a new Idempotency-Key for each new request."),

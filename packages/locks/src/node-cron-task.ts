@@ -1,0 +1,83 @@
+// Reads a task of `node-cron`. Its coordinator receives only a name and a due time, and a task has
+// no public access to its options. So this file finds the task and uses its undeclared members.
+
+import { createRequire } from "node:module";
+import { QuorateError } from "@quorate/contracts";
+import { shape } from "@quorate/contracts/adapter-kit";
+import { getTasks, type ScheduledTask } from "node-cron";
+
+/** The function `getTasks` of node-cron. */
+export type GetTasks = () => ReadonlyMap<string, object>;
+
+export type Settings = {
+  readonly noOverlap?: boolean;
+  readonly maxExecutions?: number;
+  readonly maxRandomDelay?: number;
+};
+
+export type Task = ScheduledTask & {
+  readonly timeMatcher: { getNextMatch(after: Date): Date };
+  readonly logger: { error(error: unknown): void };
+  /** Present if the task is a function. */
+  readonly runner?: Settings & {
+    readonly runCoordinator: unknown;
+    onMatch(date: Date, execution: object): unknown;
+    onMaxExecutions(date: Date): void;
+  };
+  /** These three are present if the task is a file, which runs in the background. */
+  readonly options?: Settings;
+  readonly runCoordinator?: unknown;
+  readonly forkProcess?: Record<"once" | "off", (event: "exit", listener: () => void) => void>;
+};
+
+const hasCalendar = shape.object({ timeMatcher: shape.port("TimeMatcher", "getNextMatch") });
+
+/** Returns the task with this name. Throws `QUORATE_OPTIONS_INVALID` if there is none. */
+export function findTask(
+  name: string,
+  {
+    coordinator,
+    registry,
+  }: { readonly coordinator: object; readonly registry?: GetTasks | undefined },
+): Task {
+  const named = (registries: readonly GetTasks[]) =>
+    registries
+      .flatMap((each) => [...each().values()])
+      .filter((task): task is Task => hasCalendar(task, "") === undefined)
+      .filter((task) => task.name === name && (task.runner ?? task.options) !== undefined);
+  const tasks = named(registry === undefined ? [getTasks, ...requiredRegistries()] : [registry]);
+  const task = tasks.find((each) => (each.runner ?? each).runCoordinator === coordinator);
+  const found = task ?? tasks[0];
+  if (found !== undefined) return found;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `the options of the task "${name}" cannot be read, so it does not run`,
+    hint: "Use node-cron 4.6. If it is bundled or installed twice, pass the option getTasks.",
+  });
+}
+
+/** Returns the options of a task. Throws `QUORATE_OPTIONS_INVALID` if they cannot be honoured. */
+export function settingsOf(task: Task, { maxAttempts = 1 }: { maxAttempts?: number | undefined }) {
+  if (task.runner !== undefined) return task.runner;
+  const settings = task.options ?? {};
+  const refuse = (option: string, reason: string) =>
+    new QuorateError({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: `the background task "${task.name}" cannot have ${option}: ${reason}`,
+      hint: "Remove the option, or schedule a function instead of a file.",
+    });
+  if ((settings.maxRandomDelay ?? 0) > 0) {
+    throw refuse("maxRandomDelay", "a stop during the delay would never release its lock");
+  }
+  if (maxAttempts > 1) throw refuse("maxAttempts", "it cannot be started for a past due time");
+  return settings;
+}
+
+/** `require` loads another copy of node-cron than `import`, and each copy has its own tasks. */
+function requiredRegistries(): GetTasks[] {
+  const { cache } = createRequire(process.execPath);
+  return Object.keys(cache)
+    .filter((path) => path.endsWith("node-cron.cjs"))
+    .map((path) => cache[path]?.exports as { getTasks?: GetTasks } | undefined) // its entry point
+    .flatMap((exports) => exports?.getTasks ?? []);
+}
