@@ -1,6 +1,6 @@
 // The client of a replicated state: typed calls, queries and watches from outside the cluster.
 
-import { checkArgument } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { answerOf, batchCaller, emptyQuery, encodeCall } from "@quorate/state";
 import {
   Bundler,
@@ -102,6 +102,7 @@ export class StateClient<S> implements AsyncDisposable {
   /** Reads the cluster id from the leader, if the first command of the client has no session. */
   readonly #identification: Prerequisite;
   readonly #bundler: Bundler;
+  readonly #closeHooks = new Set<() => Promise<void>>();
 
   /** Use `connect`. */
   constructor(options: ConnectOptions) {
@@ -194,8 +195,21 @@ export class StateClient<S> implements AsyncDisposable {
     return answerOf(await pending.result) as Transferred; // made by `@quorate/server`
   }
 
-  /** Ends all calls with `QUORATE_CLOSED`, and all watches. Idempotent. */
+  /**
+   * Adds work that `close()` awaits while calls still work, such as releasing a lock. The hook must
+   * limit its own time. Its error is ignored. Returns a function that removes the hook.
+   */
+  beforeClose(hook: () => Promise<void>): () => void {
+    checkArgument(shape.callback, "hook", hook);
+    this.#closeHooks.add(hook);
+    return () => void this.#closeHooks.delete(hook);
+  }
+
+  /** Awaits the hooks. Then ends all calls with `QUORATE_CLOSED`, and all watches. Idempotent. */
   async close(): Promise<void> {
+    if (this.#closeHooks.size > 0 && !this.signal.aborted) {
+      await Promise.allSettled(Array.from(this.#closeHooks, async (hook) => hook()));
+    }
     this.#calls.close();
   }
 
