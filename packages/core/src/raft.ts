@@ -228,6 +228,18 @@ export class Raft {
   }
 
   /**
+   * Makes the next heartbeat of a leader due now, even if it is idle. `lastContactMs` in the status
+   * then shows which peers still run. Does nothing on other servers.
+   */
+  checkPeers(now: number): void {
+    this.#input(now, (server) => {
+      if (server.role.name !== "leader") return;
+      wake(server, server.role);
+      server.role.heartbeatDue = server.now;
+    });
+  }
+
+  /**
    * Reports that the write with this sequence number and all earlier ones are durable at `now`;
    * default: the time of the latest input.
    */

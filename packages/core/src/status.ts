@@ -19,6 +19,8 @@ export type PeerStatus = {
   readonly inflightBytes: number;
   /** Milliseconds since the peer's last response. */
   readonly lastContactMs: number;
+  /** Milliseconds for which a response is missing, without the pauses of an idle leader. */
+  readonly silentMs: number;
   /** The duration of the peer's latest writes in milliseconds; undefined unless they are slow. */
   readonly slowWriteMs: number | undefined;
   /** The unexpected incarnation from which the peer responds. Its responses do not count until it is readmitted. */
@@ -120,6 +122,7 @@ function peersOf(server: Server, leader: Leader): readonly PeerStatus[] {
     inflightMessages: progress.inflightMessages,
     inflightBytes: progress.inflightBytes,
     lastContactMs: server.now - progress.lastContact,
+    silentMs: server.now - server.silentSince(progress),
     mismatchedIncarnation: progress.mismatchedIncarnation,
   }));
 }

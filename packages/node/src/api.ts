@@ -95,6 +95,11 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   readonly monitor?: NodeMonitor;
   /** False if the monitor must not count each proposal as one write. Default true. */
   readonly measuresProposals?: boolean;
+  /**
+   * True if a follower sends `changeMembership` and `transferLeadership` to its leader. Calls of
+   * `peerCalls` must then not begin with the byte 4. Default false; `startNode` sets it.
+   */
+  readonly forwardsChanges?: boolean;
   readonly raft?: RaftTuning;
   readonly limits?: NodeLimits;
   /** Default: the system's monotonic clock. */
@@ -244,6 +249,12 @@ export type NodeStatus = RaftStatus & {
   readonly isWaitingToBeAdded: boolean;
   /** This node's own address in the form that the log stores; undefined while it is unknown. */
   readonly address?: string | undefined;
+  /** The option `voters`. */
+  readonly desiredVoters: number | undefined;
+  /** With the option `voters`: true for a learner while a voter is missing, silent or leaving. */
+  readonly isAwaitingVoters: boolean;
+  /** True from the beginning of the hand-over on. */
+  readonly isLeaving: boolean;
   readonly incarnation: string;
   /** A node that is not `running` reports the role `follower` and no leader, and rejects every call. */
   readonly state: "running" | "failed" | "closed";

@@ -1,5 +1,10 @@
-// The end of a member, in order: the hooks of the application run while calls still work, and then
-// the node stops. One time limit covers all steps, because a supervisor kills a slow process.
+// The end of a member, in three steps:
+//
+// 1. The hooks of the application run. Meanwhile, the node hands over its leadership and its vote.
+// 2. The node is removed from the cluster. Its calls no longer work then.
+// 3. The node stops.
+//
+// One time limit covers all steps, because a supervisor kills a slow process.
 
 import type { Clock } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
@@ -23,7 +28,7 @@ export const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
 const SHARE_OF_HOOKS = 0.9;
 
 type Parts = {
-  readonly raft: Pick<StateRaft, "close">;
+  readonly raft: Pick<StateRaft, "close" | "leave">;
   readonly clock: Clock;
   /** Aborted when the node is closed or has failed. */
   readonly ending: AbortController;
@@ -51,14 +56,27 @@ export class Closing {
     return () => void this.#hooks.delete(hook);
   }
 
+  /** Hands over the leadership and the vote, and waits for that for at most `timeoutMs`. */
+  async handOver(timeoutMs: number): Promise<void> {
+    if (timeoutMs === 0 || this.#parts.ending.signal.aborted) {
+      return;
+    }
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const cancelTimer = this.#after(timeoutMs, resolve);
+    await Promise.race([this.#parts.raft.leave("duties"), promise]);
+    cancelTimer();
+  }
+
   /** A later call can shorten the time, but cannot extend it. */
   close(timeoutMs: number): Promise<void> {
     if (timeoutMs === 0 || this.#parts.ending.signal.aborted) {
       this.#stop();
       return this.#closed.promise;
     }
-    this.#after(SHARE_OF_HOOKS * timeoutMs, () => this.#hookTime.abort());
-    this.#after(timeoutMs, () => this.#stop());
+    this.#cancelTimers.push(
+      this.#after(SHARE_OF_HOOKS * timeoutMs, () => this.#hookTime.abort()),
+      this.#after(timeoutMs, () => this.#stop()),
+    );
     if (!this.#hasBegun) {
       this.#hasBegun = true;
       void this.#runSteps();
@@ -67,9 +85,13 @@ export class Closing {
   }
 
   async #runSteps(): Promise<void> {
+    const { raft } = this.#parts;
     if (this.#hooks.size > 0) {
+      // If the process is killed during a long hook, the cluster already works without it.
+      void raft.leave("duties");
       await this.#runHooks();
     }
+    await raft.leave("cluster");
     this.#stop();
   }
 
@@ -95,11 +117,9 @@ export class Closing {
     }
   }
 
-  #after(ms: number, callback: () => void): void {
+  #after(ms: number, callback: () => void): () => void {
     const { clock } = this.#parts;
-    if (Number.isFinite(ms)) {
-      this.#cancelTimers.push(clock.schedule(clock.now() + ms, callback));
-    }
+    return Number.isFinite(ms) ? clock.schedule(clock.now() + ms, callback) : () => {};
   }
 
   #stop(): void {

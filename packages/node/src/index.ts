@@ -7,6 +7,7 @@ export type * from "./api.ts";
 export type { CloseHook, CloseOptions } from "./closing.ts";
 export type { EphemeralNodeOptions } from "./ephemeral/options.ts";
 export { formingPermission, type Permission } from "./members/form-until.ts";
+export type { Leaving } from "./members/hello.ts";
 export { clusterIdInNotes } from "./members/notes.ts";
 export {
   beginFromSnapshot,

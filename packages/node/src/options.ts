@@ -153,6 +153,7 @@ const nodeFields = {
   peerAddress: optional(callback),
   onCall: optional(callback),
   measuresProposals: optional(flag),
+  forwardsChanges: optional(flag),
 };
 const nodeOptions = object<NodeOptions>(nodeFields);
 const durableNodeOptions = object<NodeOptions>({
@@ -227,6 +228,8 @@ export const changesShape: shape.Shape = listOf(
   (value, path) =>
     anyChange(value, path) ?? changeFields[(value as MembershipChange).type](value, path),
 );
+
+export const leavingShape: shape.Shape = oneOf("duties", "cluster");
 
 /** The options of each kind of call. */
 export const optionsOf: Readonly<Record<"call" | "query" | "change", shape.Shape>> = {

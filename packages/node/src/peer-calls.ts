@@ -15,7 +15,7 @@ type PeerCallsParts = {
   readonly clock: Clock;
   readonly random: Random;
   /** Answers the call of another member. Must not reject: errors are answers too. */
-  readonly onCall: ((data: Uint8Array) => Promise<Uint8Array>) | undefined;
+  readonly onCall: (data: Uint8Array) => Promise<Uint8Array> | undefined;
 };
 
 type Question = {
@@ -27,7 +27,12 @@ type Question = {
 };
 
 /** The first byte of each call. */
-export const callTypes = { requests: 0x01, leaderReport: 0x02, migrationSteps: 0x03 } as const;
+export const callTypes = {
+  requests: 0x01,
+  leaderReport: 0x02,
+  migrationSteps: 0x03,
+  changes: 0x04,
+} as const;
 
 /** Calls that may wait for answers, and calls of other members that may be under way. */
 const MAX_CALLS = 10_000;
@@ -81,11 +86,12 @@ export class PeerCalls {
   async #serve({ from, requestId, data: request }: CallRequest): Promise<void> {
     const { nodeId, send, onCall } = this.#parts;
     // Dropped like a message for which there is no room: the caller repeats it.
-    if (onCall === undefined || this.#serving >= MAX_CALLS) return;
+    if (this.#serving >= MAX_CALLS) return;
     if (this.#isDuplicate(from, requestId)) return;
     this.#serving += 1;
     const data = await onCall(request);
     this.#serving -= 1;
+    if (data === undefined) return;
     send({ type: "callResponse", from: nodeId, to: from, term: 0, requestId, data });
   }
 

@@ -5,6 +5,7 @@
 import {
   type DurableStateMachine,
   type QuorateError,
+  type Random,
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
@@ -39,9 +40,11 @@ import {
   storageFull,
 } from "./errors.ts";
 import { Broadcast, endlessLog, printProblem, toDo } from "./events.ts";
+import { ForwardedChanges } from "./forwarded-changes.ts";
 import { LogWork } from "./log-work.ts";
 import { type Input, type Loop, Turns } from "./loop.ts";
 import { parseFormUntil } from "./members/form-until.ts";
+import type { Leaving } from "./members/hello.ts";
 import { Members } from "./members/members.ts";
 import { secureRandom } from "./members/random-id.ts";
 import { measure, type Measurements, type Operation } from "./monitor/measurements.ts";
@@ -52,9 +55,10 @@ import {
   checkConstruction,
   checkNodeOptions,
   coreOptions,
+  leavingShape,
   optionsOf,
 } from "./options.ts";
-import { PeerCalls } from "./peer-calls.ts";
+import { callTypes, PeerCalls } from "./peer-calls.ts";
 import { checkDiscovery } from "./place.ts";
 import { ownBytes, type Proposal } from "./proposals.ts";
 import { recover, type Recovered } from "./recovery.ts";
@@ -78,6 +82,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   readonly #replica: Replica<Query, Answer, Result>;
   readonly #calls: PendingCalls<Query, Answer, Result>;
   readonly #members: Members;
+  readonly #forwarded: ForwardedChanges | undefined;
   readonly #log: LogWork;
   readonly #snapshots: SnapshotWork | undefined;
   readonly #operations: Measurements["operations"] | undefined;
@@ -137,17 +142,13 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       notes,
       formUntilMs: parseFormUntil(options.formUntil),
       place: options,
+      voters: options.voters,
       isReceivingSnapshot: () => this.#snapshots?.incoming !== undefined,
       wallClock: options.wallClock ?? (() => clock.wallTime()),
       random,
     });
-    this.peerCalls = new PeerCalls({
-      nodeId: identity.nodeId,
-      send: (message) => this.#members.send(message),
-      onCall: options.onCall,
-      clock,
-      random,
-    });
+    this.peerCalls = this.#newPeerCalls(random);
+    this.#forwarded = options.forwardsChanges === true ? this.#newForwarding() : undefined;
     this.#log = new LogWork(loop);
     const store = machine.snapshots;
     this.#snapshots =
@@ -254,8 +255,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     checkArgument(changesShape, "changes", changes);
     checkArgument(optionsOf.change, "options", options);
     this.#admit(options);
-    return measure(this.#operations?.membership, () =>
-      this.#calls.changeMembership(changes, options),
+    const forwarded = this.#raft.isLeader ? undefined : this.#forwarded;
+    return measure(
+      this.#operations?.membership,
+      () => forwarded?.change(changes, options) ?? this.#calls.changeMembership(changes, options),
     );
   }
 
@@ -272,7 +275,27 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     checkArgument(shape.optional(shape.text), "to", to);
     checkArgument(optionsOf.call, "options", options);
     this.#admit(options);
-    return measure(this.#operations?.transfer, () => this.#calls.transferLeadership(to, options));
+    const forwarded = this.#raft.isLeader ? undefined : this.#forwarded;
+    return measure(
+      this.#operations?.transfer,
+      () => forwarded?.transfer(to, options) ?? this.#calls.transferLeadership(to, options),
+    );
+  }
+
+  /**
+   * Announces that this node leaves, which cannot be undone. With `duties`, it hands over its
+   * leadership and, with the option `voters`, its vote. With `cluster`, it is then also removed.
+   *
+   * Resolves when that is done, when no other node can take over, or when this node stops. It has
+   * no time limit and never rejects. `close` of `startNode` uses it.
+   */
+  leave(step: Leaving): Promise<void> {
+    checkArgument(leavingShape, "step", step);
+    let complete = Promise.resolve();
+    this.#resume(() => {
+      complete = this.#members.leave(step, this.#loop.clock.now());
+    });
+    return complete;
   }
 
   /**
@@ -323,6 +346,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       warnings: this.#members.warnings,
       isWaitingToBeAdded: this.#members.isWaitingToBeAdded,
       address: this.#members.ownAddress,
+      desiredVoters: this.#options.voters,
+      isAwaitingVoters: this.#members.isAwaitingVoters,
+      isLeaving: this.#members.isLeaving,
       incarnation,
       state,
       isShortOfSpace,
@@ -373,7 +399,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
 
   /**
    * Stops, settles every waiting call, waits for an asynchronous `apply`, and closes transport and
-   * stores. Idempotent. To avoid an election, call `transferLeadership` first.
+   * stores. Idempotent. To avoid an election, call `leave` first.
    */
   close(): Promise<void> {
     return (this.#closing ??= this.#close());
@@ -391,6 +417,30 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       onInstalled: (index) => this.#calls.proposals.replacedBySnapshot(index),
       onIdle: () => this.#calls.reads.answerWaiting(),
     });
+  }
+
+  #newPeerCalls(random: Random): PeerCalls {
+    return new PeerCalls({
+      nodeId: this.#identity.nodeId,
+      send: (message) => this.#members.send(message),
+      onCall: (data) => this.#answerPeer(data),
+      clock: this.#loop.clock,
+      random,
+    });
+  }
+
+  #newForwarding(): ForwardedChanges {
+    return new ForwardedChanges({
+      peers: this.peerCalls,
+      status: () => this.#raft.status(),
+      change: (changes, options) => this.#calls.changeMembership(changes, options),
+      transfer: (to, options) => this.#calls.transferLeadership(to, options),
+    });
+  }
+
+  #answerPeer(data: Uint8Array): Promise<Uint8Array> | undefined {
+    const forwarded = data[0] === callTypes.changes ? this.#forwarded : undefined;
+    return forwarded?.answer(data) ?? this.#options.onCall?.(data);
   }
 
   async #join(): Promise<void> {
@@ -481,7 +531,11 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#members.perform(ready, now);
     this.#log.perform(ready);
     for (const message of ready.messages) this.#members.send(message);
-    for (const event of ready.events) this.#loop.publish(event);
+    for (const event of ready.events) {
+      // With `voters`, a removal needs no operator: the node leaves, or is added again.
+      const isRoutine = event.type === "removed" && this.#options.voters !== undefined;
+      if (!isRoutine) this.#loop.publish(event);
+    }
     this.#calls.perform(ready, now);
     this.#replica.enqueue(ready.committed);
     // Writes and messages leave first, so that disk and peers work while the entries are applied.
@@ -490,6 +544,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#snapshots?.perform(ready);
     this.#calls.reads.perform(ready);
     this.#statuses.afterTurn(ready, this.#replica.last.index, this.#raft.isLeader);
+    this.#statuses.onAwaitingVoters(this.#members.isAwaitingVoters);
   }
 
   #onApplied(entries: readonly Entry[]): void {
@@ -533,6 +588,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #stop(state: "failed" | "closed"): void {
     this.#state = state;
     this.#turns.stop();
+    this.#members.onStopped();
     this.#replica.stop(stopped(this.#identity.nodeId, "none", this.#failure));
     this.#statuses.close();
     this.peerCalls.rejectAll();

@@ -19,7 +19,10 @@ type Wait = {
 
 const statusShape = shape.object({ configuration: shape.anyObject });
 
-/** True for a voter whose vote counts, and for a learner that is not about to get a vote. */
+/**
+ * True for a voter whose vote counts, and for a learner that is not about to get a vote. With the
+ * option `voters`, a learner also needs a report that all voters respond and none leaves.
+ */
 export function isInPlace(status: NodeStatus): boolean {
   checkArgument(statusShape, "status", status);
   const { id, incarnation, configuration, configurationIndex, commitIndex, warnings } = status;
@@ -28,6 +31,7 @@ export function isInPlace(status: NodeStatus): boolean {
   if (status.clusterId === undefined || !isOwnStore) return false;
   if (configurationIndex > commitIndex) return false;
   if (configuration.voters.includes(id)) return true;
+  if (status.isAwaitingVoters) return false;
   // The remedy for such a list is a restart of another member, which may wait for this one.
   const isPromotionRefused = warnings.some(({ code }) => code === "QUORATE_MEMBERS_OUTDATED");
   return configuration.learners.includes(id) && (record?.promotes !== true || isPromotionRefused);
@@ -59,7 +63,7 @@ async function followStatus({ statuses, id, minIndex }: Wait, caller: Waiting<vo
 function notInPlace(id: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_MEMBER_BEHIND",
-    message: `${id} has not caught up, or its vote does not count yet`,
+    message: `${id} has not caught up, its vote does not count yet, or a voter is missing or leaves`,
     hint: "wait longer. With manual readmission, readmit it through the leader",
   });
 }

@@ -179,6 +179,7 @@ async function startMember<S extends State>(
     machine,
     monitor,
     measuresProposals: false,
+    forwardsChanges: true,
     clock,
     wallClock,
     onCall: async (data: Uint8Array) => (await started.promise).answer(data),

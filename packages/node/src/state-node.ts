@@ -202,7 +202,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /**
    * Resolves when the cluster takes calls from this member, and the member has its place in it.
    * After a start on an empty disk, that is when it has caught up and its vote counts again. In a
-   * rolling update, wait for it before the next member stops.
+   * rolling update, wait for it before the next member stops. With the option `voters`, a learner
+   * is ready only while all voters respond and none leaves.
    *
    * Waits without limit, unless `timeoutMs` is given. Rejects with `QUORATE_NO_LEADER` or
    * `QUORATE_MEMBER_BEHIND` after that time, with `QUORATE_CLOSED` if the node stops, and with
@@ -305,8 +306,19 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Awaits the hooks of `beforeClose`. Then it stops the node and settles every waiting call.
-   * Idempotent. `close({ timeoutMs: 0 })` stops at once, even if an earlier call still waits.
+   * Hands over the leadership and, with the option `voters`, the vote. Calls still work afterwards.
+   * This is the first step of `close()`, and cannot be undone. Resolves when it is done, when no
+   * other member can take over, or when the time is over.
+   */
+  async handOver(options: CloseOptions = {}): Promise<void> {
+    checkArgument(closeOptions, "options", options);
+    await this.#closing.handOver(options.timeoutMs ?? this.#parts.closeTimeoutMs);
+  }
+
+  /**
+   * Awaits the hooks of `beforeClose` and the hand-over, and with the option `voters` the removal
+   * of this member. Then it stops the node and settles every waiting call. Idempotent.
+   * `close({ timeoutMs: 0 })` stops at once, even if an earlier call still waits.
    */
   async close(options: CloseOptions = {}): Promise<void> {
     checkArgument(closeOptions, "options", options);

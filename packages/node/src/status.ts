@@ -27,6 +27,11 @@ export class StatusFeed {
     this.#lastApplied = lastApplied;
   }
 
+  /** A hello changes this fact, so no event of the core reports it. */
+  onAwaitingVoters(isAwaitingVoters: boolean): void {
+    if (isAwaitingVoters !== this.#sent?.isAwaitingVoters) this.onChange();
+  }
+
   /** Sends the status after a change that no event of the core reports. */
   onChange(): void {
     if (this.#statuses.hasReaders) this.#statuses.publish((this.#sent = this.#current()));

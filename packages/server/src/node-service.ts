@@ -44,9 +44,6 @@ export type NodeService = {
   readonly close: () => void;
 };
 
-/** How long a stopping leader waits for its successor, in ms. */
-const handOverMs = 1000;
-
 export function nodeService<S extends State>(
   node: StateNode<S>,
   options: AnswerOptions<S>,
@@ -97,8 +94,7 @@ export function nodeService<S extends State>(
   const handOver = async (): Promise<void> => {
     events.close();
     clients.watches.close();
-    // Without another voter, or if the target does not answer, the others notice soon enough by themselves.
-    await raft.transferLeadership(undefined, { timeoutMs: handOverMs }).catch(() => undefined);
+    await node.handOver();
     feed.close();
   };
   return {

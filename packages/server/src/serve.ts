@@ -59,8 +59,8 @@ export type RunningService = AsyncDisposable & {
    */
   setClientTls(tls: CertificateSet): void;
   /**
-   * From now on the node reports that it is not ready. If it leads, it transfers its leadership, so that writes go on without an
-   * election timeout. Resolves when that is done or has failed. Idempotent.
+   * From now on the node reports that it is not ready. It hands over its leadership and its vote
+   * (`node.handOver`), so that writes go on. Resolves when that is done or has failed. Idempotent.
    */
   drain(): Promise<void>;
   /** Drains the node, answers the requests under way for at most 3 s, then closes ports and node. Idempotent. */
@@ -130,15 +130,11 @@ export async function serve<S extends State>(
   }
   recordCertificates(node, "http", http?.tls);
   recordCertificates(node, "client", client?.tls);
-  let closing: Promise<void> | undefined;
-  const end = async (): Promise<void> => {
+  const close = closerOf(node, async () => {
     await service.drain();
-    // Requests under way still need the node, so it stops last.
     await Promise.all([requests?.close(GRACE_MS), clients?.close(GRACE_MS)]);
     service.close();
-    await node.close();
-  };
-  const close = (): Promise<void> => (closing ??= end());
+  });
   const scheme = client?.tls === undefined ? "tcp" : "tls";
   return {
     url: requests && urlOf({ ...requests.address, ...(http?.tls && { isTls: true }) }),
@@ -161,6 +157,26 @@ export async function serve<S extends State>(
     close,
     [Symbol.asyncDispose]: close,
   };
+}
+
+/** Returns an idempotent `close`. Requests in progress still need the node, so it stops last. */
+function closerOf<S extends State>(
+  node: StateNode<S>,
+  stopServing: () => Promise<void>,
+): () => Promise<void> {
+  let stopping: Promise<void> | undefined;
+  let closing: Promise<void> | undefined;
+  const stop = (): Promise<void> => (stopping ??= stopServing());
+  const end = async (): Promise<void> => {
+    // As a hook, it shares the time limit of the node. A node that has failed runs no hooks.
+    node.beforeClose(stop);
+    try {
+      await node.close();
+    } finally {
+      await stop();
+    }
+  };
+  return () => (closing ??= end());
 }
 
 function checkArguments(node: unknown, options: unknown): void {

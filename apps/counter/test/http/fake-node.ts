@@ -196,6 +196,9 @@ export class FakeService {
       isShortOfSpace: false,
       warnings: [],
       isWaitingToBeAdded: false,
+      desiredVoters: undefined,
+      isAwaitingVoters: false,
+      isLeaving: false,
       incomingSnapshot: undefined,
       id: this.#id,
       role: "leader" as const,
@@ -264,6 +267,7 @@ function peer(id: string, lastContactMs: number): NodeStatus["peers"][number] {
     inflightMessages: 0,
     inflightBytes: 0,
     lastContactMs,
+    silentMs: 0,
     slowWriteMs: undefined,
     mismatchedIncarnation: undefined,
   };

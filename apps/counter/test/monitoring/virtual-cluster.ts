@@ -62,7 +62,7 @@ export class VirtualCluster implements AsyncDisposable {
   }
 
   async kill(id: string): Promise<void> {
-    await this.services.get(id)?.node.close();
+    await this.services.get(id)?.node.close({ timeoutMs: 0 });
     await this.services.get(id)?.close();
     this.services.delete(id);
   }

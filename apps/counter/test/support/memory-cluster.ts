@@ -109,7 +109,7 @@ export class MemoryCluster implements AsyncDisposable {
   /** Ends a node without a transfer of its leadership. */
   async stopNode(id: string): Promise<void> {
     const service = this.#running.get(id);
-    await service?.node.close();
+    await service?.node.close({ timeoutMs: 0 });
     await service?.close();
     this.#running.delete(id);
   }

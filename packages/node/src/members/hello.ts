@@ -13,6 +13,12 @@ import { historyShape, stampOf, type StoreHistory, type StoreVersion } from "./s
  */
 export type Stage = "forming" | "waiting" | "member";
 
+/**
+ * - `duties`: the node gives up its leadership and its vote, but still makes calls.
+ * - `cluster`: it is about to stop, and is to be removed.
+ */
+export type Leaving = "duties" | "cluster";
+
 /** The facts that a node reports to all peers. It sends new hellos when they change. */
 export type Introduction = {
   readonly clusterId: string;
@@ -26,6 +32,11 @@ export type Introduction = {
   readonly address?: string | undefined;
   /** The index of the latest configuration in the sender's log. */
   readonly configurationIndex: number;
+  /** The sender's option `voters`. */
+  readonly voters?: number | undefined;
+  readonly leaving?: Leaving | undefined;
+  /** True from a leader with the option `voters`, if no voter is missing, silent or leaving. */
+  readonly isSteady?: boolean | undefined;
 };
 
 export type Hello = Introduction & {
@@ -46,6 +57,8 @@ export type Hello = Introduction & {
   readonly recordedIncarnation?: string | undefined;
   /** The index of the sender's committed configuration, if the receiver is not a member of it. */
   readonly excludedAtIndex?: number | undefined;
+  /** From a leader: the receiver's `leaving`, once that step is complete. */
+  readonly released?: Leaving | undefined;
 };
 
 /** The longest list of routes or of known stores in one hello. */
@@ -72,6 +85,8 @@ const version = object<StoreVersion>({
   mark: count,
 });
 
+const leaving = optional(oneOf("duties", "cluster"));
+
 const helloShape = object<Hello>({
   clusterId: name,
   stage: oneOf("forming", "waiting", "member"),
@@ -79,6 +94,9 @@ const helloShape = object<Hello>({
   founders: optional(listUpTo(256, name)),
   choice: optional(listUpTo(256, name)),
   configurationIndex: count,
+  voters: optional(shape.wholeNumber({ from: 1 })),
+  leaving,
+  isSteady: optional(flag),
   sequence: count,
   isQuestion: flag,
   answers: optional(count),
@@ -89,12 +107,15 @@ const helloShape = object<Hello>({
   known: listUpTo(MAX_LISTED, version),
   recordedIncarnation: optional(name),
   excludedAtIndex: optional(count),
+  released: leaving,
 });
 
 export function isSameIntroduction(one: Introduction, other: Introduction): boolean {
   return (
     one.clusterId === other.clusterId &&
     one.stage === other.stage &&
+    one.leaving === other.leaving &&
+    one.isSteady === other.isSteady &&
     stampOf(one.history) === stampOf(other.history) &&
     isSameList(one.founders, other.founders) &&
     isSameList(one.choice, other.choice) &&

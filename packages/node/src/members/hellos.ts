@@ -6,6 +6,7 @@ import { incarnationOf } from "@quorate/core/configuration";
 import { storeOutdated } from "../errors.ts";
 import { encodeJson } from "../json.ts";
 import type { Loop } from "../loop.ts";
+import type { AutomaticChanges } from "./automatic-changes.ts";
 import type { Contact, Contacts, ReceivedHello } from "./contacts.ts";
 import type { Duplicates } from "./duplicates.ts";
 import {
@@ -35,6 +36,7 @@ type Parts = {
   readonly peers: PeerBook;
   /** True with the option `peers`. Nodes then also report the instances that are not members. */
   readonly hasPeers: boolean;
+  readonly changes: AutomaticChanges;
   /** The highest term that the core has sent. A term that is not durable must not be sent. */
   readonly sentTerm: () => number;
   /** True if this process has accepted a message of Raft. */
@@ -89,8 +91,8 @@ export class Hellos {
 
   /** Sends the hellos that are due: answers, repetitions, and news of this node. */
   send(nowMs: number): void {
-    const { identity, peers } = this.#parts;
-    const introduction = identity.introduction();
+    const { identity, peers, changes } = this.#parts;
+    const introduction = { ...identity.introduction(), ...changes.introduction() };
     const hasNews =
       this.#announced === undefined || !isSameIntroduction(introduction, this.#announced);
     this.#announced = introduction;
@@ -203,7 +205,7 @@ export class Hellos {
   }
 
   #sendTo({ id: to, question }: Peer, introduction: Introduction, nowMs: number): void {
-    const { loop, notebook, peers, sentTerm } = this.#parts;
+    const { loop, notebook, peers, changes, sentTerm } = this.#parts;
     const { raft, transport } = loop;
     const { id } = raft.options;
     const hello: Hello = {
@@ -217,6 +219,7 @@ export class Hellos {
       known: this.#storesOf(to),
       recordedIncarnation: incarnationOf(raft.latestConfiguration.configuration, to),
       excludedAtIndex: peers.isMember(to) ? undefined : peers.committedIndex,
+      released: changes.released(to, nowMs),
     };
     if (hello.isQuestion) question.onSent(hello.sequence, nowMs);
     transport.send({ type: "hello", from: id, to, term: sentTerm(), data: encodeJson(hello) });

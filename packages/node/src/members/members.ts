@@ -12,6 +12,8 @@
 //   notes.ts                            the facts that survive a restart
 //   peer-book.ts, route.ts, moves.ts    addresses
 //   whereabouts.ts                      the own address, and what the option `peers` leads to
+//   policy.ts, automatic-changes.ts     who is added, promoted and removed
+//   departure.ts                        how a node leaves
 
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
@@ -20,8 +22,11 @@ import { peerAddressIn } from "../addresses.ts";
 import type { MemberWarning } from "../api.ts";
 import type { Loop } from "../loop.ts";
 import { admissionOf, type Receiver } from "./admission.ts";
+import { AutomaticChanges } from "./automatic-changes.ts";
 import { Contacts } from "./contacts.ts";
+import { Departure } from "./departure.ts";
 import { Duplicates } from "./duplicates.ts";
+import type { Leaving } from "./hello.ts";
 import { Hellos } from "./hellos.ts";
 import { Identity, type IdentityOptions } from "./identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./lost-writes.ts";
@@ -40,6 +45,7 @@ export type MembersOptions = IdentityOptions & {
   /** The notes, including the run that this start added. Already on disk. */
   readonly notes: Notes;
   readonly place: Place;
+  readonly voters: number | undefined;
 };
 
 /** A message for the core, or for the calls between members. */
@@ -63,6 +69,8 @@ export class Members {
   readonly #whereabouts: Whereabouts;
   readonly #identity: Identity;
   readonly #hellos: Hellos;
+  readonly #departure: Departure;
+  readonly #changes: AutomaticChanges;
   readonly #receiver: Receiver;
   readonly #duplicates = new Duplicates();
   readonly #waiting = new WaitingMessages();
@@ -88,6 +96,11 @@ export class Members {
     const contacts = new Contacts((id) => peers.isMember(id));
     const identity = new Identity({ ...options, loop, notebook, contacts, peers, whereabouts });
     this.#whereabouts = whereabouts;
+    const { voters } = options;
+    const clusterId = () => this.clusterId;
+    const observer = { raft: loop.raft, contacts, clusterId, voters, checkedAtMs: -Infinity };
+    this.#departure = new Departure(observer, peers);
+    this.#changes = new AutomaticChanges(observer, this.#departure);
     this.#loop = loop;
     this.#notebook = notebook;
     this.#peers = peers;
@@ -102,6 +115,7 @@ export class Members {
       contacts,
       duplicates: this.#duplicates,
       hasPeers: whereabouts.survey !== undefined,
+      changes: this.#changes,
       sentTerm: () => this.#sentTerm,
       hasTakenPart: () => this.#hasTakenPart,
     });
@@ -135,6 +149,14 @@ export class Members {
   /** In the form that the log stores. */
   get ownAddress(): string | undefined {
     return this.#whereabouts.ownAddress;
+  }
+
+  get isAwaitingVoters(): boolean {
+    return this.#changes.isAwaitingVoters;
+  }
+
+  get isLeaving(): boolean {
+    return this.#departure.leaving !== undefined;
   }
 
   /** Gives the transport its first peers. */
@@ -195,6 +217,8 @@ export class Members {
     // The peers sent their last messages before their connections closed.
     for (const peer of this.#disconnected) this.#loop.raft.reportDisconnect(peer, nowMs);
     this.#disconnected.clear();
+    if (this.#changes.tick(nowMs)) this.#reviewSoon();
+    this.#continueDeparture(nowMs);
     // Any message may fill an empty store, and no node may campaign on outdated answers.
     if (nowMs >= this.#reviewAtMs || this.#identity.stage !== "member") this.#review(nowMs);
   }
@@ -223,6 +247,20 @@ export class Members {
   onContradiction(leaderId: NodeId): never {
     const { commitIndex } = this.#loop.raft.status();
     return stopForLostWrites(this.#notebook, { leaderId, commitIndex });
+  }
+
+  /** Announces a step of the departure. Resolves when it is complete, or when the node stops. */
+  leave(step: Leaving, nowMs: number): Promise<void> {
+    const complete = this.#departure.begin(step, nowMs);
+    // A node that need not wait stops before its next turn.
+    this.#hellos.send(nowMs);
+    this.#continueDeparture(nowMs);
+    this.#reviewSoon();
+    return complete;
+  }
+
+  onStopped(): void {
+    this.#departure.end();
   }
 
   /** Begins a last write of the notes. Closing the storage waits for it. */
@@ -273,7 +311,14 @@ export class Members {
     return admission === "hold" || admission === "ask";
   }
 
+  #continueDeparture(nowMs: number): void {
+    if (!this.isLeaving) return;
+    this.#departure.tick(nowMs - (this.#leaderlessSinceMs ?? nowMs), nowMs);
+    this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#hellos.nextDeadline());
+  }
+
   #reviewSoon(): void {
+    this.#changes.hurry();
     this.#reviewAtMs = Number.NEGATIVE_INFINITY;
     this.#loop.scheduleTurn();
   }
@@ -342,7 +387,8 @@ export class Members {
   }
 
   #watchLists(nowMs: number): readonly MemberWarning[] {
-    const ids = this.#identity.hasData ? this.#loop.raft.membersThatListTooFew : [];
+    const ofCore = this.#identity.hasData ? this.#loop.raft.membersThatListTooFew : [];
+    const ids = [...new Set([...ofCore, ...this.#changes.listingTooFew])];
     this.#shortListSinceMs = ids.length > 0 ? (this.#shortListSinceMs ?? nowMs) : undefined;
     const warnAtMs = (this.#shortListSinceMs ?? Number.NEGATIVE_INFINITY) + SHORT_LIST_MS;
     if (this.#whereabouts.survey === undefined || nowMs >= warnAtMs) return ids.map(listsTooFew);

@@ -45,7 +45,8 @@ async function transferLeadership(member: Member): Promise<void> {
   const offer = async (voter: NodeId): Promise<void> => {
     const known = await stepsOf(member, voter);
     if (!required.every((step) => known?.includes(step))) return;
-    // The first voter that answers gets the leadership. The other transfers are refused.
+    // The first voter that answers gets the leadership. A follower would forward a later offer.
+    if (raft.currentStatus().role !== "leader") return;
     await raft.transferLeadership(voter).catch(() => undefined);
   };
   const { configuration, peers, commitIndex } = raft.currentStatus();

@@ -44,6 +44,7 @@ export class Mirror {
     if (report.hasEvents || lastApplied !== before?.lastApplied || role !== before.role) {
       this.statuses.onChange();
     }
+    this.statuses.onAwaitingVoters(report.status.isAwaitingVoters);
   }
 
   status(): NodeStatus {

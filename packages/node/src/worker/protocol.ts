@@ -10,6 +10,7 @@
 import type { CommittedCommand, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type * as api from "../api.ts";
+import type { Leaving } from "../members/hello.ts";
 import type { NodeMonitor, Observation } from "../monitor/monitor.ts";
 import type { PeersOptions } from "../place.ts";
 import type { StoreMethods } from "./remote-store.ts";
@@ -71,6 +72,7 @@ export type WorkerMethods = StoreMethods & {
   readonly transferLeadership: Call<{ to: NodeId | undefined }, api.CallOptions, api.Transferred>;
   readonly callPeer: Call<{ to: NodeId; data: Uint8Array }, api.CallOptions, Uint8Array>;
   readonly takeSnapshot: () => Promise<api.LogPosition | undefined>;
+  readonly leave: (step: Leaving) => Promise<void>;
   readonly pong: () => void;
   readonly fail: (error: EncodedError) => void;
   readonly close: () => Promise<void>;

@@ -79,6 +79,7 @@ export class RaftHost {
       callPeer: ({ to, data, options }, signal) =>
         this.#raft.peerCalls.call(to, data, withSignal(options, signal)).then(withOwnBuffer),
       takeSnapshot: () => this.#raft.takeSnapshot(),
+      leave: (step) => this.#raft.leave(step),
       pong: () => {
         this.#running?.watchdog.onPong();
         this.#running?.reporter.onPong();
@@ -102,6 +103,7 @@ export class RaftHost {
       transport: refusingTransfers(transport, () => this.#running?.watchdog.isHanging === true),
       durableStateMachine: this.#remoteMachine(),
       monitor: reporter,
+      forwardsChanges: true,
       clock,
       wallClock: () => clock.wallTime() + wallClockAheadMs,
       peerAddress: peerAddressIn,

@@ -8,8 +8,9 @@ import type { Call } from "@quorate/state";
 import type * as api from "../api.ts";
 import { aborted, failedEvent, failureOf, stopped } from "../errors.ts";
 import { Broadcast } from "../events.ts";
+import type { Leaving } from "../members/hello.ts";
 import { measure } from "../monitor/measurements.ts";
-import { changesShape, checkCommand, optionsOf } from "../options.ts";
+import { changesShape, checkCommand, leavingShape, optionsOf } from "../options.ts";
 import type { StateRaft } from "../state-raft.ts";
 import { withSnapshots } from "../streaming-machine.ts";
 import { ActiveTime } from "./active-time.ts";
@@ -132,6 +133,12 @@ export class RemoteRaft implements StateRaft {
     return measure(this.#operations.transfer, () =>
       this.#channel.call("transferLeadership", { to, options: scalarsOf(options) }, bounds),
     );
+  }
+
+  leave(step: Leaving): Promise<void> {
+    checkArgument(leavingShape, "step", step);
+    // The call fails only if the node has stopped.
+    return this.#channel.call("leave", step).catch(() => {});
   }
 
   activeMs(): number {

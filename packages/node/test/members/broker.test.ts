@@ -22,6 +22,7 @@ async function form() {
       storage: memoryLogStorage(disk),
       transport: network.transport(id),
       onEvent: () => {},
+      closeTimeoutMs: 0,
       clock,
     });
     onTestFinished(() => node.close());

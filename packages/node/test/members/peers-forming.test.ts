@@ -61,6 +61,7 @@ test("new instances behind a partition form no cluster", async () => {
 test("empty instances form no cluster while one answer has data", async () => {
   const [one, ...lost] = await fleet.form();
   await fleet.crash(lost);
+  await fleet.until(() => one.raft.currentStatus().leaderId === undefined);
   fleet.publish([1, 4, 5, 6]);
   const four = await fleet.start(4);
   await fleet.startEach([5, 6]);
@@ -90,9 +91,9 @@ test("DNS answers that keep changing form no cluster", async () => {
 
 test("one instance that sees the cluster reports it to those that do not", async () => {
   await fleet.form();
-  await fleet.start(7, { sees: () => [1, 4, 7] });
-  await fleet.run(500);
   await fleet.startEach([4, 5, 6], { sees: () => [4, 5, 6] });
+  await fleet.run(500);
+  await fleet.start(7, { sees: () => [1, 4, 7] });
   await fleet.run(15_000);
   expect(fleet.clusterIds).toHaveLength(1);
 });

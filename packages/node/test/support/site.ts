@@ -54,6 +54,8 @@ export class Site {
       snapshots: { store: memorySnapshotStore(disk) },
       transport: (address) => this.#transport(address, (connect) => (plugIn = connect)),
       onEvent: (event) => events.push(event),
+      // Time stands still while a test awaits `close()`, which stands for a crash there.
+      closeTimeoutMs: 0,
       clock: this.clock,
       wallClock: () => Date.parse(WALL_START) + this.clock.now(),
       random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
@@ -145,7 +147,7 @@ export class Site {
 }
 
 export async function closeAll(processes: readonly Process[]): Promise<void> {
-  for (const process of processes) await process.close();
+  for (const process of processes) await process.close({ timeoutMs: 0 });
 }
 
 /** Returns the codes of the problems that last at a process. */

@@ -91,6 +91,8 @@ export class Cluster {
         if (event.type === "failed" || event.type === "nodeWarning")
           this.problems.push({ id, event, leader: this.leader });
       },
+      // Time stands still while a test awaits `close()`, which stands for a crash there.
+      closeTimeoutMs: 0,
       clock: this.clock,
       wallClock: () => 1_700_000_000_000 + this.clock.now(),
       random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,

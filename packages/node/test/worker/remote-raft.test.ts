@@ -104,7 +104,7 @@ test("a change of membership shows in the status, the events and the explanation
 test("the refusal of a follower keeps its code, hint and details", async () => {
   const cluster = await ThreadedCluster.start();
   const [leaderId, follower] = cluster.roles;
-  const refusal = cluster.settle(cluster.node(follower).raft.transferLeadership());
+  const refusal = cluster.settle(cluster.node(follower).raft.propose(Uint8Array.of(0)));
   await expect(refusal).rejects.toBeInstanceOf(QuorateError);
   await expect(refusal).rejects.toMatchObject({
     code: "QUORATE_NOT_LEADER",
@@ -112,6 +112,27 @@ test("the refusal of a follower keeps its code, hint and details", async () => {
     retryable: true,
     details: { leaderId },
   });
+});
+
+test("a follower forwards a transfer", async () => {
+  const cluster = await ThreadedCluster.start();
+  const [, follower, other] = cluster.roles;
+  await cluster.settle(cluster.node(follower).raft.transferLeadership(other));
+  expect(cluster.leader).toBe(other);
+});
+
+test("a learner becomes ready, and takes the vote of a leader that closes", async () => {
+  const options = { voters: 3, closeTimeoutMs: 10_000 };
+  const cluster = await ThreadedCluster.start(options);
+  const listed = { a: "a", b: "b", c: "c", d: "d" };
+  const learner = await cluster.start("d", undefined, { ...options, members: listed });
+  await cluster.settle(learner.ready());
+  const [leaderId, ...followers] = cluster.roles;
+  const startMs = cluster.clock.now();
+  await cluster.settle(cluster.node(leaderId).close());
+  expect(cluster.clock.now() - startMs).toBeLessThan(500);
+  const { configuration } = learner.raft.currentStatus();
+  expect(configuration).toMatchObject({ voters: [...followers, "d"], learners: [] });
 });
 
 test("an error keeps its outcome and its causes, and loses what a port refuses", () => {

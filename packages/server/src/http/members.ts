@@ -155,6 +155,10 @@ export const readmitMember: BuiltInAnswer = builtIn(
   (service, request, input) => {
     const id = memberInPath(request);
     return change(service, request, input, () => {
+      // Only the leader knows the new store.
+      if (service.node.raft.currentStatus().role !== "leader") {
+        throw requestError("QUORATE_NOT_LEADER", "This node does not lead.");
+      }
       const incarnation = service.node.raft
         .currentStatus()
         .peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
@@ -166,7 +170,7 @@ export const readmitMember: BuiltInAnswer = builtIn(
   },
 );
 
-/** Only the leader compares a change with the members, so that the result does not depend on the node. */
+/** Makes a change through any member. A follower forwards it to the leader. */
 async function change(
   service: Service,
   request: Request,
@@ -179,16 +183,31 @@ async function change(
     throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Idempotency-Key" });
   }
   try {
-    if (service.node.raft.currentStatus().role !== "leader")
-      throw requestError("QUORATE_NOT_LEADER", "This node does not lead.");
+    const { raft } = service.node;
+    // A follower catches up first, so that the result does not depend on the node.
+    if (raft.currentStatus().role !== "leader") {
+      await raft.query(emptyQuery, { forward: true });
+    }
     const changes = changesOf();
     const options = { ...checkConditions(service, conditionsOf(headers)), ...(force && { force }) };
-    if (changes.length > 0) await service.node.raft.changeMembership(changes, options);
+    if (changes.length > 0) {
+      const { index } = await raft.changeMembership(changes, options);
+      await untilApplied(service, index);
+    }
     return listResponse(service, "linearizable");
   } catch (error) {
     const problem = problemOf(service, error);
     if (problem === undefined) throw error;
     return problemResponse(service, request.url, problem.error, problem);
+  }
+}
+
+/** A follower may lack the change that it has forwarded. If it was removed, it may never get it. */
+async function untilApplied({ node: { raft } }: Service, minIndex: number): Promise<void> {
+  const { configurationIndex } = raft.currentStatus();
+  if (configurationIndex < minIndex) {
+    const options = { consistency: "stale", minIndex, timeoutMs: 1000 } as const;
+    await raft.query(emptyQuery, options).catch(() => undefined);
   }
 }
 

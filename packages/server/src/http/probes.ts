@@ -81,7 +81,10 @@ function placeReasons({ node: { raft } }: Service): readonly string[] {
   const reason =
     "its vote does not count yet: it waits for its readmission, its promotion, " +
     "or the commit of a change of the members";
-  return isInPlace(raft.currentStatus()) ? [] : [reason];
+  const status = raft.currentStatus();
+  if (status.isAwaitingVoters)
+    return ["it is a learner, and a voter is missing, silent or leaving"];
+  return isInPlace(status) ? [] : [reason];
 }
 
 function knownReasons(service: Service): readonly string[] {

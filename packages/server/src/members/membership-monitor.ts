@@ -94,6 +94,7 @@ export class MembershipMonitor {
   }
 
   #reviewPlace(status: NodeStatus): void {
+    if (status.isRemoved && status.isLeaving) return;
     if (status.isRemoved) return this.#changePlace("removed", this.#describeRemoval());
     if (status.isWaitingToBeAdded) return this.#changePlace("joining", this.#describeWaiting());
     if (this.#place !== undefined && isInLog(status)) {
@@ -126,11 +127,19 @@ export class MembershipMonitor {
 
   #describeRemoval(): string {
     const removal = `${this.#nodeId} was removed from the cluster`;
+    if (this.#isAddedByLeader) return `${removal}. The leader adds it again, unless it leaves`;
     return `${removal}. Stop this node, or add it again: ${this.#commandToAdd()}`;
   }
 
   #describeWaiting(): string {
-    return `${this.#nodeId} waits to be added to the cluster: ${this.#commandToAdd()}`;
+    const waiting = `${this.#nodeId} waits to be added to the cluster`;
+    return this.#isAddedByLeader
+      ? `${waiting} by the leader`
+      : `${waiting}: ${this.#commandToAdd()}`;
+  }
+
+  get #isAddedByLeader(): boolean {
+    return this.#parts.node.currentStatus().desiredVoters !== undefined;
   }
 
   #commandToAdd(): string {

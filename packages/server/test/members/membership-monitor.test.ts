@@ -25,6 +25,7 @@ async function start(id: string, listed: readonly string[], formUntil?: string) 
     storage: memoryLogStorage(),
     transport: network.transport(id),
     onEvent: () => {},
+    closeTimeoutMs: 0,
     clock,
     wallClock: () => Date.parse("2027-01-15T08:00Z") + 100 * clock.now(),
   });

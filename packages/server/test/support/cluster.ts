@@ -128,7 +128,7 @@ export class Cluster {
     this.#hanging.add(id);
     for (const connection of this.connections)
       if (connection.member === id) connection.cut("the process has ended");
-    await this.member(id).node.close();
+    await this.member(id).node.close({ timeoutMs: 0 });
   }
 
   /** From now on a member answers neither clients nor members, and closes no connection: its process is suspended. */
@@ -190,7 +190,7 @@ export class Cluster {
   async close(): Promise<void> {
     for (const client of this.clients) await client.close();
     for (const { port } of this.members.values()) await this.settle(port.close(0));
-    for (const { node } of this.members.values()) await node.close();
+    for (const { node } of this.members.values()) await node.close({ timeoutMs: 0 });
   }
 
   async #add(

@@ -1,0 +1,124 @@
+// Applies policy.ts on a leader. It sets no timer: a leader has a turn for each heartbeat anyway,
+// so an idle cluster does not wake up more often.
+
+import type { NodeId } from "@quorate/core";
+import { isJoint } from "@quorate/core/configuration";
+import { checkPeers, clusterView, contactOf, leaderHello, type Observer } from "./cluster-view.ts";
+import type { Departure } from "./departure.ts";
+import type { Introduction, Leaving } from "./hello.ts";
+import { areVotersWell, isNeeded, lacksVoters, learnerChanges, voteChanges } from "./policy.ts";
+
+/** A busy leader has thousands of turns each second. It looks for due changes only this often. */
+const PAUSE_MS = 25;
+
+/** The changes of members that one node makes while it leads. */
+export class AutomaticChanges {
+  readonly #observer: Observer;
+  readonly #departure: Pick<Departure, "leaving">;
+  #dueAtMs = Number.NEGATIVE_INFINITY;
+  #isSteady = false;
+  #leavingIds: readonly NodeId[] = [];
+  #listingTooFew: readonly NodeId[] = [];
+
+  constructor(observer: Observer, departure: Pick<Departure, "leaving">) {
+    this.#observer = observer;
+    this.#departure = departure;
+  }
+
+  /** The members whose lists prevent a change of the voters. */
+  get listingTooFew(): readonly NodeId[] {
+    return this.#listingTooFew;
+  }
+
+  /** True on a learner while its leader reports that a voter is missing or leaves. */
+  get isAwaitingVoters(): boolean {
+    const { raft, voters } = this.#observer;
+    const { learners } = raft.latestConfiguration.configuration;
+    if (voters === undefined || !learners.includes(raft.options.id)) {
+      return false;
+    }
+    const hello = leaderHello(this.#observer);
+    return hello === undefined || (hello.voters !== undefined && hello.isSteady !== true);
+  }
+
+  /** The part of this node's hellos that concerns the policy. */
+  introduction(): Pick<Introduction, "voters" | "leaving" | "isSteady"> {
+    const { voters } = this.#observer;
+    return { voters, leaving: this.#departure.leaving, isSteady: this.#isSteady || undefined };
+  }
+
+  /** Returns the step of a leaving peer that is complete. See `Hello.released`. */
+  released(id: NodeId, nowMs: number): Leaving | undefined {
+    const { raft, voters } = this.#observer;
+    const leaving = contactOf(this.#observer, id)?.hello.leaving;
+    if (leaving === undefined || !raft.isLeader) {
+      return undefined;
+    }
+    if (voters === undefined) {
+      return leaving;
+    }
+    // An uncommitted change may still need the vote, or may be undone by the next leader.
+    if (!this.#isConfigurationCommitted()) {
+      return undefined;
+    }
+    const view = clusterView(this.#observer, this.#departure.leaving, nowMs);
+    const member = view.followers.find((each) => each.id === id);
+    return member !== undefined && isNeeded(member, view) ? undefined : leaving;
+  }
+
+  /** Makes the next call of {@link tick} look for changes. */
+  hurry(): void {
+    this.#dueAtMs = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Proposes the change that is due. Returns true if the hellos or the warnings are outdated. */
+  tick(nowMs: number): boolean {
+    if (this.#observer.voters === undefined || nowMs < this.#dueAtMs) {
+      return false;
+    }
+    const wasSteady = this.#isSteady;
+    const listedTooFew = this.#listingTooFew;
+    this.#noteDepartures(nowMs);
+    // The responses to a check must not wait for the next heartbeat.
+    this.#dueAtMs = nowMs < this.#observer.checkedAtMs + PAUSE_MS ? nowMs : nowMs + PAUSE_MS;
+    if (!this.#observer.raft.isLeader) {
+      this.#isSteady = false;
+      this.#listingTooFew = [];
+    } else if (this.#isConfigurationCommitted()) {
+      this.#propose(nowMs);
+    } else {
+      this.hurry();
+    }
+    return wasSteady !== this.#isSteady || listedTooFew.join() !== this.#listingTooFew.join();
+  }
+
+  #noteDepartures(nowMs: number): void {
+    const known = this.#leavingIds;
+    const leaving = this.#observer.contacts.filter(({ hello }) => hello.leaving !== undefined);
+    this.#leavingIds = leaving.map(({ nodeId }) => nodeId);
+    if (this.#leavingIds.some((id) => !known.includes(id))) {
+      checkPeers(this.#observer, nowMs);
+    }
+  }
+
+  #propose(nowMs: number): void {
+    const { raft } = this.#observer;
+    const view = clusterView(this.#observer, this.#departure.leaving, nowMs);
+    const ofVotes = voteChanges(view);
+    const result = ofVotes.length > 0 ? raft.proposeConfiguration({ changes: ofVotes }) : undefined;
+    const isBlocked = result?.accepted === false && result.reason === "listsTooFew";
+    this.#listingTooFew = isBlocked ? (result.ids ?? []) : [];
+    // The remedy for a short list is a restart, which may wait until the learners are ready.
+    const isComplete = isBlocked || (ofVotes.length === 0 && !lacksVoters(view));
+    this.#isSteady = isComplete && areVotersWell(view);
+    const ofLearners = learnerChanges(view);
+    if (result?.accepted !== true && ofLearners.length > 0) {
+      raft.proposeConfiguration({ changes: ofLearners });
+    }
+  }
+
+  #isConfigurationCommitted(): boolean {
+    const { configuration, configurationIndex, commitIndex } = this.#observer.raft.status();
+    return configurationIndex <= commitIndex && !isJoint(configuration);
+  }
+}

@@ -1,0 +1,335 @@
+// The rules of the option `voters`, each with the failure that it prevents.
+
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { memoryDisk } from "@quorate/memory";
+import { listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
+import { hit } from "../support/state-cluster.ts";
+
+const automatic = { voters: 3, formUntil: "2027-01-15T08:00:01Z" };
+const graceful = { timeoutMs: 10_000 };
+
+let site: Site;
+beforeEach(() => {
+  site = new Site();
+});
+afterEach(() => site.close());
+
+/** Forms a, b and c, of which a leads. Afterwards, no node may form a cluster any more. */
+async function form(voters = 3): Promise<[Process, Process, Process]> {
+  const founders = await site.form(1, { ...automatic, voters });
+  await site.run(1000);
+  return founders;
+}
+
+function start(id: string, voters = 3): Promise<Process> {
+  return site.start(id, { ...automatic, voters, members: listOf(`abc${id}`) });
+}
+
+async function join(id: string, voters = 3): Promise<Process> {
+  const process = await start(id, voters);
+  await site.settle(process.ready());
+  return process;
+}
+
+/** Returns the members as "voters/learners". */
+function members(): string {
+  const { learners } = site.leader.raft.currentStatus().configuration;
+  return `${votersOf(site.leader)}/${learners.toSorted().join("")}`;
+}
+
+async function durationOf(promise: Promise<unknown>): Promise<number> {
+  const startMs = site.clock.now();
+  await site.settle(promise);
+  return site.clock.now() - startMs;
+}
+
+function changesAt({ events }: Process): number {
+  return events.filter(({ type }) => type === "configurationChanged").length;
+}
+
+describe("joining", () => {
+  test("an empty node becomes a learner, and a voter while voters are missing", async () => {
+    await form(4);
+    await join("d", 4);
+    const e = await join("e", 4);
+    expect(members()).toBe("abcd/e");
+    expect(await site.hitsAt(e)).toBe(1);
+  });
+
+  test("without the option, no node is added", async () => {
+    await site.form(1);
+    await site.start("d", { members: listOf("abcd") });
+    await site.run(5000);
+    expect(members()).toBe("abc/");
+  });
+
+  test("a node of another cluster is not added", async () => {
+    const disk = memoryDisk();
+    const other = await site.start("d", { disk, members: listOf("d") });
+    await site.settle(other.ready());
+    await other.close();
+    await form();
+    const namesake = await site.start("d", { ...automatic, disk, members: listOf("ad") });
+    await site.run(5000);
+    await namesake.close();
+    expect(members()).toBe("abc/");
+  });
+
+  test("a node that was removed while it was stopped returns with its data", async () => {
+    const [, , c] = await form();
+    await join("d");
+    await c.close();
+    await site.run(33_000);
+    expect(members()).toBe("abd/");
+    const returned = await site.restart(c, automatic);
+    await site.settle(returned.ready());
+    expect(members()).toBe("abd/c");
+    expect(returned.raft.currentStatus().incarnation).toBe(c.raft.currentStatus().incarnation);
+  });
+
+  test("a node that was removed while it was cut off returns without a restart", async () => {
+    const [, , c] = await form();
+    await join("d");
+    site.unplug("c");
+    await site.run(45_000);
+    c.plugIn();
+    await site.settle(c.ready());
+    expect(members()).toBe("abd/c");
+  });
+
+  test("a list that is too short prevents a promotion, and the leader says so", async () => {
+    const a = await site.start("a", { voters: 3, members: listOf("a") });
+    await site.settle(a.ready());
+    await join("b");
+    expect(members()).toBe("a/b");
+    expect(warningsOf(a)).toEqual(["QUORATE_MEMBERS_OUTDATED"]);
+  });
+});
+
+describe("silence", () => {
+  test("a voter swaps with a learner after 2 s, and is removed after 30 s", async () => {
+    const [, , c] = await form();
+    await join("d");
+    await c.close();
+    await site.run(1900);
+    expect(members()).toBe("abc/d");
+    await site.run(300);
+    expect(members()).toBe("abd/c");
+    await site.run(27_000);
+    expect(members()).toBe("abd/c");
+    await site.run(1500);
+    expect(members()).toBe("abd/");
+  });
+
+  test("a voter keeps its vote while no learner can take it", async () => {
+    const [, , c] = await form();
+    await c.close();
+    await site.run(35_000);
+    expect(members()).toBe("abc/");
+  });
+
+  test("a learner that has not caught up gets no vote", async () => {
+    const [, , c] = await form();
+    site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
+    await start("d");
+    await c.close();
+    await site.run(5000);
+    expect(members()).toBe("abc/d");
+  });
+
+  test("a voter that returns after a swap stays a learner", async () => {
+    const [, , c] = await form();
+    await join("d");
+    site.unplug("c");
+    await site.run(3000);
+    c.plugIn();
+    await site.run(5000);
+    expect(members()).toBe("abd/c");
+  });
+
+  test("long heartbeats and pauses of the whole machine cause no swap", async () => {
+    const options = {
+      ...automatic,
+      raft: { heartbeatMs: 2500, electionTimeoutMs: [8000, 9000] },
+    } as const;
+    const [a] = await site.form(1, { ...options, formUntil: "2027-01-15T09:00Z" });
+    const d = await site.start("d", { ...options, members: listOf("abcd") });
+    await site.settle(d.ready());
+    const before = changesAt(a);
+    await site.run(10_000);
+    await site.clock.jump(3000);
+    await site.run(10_000);
+    expect(changesAt(a)).toBe(before);
+  });
+
+  test("an idle cluster sends no hellos, and changes nothing", async () => {
+    const [a] = await form();
+    await join("d");
+    await site.run(2000);
+    const before = changesAt(a);
+    site.messages.length = 0;
+    await site.run(20_000);
+    expect(site.messages.filter(({ type }) => type === "hello")).toEqual([]);
+    expect(changesAt(a)).toBe(before);
+  });
+});
+
+describe("another value of voters", () => {
+  test("takes effect when all members have it, whichever of them leads", async () => {
+    const [a, b, c] = await form();
+    await join("d", 5);
+    await join("e", 5);
+    await site.restart(b, { ...automatic, voters: 5 });
+    await site.restart(c, { ...automatic, voters: 5 });
+    await site.run(500);
+    await site.settle(a.raft.transferLeadership("b"));
+    await site.run(3000);
+    expect(members()).toBe("abc/de");
+    await site.restart(a, { ...automatic, voters: 5 });
+    await site.run(1000);
+    expect(members()).toBe("abcde/");
+  });
+
+  test("a lower one reduces the voters when all members have it", async () => {
+    const [a, b, c] = await form();
+    await site.restart(b, { ...automatic, voters: 1 });
+    await site.run(500);
+    await site.settle(a.raft.transferLeadership("b"));
+    await site.restart(a, { ...automatic, voters: 1 });
+    await site.run(1000);
+    expect(members()).toBe("abc/");
+    await site.restart(c, { ...automatic, voters: 1 });
+    await site.run(1000);
+    expect(members()).toBe("b/ac");
+  });
+});
+
+describe("close", () => {
+  test.each([
+    ["leader", 0, "bcd/"],
+    ["follower", 1, "acd/"],
+  ] as const)("a %s gives its vote to a learner, and is removed", async (_, position, expected) => {
+    const leaving = (await form())[position];
+    await join("d");
+    expect(await durationOf(leaving.close(graceful))).toBeLessThan(500);
+    expect(members()).toBe(expected);
+  });
+
+  test("the only voter hands the cluster over", async () => {
+    const a = await site.start("a", { ...automatic, voters: 1, members: listOf("a") });
+    await site.settle(a.call.counters.add(hit));
+    await site.run(1000);
+    const b = await join("b", 1);
+    await site.settle(a.close(graceful));
+    expect(members()).toBe("b/");
+    expect(await site.hitsAt(b)).toBe(1);
+  });
+
+  test("a voter waits for a learner that still catches up", async () => {
+    const [, , c] = await form();
+    site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
+    await start("d");
+    await site.run(1500);
+    const closed = c.close(graceful);
+    await site.run(3000);
+    site.tamper = (sent) => sent;
+    await site.settle(closed);
+    expect(members()).toBe("abd/");
+  });
+
+  test("a voter without a successor stops at once, and keeps its vote", async () => {
+    const [, , c] = await form();
+    expect(await durationOf(c.close(graceful))).toBeLessThan(200);
+    await site.run(3000);
+    expect(members()).toBe("abc/");
+  });
+
+  test("a voter waits while the others need its vote, until a successor starts", async () => {
+    const [, b, c] = await form();
+    await site.settle(c.close(graceful));
+    const closed = b.close(graceful);
+    await site.run(3000);
+    await start("d");
+    await start("e");
+    await site.settle(closed);
+    await site.run(500);
+    expect(members()).toBe("ade/");
+  });
+
+  test("a voter that is needed stops after the time limit", async () => {
+    const [, b, c] = await form();
+    await c.close();
+    await site.run(500);
+    const closed = b.close(graceful);
+    await site.run(9990);
+    expect(b.signal.aborted).toBe(false);
+    await site.run(10);
+    await closed;
+  });
+
+  test("a learner waits until it is removed", async () => {
+    await form();
+    const d = await join("d");
+    site.tamper = (sent) => (sent.type === "hello" && sent.to === "a" ? undefined : sent);
+    const closed = d.close(graceful);
+    await site.run(2000);
+    expect(d.signal.aborted).toBe(false);
+    site.tamper = (sent) => sent;
+    await site.settle(closed);
+    expect(members()).toBe("abc/");
+  });
+
+  test("a member makes calls during its hooks, after it has given up its vote", async () => {
+    const [a] = await form();
+    await join("d");
+    const job = Promise.withResolvers<void>();
+    a.beforeClose(async () => {
+      await job.promise;
+      await a.call.counters.add(hit);
+    });
+    const closed = a.close(graceful);
+    await site.run(2000);
+    expect(members()).toBe("bcd/a");
+    job.resolve();
+    await site.settle(closed);
+    expect(members()).toBe("bcd/");
+    expect(await site.hitsAt(site.leader)).toBe(2);
+  });
+
+  test("members that all close at once do not wait for each other", async () => {
+    const all = [...(await form()), await join("d")];
+    expect(await durationOf(Promise.all(all.map((each) => each.close(graceful))))).toBeLessThan(50);
+  });
+
+  test("a member that has long had no leader does not wait", async () => {
+    const [a, b, c] = await form();
+    await a.close();
+    await b.close();
+    await site.run(3000);
+    await c.close(graceful);
+    expect(c.raft.currentStatus().state).toBe("closed");
+  });
+});
+
+describe("ready", () => {
+  test("a learner is not ready while a voter is silent", async () => {
+    const [, , c] = await form();
+    await join("d");
+    const e = await join("e");
+    site.tamper = (sent) => (sent.type === "appendResponse" ? undefined : sent);
+    await c.close();
+    await site.run(3500);
+    expect(e.raft.currentStatus().isAwaitingVoters).toBe(true);
+    site.tamper = (sent) => sent;
+    await site.settle(e.ready());
+    expect(members()).toBe("abd/ce");
+  });
+
+  test("a new node is ready only when it has taken the vote of a missing voter", async () => {
+    const [, , c] = await form();
+    await c.close();
+    await site.run(2500);
+    await join("d");
+    expect(members()).toBe("abd/c");
+  });
+});
