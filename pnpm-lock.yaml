@@ -676,9 +676,6 @@ importers:
       '@hono/node-server':
         specifier: 'catalog:'
         version: 2.1.8(hono@4.13.19)
-      '@prometheus-io/client':
-        specifier: 'catalog:'
-        version: 0.16.1
       '@quorate/client':
         specifier: workspace:^
         version: link:../client
@@ -707,6 +704,9 @@ importers:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
     devDependencies:
+      '@prometheus-io/client':
+        specifier: 'catalog:'
+        version: 0.16.1
       '@quorate/certificates':
         specifier: workspace:^
         version: link:../../tooling/certificates

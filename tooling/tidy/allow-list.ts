@@ -3,6 +3,11 @@
 import type { Allowance } from "./src/check.ts";
 
 export const allowList: readonly Allowance[] = [
+  ...["page.mjs", "trial.mjs"].map((name) => ({
+    rule: "importArrows",
+    path: `tooling/release-check/hosts/${name}`,
+    reason: "It is copied into a project that installs the published packages, and runs there.",
+  })),
   {
     rule: "usedDependencies",
     path: "tooling/release-check/package.json",

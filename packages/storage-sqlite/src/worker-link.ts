@@ -1,6 +1,7 @@
 // The main thread's connection to a worker. Answers arrive in the order of the requests. A worker that ends unexpectedly is
 // reported as a failure. The worker keeps the process alive only while requests are pending.
 
+import { existsSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { QuorateError } from "@quorate/contracts";
 import { storageFailed } from "@quorate/contracts/adapter-kit";
@@ -16,12 +17,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
   #end: QuorateError | undefined;
 
   constructor(start: WorkerStart) {
-    // The worker is in the same directory, compiled or not.
-    const file = new URL(
-      import.meta.url.endsWith(".ts") ? "./worker.ts" : "./worker.js",
-      import.meta.url,
-    );
-    this.#worker = new Worker(file, { workerData: start, name: `quorate ${start.engine}` });
+    this.#worker = new Worker(workerFile(), { workerData: start, name: `quorate ${start.engine}` });
     this.#worker.unref();
     this.#worker.on("message", (answer: WorkerAnswer) => this.#onAnswer(answer));
     const onEnd = (cause: unknown): void => {
@@ -75,4 +71,17 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
     if ("answer" in answer) waiting?.resolve(answer.answer);
     else waiting?.reject(new QuorateError(answer.refusal));
   }
+}
+
+/** The worker is in the same directory, compiled or not. Throws `QUORATE_WORKER_MISSING`. */
+function workerFile(): URL {
+  // A bundle for CommonJS may have no URL.
+  const url = (import.meta.url as string | undefined) ?? "";
+  const file = URL.parse(url.endsWith(".ts") ? "./worker.ts" : "./worker.js", url);
+  if (file !== null && existsSync(file)) return file;
+  throw new QuorateError({
+    code: "QUORATE_WORKER_MISSING",
+    message: "the file of SQLite's thread is missing, probably because of a bundler",
+    hint: "keep the package external, as with --external:@quorate/storage-sqlite of esbuild",
+  });
 }

@@ -6,6 +6,7 @@ import { describeCounts, nothing } from "../../checks/src/report.ts";
 import { temporaryFolder } from "../../programs/src/clean-up.ts";
 import { check, counts } from "./checks.ts";
 import { checkContents } from "./contents.ts";
+import { checkHosts } from "./hosts.ts";
 import { checkInstalls } from "./install.ts";
 import { checkMix } from "./mix.ts";
 import { checkPatch, publish } from "./publish.ts";
@@ -19,6 +20,7 @@ const stages: Readonly<Record<string, (rehearsal: Rehearsal) => Promise<void>>> 
   install: checkInstalls,
   runtimes: checkRuntimes,
   client: checkClient,
+  hosts: checkHosts,
   templates: checkTemplates,
   mix: checkMix,
   patch: checkPatch,

@@ -27,10 +27,10 @@ export type MetricValues = {
   }[];
 };
 
-/** Returns all metrics of this moment as plain data, for any monitoring system. */
-export function metricsOf(node: MonitoredNode): readonly MetricValues[] {
+/** Returns all metrics of this moment as plain data, with `more` of your own. */
+export function metricsOf(node: MonitoredNode, more: MetricTable = {}): readonly MetricValues[] {
   checkArgument(nodeShape, "node", node);
-  return collectors(node, {}).map((collector) => collector.get());
+  return collectors(node, more).map((collector) => collector.get());
 }
 
 /**

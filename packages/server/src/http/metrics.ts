@@ -1,10 +1,10 @@
 // `GET /metrics`: the metrics of the node and of its process in the text format of Prometheus.
+//
+// The library of Prometheus is not used: it is CommonJS, and fails in a bundle of ES modules.
 
-import type { Registry } from "@prometheus-io/client";
-import { type MetricTable, type MonitoredNode, registerMetrics } from "@quorate/node";
+import { type MetricTable, metricsOf, type MetricValues, type MonitoredNode } from "@quorate/node";
 import { checkedRoute, type Route } from "./routes.ts";
 
-/** The library's own process metrics are not used: they wake an idle process every 10 ms. */
 const processMetrics: MetricTable = {
   process_cpu_seconds_total: [
     "CPU time, user and system",
@@ -21,23 +21,40 @@ const processMetrics: MetricTable = {
   ],
 };
 
-/** Returns the route. The library is loaded by the first request. */
+const headers = {
+  "content-type": "text/plain; version=0.0.4; charset=utf-8",
+  "cache-control": "no-store",
+};
+
 export function metricsRoute(node: MonitoredNode, more: MetricTable): Route {
-  let loading: Promise<Registry> | undefined;
-  const load = async (): Promise<Registry> => {
-    // Only the registry: loading the whole library would block a busy node for as long as an election timeout.
-    // @ts-expect-error The file has no declarations of its own. The version of the library is pinned.
-    const loaded = (await import("@prometheus-io/client/lib/registry.js")) as {
-      default: typeof Registry;
-    };
-    const registry = new loaded.default();
-    registerMetrics(node, registry, { ...processMetrics, ...more });
-    return registry;
-  };
   const operation = { summary: "Metrics for Prometheus", responses: { 200: "text/plain" } };
   return checkedRoute(["GET", "/metrics"], operation, async () => {
-    const registry = await (loading ??= load());
-    const headers = { "content-type": registry.contentType, "cache-control": "no-store" };
-    return new Response(await registry.metrics(), { headers });
+    const metrics = metricsOf(node, { ...processMetrics, ...more });
+    return new Response(metricsText(metrics), { headers });
   });
+}
+
+export function metricsText(metrics: readonly MetricValues[]): string {
+  return metrics.map((metric) => `${linesOf(metric).join("\n")}\n`).join("\n");
+}
+
+function linesOf({ name, help, type, values }: MetricValues): readonly string[] {
+  const samples = values.map(({ metricName = name, labels, value }) => {
+    const pairs = Object.entries(labels).map(([label, text]) => `${label}=${quoted(text)}`);
+    return `${metricName}{${pairs.join(",")}} ${numberText(value)}`;
+  });
+  return [`# HELP ${name} ${escaped(help)}`, `# TYPE ${name} ${type}`, ...samples];
+}
+
+function numberText(value: number): string {
+  if (value === Infinity) return "+Inf";
+  return value === -Infinity ? "-Inf" : String(value);
+}
+
+function quoted(text: string): string {
+  return `"${escaped(text).replaceAll('"', '\\"')}"`;
+}
+
+function escaped(text: string): string {
+  return text.replaceAll("\\", "\\\\").replaceAll("\n", "\\n");
 }

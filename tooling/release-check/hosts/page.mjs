@@ -1,0 +1,4 @@
+// The entry point of a bundle for browsers.
+import { connect } from "quorate/client";
+
+globalThis.client = connect({ endpoints: [globalThis.location.origin] });

@@ -1,0 +1,2 @@
+// Bundles the dependencies too.
+export default { ssr: { noExternal: true } };
