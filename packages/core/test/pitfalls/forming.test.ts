@@ -30,6 +30,22 @@ test("a first election in progress ends when forming is forbidden", () => {
   expect(cluster.leaders()).toEqual([]);
 });
 
+test("other founders end a first election, and hold the next one", () => {
+  const cluster = new Cluster({ size: 3, stores: true });
+  cluster.campaign("s1");
+  cluster.raft("s1").setFounders({ voters: ["s1"], learners: [] });
+  expect(cluster.status("s1")).toMatchObject({
+    role: "follower",
+    configuration: { voters: ["s1"] },
+  });
+});
+
+test("the founders of a server with a log cannot be set", () => {
+  const { leader } = formed(3);
+  const founders = { voters: ["s1"], learners: [] };
+  expect(() => leader.setFounders(founders)).toThrow("the log is not empty");
+});
+
 test("a server with a log campaigns even if forming is forbidden", () => {
   const { cluster, leader, others } = formed(3);
   for (const id of cluster.ids) cluster.raft(id).allowForming(false);

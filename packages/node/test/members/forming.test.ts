@@ -29,9 +29,33 @@ test("founders wait for the last one, and name it", async () => {
   const [a] = await startEach("ab");
   await site.run(10_000);
   expect(a?.raft.explain()).toContain("requires all 3 voters. No answer: c");
+  expect(a?.events.filter(({ type }) => type === "nodeWarning")).toMatchObject([
+    { code: "QUORATE_NOT_FORMED", detail: expect.stringContaining("No answer: c") },
+  ]);
   const c = await site.start("c");
   await site.run(100);
   expect(c.raft.clusterId).toBeDefined();
+});
+
+test("a node that the cluster has not added says so", async () => {
+  await site.form(0);
+  const d = await site.start("d", { members: listOf("abcd") });
+  await site.run(5000);
+  expect(d.raft.currentStatus().warnings).toMatchObject([
+    { detail: expect.stringContaining("has not added this node") },
+  ]);
+});
+
+test("a member without a majority names the missing voters, until it has a leader", async () => {
+  const [a, b, c] = await site.form(0);
+  await closeAll([b, c]);
+  await site.run(10_000);
+  expect(a.events.filter(({ type }) => type === "nodeWarning")).toMatchObject([
+    { code: "QUORATE_NO_LEADER", detail: expect.stringContaining("No answer: b, c") },
+  ]);
+  await site.restart(b);
+  await site.settle(a.ready());
+  expect(warningsOf(a)).toEqual([]);
 });
 
 test("founders that wait ask each other about once a second", async () => {

@@ -33,6 +33,68 @@ describe("a member without peers", () => {
     expect((await fleet.start(2, ALONE)).id).not.toBe(first.id);
     expect(transport).not.toHaveBeenCalled();
   });
+
+  test.each<[string, InstanceOptions]>([
+    ["DNS without formUntil", { formUntil: undefined }],
+    ["DNS after formUntil", { formUntil: YESTERDAY }],
+    ["a list", { formUntil: undefined, peers: [1, 2, 3].map(addressOf) }],
+  ])("grows into a cluster of three with %s", async (_, options) => {
+    const alone = await fleet.start(1, ALONE);
+    await fleet.settle(alone.call.counters.add(hit));
+    await alone.close();
+    fleet.publish([1, 2, 3]);
+    const first = await fleet.start(1, { ...options, disk: alone.disk });
+    await fleet.run(2000);
+    const two = await fleet.start(2, options);
+    const three = await fleet.start(3, options);
+    await fleet.until(() => votersOf(first).length === 3);
+    await fleet.run(5000);
+    expect([first, two, three].flatMap(reported)).toEqual([]);
+    await first.close();
+    expect(await fleet.settle(two.read.counters.get("hits"))).toBe(1);
+  });
+});
+
+describe("a list", () => {
+  const listing = (...numbers: number[]) => ({
+    peers: numbers.map(addressOf),
+    formUntil: undefined,
+  });
+
+  test("of one member that could form alone prevents new voters", async () => {
+    const one = await fleet.start(1, { ...listing(1), voters: 1 });
+    const two = await fleet.start(2, { ...listing(1, 2), voters: 1 });
+    await fleet.ready([one, two]);
+    await fleet.run(1000);
+    const promotion = one.raft.changeMembership([{ type: "promote", id: two.id }]);
+    await expect(fleet.settle(promotion)).rejects.toMatchObject({
+      code: "QUORATE_MEMBERS_OUTDATED",
+    });
+  });
+
+  test("follows two lost disks in quick succession", async () => {
+    const options = listing(1, 2, 3);
+    const [one, ...lost] = await fleet.form(options);
+    const startedAtMs = fleet.clock.now();
+    for (const instance of lost) {
+      await instance.close();
+      const successor = await fleet.start(instance.number, options);
+      await fleet.until(() => votersOf(one).includes(successor.id));
+      await fleet.ready([successor]);
+    }
+    expect(fleet.clock.now() - startedAtMs).toBeLessThan(10_000);
+  });
+
+  test("forms a cluster if a host answers at only one of its two addresses", async () => {
+    fleet.network.dns.set("localhost:7100", ["[::1]:7100", addressOf(1)]);
+    const one = await fleet.start(1, {
+      peers: ["localhost:7100"],
+      voters: 1,
+      formUntil: undefined,
+    });
+    await fleet.ready([one]);
+    expect(votersOf(one)).toEqual([one.id]);
+  });
 });
 
 describe("addresses", () => {

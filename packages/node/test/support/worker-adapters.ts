@@ -2,7 +2,7 @@
 
 import { BroadcastChannel } from "node:worker_threads";
 import type { LogStorage, Message, SnapshotStore, Transport } from "@quorate/contracts";
-import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
+import { memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 
 type Stores = { storage: LogStorage; snapshots: { store: SnapshotStore } };
 
@@ -12,6 +12,11 @@ export function stores(): Stores {
 
 export function networkName(options: { readonly name: string }): string {
   return options.name;
+}
+
+/** A network with discovery that has no other member. */
+export function ownNetwork(): (address: string) => Transport {
+  return (address) => memoryNetwork().listen(address);
 }
 
 /** Connects threads. */

@@ -53,6 +53,28 @@ test("the worker transfers leadership while the application's thread is blocked"
   expect(await a.call.counters.add(hit, { timeoutMs: 60_000 })).toBe(1);
 });
 
+test.each([
+  ["alone", { transport: undefined }, { client: "127.0.0.1:8200" }],
+  [
+    "with peers",
+    { peers: ["10.0.0.1:7100"], listen: "10.0.0.1:7100", voters: 1 },
+    { peer: "10.0.0.1:7100", client: "10.0.0.1:8200" },
+  ],
+])("a node %s has the id and the addresses that its worker found", async (_, place, addresses) => {
+  await using node = await startNode({
+    ...optionsOf(),
+    id: undefined,
+    members: undefined,
+    transport: { module, export: "ownNetwork" },
+    advertise: { client: "{host}:8200" },
+    ...place,
+  });
+  await node.ready();
+  expect(node.raft.currentStatus().configuration.voters).toEqual([node.id]);
+  expect(node.addresses.of(node.id)).toEqual(addresses);
+  expect(node.monitor.lastElection?.leaderId).toBe(node.id);
+});
+
 test("a snapshot in the worker's store can be read", async () => {
   await using node = await startNode(optionsOf());
   await node.call.counters.add(hit, { timeoutMs: 60_000 });
