@@ -58,12 +58,14 @@ export function clusterIdToAdopt(node: EmptyNode): string | undefined {
   // This store has voted in that cluster's first election, or was readmitted to it. The cluster may
   // need its vote to elect a leader at all.
   const naming = current.filter(({ hello }) => hello.recordedIncarnation === node.incarnation);
-  // With `peers`, a winner may appear after the others have given up and formed another cluster.
-  const prefersLeader = node.instances !== undefined && leadersOf(node).length > 0;
-  if (naming.length > 0 && !prefersLeader) return onlyClusterId(naming);
   // The first leader to answer may belong to another cluster of the same name.
   const hasSurveyed = haveAllAnswered(node) || node.nowMs >= surveyEndMs(node);
-  return hasSurveyed ? onlyClusterId(leadersOf(node)) : undefined;
+  const leaders = leadersOf(node);
+  // With `peers`, the other founders may have given up and formed another cluster. The vote of this
+  // store would then give a second cluster its majority.
+  const mayBeAbandoned = node.instances !== undefined && (!hasSurveyed || leaders.length > 0);
+  if (naming.length > 0 && !mayBeAbandoned) return onlyClusterId(naming);
+  return hasSurveyed ? onlyClusterId(leaders) : undefined;
 }
 
 /** True if the leader whose id this store adopts has reported that this node is not a member. */

@@ -102,6 +102,11 @@ export class Identity {
     return this.#obstacles.present;
   }
 
+  /** True if empty instances with the options of this node may form a cluster through DNS now. */
+  get mayFormThroughDns(): boolean {
+    return this.#parts.whereabouts.instances?.isDns === true && this.#permission() === "granted";
+  }
+
   get isWaitingToBeAdded(): boolean {
     return this.#isLeftOut && !this.hasData;
   }

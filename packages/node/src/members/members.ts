@@ -37,6 +37,7 @@ import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
 import { PeerBook } from "./peer-book.ts";
 import { RETRY_MS } from "./question.ts";
 import { stampOf } from "./store-history.ts";
+import type { Pace } from "./survey.ts";
 import { type Received, WaitingMessages } from "./waiting-messages.ts";
 import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./warnings.ts";
 import { type Place, Whereabouts } from "./whereabouts.ts";
@@ -350,7 +351,7 @@ export class Members {
     this.#reviewAtMs = Math.min(
       this.#reviewAtMs,
       isUnsettled ? nowMs + UNSETTLED_REVIEW_MS : Number.POSITIVE_INFINITY,
-      this.#whereabouts.survey?.review(nowMs, { isSearching }) ?? Number.POSITIVE_INFINITY,
+      this.#whereabouts.survey?.review(nowMs, this.#pace()) ?? Number.POSITIVE_INFINITY,
       identity.nextDeadline(nowMs),
       this.#peers.nextDeadline(),
       this.#hellos.nextDeadline(),
@@ -374,6 +375,11 @@ export class Members {
     return true;
   }
 
+  #pace(): Pace {
+    if (this.#leaderlessSinceMs !== undefined) return "searching";
+    return this.#loop.raft.isLeader && this.#identity.mayFormThroughDns ? "guarding" : "idle";
+  }
+
   #watchLeader(nowMs: number): readonly MemberWarning[] {
     const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
     if (!this.#identity.hasData || leaderlessMs < NO_LEADER_MS) return [];
@@ -383,7 +389,8 @@ export class Members {
     const peers = this.#peers;
     const voters = votersOf(configuration);
     const silent = voters.filter((voter) => voter !== id && !peers.isAnswering(voter, nowMs));
-    return [noLeader({ id, voters, silent, gap: this.#whereabouts.instances?.gap, peers })];
+    const { instances, isAlone } = this.#whereabouts;
+    return [noLeader({ id, voters, silent, gap: instances?.gap, isAlone, peers })];
   }
 
   #watchLists(nowMs: number): readonly MemberWarning[] {

@@ -31,11 +31,13 @@ export type Leaderless = {
   /** The voters that do not answer. */
   readonly silent: readonly NodeId[];
   readonly gap: Gap | undefined;
+  /** True without `peers` and named members. */
+  readonly isAlone: boolean;
   readonly peers: PeerBook;
 };
 
 /** Explains why a node with data has no leader. */
-export function noLeader({ id, voters, silent, gap, peers }: Leaderless): MemberWarning {
+export function noLeader({ id, voters, silent, gap, isAlone, peers }: Leaderless): MemberWarning {
   const answering = voters.length - silent.length;
   const hasMajority = 2 * answering > voters.length;
   const facts = [`${id} has no leader, and reaches ${answering} of ${voters.length} voters`];
@@ -44,6 +46,7 @@ export function noLeader({ id, voters, silent, gap, peers }: Leaderless): Member
       ? "see the warnings of the other voters, and check that they reach each other"
       : "start a majority of the voters with their data, or recover the cluster if that is lost",
   ];
+  if (isAlone) hints.unshift("this data belongs to a cluster of several members, so set peers");
   if (silent.length > 0) facts.push(`No answer: ${describeSilent(silent, peers)}`);
   if (gap !== undefined && gap.type !== "pending") {
     const [reason, hint] = describeGap(gap);

@@ -50,8 +50,21 @@ type Probe = {
   isAsking: boolean;
 };
 
-/** New instances report themselves, so a node with a leader only looks for a second cluster. */
-const IDLE_MS = 30_000;
+export type Pace = "searching" | "guarding" | "idle";
+
+/** The time between two rounds. */
+const intervalsMs: Readonly<Record<Pace, number>> = {
+  /** The node has no leader. */
+  searching: RETRY_MS,
+  /**
+   * The node leads while new instances may form a cluster. If their DNS answers omit its cluster,
+   * it must reach them before those answers count as stable.
+   */
+  guarding: 2000,
+  /** New instances report themselves, so the node only looks for a second cluster. */
+  idle: 30_000,
+};
+
 /** The pause before a round that a new instance has caused. */
 const MIN_PAUSE_MS = 100;
 const MAX_ADDRESSES = 256;
@@ -107,10 +120,9 @@ export class Survey {
   }
 
   /** Begins a round if one is due. Returns when it must be called next. */
-  review(nowMs: number, { isSearching }: { readonly isSearching: boolean }): number {
+  review(nowMs: number, pace: Pace): number {
     if (!this.#isListening || this.#isResolving) return Number.POSITIVE_INFINITY;
-    const usualMs = isSearching ? RETRY_MS : IDLE_MS;
-    const dueAtMs = this.#startedAtMs + (this.#mustAskAll ? MIN_PAUSE_MS : usualMs);
+    const dueAtMs = this.#startedAtMs + (this.#mustAskAll ? MIN_PAUSE_MS : intervalsMs[pace]);
     if (nowMs < dueAtMs) return dueAtMs;
     this.#startedAtMs = nowMs;
     void this.#round();

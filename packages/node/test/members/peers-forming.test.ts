@@ -61,7 +61,7 @@ test("new instances behind a partition form no cluster", async () => {
 test("empty instances form no cluster while one answer has data", async () => {
   const [one, ...lost] = await fleet.form();
   await fleet.crash(lost);
-  await fleet.until(() => one.raft.currentStatus().leaderId === undefined);
+  await fleet.run(3000);
   fleet.publish([1, 4, 5, 6]);
   const four = await fleet.start(4);
   await fleet.startEach([5, 6]);
@@ -71,7 +71,7 @@ test("empty instances form no cluster while one answer has data", async () => {
 });
 
 test("a DNS answer that omits the cluster for 4 s forms no second one", async () => {
-  await fleet.form();
+  await fleet.form({ sees: () => [1, 2, 3] });
   fleet.publish([4, 5, 6]);
   await fleet.startEach([4, 5, 6]);
   await fleet.run(4000);
@@ -89,13 +89,21 @@ test("DNS answers that keep changing form no cluster", async () => {
   expect(reported(one)).toEqual([expect.stringContaining("must stay the same for 5 s")]);
 });
 
-test("one instance that sees the cluster reports it to those that do not", async () => {
+test("the leader reaches new instances whose DNS answers omit the cluster", async () => {
   await fleet.form();
-  await fleet.startEach([4, 5, 6], { sees: () => [4, 5, 6] });
-  await fleet.run(500);
-  await fleet.start(7, { sees: () => [1, 4, 7] });
-  await fleet.run(15_000);
+  fleet.publish([1, 2, 3, 4, 5, 6]);
+  await fleet.ready(await fleet.startEach([4, 5, 6], { sees: () => [4, 5, 6] }));
   expect(fleet.clusterIds).toHaveLength(1);
+});
+
+test("an empty instance reports a node with data to those that do not see it", async () => {
+  const [one, ...lost] = await fleet.form();
+  await fleet.crash(lost);
+  await fleet.run(3000);
+  await fleet.start(7, { sees: () => [1, 4, 7] });
+  const four = await fleet.start(4, { sees: () => [4, 7] });
+  await fleet.run(5000);
+  expect(four.raft.explain()).toContain(`${one.id} has the data of cluster`);
 });
 
 test.each([6, 7, 8])("%i instances form one cluster of the three lowest ids", async (count) => {
@@ -171,6 +179,21 @@ describe("a first start that is interrupted", () => {
     const four = await fleet.start(4);
     await fleet.ready([...others, four]);
     expect(votersOf(four)).toEqual(idsOf([...others, four]));
+  });
+
+  test("a late founder joins the cluster that runs, and not the abandoned winner", async () => {
+    const { winner, others } = await winUnnoticed();
+    const [late, staying] = others as [Instance, Instance];
+    await fleet.crash([late, winner]);
+    fleet.publish([staying.number, 4, 5]);
+    await fleet.ready([staying, ...(await fleet.startEach([4, 5]))]);
+    fleet.isLost = () => false;
+    await fleet.start(winner.number, { disk: winner.disk, sees: () => [late.number] });
+    fleet.publish([1, 2, 3, 4, 5]);
+    fleet.partition([winner.number], [staying.number, 4, 5]);
+    const returned = await fleet.start(late.number, { disk: late.disk });
+    await fleet.ready([returned]);
+    expect(returned.raft.clusterId).toBe(staying.raft.clusterId);
   });
 
   test("a founder that crashes before the election is replaced", async () => {

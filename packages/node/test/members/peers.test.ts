@@ -34,6 +34,14 @@ describe("a member without peers", () => {
     expect(transport).not.toHaveBeenCalled();
   });
 
+  test("says that it needs peers if its data has other voters", async () => {
+    const [one] = await fleet.form();
+    await one.close();
+    const alone = await fleet.start(1, { ...ALONE, disk: one.disk });
+    await fleet.run(6000);
+    expect(reported(alone)).toEqual([expect.stringContaining("so set peers")]);
+  });
+
   test.each<[string, InstanceOptions]>([
     ["DNS without formUntil", { formUntil: undefined }],
     ["DNS after formUntil", { formUntil: YESTERDAY }],
@@ -166,8 +174,8 @@ describe("addresses", () => {
   });
 
   test("an idle cluster makes two lookups a minute on each node, and no handshake", async () => {
-    await fleet.form();
-    await fleet.run(5000);
+    await fleet.form({ formUntil: "2027-01-15T08:00:10Z" });
+    await fleet.run(10_000);
     Object.assign(fleet.counts, { hellos: 0, lookups: 0, handshakes: 0 });
     await fleet.run(60_000);
     expect(fleet.counts).toMatchObject({ lookups: 6, handshakes: 0 });
@@ -200,9 +208,11 @@ describe("warnings", () => {
 
   test("two clusters under one name report each other, and both run on", async () => {
     await fleet.form();
+    fleet.partition([1, 2, 3], [4, 5, 6, 7]);
     fleet.publish([4, 5, 6, 7]);
     const second = await fleet.startEach([4, 5, 6, 7], { voters: 4 });
     await fleet.ready(second);
+    fleet.network.heal();
     fleet.publish([1, 2, 3, 4, 5, 6, 7]);
     await fleet.run(35_000);
     for (const instance of fleet.instances) {
