@@ -22,7 +22,7 @@ export function allowForming(server: Server, isAllowed: boolean): void {
   server.becomeFollower(undefined);
 }
 
-/** Replaces the initial configuration of a server with an empty log. A campaign in progress ends. */
+/** Replaces the initial configuration while the log is empty. A campaign in progress ends. */
 export function setFounders(server: Server, configuration: Configuration): void {
   checkConfiguration(configuration);
   if (server.log.lastIndex > 0) {

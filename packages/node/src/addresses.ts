@@ -48,7 +48,7 @@ export function decodeAddress(text: string): MemberAddress | undefined {
   }
 }
 
-/** Returns the parts of `host:port`; undefined for another form. An IPv6 host keeps its brackets. */
+/** Splits `host:port`; undefined for another form. An IPv6 host keeps its brackets. */
 export function splitAddress(address: string): { host: string; port: number } | undefined {
   const [, host, digits] = /^(\[[^\]\s]+\]|[^\s:/,[\]]+):(\d{1,5})$/.exec(address) ?? [];
   const port = Number(digits);
@@ -62,7 +62,7 @@ export function advertisedAt(host: string, { http, client }: Advertised = {}): A
   };
 }
 
-/** Returns the text for the log of a member with a random id. `peer` is undefined if it is alone. */
+/** Returns the own addresses as text for the log. `peer` is undefined for a member alone. */
 export function encodeOwnAddress(peer: string | undefined, advertise?: Advertised): string {
   const host = splitAddress(peer ?? "")?.host ?? "127.0.0.1";
   return encodeAddress({ ...(peer !== undefined && { peer }), ...advertisedAt(host, advertise) });

@@ -65,8 +65,8 @@ export type StartNodeOptions<S extends State> = Pick<
   readonly members?: Readonly<Record<NodeId, string | MemberAddress>> | undefined;
   /**
    * Where the transport listens: `host:port`, or a port on all interfaces. Default: this member's
-   * entry in `members`, or the port of `peers` on all interfaces (`[::]`). Required with an SRV name
-   * and with a list of several ports, unless `address` has the port.
+   * entry in `members`, or the port of `peers` on all interfaces (`[::]`). Required with an SRV
+   * name and with a list of several ports, unless `address` has the port.
    */
   readonly listen?: string | number | undefined;
   /** The definitions by name. Those of the leader decide what a command does. */

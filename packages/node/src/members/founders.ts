@@ -36,7 +36,7 @@ export function obstacleOfInstances(instances: Instances): InstancesObstacle | u
   return isDns && unchangedMs < STABLE_DNS_MS ? { type: "dnsChanges" } : undefined;
 }
 
-/** The time of an empty store's latest vote. A vote before a restart counts as cast at the start. */
+/** The time of an empty store's latest vote. After a restart, it is the time of the start. */
 export class LatestVote {
   #term = 0;
   #votedFor: NodeId | undefined;

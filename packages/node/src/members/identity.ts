@@ -282,7 +282,7 @@ export class Identity {
   /** See `Introduction.founders`. */
   #founders(): readonly NodeId[] | undefined {
     const { loop, whereabouts } = this.#parts;
-    if (this.#permission() === "expired") return undefined;
+    if (whereabouts.isAlone || this.#permission() === "expired") return undefined;
     if (whereabouts.survey !== undefined) return whereabouts.listedInstances;
     return this.listed.includes(loop.raft.options.id) ? this.listed : undefined;
   }

@@ -6,7 +6,7 @@
 //   identity.ts, forming.ts             how a store gets its cluster id
 //   survey.ts, founders.ts              how nodes with random ids find each other, and form
 //   warnings.ts, not-ready.ts           the texts of the problems
-//   lasting-obstacle.ts                 when an empty node reports a problem
+//   problems.ts, lasting-obstacle.ts    when a node reports a problem
 //   other-clusters.ts, duplicates.ts    servers with the same name
 //   store-history.ts, lost-writes.ts    older copies of a store
 //   notes.ts                            the facts that survive a restart
@@ -17,7 +17,6 @@
 
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
-import { votersOf } from "@quorate/core/configuration";
 import { peerAddressIn } from "../addresses.ts";
 import type { MemberWarning } from "../api.ts";
 import type { Loop } from "../loop.ts";
@@ -31,15 +30,13 @@ import { Hellos } from "./hellos.ts";
 import { Identity, type IdentityOptions } from "./identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./lost-writes.ts";
 import { dueMoves } from "./moves.ts";
-import { noLeader } from "./not-ready.ts";
 import { Notebook, type Notes } from "./notes.ts";
-import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
 import { PeerBook } from "./peer-book.ts";
+import { Problems } from "./problems.ts";
 import { RETRY_MS } from "./question.ts";
 import { stampOf } from "./store-history.ts";
 import type { Pace } from "./survey.ts";
 import { type Received, WaitingMessages } from "./waiting-messages.ts";
-import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./warnings.ts";
 import { type Place, Whereabouts } from "./whereabouts.ts";
 
 export type MembersOptions = IdentityOptions & {
@@ -54,12 +51,6 @@ export type Admitted = RaftMessage | CallRequest | CallResponse;
 
 /** Between two reviews while there is no leader, a problem lasts or an address is outdated. */
 const UNSETTLED_REVIEW_MS = 250;
-/** Over a broker, a namesake can answer just before the member of the same node id does. */
-const WRONG_DISK_MS = 1000;
-/** An election, and the start of the other members, usually take less. */
-const NO_LEADER_MS = 5000;
-/** The members need a moment to find a new instance at an address of their lists. */
-const SHORT_LIST_MS = 3000;
 
 /** The membership of one node. */
 export class Members {
@@ -73,17 +64,14 @@ export class Members {
   readonly #departure: Departure;
   readonly #changes: AutomaticChanges;
   readonly #receiver: Receiver;
-  readonly #duplicates = new Duplicates();
+  readonly #problems: Problems;
   readonly #waiting = new WaitingMessages();
   readonly #disconnected = new Set<NodeId>();
   #inbox: Received[] = [];
   #admitted: Admitted[] = [];
   #sentTerm: number;
   #hasTakenPart = false;
-  #warnings: readonly MemberWarning[] = [];
   #leaderlessSinceMs: number | undefined;
-  #outvotedSinceMs: number | undefined;
-  #shortListSinceMs: number | undefined;
   #reviewAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(loop: Loop, options: MembersOptions) {
@@ -109,14 +97,18 @@ export class Members {
     this.#identity = identity;
     this.#receiver = { identity, notebook, peers };
     this.#sentTerm = loop.raft.status().term;
+    const duplicates = new Duplicates();
+    const changes = this.#changes;
+    const watched = { loop, identity, contacts, peers, whereabouts, duplicates, changes };
+    this.#problems = new Problems(watched);
     this.#hellos = new Hellos({
       ...options,
       ...this.#receiver,
       loop,
       contacts,
-      duplicates: this.#duplicates,
+      duplicates,
       hasPeers: whereabouts.survey !== undefined,
-      changes: this.#changes,
+      changes,
       sentTerm: () => this.#sentTerm,
       hasTakenPart: () => this.#hasTakenPart,
     });
@@ -135,7 +127,7 @@ export class Members {
 
   /** The problems that last at this moment. */
   get warnings(): readonly MemberWarning[] {
-    return this.#warnings;
+    return this.#problems.warnings;
   }
 
   /** Why an empty node has no cluster. */
@@ -331,22 +323,11 @@ export class Members {
     identity.review(nowMs);
     raft.reportFounders(identity.foundersByMember());
     const isSearching = this.#searchWithoutLeader(nowMs);
-    const ofOtherClusters = this.#watchOtherClusters(nowMs);
-    const ofEmptyStore = identity.warnings();
-    const ofElections = this.#watchLeader(nowMs);
-    const ofLists = this.#watchLists(nowMs);
-    const ofDuplicates = this.#duplicates.find(nowMs).map(duplicate);
-    this.#setWarnings([
-      ...ofOtherClusters,
-      ...ofEmptyStore,
-      ...ofLists,
-      ...ofDuplicates,
-      ...ofElections,
-    ]);
+    const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
+    const hasPassingWarnings = this.#problems.review(nowMs, { leaderlessMs });
     this.#peers.expire(nowMs);
     this.#hellos.send(nowMs);
     const isMoving = this.#proposeMoves();
-    const hasPassingWarnings = ofOtherClusters.length + ofDuplicates.length > 0;
     const isUnsettled = isSearching || hasPassingWarnings || isMoving;
     this.#reviewAtMs = Math.min(
       this.#reviewAtMs,
@@ -378,67 +359,6 @@ export class Members {
   #pace(): Pace {
     if (this.#leaderlessSinceMs !== undefined) return "searching";
     return this.#loop.raft.isLeader && this.#identity.mayFormThroughDns ? "guarding" : "idle";
-  }
-
-  #watchLeader(nowMs: number): readonly MemberWarning[] {
-    const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
-    if (!this.#identity.hasData || leaderlessMs < NO_LEADER_MS) return [];
-    const { id, configuration, isRemoved } = this.#loop.raft.status();
-    // The event `removed` has named the cause.
-    if (isRemoved) return [];
-    const peers = this.#peers;
-    const voters = votersOf(configuration);
-    const silent = voters.filter((voter) => voter !== id && !peers.isAnswering(voter, nowMs));
-    const { instances, isAlone } = this.#whereabouts;
-    return [noLeader({ id, voters, silent, gap: instances?.gap, isAlone, peers })];
-  }
-
-  #watchLists(nowMs: number): readonly MemberWarning[] {
-    const ofCore = this.#identity.hasData ? this.#loop.raft.membersThatListTooFew : [];
-    const ids = [...new Set([...ofCore, ...this.#changes.listingTooFew])];
-    this.#shortListSinceMs = ids.length > 0 ? (this.#shortListSinceMs ?? nowMs) : undefined;
-    const warnAtMs = (this.#shortListSinceMs ?? Number.NEGATIVE_INFINITY) + SHORT_LIST_MS;
-    if (this.#whereabouts.survey === undefined || nowMs >= warnAtMs) return ids.map(listsTooFew);
-    this.#reviewAtMs = Math.min(this.#reviewAtMs, warnAtMs);
-    return [];
-  }
-
-  /**
-   * Returns the nodes whose majority decides whether this node is on the wrong disk. With `peers`,
-   * many new instances that have formed by mistake must not stop the cluster that has the data.
-   */
-  #judgesOfDisk(clusterId: string): readonly NodeId[] {
-    const { instances } = this.#whereabouts;
-    if (instances === undefined) return this.#identity.listed;
-    const ofOwnCluster = this.#contacts.filter(({ hello }) => hello.clusterId === clusterId);
-    return ofOwnCluster.length > 0 || instances.gap !== undefined ? [] : instances.ids;
-  }
-
-  #watchOtherClusters(nowMs: number): readonly MemberWarning[] {
-    const { clusterId } = this;
-    if (clusterId === undefined) return [];
-    const own = { id: this.#loop.raft.options.id, clusterId };
-    const node = {
-      clusterId,
-      listed: this.#judgesOfDisk(clusterId),
-      contacts: this.#contacts,
-      nowMs,
-    };
-    const namesakes = namesakesOf(node);
-    const majority = namesakes.length > 0 ? majorityOfOtherCluster(node) : undefined;
-    this.#outvotedSinceMs = majority && (this.#outvotedSinceMs ?? nowMs);
-    const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
-    if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) throw wrongDisk(own, majority);
-    for (const { nodeId } of namesakes) this.#peers.get(nodeId)?.question.poll(nowMs);
-    return namesakes.map((namesake) => otherCluster(own, namesake));
-  }
-
-  #setWarnings(warnings: readonly MemberWarning[]): void {
-    const known = new Set(this.#warnings.map(({ detail }) => detail));
-    this.#warnings = warnings;
-    for (const warning of warnings) {
-      if (!known.has(warning.detail)) this.#loop.publish({ type: "nodeWarning", ...warning });
-    }
   }
 
   /** Returns true while an address in the log is outdated. A refused change is proposed again. */

@@ -28,7 +28,7 @@ export type Notes = {
   readonly history: StoreHistory;
   /** Oldest report first. */
   readonly peers: readonly KnownStore[];
-  /** With `peers`: the founders that this store chose while it was empty. Its votes were for them. */
+  /** With `peers`: the founders that this store has chosen while it was empty. */
   readonly choice?: readonly NodeId[];
   /** For how long the latest process refused votes after a message of its leader. */
   readonly promiseMs?: number;

@@ -185,9 +185,9 @@ describe("a first start that is interrupted", () => {
     const { winner, others } = await winUnnoticed();
     const [late, staying] = others as [Instance, Instance];
     await fleet.crash([late, winner]);
+    fleet.isLost = () => false;
     fleet.publish([staying.number, 4, 5]);
     await fleet.ready([staying, ...(await fleet.startEach([4, 5]))]);
-    fleet.isLost = () => false;
     await fleet.start(winner.number, { disk: winner.disk, sees: () => [late.number] });
     fleet.publish([1, 2, 3, 4, 5]);
     fleet.partition([winner.number], [staying.number, 4, 5]);

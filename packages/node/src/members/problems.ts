@@ -1,0 +1,120 @@
+// Finds the lasting problems of a node's membership, and reports each of them once.
+
+import type { NodeId } from "@quorate/core";
+import { votersOf } from "@quorate/core/configuration";
+import type { MemberWarning } from "../api.ts";
+import type { Loop } from "../loop.ts";
+import type { AutomaticChanges } from "./automatic-changes.ts";
+import type { Contacts } from "./contacts.ts";
+import type { Duplicates } from "./duplicates.ts";
+import type { Identity } from "./identity.ts";
+import { noLeader } from "./not-ready.ts";
+import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
+import type { PeerBook } from "./peer-book.ts";
+import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./warnings.ts";
+import type { Whereabouts } from "./whereabouts.ts";
+
+type Parts = {
+  readonly loop: Loop;
+  readonly identity: Identity;
+  readonly contacts: Contacts;
+  readonly peers: PeerBook;
+  readonly whereabouts: Whereabouts;
+  readonly duplicates: Duplicates;
+  readonly changes: AutomaticChanges;
+};
+
+/** Over a broker, a namesake can answer just before the member of the same node id does. */
+const WRONG_DISK_MS = 1000;
+/** An election, and the start of the other members, usually take less. */
+const NO_LEADER_MS = 5000;
+/** With `peers`, the members need a moment to find a new instance at an address of their lists. */
+const SHORT_LIST_MS = 3000;
+
+/** The problems of one node. */
+export class Problems {
+  readonly #parts: Parts;
+  #warnings: readonly MemberWarning[] = [];
+  #outvotedSinceMs: number | undefined;
+  #shortListSinceMs: number | undefined;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** The problems that last at this moment. */
+  get warnings(): readonly MemberWarning[] {
+    return this.#warnings;
+  }
+
+  /**
+   * Returns true if the passing of time alone can change the warnings. Throws
+   * `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster.
+   */
+  review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
+    const { identity, duplicates } = this.#parts;
+    const ofOtherClusters = this.#watchOtherClusters(nowMs);
+    const ofLists = this.#watchLists(nowMs);
+    const ofDuplicates = duplicates.find(nowMs).map(duplicate);
+    const ofElections = leaderlessMs >= NO_LEADER_MS ? this.#explainNoLeader(nowMs) : [];
+    const ofEmptyStore = identity.warnings();
+    this.#report([ofOtherClusters, ofEmptyStore, ofLists, ofDuplicates, ofElections].flat());
+    const isListWarningDue = this.#shortListSinceMs !== undefined && ofLists.length === 0;
+    return ofOtherClusters.length + ofDuplicates.length > 0 || isListWarningDue;
+  }
+
+  #explainNoLeader(nowMs: number): readonly MemberWarning[] {
+    const { loop, identity, peers, whereabouts } = this.#parts;
+    const { id, configuration, isRemoved } = loop.raft.status();
+    // The obstacle of an empty store, or the event `removed`, names the cause.
+    if (!identity.hasData || isRemoved) return [];
+    const voters = votersOf(configuration);
+    const silent = voters.filter((voter) => voter !== id && !peers.isAnswering(voter, nowMs));
+    const { instances, isAlone } = whereabouts;
+    return [noLeader({ id, voters, silent, gap: instances?.gap, isAlone, peers })];
+  }
+
+  #watchLists(nowMs: number): readonly MemberWarning[] {
+    const { loop, identity, whereabouts, changes } = this.#parts;
+    const ofCore = identity.hasData ? loop.raft.membersThatListTooFew : [];
+    const ids = [...new Set([...ofCore, ...changes.listingTooFew])];
+    this.#shortListSinceMs = ids.length > 0 ? (this.#shortListSinceMs ?? nowMs) : undefined;
+    const hasLasted = nowMs - (this.#shortListSinceMs ?? nowMs) >= SHORT_LIST_MS;
+    return whereabouts.survey === undefined || hasLasted ? ids.map(listsTooFew) : [];
+  }
+
+  #watchOtherClusters(nowMs: number): readonly MemberWarning[] {
+    const { loop, identity, contacts, peers } = this.#parts;
+    const { clusterId } = identity;
+    if (!identity.hasData || clusterId === undefined) return [];
+    const own = { id: loop.raft.options.id, clusterId };
+    const node = { clusterId, listed: this.#witnessesOfDisk(clusterId), contacts, nowMs };
+    const namesakes = namesakesOf(node);
+    const majority = namesakes.length > 0 ? majorityOfOtherCluster(node) : undefined;
+    this.#outvotedSinceMs = majority && (this.#outvotedSinceMs ?? nowMs);
+    const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
+    if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) throw wrongDisk(own, majority);
+    for (const { nodeId } of namesakes) peers.get(nodeId)?.question.poll(nowMs);
+    return namesakes.map((namesake) => otherCluster(own, namesake));
+  }
+
+  /**
+   * Returns the nodes whose majority decides whether this node is on the wrong disk. With `peers`,
+   * many new instances that have formed by mistake must not stop the cluster that has the data.
+   */
+  #witnessesOfDisk(clusterId: string): readonly NodeId[] {
+    const { identity, contacts, whereabouts } = this.#parts;
+    const { instances } = whereabouts;
+    if (instances === undefined) return identity.listed;
+    const ofOwnCluster = contacts.filter(({ hello }) => hello.clusterId === clusterId);
+    return ofOwnCluster.length > 0 || instances.gap !== undefined ? [] : instances.ids;
+  }
+
+  #report(warnings: readonly MemberWarning[]): void {
+    const known = new Set(this.#warnings.map(({ detail }) => detail));
+    this.#warnings = warnings;
+    for (const warning of warnings) {
+      if (!known.has(warning.detail)) this.#parts.loop.publish({ type: "nodeWarning", ...warning });
+    }
+  }
+}
