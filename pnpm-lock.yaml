@@ -716,12 +716,18 @@ importers:
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
+      '@quorate/programs':
+        specifier: workspace:^
+        version: link:../../tooling/programs
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))

@@ -39,6 +39,8 @@ export async function startService(options: ServiceOptions): Promise<RunningServ
   });
   try {
     const served = await serve(node, {
+      // The log has all notices, from the monitor of the node.
+      onNotice: () => {},
       ...options,
       version: manifest().version,
       routes: serviceRoutes,

@@ -7,10 +7,12 @@ import type { CallResult } from "@quorate/state";
 import { Connection } from "./links/connection.ts";
 import { post } from "./links/http.ts";
 import { isClientPort, type Receiver, type Sent } from "./links/link.ts";
+import { WatchStream } from "./links/watch-stream.ts";
 import type { ConnectSettings } from "./options.ts";
 import type { CallKind, PendingCall } from "./pending-call.ts";
 import { clusterChanged } from "./protocol/cluster-changed.ts";
-import type { EncodedRequest } from "./protocol/requests.ts";
+import { type EncodedRequest, watchKind } from "./protocol/requests.ts";
+import { WatchRetries } from "./watch-retries.ts";
 
 /** The precision of deadlines and pauses, in ms. */
 const TICK_MS = 25;
@@ -26,6 +28,9 @@ export class ClientCalls {
   readonly endpoints: Endpoints;
   /** The functions that end the open watches. Not `AbortSignal.any`: Node would keep a dropped client in memory. */
   readonly watches: Set<() => void> = new Set();
+  readonly watchRetries: WatchRetries;
+  /** Carries the watches at HTTP endpoints. */
+  readonly watchStream: WatchStream;
   /** The cluster of the first result. Every later request requires it. */
   clusterId: string | undefined;
   /** `QUORATE_CLUSTER_CHANGED`, once the client has met another cluster. It then stays closed. */
@@ -56,6 +61,8 @@ export class ClientCalls {
     this.#settings = settings;
     this.endpoints = new Endpoints(settings.endpoints);
     this.clusterId = settings.clusterId;
+    this.watchRetries = new WatchRetries(this.clock, this.random);
+    this.watchStream = new WatchStream(this.clock, (...exchange) => this.#post(...exchange));
   }
 
   /** Aborted when the client is closed. Its reason is `failure`, if there is one. */
@@ -84,10 +91,9 @@ export class ClientCalls {
     if (open !== undefined) return open.send(request, receiver);
     const { clusterId } = this;
     if (!isClientPort(endpoint)) {
-      const onKeyWindow = (windowMs: number): void => {
-        this.keyWindowMs = Math.min(windowMs, this.keyWindowMs ?? Infinity);
-      };
-      return post(this.#settings, { endpoint, request, receiver, clusterId, onKeyWindow });
+      return request.kind === watchKind
+        ? this.watchStream.add(endpoint, request.content, receiver)
+        : this.#post(endpoint, request, receiver);
     }
     const connection = new Connection(this.#settings, endpoint, () =>
       this.#connections.delete(endpoint),
@@ -138,9 +144,18 @@ export class ClientCalls {
     this.#closing.abort(this.failure);
     this.isClosed = true;
     for (const end of this.watches) end();
+    this.watchStream.close();
     for (const connection of this.#connections.values()) connection.close();
     for (const call of this.#pending.values()) call.onClientClosed();
     this.#cancelTick?.();
+  }
+
+  #post(endpoint: string, request: EncodedRequest, receiver: Receiver): Sent {
+    const { clusterId } = this;
+    const onKeyWindow = (windowMs: number): void => {
+      this.keyWindowMs = Math.min(windowMs, this.keyWindowMs ?? Infinity);
+    };
+    return post(this.#settings, { endpoint, request, receiver, clusterId, onKeyWindow });
   }
 
   #scheduleTick(): void {

@@ -16,11 +16,9 @@ import type {
   CallResult,
   Calls,
   Changes,
-  ChangesOptions,
   PlannedCalls,
   Reads,
   Watches,
-  WatchOptions,
 } from "@quorate/state";
 import { ClientCalls, Endpoints } from "./calls.ts";
 import { KeyedCall } from "./keyed-call.ts";
@@ -30,14 +28,16 @@ import { argumentShapes, completeConnectOptions, endpointOf } from "./options.ts
 import type {
   ClientBounds,
   ClientCallOptions,
+  ClientChangesOptions,
   ClientReadOptions,
+  ClientWatchOptions,
   ConnectOptions,
 } from "./options.ts";
 import { type CallBounds, type CallKind, type Command, PendingCall } from "./pending-call.ts";
 import { Prerequisite } from "./prerequisite.ts";
 import type { ClientRequest } from "./protocol/requests.ts";
 import type { ServerStatus, Transferred } from "./protocol/status.ts";
-import { QueryWatch } from "./watch-query.ts";
+import { changesOfStatus, QueryWatch } from "./watch-query.ts";
 
 const STATUS_TIMEOUT_MS = 1000;
 const batching: CallKind = { name: "a batch", needsLeader: true, effect: "once" };
@@ -85,16 +85,17 @@ export class StateClient<S> implements AsyncDisposable {
    * The queries of the state, with their present answer and every later one that differs. The first
    * answer includes every acknowledged write. A slow reader misses answers, but never the latest.
    *
-   * A watch continues at another node when its node fails, and ends when the client is closed. It
-   * throws `QUORATE_UNREACHABLE` if no node serves it for its `timeoutMs`.
+   * A watch continues at another node when its node fails, and waits through every outage. Its
+   * option `onStatus` reports when it is not current. It ends when the client is closed, and throws
+   * errors that are not retryable, such as `QUORATE_FORBIDDEN`.
    */
-  readonly watch: Watches<S>;
+  readonly watch: Watches<S, ClientWatchOptions>;
   /**
    * The tables of the state, with every committed write: one item for each call, in order. Without
    * `after`, a copy comes first. A feed continues at another node like a watch, without a gap or a
    * repetition. It throws `QUORATE_CURSOR_EXPIRED` if the cluster no longer has the next writes.
    */
-  readonly changes: Changes<S>;
+  readonly changes: Changes<S, ClientChangesOptions>;
   readonly #timeoutMs: number;
   readonly #calls: ClientCalls;
   /** Undefined over HTTP alone: pages come and go, and would leave their sessions behind. Their calls have random keys. */
@@ -125,17 +126,12 @@ export class StateClient<S> implements AsyncDisposable {
       S,
       ClientReadOptions
     >;
-    const watch = (call: Call, given: WatchOptions = {}) => {
-      checkArgument(argumentShapes.bounds, "options", given);
-      const { signal, timeoutMs = settings.watchTimeoutMs } = given;
-      return new QueryWatch(this.#calls, call, { timeoutMs, signal }).answers();
-    };
     this.watch = namedFunctions((path) =>
-      withOptionalInput((input, given?: WatchOptions) => watch({ path, input }, given)),
-    ) as Watches<S>;
+      withOptionalInput((input, given?: ClientWatchOptions) => this.#watch({ path, input }, given)),
+    ) as Watches<S, ClientWatchOptions>;
     this.changes = namedFunctions(
-      (table) => (given?: ChangesOptions) => followChanges(watch, table, given),
-    ) as Changes<S>;
+      (table) => (given?: ClientChangesOptions) => this.#follow(table, given),
+    ) as Changes<S, ClientChangesOptions>;
   }
 
   /** Aborted when the client is closed, or with `QUORATE_CLUSTER_CHANGED` as its reason. */
@@ -297,6 +293,20 @@ export class StateClient<S> implements AsyncDisposable {
       const call = encodeCall({ path, input });
       return answerOf(await this.#begin(kind, options).send({ type: "query", call, conditions }));
     };
+  }
+
+  #watch(call: Call, options: ClientWatchOptions = {}): AsyncGenerator {
+    checkArgument(argumentShapes.watch, "options", options);
+    const onStatus = changesOfStatus(options.onStatus);
+    return new QueryWatch(this.#calls, call, { ...options, onStatus }).answers();
+  }
+
+  /** A feed is one watch after the other. They share one status. */
+  #follow(table: string, options: ClientChangesOptions = {}): AsyncGenerator {
+    checkArgument(argumentShapes.changes, "options", options);
+    const { onStatus: listener, ...others } = options;
+    const onStatus = changesOfStatus(listener);
+    return followChanges((call, given) => this.#watch(call, { ...given, onStatus }), table, others);
   }
 
   #begin(

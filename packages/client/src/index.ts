@@ -4,8 +4,11 @@ export { connect, StateClient } from "./connect.ts";
 export type {
   ClientBounds,
   ClientCallOptions,
+  ClientChangesOptions,
   ClientReadOptions,
+  ClientWatchOptions,
   ConnectOptions,
+  WatchStatus,
 } from "./options.ts";
 export type { ServerStatus, Transferred } from "./protocol/status.ts";
 export type { TlsOptions } from "./links/sockets.ts";

@@ -3,6 +3,7 @@
 import { encodeRequest, TABLES } from "@quorate/state/internal";
 import type { ClientCalls } from "./calls.ts";
 import type { Command, Naming, PendingCall } from "./pending-call.ts";
+import { randomKey } from "./random-key.ts";
 
 /** The default of the servers. It applies if a proxy has removed the header with the window. */
 const DEFAULT_KEY_WINDOW_MS = 60_000;
@@ -36,9 +37,4 @@ export class KeyedCall implements Naming {
 
   /** The servers forget a key by themselves. */
   release(): void {}
-}
-
-function randomKey(): string {
-  const parts = crypto.getRandomValues(new Uint32Array(4));
-  return Array.from(parts, (part) => part.toString(36)).join("-");
 }

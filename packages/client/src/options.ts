@@ -2,10 +2,11 @@
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/adapter-kit";
+import type { ChangesOptions, WatchOptions } from "@quorate/state";
 import { keyShape } from "@quorate/state/internal";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
 import type { FetchFunction } from "./links/http.ts";
-import { isClientPort } from "./links/link.ts";
+import { baseOf, isClientPort } from "./links/link.ts";
 import { socketDial, type TlsOptions } from "./links/sockets.ts";
 import type { Dial } from "./protocol/channel.ts";
 import type { ReadConditions } from "./protocol/requests.ts";
@@ -13,8 +14,9 @@ import type { ReadConditions } from "./protocol/requests.ts";
 /** Options of `connect`. */
 export type ConnectOptions = Credentials & {
   /**
-   * Addresses of one or more nodes: `tcp://127.0.0.1:8201` or `tls://…` for their client ports, `http://127.0.0.1:8101` or
-   * `https://…` where only HTTP is available, as in browsers.
+   * Addresses of one or more nodes: `tcp://127.0.0.1:8201` or `tls://…` for their client ports,
+   * `http://127.0.0.1:8101` or `https://…` where only HTTP is available, as in browsers. An HTTP
+   * address may have a path. In a page, a path alone, such as `/quorate`, is one of its origin.
    */
   readonly endpoints: readonly string[];
   /**
@@ -38,8 +40,6 @@ export type ConnectOptions = Credentials & {
 export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials | "clusterId">> & {
   readonly clusterId: string | undefined;
   readonly credentials: Credentials;
-  /** The default `timeoutMs` of watches. It outlasts a tunnel or a change of network. */
-  readonly watchTimeoutMs: number;
 };
 
 /** When a client gives up. */
@@ -61,6 +61,23 @@ export type ClientCallOptions = ClientBounds & {
 
 /** Options of a query. By default it is linearizable, and the leader answers it. */
 export type ClientReadOptions = ClientBounds & Partial<Omit<ReadConditions, "timeoutMs">>;
+
+/** Whether a node serves a watch or a feed. If not, `error` is the reason. */
+export type WatchStatus =
+  | { readonly isCurrent: true; readonly error?: undefined }
+  | { readonly isCurrent: false; readonly error: QuorateError };
+
+/** Options of a watch. */
+export type ClientWatchOptions = WatchOptions & {
+  /**
+   * Called after the first attempt, and then whenever `isCurrent` changes. If it throws, the watch
+   * ends with that error.
+   */
+  readonly onStatus?: ((status: WatchStatus) => void) | undefined;
+};
+
+/** Options of a change feed. */
+export type ClientChangesOptions = ChangesOptions & ClientWatchOptions;
 
 const {
   callback,
@@ -109,11 +126,14 @@ const readOptions = object<ClientReadOptions>({
 
 /** The arguments of a client's functions. Each may be undefined. */
 export const argumentShapes: Readonly<
-  Record<"call" | "read" | "bounds" | "memberId", shape.Shape>
+  Record<"call" | "read" | "bounds" | "watch" | "changes" | "memberId", shape.Shape>
 > = {
   call: optional(object<ClientCallOptions>({ ...bounds, idempotencyKey: optional(keyShape) })),
   read: optional(readOptions),
   bounds: optional(object<ClientBounds>(bounds)),
+  watch: optional(object<ClientWatchOptions>({ ...bounds, onStatus: optional(callback) })),
+  // `followChanges` checks the other options.
+  changes: optional(object({ onStatus: optional(callback) })),
   memberId: optional(
     is("the id of a member", (id) => typeof id === "string" && id !== "" && id.isWellFormed()),
   ),
@@ -137,7 +157,6 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
     endpoints,
     clusterId: options.clusterId,
     timeoutMs,
-    watchTimeoutMs: options.timeoutMs ?? 20_000,
     clock,
     random,
     dial,
@@ -148,16 +167,21 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
 
 /** Returns an endpoint in the form in which endpoints are compared. Throws `QUORATE_OPTIONS_INVALID`. */
 export function endpointOf(address: string): string {
-  const url = URL.parse(address);
+  const page: Record<string, string | undefined> = Object(Reflect.get(globalThis, "location"));
+  const url = URL.parse(address, address.startsWith("/") ? page["href"] : undefined);
   const subject = `the endpoint "${address}"`;
   if (url === null || !/^(?:https?|tcp|tls):$/.test(url.protocol) || url.hostname === "") {
     const hint =
       "write it as tcp://HOST:PORT, tls://HOST:PORT, http://HOST:PORT or https://HOST:PORT";
     throw invalid(`${subject} is no address of a node`, hint);
   }
-  const endpoint = `${url.protocol}//${url.host}`;
-  if (!/^\/?$/.test(url.pathname + url.search + url.hash))
-    throw invalid(`${subject} has a path`, `write ${endpoint}`);
+  const endpoint = baseOf(url);
+  if (url.search + url.hash !== "") {
+    throw invalid(`${subject} has a query or a fragment`, `write ${endpoint}`);
+  }
+  if (isClientPort(endpoint) && !/^\/?$/.test(url.pathname)) {
+    throw invalid(`${subject} has a path`, `write ${url.protocol}//${url.host}`);
+  }
   if (isClientPort(endpoint) && url.port === "")
     throw invalid(`${subject} has no port`, `write ${endpoint}:PORT`);
   return endpoint;

@@ -6,7 +6,7 @@ import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { type CallResult, decodeResult } from "@quorate/state";
 import { type CallRequest, dependsOnRelease, errorOf, markRetry } from "@quorate/state/internal";
 import type { ClientCalls, Endpoints } from "./calls.ts";
-import type { Receiver, Sent } from "./links/link.ts";
+import { baseOf, type Receiver, type Sent } from "./links/link.ts";
 import { maxContentBytes } from "./protocol/frames.ts";
 import { type ClientRequest, type EncodedRequest, encodeRequest } from "./protocol/requests.ts";
 
@@ -435,7 +435,7 @@ function leaderIn({ code, details }: QuorateError, asked: string): string | unde
   const address = code === "QUORATE_NOT_LEADER" ? details["address"] : undefined;
   const url =
     typeof address === "string" ? URL.parse(`${new URL(asked).protocol}//${address}`) : null;
-  return url === null ? undefined : `${url.protocol}//${url.host}`;
+  return url === null ? undefined : baseOf(url);
 }
 
 /** The error of a node for a call that was sent to other nodes as well. */

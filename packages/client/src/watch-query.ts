@@ -1,7 +1,6 @@
 // A watch of a client as an async iterable. It continues at another node if its node fails, and
 // keeps only the latest answer.
 
-import { pauseMs } from "@quorate/connection";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import {
   answerOf,
@@ -13,10 +12,9 @@ import {
 } from "@quorate/state";
 import type { ClientCalls } from "./calls.ts";
 import { lost, type Receiver, type Sent } from "./links/link.ts";
-import type { CallBounds } from "./pending-call.ts";
+import type { ClientWatchOptions, WatchStatus } from "./options.ts";
 import { encodeRequest } from "./protocol/requests.ts";
 
-const PAUSE = { minMs: 25, maxMs: 500 };
 /** A node that does not send the present answer within this time is replaced by the next one. */
 const FIRST_ANSWER = { minMs: 2000, maxMs: 16_000 };
 
@@ -32,8 +30,7 @@ type Outage = {
 export class QueryWatch implements Receiver {
   readonly #calls: ClientCalls;
   readonly #call: Call;
-  /** `timeoutMs`: how long all nodes may fail until the watch does. */
-  readonly #bounds: CallBounds;
+  readonly #options: ClientWatchOptions;
   readonly #query: Uint8Array;
   /** The index of the latest answer. The next node must have reached it. */
   #index: number;
@@ -47,11 +44,11 @@ export class QueryWatch implements Receiver {
   #outage: Outage | undefined;
   readonly #stop = (): void => this.#end(this.#calls.failure);
 
-  constructor(calls: ClientCalls, call: Call, bounds: CallBounds) {
+  constructor(calls: ClientCalls, call: Call, options: ClientWatchOptions) {
     this.#calls = calls;
     this.#call = call;
     this.#query = encodeCall(call);
-    this.#bounds = bounds;
+    this.#options = options;
     this.#index = calls.lastIndex;
   }
 
@@ -60,7 +57,7 @@ export class QueryWatch implements Receiver {
    * the client is closed. Throws `QUORATE_CLUSTER_CHANGED` when the client meets another cluster.
    */
   async *answers(): AsyncGenerator {
-    const { signal } = this.#bounds;
+    const { signal } = this.#options;
     const { watches, isClosed, failure } = this.#calls;
     if (signal?.aborted === true) return;
     if (failure !== undefined) throw failure;
@@ -91,11 +88,11 @@ export class QueryWatch implements Receiver {
       this.#outage = undefined;
       this.#index = result.index;
       // The answers come from `decodeResult`.
-      if (this.#latest !== undefined && isSameData(this.#latest.answer as Data, answer as Data)) {
-        return;
+      if (this.#latest === undefined || !isSameData(this.#latest.answer as Data, answer as Data)) {
+        this.#latest = { answer };
+        this.#news.resolve();
       }
-      this.#latest = { answer };
-      this.#news.resolve();
+      this.#report({ isCurrent: true });
     } catch (cause) {
       const facts = {
         code: "QUORATE_CLOSED",
@@ -114,21 +111,31 @@ export class QueryWatch implements Receiver {
       this.#calls.onClusterChanged(cause, this.#endpoint);
     }
     if (!cause.retryable) return this.#end(cause);
-    const { clock, endpoints, random } = this.#calls;
-    const { timeoutMs } = this.#bounds;
+    const { endpoints, watchRetries, watchStream } = this.#calls;
+    const { timeoutMs = Infinity } = this.#options;
     this.#leaveNode();
     endpoints.putLast(this.#endpoint);
     const outage = this.#currentOutage();
-    const nextMs = clock.now() + pauseMs(outage.attempts, { ...PAUSE, random });
-    outage.attempts += 1;
-    if (nextMs >= outage.sinceMs + timeoutMs) {
-      return this.#end(watchLost(this.#call, timeoutMs, cause));
-    }
-    this.#cancelTimer = clock.schedule(nextMs, () => {
+    const retry = (lateMs: number): void => {
       // A timer is late if the device has slept. No node was asked in that time.
-      outage.sinceMs += clock.now() - nextMs;
+      outage.sinceMs += lateMs;
       this.#ask();
-    });
+    };
+    const { atMs, cancel } = watchRetries.add(retry, outage.attempts);
+    this.#cancelTimer = cancel;
+    outage.attempts += 1;
+    if (atMs >= outage.sinceMs + timeoutMs) this.#end(watchLost(this.#call, timeoutMs, cause));
+    else this.#report({ isCurrent: false, error: cause });
+    watchStream.onWatchFailed(this.#endpoint, cause);
+  }
+
+  /** An error of the listener ends this watch, and must not reach the others of its connection. */
+  #report(status: WatchStatus): void {
+    try {
+      this.#options.onStatus?.(status);
+    } catch (error) {
+      this.#end(error);
+    }
   }
 
   #currentOutage(): Outage {
@@ -137,14 +144,14 @@ export class QueryWatch implements Receiver {
   }
 
   #ask(): void {
-    const { clock, endpoints } = this.#calls;
+    const { clock, endpoints, watchStream } = this.#calls;
     const request = encodeRequest({ type: "watch", call: this.#query, minIndex: this.#index });
     const outage = this.#currentOutage();
     // If all nodes are too slow, a fixed limit would abandon every attempt before its answer.
     const rounds = Math.floor(outage.silences / endpoints.order.length);
     const limitMs = Math.min(FIRST_ANSWER.minMs * 2 ** rounds, FIRST_ANSWER.maxMs);
     const silentAtMs = clock.now() + limitMs;
-    this.#endpoint = endpoints.first(false);
+    this.#endpoint = watchStream.endpoint ?? endpoints.first(false);
     this.#cancelTimer = clock.schedule(silentAtMs, () => {
       outage.sinceMs += clock.now() - silentAtMs;
       outage.silences += 1;
@@ -153,7 +160,9 @@ export class QueryWatch implements Receiver {
     try {
       this.#sent = this.#calls.send(this.#endpoint, request, this);
     } catch (error) {
-      this.#end(error); // the platform has no sockets
+      // The client has too many watches, or the platform has no sockets.
+      if (isQuorateError(error)) this.onLost(error);
+      else this.#end(error);
     }
   }
 
@@ -166,10 +175,22 @@ export class QueryWatch implements Receiver {
     this.#ending ??= { error };
     // Not left to `answers`: its reader may never ask again.
     this.#calls.watches.delete(this.#stop);
-    this.#bounds.signal?.removeEventListener("abort", this.#stop);
+    this.#options.signal?.removeEventListener("abort", this.#stop);
     this.#leaveNode();
     this.#news.resolve();
   }
+}
+
+/** Returns a listener that passes on only the changes of the status. */
+export function changesOfStatus(
+  onStatus: ClientWatchOptions["onStatus"],
+): (status: WatchStatus) => void {
+  let wasCurrent: boolean | undefined;
+  return (status) => {
+    if (status.isCurrent === wasCurrent) return;
+    wasCurrent = status.isCurrent;
+    onStatus?.(status);
+  };
 }
 
 function watchLost({ path }: Call, timeoutMs: number, cause: QuorateError): QuorateError {

@@ -6,7 +6,7 @@ import { QuorateError } from "@quorate/contracts";
 import { encodeFailure, encodeResult } from "@quorate/state";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { connect, type ConnectOptions, type StateClient } from "../src/index.ts";
-import { contentType, streamPiece } from "../src/protocol/index.ts";
+import { contentType, encodeWatchPiece, streamPiece } from "../src/protocol/index.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
 /** The type of a state, as a program gets it by `import type`. */
@@ -49,7 +49,9 @@ test.each<[string, unknown, RegExp]>([
     { endpoints: ["ftp://a"] },
     /^the endpoint "ftp:\/\/a" is no address of a node/,
   ],
-  ["a path", { endpoints: ["http://a/v1"] }, /^the endpoint "http:\/\/a\/v1" has a path/],
+  ["a path of a client port", { endpoints: ["tcp://a:1/v1"] }, /^the endpoint .* has a path/],
+  ["a query", { endpoints: ["http://a/v1?b"] }, /^the endpoint .* has a query/],
+  ["a path alone outside of a page", { endpoints: ["/v1"] }, /^the endpoint .* is no address/],
   [
     "a client port without a port",
     { endpoints: ["tcp://a"] },
@@ -148,9 +150,8 @@ async function abortedInput(client: StateClient<Shop>): Promise<WeakRef<object>>
 }
 
 test("a client does not keep a watch that was aborted between two answers", async () => {
-  const piece = streamPiece(
-    encodeResult({ type: "answered", index: 1, term: 1, replayed: false, answer: 7 }),
-  );
+  const answer = encodeResult({ type: "answered", index: 1, term: 1, replayed: false, answer: 7 });
+  const piece = streamPiece(encodeWatchPiece({ id: 1, digest: "seven", answer }));
   const fetch = async () => new Response(piece, { headers: { "content-type": contentType } });
   await using client = connect<Shop>({
     endpoints: ["http://a:1"],

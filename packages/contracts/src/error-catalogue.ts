@@ -67,6 +67,10 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "The role does not allow this request",
     "Use a token or certificate with the required role.",
   ),
+  QUORATE_AUTHORIZATION_FAILED: retryable(
+    "The service could not decide whether the request is allowed",
+    "Retry. If the error persists, read the log of the node: its option authorize fails.",
+  ),
   QUORATE_RATE_LIMITED: retryable(
     "The client has reached its limit",
     "Retry after a moment, or raise the client's limits in the option access.",

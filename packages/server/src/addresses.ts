@@ -8,9 +8,16 @@ export { formatHostPort };
 /** A host name or IP address, and a port. */
 export type HostPort = { readonly host: string; readonly port: number };
 
-/** The address of an HTTP interface; with `isTls`, the node or a proxy in front of it serves HTTPS. */
-export type HttpAddress = HostPort & { readonly isTls?: true };
+/** The address of an HTTP interface. */
+export type HttpAddress = HostPort & {
+  /** The node, or a proxy in front of it, serves HTTPS. */
+  readonly isTls?: true;
+  /** The prefix that a proxy removes, such as `/quorate`. Without a final slash. */
+  readonly path?: string;
+};
 
+const httpAddressParts =
+  /^(?:(?<scheme>https?):\/\/)?(?<rest>[^/]*)(?<path>(?:\/(?!\.+(?:\/|$))[\w.~%@:+-]+)*)\/?$/;
 const hostPort = /^(?:\[([0-9a-fA-F:.%]+)\]|([^\s:[\]/@]+)):(\d{1,5})$/;
 
 /** Splits `HOST:PORT` or `[IPV6]:PORT`; undefined if it is neither. `minPort` is 0 where the system may choose. */
@@ -22,23 +29,26 @@ export function parseHostPort(text: string, minPort: 0 | 1): HostPort | undefine
   return host === undefined || port < minPort || port > 65_535 ? undefined : { host, port };
 }
 
-/** Parses an HTTP address: `HOST:PORT`, `http://HOST:PORT` or `https://HOST:PORT`. Returns undefined if it is invalid. */
+/**
+ * Parses an HTTP address: `HOST:PORT`, `http://HOST:PORT` or `https://HOST:PORT`, each with an
+ * optional path. Returns undefined if it is invalid.
+ */
 export function parseHttpAddress(text: string): HttpAddress | undefined {
   checkArgument(shape.string, "text", text);
-  const { scheme, rest = "" } =
-    /^(?:(?<scheme>https?):\/\/)?(?<rest>[^/]*)\/?$/.exec(text)?.groups ?? {};
+  const { scheme, rest = "", path = "" } = httpAddressParts.exec(text)?.groups ?? {};
   const defaultPort = scheme === "https" ? 443 : 80;
   const address =
     parseHostPort(rest, 1) ??
     (scheme === undefined ? undefined : parseHostPort(`${rest}:${defaultPort}`, 1));
-  return address !== undefined && scheme === "https" ? { ...address, isTls: true } : address;
+  if (address === undefined) return undefined;
+  return { ...address, ...(scheme === "https" && { isTls: true }), ...(path !== "" && { path }) };
 }
 
-/** The base address of an HTTP interface, in the form in which origins are compared. */
+/** The base address of an HTTP interface, in the form in which addresses are compared. */
 export function urlOf(httpAddress: HttpAddress): string {
   checkArgument(shape.anyObject, "httpAddress", httpAddress);
-  const { isTls, ...address } = httpAddress;
-  return new URL(`${isTls === true ? "https" : "http"}://${formatHostPort(address)}`).origin;
+  const { isTls, path = "", ...address } = httpAddress;
+  return new URL(`${isTls === true ? "https" : "http"}://${formatHostPort(address)}`).origin + path;
 }
 
 /** True for addresses that never leave the machine. */

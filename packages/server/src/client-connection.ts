@@ -28,8 +28,16 @@ import { messageOf } from "@quorate/contracts/adapter-kit";
 import { encodeFailure } from "@quorate/state";
 import { isBundleRequest } from "@quorate/state/internal";
 import type { AccessControl, Caller, ClientRefusal, Remote } from "./access/access-control.ts";
+import type { Permissions } from "./access/authorization.ts";
+import { permitted, watchAs } from "./access/permitted-requests.ts";
 import type { ClientLimits } from "./limits.ts";
-import { authorize, type NodeAnswers, type WatchRequest } from "./node-answers.ts";
+import {
+  type NodeAnswers,
+  requireRole,
+  type SingleRequest,
+  tooLarge,
+  type WatchRequest,
+} from "./node-answers.ts";
 import type { UnreadAnswers } from "./unread-answers.ts";
 import type { Watch } from "./watches.ts";
 
@@ -75,6 +83,8 @@ export class ClientConnection {
   #expectedClusterId: string | undefined;
   #sentClusterId: string | undefined;
   #underWay = 0;
+  /** Settles when all commands so far are allowed or refused. */
+  #decided: Promise<unknown> = Promise.resolve();
   /** The client has not read what was written. */
   #isFull = false;
   #isReading = true;
@@ -132,9 +142,8 @@ export class ClientConnection {
   checkClient(): void {
     if (this.#state === "greeting" || this.#state === "ended") return;
     const refusal = this.#caller?.refresh() ?? certificateRefusal(this.#parts);
-    if (refusal === undefined) return;
-    this.refuse(refusal);
-    this.#parts.onDisconnected?.({ client: this.#parts.remote.address ?? "a client", ...refusal });
+    if (refusal !== undefined) this.#disconnect(refusal);
+    this.#checkUser();
   }
 
   /** Sends the client the reason, and ends the connection. Only an identified client receives the names of cluster and node. */
@@ -165,6 +174,20 @@ export class ClientConnection {
     this.#channel.destroy();
   }
 
+  /**
+   * Ends the connection of a user whose token has expired. Otherwise its requests would fail, even
+   * if its client has a newer token for the next connection.
+   */
+  #checkUser(): void {
+    this.#caller?.permissions?.user().catch((error: unknown) => this.#disconnect(refusalOf(error)));
+  }
+
+  #disconnect(refusal: ClientRefusal): void {
+    if (this.#state === "ended") return;
+    this.refuse(refusal);
+    this.#parts.onDisconnected?.({ client: this.#parts.remote.address ?? "a client", ...refusal });
+  }
+
   #onFrame(type: FrameType, payload: Uint8Array): void {
     if (type === "hello") this.#onHello(payload);
     else if (type === "ping") {
@@ -178,7 +201,7 @@ export class ClientConnection {
   }
 
   #onHello(payload: Uint8Array): void {
-    const { clusterName, nodeId, limits, access, remote } = this.#parts;
+    const { access, remote } = this.#parts;
     const { versions, token } = readHello(payload);
     const version = chooseVersion(versions);
     if (version === undefined) {
@@ -187,6 +210,18 @@ export class ClientConnection {
     }
     const caller = certificateRefusal(this.#parts) ?? access.identify(token, remote);
     if ("code" in caller) return this.refuse(caller);
+    if (caller.permissions === undefined) return this.#welcome(caller, version);
+    // Each further hello would run the code of the application again.
+    this.#reader.limits = {};
+    caller.permissions.user().then(
+      () => this.#welcome(caller, version),
+      (error: unknown) => this.#refuseError(error),
+    );
+  }
+
+  #welcome(caller: Caller, version: number): void {
+    if (this.#state !== "greeting") return;
+    const { clusterName, nodeId, limits } = this.#parts;
     this.#caller = caller;
     this.#state = "open";
     this.#liveness.opened();
@@ -251,17 +286,29 @@ export class ClientConnection {
       return;
     }
     try {
-      // If it is limited, `authorize` refuses a bundle, and its calls arrive one by one.
+      // If it is limited, `requireRole` refuses a bundle, and its calls arrive one by one.
       if (request.type !== "write" || !isBundleRequest(request.request)) caller.countRequest();
       caller.countBytes(content.length);
       answers.checkCluster(request, this.#expectedClusterId);
-      const audit = authorize(caller, request);
+      const audit = requireRole(caller, request);
+      this.#checkUser();
       if (request.type === "watch") return this.#watch(id, request, caller);
       this.#underWay += 1;
-      void answers.answer(request, audit).then((answer) => this.#onAnswer(id, answer));
+      const { permissions } = caller;
+      const asked = permissions === undefined ? request : this.#permit(permissions, request);
+      void answers.answer(asked, audit).then((answer) => this.#onAnswer(id, answer));
     } catch (error) {
       this.#send(id, encodeFailure(error));
     }
+  }
+
+  /** Commands must run in the order of their arrival, even if an earlier decision takes longer. */
+  #permit(permissions: Permissions, request: SingleRequest): Promise<SingleRequest> {
+    const decision = permitted(permissions, request);
+    if (request.type !== "write") return decision;
+    const inOrder = Promise.allSettled([this.#decided, decision]).then(() => decision);
+    this.#decided = inOrder.then(ignore, ignore);
+    return inOrder;
   }
 
   #onAnswer(id: number, answer: Uint8Array): void {
@@ -277,21 +324,15 @@ export class ClientConnection {
     if (this.#watches.has(id) || this.#watches.size >= limits.maxWatches) {
       return this.#send(id, encodeFailure(tooManyWatches(limits.maxWatches)));
     }
-    const release = caller.countWatch();
-    const watch = answers.watch(request, {
+    const watcher = {
       isReady: () => !this.#isFull,
-      onAnswer: (answer) => this.#send(id, answer),
-      onEnd: (failure) => {
-        release();
+      onAnswer: (answer: Uint8Array) => this.#send(id, answer),
+      onEnd: (failure: Uint8Array) => {
         this.#watches.delete(id);
         this.#send(id, failure);
       },
-    });
-    const end = (): void => {
-      release();
-      watch.end();
     };
-    this.#watches.set(id, { ...watch, end });
+    this.#watches.set(id, watchAs(caller, { answers, request }, watcher));
   }
 
   #send(id: number, answer: Uint8Array): void {
@@ -363,7 +404,7 @@ export class ClientConnection {
   }
 
   #refuseError(error: unknown): void {
-    this.refuse({ code: codeOf(error) ?? "QUORATE_DECODE_FAILED", detail: messageOf(error) });
+    this.refuse(refusalOf(error));
   }
 
   #stop(): void {
@@ -379,6 +420,12 @@ export class ClientConnection {
   }
 }
 
+function refusalOf(error: unknown): ClientRefusal {
+  return { code: codeOf(error) ?? "QUORATE_DECODE_FAILED", detail: messageOf(error) };
+}
+
+function ignore(): void {}
+
 /** With open access, a port that has authorities requires a certificate of every client. */
 function certificateRefusal({ access, remote }: ConnectionParts): ClientRefusal | undefined {
   const certificate = access.isOpen ? remote.certificate?.() : undefined;
@@ -387,15 +434,6 @@ function certificateRefusal({ access, remote }: ConnectionParts): ClientRefusal 
     code: "QUORATE_CERTIFICATE_REFUSED",
     detail: `the client is not served: ${certificate.refusal}`,
   };
-}
-
-function tooLarge(what: "request" | "answer", sizeBytes: number, limitBytes: number): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_TOO_LARGE",
-    message: `the ${what} has ${sizeBytes} bytes, the limit is ${limitBytes}`,
-    hint: "use smaller values, or several requests",
-    outcome: what === "answer" ? "unknown" : "none",
-  });
 }
 
 function tooManyWatches(maxWatches: number): QuorateError {

@@ -4,26 +4,26 @@ import {
   clientPath,
   contentType,
   decodeRequest,
+  decodeStreamRequest,
   keyWindowHeader,
-  maxSilenceMs,
-  streamPiece,
 } from "@quorate/client/protocol";
-import type { ClientRequest } from "@quorate/client/protocol";
+import type { ClientRequest, StreamRequest } from "@quorate/client/protocol";
 import type { Clock } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
 import { encodeFailure } from "@quorate/state";
-import { asWatch } from "./access/http-access.ts";
+import { whileAccepted } from "./access/http-access.ts";
+import { permitted } from "./access/permitted-requests.ts";
 import { clusterHeaderOf, expectedClusterOf } from "./expected-cluster.ts";
+import { streamHeaders } from "./http/answers.ts";
 import { readStream, refuseContentCoding } from "./http/body.ts";
 import { earlyProblem } from "./http/early-problems.ts";
-import { liveStream } from "./http/event-streams.ts";
 import type { Exchange } from "./http/exchange.ts";
 import { checkedRoute, type Route } from "./http/routes.ts";
 import { defaultClientLimits } from "./limits.ts";
-import { authorize, type NodeAnswers } from "./node-answers.ts";
+import { type NodeAnswers, requireRole } from "./node-answers.ts";
+import { WatchStreams } from "./watch-streams.ts";
 
 const { maxRequestBytes } = defaultClientLimits;
-const emptyPieces = { bytes: streamPiece(new Uint8Array(0)), everyMs: maxSilenceMs / 3 };
 
 export function clientRoute(answers: NodeAnswers, clock: Clock): Route {
   const summary = "The binary protocol of @quorate/client";
@@ -33,8 +33,9 @@ export function clientRoute(answers: NodeAnswers, clock: Clock): Route {
     body: contentType,
     responses: { 200: contentType },
   } as const;
+  const streams = new WatchStreams(answers, clock);
   return checkedRoute(["POST", clientPath], operation, (exchange) =>
-    answerClient(exchange, answers, clock),
+    answerClient(exchange, answers, streams),
   );
 }
 
@@ -42,57 +43,73 @@ export function clientRoute(answers: NodeAnswers, clock: Clock): Route {
 export async function answerClient(
   { request, caller }: Pick<Exchange, "request" | "caller">,
   answers: NodeAnswers,
-  clock: Clock,
+  streams: WatchStreams,
 ): Promise<Response> {
+  const asked = await readRequest(request);
+  if ("status" in asked) return asked;
+  const expectedClusterId = expectedClusterOf(request);
+  switch (asked.type) {
+    case "open": {
+      const stream = streams.open(asked, { caller, expectedClusterId });
+      return whileAccepted(caller, respond(answers, stream, streamHeaders));
+    }
+    case "change": {
+      const isDone = streams.change(asked, { caller, expectedClusterId });
+      return respond(answers, Uint8Array.of(Number(isDone)));
+    }
+    case "watch":
+    case "cancel":
+      return earlyProblem("QUORATE_REQUEST_INVALID", "Over HTTP, watches belong to a stream.");
+    case "cluster":
+      return earlyProblem("QUORATE_REQUEST_INVALID", "Over HTTP, send the header Raft-Cluster-Id.");
+    case "write":
+    case "query":
+    case "status":
+    case "transfer":
+      break;
+  }
+  try {
+    answers.checkCluster(asked, expectedClusterId);
+  } catch (error) {
+    return respond(answers, new Uint8Array(encodeFailure(error)));
+  }
+  const audit = requireRole(caller, asked);
+  const { permissions } = caller;
+  const allowed = permissions === undefined ? asked : permitted(permissions, asked);
+  return respond(answers, new Uint8Array(await answers.answer(allowed, audit)));
+}
+
+/** Resolves with the request, or with the response that refuses it. */
+async function readRequest(request: Request): Promise<ClientRequest | StreamRequest | Response> {
   refuseContentCoding(request.headers);
   // Pages of other origins can send this type only if the server allows it.
-  if (request.headers.get("content-type") !== contentType)
+  if (request.headers.get("content-type") !== contentType) {
     return earlyProblem("QUORATE_CONTENT_TYPE", `Clients send ${contentType}.`);
-  let asked: ClientRequest;
+  }
   try {
     const body = await readStream(request, maxRequestBytes);
-    if (body === undefined)
+    if (body === undefined) {
       return earlyProblem("QUORATE_TOO_LARGE", `The limit is ${maxRequestBytes} bytes.`);
-    asked = decodeRequest({ kind: body[0] ?? -1, content: body.subarray(1) });
+    }
+    const encoded = { kind: body[0] ?? -1, content: body.subarray(1) };
+    return decodeStreamRequest(encoded) ?? decodeRequest(encoded);
   } catch (error) {
     return earlyProblem("QUORATE_REQUEST_INVALID", messageOf(error));
   }
-  if (asked.type === "cancel")
-    return earlyProblem("QUORATE_REQUEST_INVALID", "A watch over HTTP ends with its response.");
-  if (asked.type === "cluster") {
-    return earlyProblem("QUORATE_REQUEST_INVALID", "Over HTTP, send the header Raft-Cluster-Id.");
-  }
-  try {
-    answers.checkCluster(asked, expectedClusterOf(request));
-  } catch (error) {
-    const failure = encodeFailure(error);
-    return respond(
-      answers,
-      asked.type === "watch" ? streamPiece(failure) : new Uint8Array(failure),
-    );
-  }
-  const audit = authorize(caller, asked);
-  if (asked.type !== "watch") {
-    const answer = await answers.answer(asked, audit);
-    return respond(answers, new Uint8Array(answer));
-  }
-  const stream = liveStream(clock, emptyPieces, ({ isReady, send, close }) => {
-    const onEnd = (failure: Uint8Array): void => {
-      send(streamPiece(failure));
-      close();
-    };
-    return answers.watch(asked, { isReady, onAnswer: (bytes) => send(streamPiece(bytes)), onEnd });
-  });
-  return asWatch(caller, respond(answers, stream));
 }
 
-function respond(answers: NodeAnswers, body: ConstructorParameters<typeof Response>[0]): Response {
+function respond(
+  answers: NodeAnswers,
+  body: ConstructorParameters<typeof Response>[0],
+  headers: Readonly<Record<string, string>> = {},
+): Response {
   return new Response(body, {
     headers: {
       "content-type": contentType,
       "cache-control": "no-store",
       [keyWindowHeader]: String(answers.keyWindowMs),
       ...clusterHeaderOf(answers),
+      ...headers,
     },
   });
 }

@@ -8,6 +8,7 @@ export type { HttpListener } from "./http/listener.ts";
 export type { Notice } from "@quorate/node";
 
 export type { AccessOptions, AuditRecord } from "./access/access-control.ts";
+export type { Action, Authorization, CallerFacts, User } from "./access/authorization.ts";
 export { createToken, hashToken } from "./access/rules.ts";
 export type { Access, AccessLimits, AccessRules, Grant, Role } from "./access/rules.ts";
 

@@ -32,10 +32,10 @@ export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" | 
 export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex">;
 
 /** The client's end of a watch, where answers and failures are bytes. */
-type Watcher = Pick<Follower, "isReady"> &
+export type Watcher = Pick<Follower, "isReady"> &
   Record<"onAnswer" | "onEnd", (bytes: Uint8Array) => void>;
 
-/** Returns where clients reach a member, as HOST:PORT; undefined if that is not known. */
+/** Returns where clients reach a member, as HOST:PORT and its path; undefined if unknown. */
 export type AddressOf = (memberId: string) => string | undefined;
 
 /** Of answers that do not come from the log. */
@@ -44,7 +44,7 @@ const noPlace: Place = { index: 0, term: 0 };
 const MAX_WAIT_MS = 60_000;
 
 /** Returns the audit of an administrative request. Throws `QUORATE_FORBIDDEN` or `QUORATE_BYTES_MALFORMED`. */
-export function authorize(caller: Caller, request: ClientRequest): Audit | undefined {
+export function requireRole(caller: Caller, request: ClientRequest): Audit | undefined {
   switch (request.type) {
     case "transfer":
       return caller.requireAdmin({ action: "transfer leadership", input: request.to ?? "" });
@@ -96,9 +96,13 @@ export class NodeAnswers {
     if (type !== "status") checkCluster(this.#node.raft, expectedId);
   }
 
-  /** Resolves with the bytes of the result or failure. Does not reject. */
-  async answer(request: SingleRequest, audit?: Audit): Promise<Uint8Array> {
+  /**
+   * Resolves with the bytes of the result or failure. Does not reject. A request that waits for its
+   * permission is a promise.
+   */
+  async answer(asked: SingleRequest | Promise<SingleRequest>, audit?: Audit): Promise<Uint8Array> {
     try {
+      const request = "type" in asked ? asked : await asked;
       if (request.type === "query") {
         const { call, conditions } = request;
         const options =
@@ -158,6 +162,19 @@ export class NodeAnswers {
     if (request.type === "status") return answered(noPlace, serverStatus(this.#node));
     return answered(noPlace, { ...(await this.#node.raft.transferLeadership(request.to)) });
   }
+}
+
+export function tooLarge(
+  what: "request" | "answer",
+  sizeBytes: number,
+  limitBytes: number,
+): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_TOO_LARGE",
+    message: `the ${what} has ${sizeBytes} bytes, the limit is ${limitBytes}`,
+    hint: "use smaller values, or several requests",
+    outcome: what === "answer" ? "unknown" : "none",
+  });
 }
 
 /** The result of a request that does not enter the log. `answer`: plain data, as queries return it. */

@@ -13,6 +13,7 @@ import { EventStreams } from "./http/event-streams.ts";
 import { defaultHttpLimits } from "./http/limits.ts";
 import { metricsRoute } from "./http/metrics.ts";
 import { migrationsRoute } from "./http/migrations.ts";
+import { originReporter } from "./http/refused-origins.ts";
 import { type DeclareRoutes, routesOf } from "./http/routes.ts";
 import { MembershipMonitor } from "./members/membership-monitor.ts";
 import { NodeAnswers } from "./node-answers.ts";
@@ -30,7 +31,10 @@ export type AnswerOptions<S extends State> = {
   readonly describeRefusal?: Service["describeRefusal"];
   /** Called with every error that is a defect of the service. Must not throw. Default: prints it. */
   readonly onDefect?: (error: unknown) => void;
-  /** Called with what the owner of this node should know about its place in the cluster. Must not throw. */
+  /**
+   * Called when the node's place in the cluster changes, and when it refuses the origin of a page.
+   * Must not throw. Default: prints refused origins.
+   */
   readonly onNotice?: (notice: Notice) => void;
 };
 
@@ -53,18 +57,15 @@ export function nodeService<S extends State>(
   const { routes: declare = () => {}, onDefect = printDefect } = options;
   const onNotice = (notice: Notice): void => {
     node.monitor.record(notice);
-    options.onNotice?.(notice);
+    (options.onNotice ?? printRefusedOrigin)(notice);
   };
   const membership = new MembershipMonitor({ node: raft, addresses, clock, onNotice });
   membership.follow(raft.events()).catch(onDefect);
   const maxStreams = http.limits?.maxWatches ?? defaultHttpLimits.maxWatches;
   const events = new EventStreams({ node: raft, machine, clock, maxStreams, onDefect });
   // Clients over HTTP find the leader by the address of its HTTP interface.
-  const clients = new NodeAnswers(
-    node,
-    (member) => URL.parse(addresses.of(member)?.http ?? "")?.host,
-    clock,
-  );
+  const addressOf = (member: string) => withoutScheme(addresses.of(member)?.http);
+  const clients = new NodeAnswers(node, addressOf, clock);
   const feed = new EventFeed({ node, monitor: node.monitor, clock });
   const metrics = metricsRoute(node, {
     quorate_events_dropped_total: ["Events that readers of /v1/events missed", () => feed.dropped],
@@ -79,6 +80,7 @@ export function nodeService<S extends State>(
     feed.route,
     metrics,
   ];
+  const onOriginRefused = originReporter(clock, onNotice);
   let draining: Promise<void> | undefined;
   const service: Service = {
     node,
@@ -98,13 +100,22 @@ export function nodeService<S extends State>(
     feed.close();
   };
   return {
-    handle: createHttpHandler(service, { ...http, routes }),
+    handle: createHttpHandler(service, { ...http, routes, onOriginRefused }),
     onDefect,
     drain: () => (draining ??= handOver()),
     close: () => [membership, feed, events, clients.watches].forEach((part) => part.close()),
   };
 }
 
-function printDefect(error: unknown): void {
+function withoutScheme(address = ""): string | undefined {
+  const url = URL.parse(address);
+  return url === null ? undefined : url.host + url.pathname.replace(/\/+$/, "");
+}
+
+function printRefusedOrigin({ type, detail }: Notice): void {
+  if (type === "originRefused") console.warn(detail);
+}
+
+export function printDefect(error: unknown): void {
   console.error("QUORATE_INTERNAL: a request has failed because of a defect:", error);
 }

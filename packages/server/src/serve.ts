@@ -5,6 +5,7 @@ import { check, shape } from "@quorate/contracts/adapter-kit";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { AccessControl, type AccessOptions } from "./access/access-control.ts";
+import { type Authorization, authorizationShape, type User } from "./access/authorization.ts";
 import { credentialsOf, tlsShape } from "./access/port-tls.ts";
 import type { Access } from "./access/rules.ts";
 import { formatHostPort, type HostPort, isLoopback, urlOf } from "./addresses.ts";
@@ -13,7 +14,7 @@ import type { HostRules } from "./http/guard.ts";
 import { type HttpLimits, httpLimits } from "./http/limits.ts";
 import { type HttpListener, listenHttp } from "./http/listener.ts";
 import { clientLimits } from "./limits.ts";
-import { type AnswerOptions, nodeService } from "./node-service.ts";
+import { type AnswerOptions, nodeService, printDefect } from "./node-service.ts";
 import { type ClientListener, type ClientPortOptions, listenClients } from "./serve-clients.ts";
 
 /** The port of the HTTP interface. Port 0 lets the system choose. */
@@ -28,10 +29,12 @@ export type HttpPort = HostPort & {
 type HostsAlone = Required<Pick<HttpPort, "hosts">>;
 
 /** Options of `serve`. A port alone is one of 127.0.0.1: other machines reach it only with a host, such as `0.0.0.0`. */
-export type ServeOptions<S extends State> = AnswerOptions<S> &
+export type ServeOptions<S extends State, U extends User = User> = AnswerOptions<S> &
   AccessOptions & {
     /** Default: no port. `handle` answers HTTP requests in either case; `{ hosts }` alone sets its hosts and opens no port. */
     readonly http?: number | HttpPort | HostsAlone;
+    /** Decides about each call, query, watch and feed, on both ports. Default: roles alone. */
+    readonly authorize?: Authorization<U> | undefined;
     /** Default: no port. */
     readonly client?: number | ClientPortOptions;
   };
@@ -74,8 +77,11 @@ const httpPort = portOr(
   object<HttpPort>({ ...place, hosts: optional(listOf(text)), limits: optional(httpLimits) }),
 );
 const hostsAlone = object<HostsAlone>({ hosts: listOf(text) });
-const serveOptions = object<Pick<ServeOptions<State>, "http" | "client" | "routes" | "onAudit">>({
+const serveOptions = object<
+  Pick<ServeOptions<State>, "http" | "client" | "routes" | "onAudit" | "authorize">
+>({
   onAudit: optional(callback),
+  authorize: optional(authorizationShape),
   http: (value, path) => (isHostsAlone(value) ? hostsAlone : httpPort)(value, path),
   client: portOr(
     object<ClientPortOptions>({
@@ -99,9 +105,9 @@ const GRACE_MS = 3000;
  * @example
  * await using service = await serve(node, { http: 8080, client: 8201 });
  */
-export async function serve<S extends State>(
+export async function serve<S extends State, U extends User = User>(
   node: StateNode<S>,
-  options: ServeOptions<S> = {},
+  options: ServeOptions<S, U> = {},
 ): Promise<RunningService> {
   checkArguments(node, options);
   const http: HttpPort | undefined = isHostsAlone(options.http) ? undefined : atHost(options.http);
@@ -112,6 +118,8 @@ export async function serve<S extends State>(
   const access = new AccessControl({
     access: options.access,
     onAudit: options.onAudit,
+    authorize: options.authorize,
+    onDefect: options.onDefect ?? printDefect,
     state: node.state,
     ports,
   });

@@ -1,5 +1,6 @@
 // Watches of clients over both wires, through failures of members.
-import { type Call, encodeCall, type WatchOptions } from "@quorate/state";
+import type { ClientWatchOptions, WatchStatus } from "@quorate/client";
+import { type Call, encodeCall } from "@quorate/state";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { EventStreams } from "../src/http/event-streams.ts";
 import { NodeAnswers } from "../src/node-answers.ts";
@@ -56,6 +57,39 @@ describe.each(wires)("over %s", (wire) => {
       value: undefined,
     });
     expect(cluster.clock.now() - startMs).toBeLessThan(2200);
+  });
+
+  test("a watch and a feed report once that an outage begins, and that it ends", async () => {
+    cluster = await Cluster.start();
+    const [first = "", second = ""] = cluster.followers;
+    const client = cluster.connect(wire, [first, second]);
+    const ofWatch: WatchStatus[] = [];
+    const ofFeed: WatchStatus[] = [];
+    const values = client.watch.counters.get("hits", { onStatus: (now) => ofWatch.push(now) });
+    const items = client.changes.counters.counters({ onStatus: (now) => ofFeed.push(now) });
+    await cluster.settle(Promise.all([values.next(), items.next()]));
+    void items.next();
+    await cluster.clock.run(100);
+    cluster.isolate(first);
+    cluster.isolate(second);
+    await cluster.clock.run(10_000);
+    const lost = { isCurrent: false, error: expect.objectContaining({ retryable: true }) };
+    expect(ofWatch).toEqual([{ isCurrent: true }, lost]);
+    cluster.heal();
+    await cluster.clock.run(5000);
+    expect(ofWatch).toEqual([{ isCurrent: true }, lost, { isCurrent: true }]);
+    expect(ofFeed).toEqual([{ isCurrent: true }, lost, { isCurrent: true }]);
+  });
+
+  test("an error of onStatus ends its own watch alone", async () => {
+    cluster = await Cluster.start();
+    const client = cluster.connect(wire);
+    const onStatus = (): void => {
+      throw new Error("a mistake of the page");
+    };
+    const failing = rejectionOf(client.watch.counters.get("hits", { onStatus }).next());
+    expect((await cluster.settle(client.watch.counters.all().next())).value).toEqual({});
+    expect(await failing).toMatchObject({ message: "a mistake of the page" });
   });
 
   test("a watch runs its query once when it opens", async () => {
@@ -130,16 +164,16 @@ describe.each(wires)("over %s", (wire) => {
     expect(await cluster.settle(end)).toEqual({ done: true, value: undefined });
   });
 
-  test("a watch ends with an error if the query is unknown, or no member serves it", async () => {
+  test("a watch ends with an error if the query is unknown, or its time is over", async () => {
     cluster = await Cluster.start();
-    const client = cluster.connect(wire, ["a"], { timeoutMs: 1000 });
+    const client = cluster.connect(wire, ["a"]);
     const { sum } = client.watch.counters as unknown as Record<
       string,
       () => AsyncIterator<unknown>
     >;
     const unknown = await cluster.settle(rejectionOf(sum?.().next() ?? Promise.resolve()));
     expect(unknown).toMatchObject({ code: "QUORATE_QUERY_UNKNOWN" });
-    const values = client.watch.counters.get("hits");
+    const values = client.watch.counters.get("hits", { timeoutMs: 1000 });
     await cluster.settle(values.next());
     await cluster.kill("a");
     expect(await cluster.settle(rejectionOf(values.next()))).toMatchObject({
@@ -215,10 +249,11 @@ test("a node refuses a watch whose client has seen a later index than the leader
 });
 
 /** Returns a watch over HTTP whose first answer has been read, and whose network is down. */
-async function offlineWatch(options: WatchOptions = {}) {
+async function offlineWatch(options: ClientWatchOptions = {}) {
   cluster = await Cluster.start();
   const network = { isDown: false };
   const client = cluster.connect("http", ["a"], {
+    timeoutMs: 1000,
     fetch: (url, init) =>
       network.isDown
         ? Promise.reject(new TypeError("Failed to fetch"))
@@ -235,12 +270,15 @@ async function offlineWatch(options: WatchOptions = {}) {
 }
 
 test.each([
-  { outage: "12 s", options: {}, pass: () => cluster.clock.run(12_000) },
-  { outage: "an hour of sleep", options: {}, pass: () => cluster.clock.jump(3_600_000) },
   {
-    outage: "25 s, without a timeout",
-    options: { timeoutMs: Infinity },
-    pass: () => cluster.clock.run(25_000),
+    outage: "an hour of sleep",
+    options: { timeoutMs: 20_000 },
+    pass: () => cluster.clock.jump(3_600_000),
+  },
+  {
+    outage: "a minute",
+    options: {},
+    pass: () => cluster.clock.run(60_000),
   },
 ])("a watch continues after its client was offline for $outage", async ({ options, pass }) => {
   const { network, next } = await offlineWatch(options);
@@ -250,8 +288,8 @@ test.each([
   expect((await cluster.settle(next)).value).toBe(1);
 });
 
-test("a watch throws when its client has been offline for 20 s", async () => {
-  const { next } = await offlineWatch();
+test("a watch throws when its client has been offline for its timeoutMs", async () => {
+  const { next } = await offlineWatch({ timeoutMs: 20_000 });
   const ending = rejectionOf(next);
   await cluster.clock.run(20_000);
   const error = await Promise.race([ending, Promise.resolve("silence")]);

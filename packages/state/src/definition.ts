@@ -237,10 +237,9 @@ export type WatchOptions = {
   readonly signal?: AbortSignal;
   /**
    * How long the watch tries to become current, in ms, before it throws a retryable error. With
-   * `Infinity` it waits through every outage, and does not report it.
+   * `Infinity` it waits through every outage.
    *
-   * Default on a member: 10,000 for the first answer, then 4,000. Default on a client: the
-   * `timeoutMs` that was given to `connect`, or else 20,000.
+   * Default on a member: 10,000 for the first answer, then 4,000. Default on a client: `Infinity`.
    */
   readonly timeoutMs?: number;
 };
@@ -289,12 +288,12 @@ export type Reads<S, Options> = {
 };
 
 /** The queries of a state as functions that return every new answer. */
-export type Watches<S> = {
+export type Watches<S, Options = WatchOptions> = {
   readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }
     ? {
         readonly [Query in keyof Q]: QueryCaller<
           Q[Query],
-          WatchOptions,
+          Options,
           AsyncIterableIterator<AnswerOf<Q[Query]>>
         >;
       }
@@ -319,11 +318,11 @@ export type Change<Value> = {
  * The tables of a state as functions that return their committed writes, in order and without a
  * gap. A feed throws `QUORATE_CURSOR_EXPIRED` if it no longer has the writes after its cursor.
  */
-export type Changes<S> = {
+export type Changes<S, Options = ChangesOptions> = {
   readonly [Name in keyof S]: S[Name] extends { readonly tables: infer T }
     ? {
         readonly [Alias in keyof T]: (
-          options?: ChangesOptions,
+          options?: Options,
         ) => AsyncIterableIterator<Change<ValueOf<T[Alias]>>>;
       }
     : never;

@@ -7,7 +7,7 @@ export { changeFollowers, followChanges } from "./changes/follow.ts";
 export { changesPath } from "./changes/page.ts";
 export { ChangePages } from "./changes/pages.ts";
 export { heapBytesOf } from "./data.ts";
-export { DataReader, DataWriter } from "./encoding.ts";
+export { bytesOf, DataReader, DataWriter } from "./encoding.ts";
 export type { ChangesPage, ChangesRequest, KeyChange } from "./engine/change-feed.ts";
 export { releaseOutdated } from "./engine/failures.ts";
 export { migratePath, type MigrationStatus } from "./engine/migrations.ts";

@@ -8,6 +8,7 @@ export type QueryOptionName =
   | "forward"
   | "maxAgeMs"
   | "minIndex"
+  | "onStatus"
   | "signal"
   | "timeoutMs";
 
@@ -16,6 +17,7 @@ const optionNames: ReadonlySet<string> = new Set<QueryOptionName>([
   "forward",
   "maxAgeMs",
   "minIndex",
+  "onStatus",
   "signal",
   "timeoutMs",
 ]);
@@ -27,7 +29,7 @@ export function withOptionalInput<Options, Result>(
   return (input, options) => {
     if (options !== undefined || !isOptions(input)) return query(input, options);
     // A caller without types may have meant it as input. A query without input ignores it.
-    const { signal: _signal, ...data } = input;
+    const { onStatus: _onStatus, signal: _signal, ...data } = input;
     return query(data, input as Options); // `query` checks the values
   };
 }

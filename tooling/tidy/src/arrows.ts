@@ -42,7 +42,7 @@ const table: Readonly<Record<string, Arrows>> = {
   },
   "packages/server": {
     mayImport: ["contracts", "connection", "state", "node", "client", "dashboard"],
-    testsMayImport: ["certificates", "locks", "memory"],
+    testsMayImport: ["certificates", "locks", "memory", "programs"],
     outsideLibraries: 5,
   },
   "packages/quorate": {

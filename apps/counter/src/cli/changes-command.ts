@@ -20,7 +20,8 @@ export function addChangesCommand(cli: Cli, register: Command): void {
 async function printChanges(cli: Cli, prefix: string, { after, limit }: Flags): Promise<void> {
   await using client = await connectClient(cli);
   const { readerLeft: signal } = cli.io;
-  const items = client.changes.registers.registers({ after, ...(signal && { signal }) });
+  const bounds = { timeoutMs: cli.timeoutMs(), ...(signal && { signal }) };
+  const items = client.changes.registers.registers({ after, ...bounds });
   let isCopying = after === undefined;
   let cursors = 0;
   for await (const item of items) {

@@ -4,7 +4,7 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/server/http";
 import { exitCodes } from "../errors/catalogue.ts";
 import type { Cli } from "./cli.ts";
-import { askNode } from "./requests.ts";
+import { askNode, baseOf } from "./requests.ts";
 import { countText, membersText } from "./table.ts";
 
 /** The status of a node, or the error of the request. */
@@ -285,5 +285,5 @@ function isUnconfirmed(error: unknown): false {
 
 /** Endpoints are printed and saved, so they must contain no password. */
 function withoutLogin(endpoint: string): string {
-  return (/^https?:/.test(endpoint) ? URL.parse(endpoint)?.origin : undefined) ?? endpoint;
+  return /^https?:/.test(endpoint) && URL.canParse(endpoint) ? baseOf(endpoint) : endpoint;
 }

@@ -66,7 +66,7 @@ export async function askCluster(
   withinMs = cli.timeoutMs(),
 ): Promise<Answer> {
   const deadline = performance.now() + withinMs;
-  const endpoints = cli.endpoints().map(originOf);
+  const endpoints = cli.endpoints().map(baseOf);
   const turns = { endpoints, deadline, withinMs };
   const isRepeatableWrite = request.method !== undefined && isRepeatable(request);
   if (!isRepeatableWrite) return askInTurn(cli, request, turns);
@@ -143,7 +143,7 @@ export function askNode(
   return repeatWhileLimited(async () => {
     const result = await send(
       cli,
-      { path, endpoint: originOf(endpoint), timeoutMs: answerWithinMs },
+      { path, endpoint: baseOf(endpoint), timeoutMs: answerWithinMs },
       0,
     );
     if (result instanceof QuorateError) throw result;
@@ -231,7 +231,7 @@ async function send(
   }
   const { status, headers } = response;
   const location = status === 307 ? headers.get("location") : null;
-  const to = location === null ? undefined : URL.parse(location, endpoint)?.origin;
+  const to = location === null ? undefined : baseIn(URL.parse(location, endpoint), path);
   if (to !== undefined) {
     return (
       refuseRedirect({ endpoint, to, redirectsLeft }) ??
@@ -283,8 +283,17 @@ function refuseRedirect(redirect: {
   });
 }
 
-function originOf(endpoint: string): string {
-  return requireHttp(endpoint).origin;
+/** Returns an endpoint without login and final slashes, so that a route can be appended. */
+export function baseOf(endpoint: string): string {
+  const { origin, pathname } = requireHttp(endpoint);
+  return origin + pathname.replace(/\/+$/, "");
+}
+
+/** Returns the endpoint in the location of a redirect, which ends with the path of the request. */
+function baseIn(location: URL | null, path: string): string | undefined {
+  if (location === null) return undefined;
+  const routeSegments = new URL(path, location).pathname.split("/").length - 1;
+  return location.origin + location.pathname.split("/").slice(0, -routeSegments).join("/");
 }
 
 function requireHttp(endpoint: string): URL {

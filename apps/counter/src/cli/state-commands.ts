@@ -261,10 +261,10 @@ async function* changed(cli: Cli, { collection, prefix }: Selection): AsyncItera
   await using client = await connectClient(cli);
   const query = { prefix, limit: maxPageEntries };
   const { readerLeft: signal } = cli.io;
-  const pages: AsyncIterable<Page<number | Register>> = client.watch[collection].list(
-    query,
-    signal && { signal },
-  );
+  const pages: AsyncIterable<Page<number | Register>> = client.watch[collection].list(query, {
+    timeoutMs: cli.timeoutMs(),
+    ...(signal && { signal }),
+  });
   let before = new Map<string, number | Register>();
   for await (const { entries, next } of pages) {
     if (next !== undefined) {

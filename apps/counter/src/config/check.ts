@@ -68,8 +68,12 @@ function checkMembers(
   const owners = new Map<string, string>();
   const checkAdvertised = (path: string, text: string): HttpAddress | undefined => {
     const isHttp = path.endsWith(".http");
-    const address = isHttp ? parseHttpAddress(text) : parseHostPort(text, 1);
-    const owner = address && owners.get(formatHostPort(address));
+    const address: HttpAddress | undefined = isHttp
+      ? parseHttpAddress(text)
+      : parseHostPort(text, 1);
+    // Behind a proxy, members may differ only in their paths.
+    const place = address && formatHostPort(address) + (address.path ?? "");
+    const owner = place && owners.get(place);
     if (address === undefined) {
       const hint = isHttp ? `${addressHint} For HTTPS, write https://HOST:PORT.` : addressHint;
       problems.add(path, `"${text}" is not an address`, hint);
@@ -89,7 +93,7 @@ function checkMembers(
     } else if (owner !== undefined) {
       const hint = "Use a different address for every node and purpose.";
       problems.add(path, `"${text}" is also the address of ${owner}`, hint);
-    } else owners.set(formatHostPort(address), path);
+    } else owners.set(place ?? "", path);
     return address;
   };
   const size = Object.keys(raw.members).length;
@@ -141,7 +145,14 @@ function checkOwnMember(
 }
 
 function checkListen(raw: Given, own: Member | undefined, problems: Problems): Config["listen"] {
-  if (raw.http?.tls === undefined && raw.listen?.http === undefined && own?.http.isTls === true) {
+  if (raw.listen?.http === undefined && own?.http.path !== undefined) {
+    const hint = "Set the address to which the proxy forwards, such as 127.0.0.1:8101.";
+    problems.add("listen.http", "is missing, but the address of this member has a path", hint);
+  } else if (
+    raw.http?.tls === undefined &&
+    raw.listen?.http === undefined &&
+    own?.http.isTls === true
+  ) {
     const hint =
       "Set the certificate. Behind a proxy that terminates TLS, set listen.http instead, such as 127.0.0.1:8101.";
     problems.add(

@@ -8,7 +8,7 @@ import { eventually } from "../support/eventually.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
 import { oneNode, run } from "./run.ts";
 
-const watchKind = 3;
+const openStreamKind = 8;
 const otherId = "00000000000000aa";
 
 function otherCluster(id = "n1"): FakeService {
@@ -73,7 +73,7 @@ test.each([
   const fetch: CliIo["fetch"] = async (url, init) => {
     const response = await present.fetch(url, init);
     const [kind] = init.body instanceof Uint8Array ? init.body : [];
-    isWatching ||= kind === watchKind;
+    isWatching ||= kind === openStreamKind;
     return response;
   };
   const running = run(argv, {}, { fetch, env: { QUORATE_ENDPOINTS: "n1.test" } });

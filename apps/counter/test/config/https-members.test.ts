@@ -21,8 +21,15 @@ test.each([
   expect(config.listen.http).toEqual({ host: "127.0.0.1", port: 8101 });
 });
 
+test("an address may have a path, if the node listens behind its proxy", () => {
+  const http = "http://shop.example/quorate/";
+  const { config } = check(http, { http: "127.0.0.1:8101" });
+  expect(config.members["n1"]?.http).toEqual({ host: "shop.example", port: 80, path: "/quorate" });
+  expect(() => check(http)).toThrow(/listen\.http: is missing/);
+});
+
 test.each([
-  ["https://n1.example/path", /members\.n1\.http: "https:\/\/n1\.example\/path" is not an address/],
+  ["https://n1.example/?a", /members\.n1\.http: "https:\/\/n1\.example\/\?a" is not an address/],
   ["https://user@n1.example", /is not an address/],
   ["ftp://n1.example", /is not an address/],
   ["https://0.0.0.0:1", /cannot be reached by the other nodes/],

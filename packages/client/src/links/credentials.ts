@@ -2,6 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { FetchFunction } from "./http.ts";
+import { isClientPort } from "./link.ts";
 import { platform, readCertificates, type TlsOptions } from "./sockets.ts";
 
 /** How a client identifies itself, and which servers it trusts. */
@@ -27,8 +28,11 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
   }
   const text = typeof token === "function" ? token() : token;
   // RFC 6750, section 2.1. The error does not quote the token.
-  if (typeof text === "string" && /^[\w.~+/=-]{1,512}$/.test(text)) return text;
-  const message = "the token must have 1 to 512 letters, digits and characters of -._~+/=";
+  const isValid = typeof text === "string" && /^[\w.~+/=-]+$/.test(text);
+  // The hello of a client port is small. A page may need room for a signed token of its user.
+  const maxLength = isClientPort(url) ? 512 : 4096;
+  if (isValid && text.length <= maxLength) return text;
+  const message = `the token must have 1 to ${maxLength} letters, digits and characters of -._~+/=`;
   const hint = "use the token itself, not its hash, and remove line breaks";
   throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }

@@ -13,8 +13,10 @@ import {
   maxSilenceMs,
   StreamReader,
 } from "../protocol/http.ts";
-import { type EncodedRequest, watchKind } from "../protocol/requests.ts";
+import type { EncodedRequest } from "../protocol/requests.ts";
+import { openStreamKind } from "../protocol/watch-streams.ts";
 import { causesOf, denied, describeFailure, lost, type Receiver, type Sent } from "./link.ts";
+import { originRefusal } from "./refused-origin.ts";
 
 /** The part of `fetch` that the client uses. It must honour `init.signal`. */
 export type FetchFunction = (url: string, init: RequestInit) => Promise<Response>;
@@ -72,15 +74,14 @@ export function post(
     receiver.onAnswer(answer, clusterIdIn(response));
   };
   const readStream = async (response: Response): Promise<void> => {
-    const pieces = new StreamReader(maxFrameBytes);
-    const reader = response.body?.getReader();
-    for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {
-      if (isOver) return;
+    if (!isOver) receiver.onOpen?.();
+    await readPieces(response, (pieces) => {
       expectProgress();
-      for (const answer of pieces.push(part.value)) {
-        if (!isOver) receiver.onAnswer(answer, clusterIdIn(response));
+      for (const piece of pieces) {
+        if (!isOver) receiver.onAnswer(piece, clusterIdIn(response));
       }
-    }
+      return !isOver;
+    });
     lose(lost(endpoint, "the response has ended", "unknown"));
   };
   const onResponse = async (response: Response): Promise<void> => {
@@ -89,20 +90,43 @@ export function post(
     if (!isAnswer) return lose(await errorIn(response, endpoint));
     const windowMs = keyWindowIn(response.headers);
     if (windowMs !== undefined) onKeyWindow(windowMs);
-    return request.kind === watchKind ? readStream(response) : readAnswer(response);
+    return request.kind === openStreamKind ? readStream(response) : readAnswer(response);
+  };
+  const onNoResponse = async (error: unknown): Promise<void> => {
+    // Behind a load balancer, another node may have executed the request. No command is sent
+    // before the cluster id is known.
+    const outcome = clusterId === undefined ? "none" : "unknown";
+    const refusal = await originRefusal(endpoint, { signal: ending.signal, outcome });
+    lose(refusal ?? failureOf(error, endpoint));
   };
   expectProgress();
-  fetch(endpoint + clientPath, {
-    method: "POST",
-    headers: { "content-type": contentType, ...(clusterId && { [clusterIdHeader]: clusterId }) },
-    body: joined([Uint8Array.of(request.kind), request.content]),
-    cache: "no-store",
-    redirect: "error",
-    signal: ending.signal,
-  })
-    .then(onResponse)
+  fetch(endpoint + clientPath, { ...initOf(request, clusterId), signal: ending.signal })
+    .then(onResponse, onNoResponse)
     .catch((error: unknown) => lose(failureOf(error, endpoint)));
   return { discard };
+}
+
+function initOf({ kind, content }: EncodedRequest, clusterId: string | undefined): RequestInit {
+  return {
+    method: "POST",
+    headers: { "content-type": contentType, ...(clusterId && { [clusterIdHeader]: clusterId }) },
+    body: joined([Uint8Array.of(kind), content]),
+    cache: "no-store",
+    redirect: "error",
+  };
+}
+
+/** Passes on the complete pieces whenever bytes arrive, until `onPieces` returns false. */
+async function readPieces(
+  { body }: Response,
+  onPieces: (pieces: readonly Uint8Array[]) => boolean,
+): Promise<void> {
+  const pieces = new StreamReader(maxFrameBytes);
+  const reader = body?.getReader();
+  for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {
+    if (!onPieces(pieces.push(part.value))) break;
+  }
+  await reader?.cancel();
 }
 
 function clusterIdIn({ headers }: Response): string | undefined {

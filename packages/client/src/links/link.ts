@@ -4,6 +4,8 @@ import { codeOf, errorCatalogue, type Outcome, QuorateError } from "@quorate/con
 
 /** Receives what becomes of one request. */
 export type Receiver = {
+  /** The response to a request for a stream has begun. */
+  onOpen?(): void;
   /**
    * Receives the bytes of a result or a failure, and the id of the node's cluster if it has one.
    * Called once; for a watch again and again, until a failure.
@@ -18,6 +20,11 @@ export type Sent = { discard(): void };
 
 export function isClientPort(endpoint: string): boolean {
   return endpoint.startsWith("tcp:") || endpoint.startsWith("tls:");
+}
+
+/** Returns a URL without login, query and final slashes, so that a route can be appended. */
+export function baseOf({ protocol, host, pathname }: URL): string {
+  return `${protocol}//${host}${pathname.replace(/\/+$/, "")}`;
 }
 
 /** The error for a request that a node has rejected before it had an effect, such as for its credentials or its size. */

@@ -1,5 +1,6 @@
-// The same requests over HTTP. A request is posted to one path: its kind (one byte), then its content. The body of the response is
-// the answer; that of a watch is a stream of pieces, each an answer after its length (4 bytes). Empty pieces show that the node works.
+// The same requests over HTTP. A request is posted to one path: its kind (one byte), then its
+// content. The body of the response is the answer. Watches share a stream of pieces, each after its
+// length (4 bytes): see `watch-streams.ts`. Empty pieces show that the node works.
 
 import { joined } from "@quorate/contracts/adapter-kit";
 import { notUnderstood } from "./requests.ts";

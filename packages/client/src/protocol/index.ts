@@ -14,6 +14,13 @@ export {
   maxSilenceMs,
   streamPiece,
 } from "./http.ts";
-export { answerKind, decodeRequest, encodeRequest } from "./requests.ts";
+export { answerKind, decodeRequest, encodeRequest, watchKind } from "./requests.ts";
 export type { ClientRequest, Consistency, EncodedRequest, ReadConditions } from "./requests.ts";
 export type { ServerStatus, Transferred } from "./status.ts";
+export {
+  decodeStreamRequest,
+  encodeStreamRequest,
+  encodeWatchPiece,
+  maxStreamWatches,
+} from "./watch-streams.ts";
+export type { StreamedWatch, StreamRequest } from "./watch-streams.ts";

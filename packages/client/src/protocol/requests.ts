@@ -77,6 +77,7 @@ const anyState = {
 
 /** The kind of a message that answers a request. */
 export const answerKind = 0;
+/** The kind of a request that starts a watch. */
 export const watchKind: number = kinds.indexOf("watch");
 /** The kind of a message with a cluster id. A node sends it too, if its welcome had no id. */
 export const clusterKind: number = kinds.indexOf("cluster");

@@ -5,7 +5,7 @@ import type { ElectionCompleted } from "./elections.ts";
 
 /** An event of the program around a node. `detail` is its sentence. */
 export type Notice = {
-  readonly type: "joining" | "joined" | "noLeader" | "removed";
+  readonly type: "joining" | "joined" | "noLeader" | "removed" | "originRefused";
   readonly detail: string;
 };
 
@@ -148,6 +148,7 @@ const kinds: {
   joining: ["info", "always", detail],
   joined: ["info", "always", detail],
   noLeader: ["warn", "always", detail],
+  originRefused: ["warn", "always", detail],
 };
 
 export function kindOf({ type }: MonitoredEvent): Kind<MonitoredEvent> {

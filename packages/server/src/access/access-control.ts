@@ -4,6 +4,7 @@ import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
 import type { Call, State } from "@quorate/state";
 import { migratePath } from "@quorate/state/internal";
 import { plainJson } from "../http/json-value.ts";
+import { type Authorization, Permissions } from "./authorization.ts";
 import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
 import type { Access, AccessLimits, ExposedPort, Grant, Role } from "./rules.ts";
 
@@ -49,12 +50,20 @@ type Account = {
   readonly limits: AccessLimits;
   readonly usage: Usage;
 };
-/** The hash of a token, if the client has sent one, and its connection. */
-type Credentials = { readonly hash: string | undefined; readonly remote: Remote };
+/** The token of a client and its hash, its connection, and the headers of an HTTP request. */
+type Credentials = {
+  readonly token: string | undefined;
+  readonly hash: string | undefined;
+  readonly remote: Remote;
+  readonly headers: Headers | undefined;
+};
 type AccessParts = AccessOptions & {
   readonly ports?: readonly ExposedPort[];
   readonly state?: State;
   readonly clock?: Clock;
+  readonly authorize?: Authorization | undefined;
+  /** Receives the errors of `authorize`. */
+  readonly onDefect?: (error: unknown) => void;
 };
 
 /** The rules of one node, and the usage of its clients. */
@@ -62,6 +71,8 @@ export class AccessControl {
   readonly isOpen: boolean;
   readonly clock: Clock;
   readonly onAudit: AccessOptions["onAudit"];
+  readonly authorization: Authorization | undefined;
+  readonly onDefect: (error: unknown) => void;
   /** Paths such as `locks.revoke`. */
   readonly adminCommands: ReadonlySet<string>;
   readonly #ports: readonly ExposedPort[];
@@ -72,7 +83,10 @@ export class AccessControl {
   #certificates: ReadonlyMap<string, Account> = new Map();
 
   /** Throws `QUORATE_OPTIONS_INVALID`. */
-  constructor({ access, onAudit, ports = [], state = {}, clock = systemClock }: AccessParts = {}) {
+  constructor(parts: AccessParts = {}) {
+    const { access, onAudit, ports = [], state = {}, clock = systemClock } = parts;
+    this.authorization = parts.authorize;
+    this.onDefect = parts.onDefect ?? (() => {});
     this.isOpen = typeof access !== "object";
     this.clock = clock;
     this.onAudit = onAudit;
@@ -112,8 +126,13 @@ export class AccessControl {
   }
 
   /** Returns the client with this token or, without a token, with the certificate of its connection. */
-  identify(token: string | undefined, remote: Remote = {}): Caller | ClientRefusal {
-    const credentials = { hash: token === undefined ? undefined : hashToken(token), remote };
+  identify(
+    token: string | undefined,
+    remote: Remote = {},
+    headers?: Headers,
+  ): Caller | ClientRefusal {
+    const hash = token === undefined || this.isOpen ? undefined : hashToken(token);
+    const credentials = { token, hash, remote, headers };
     const account = this.lookUp(credentials);
     return "code" in account ? account : new Caller(this, credentials, account);
   }
@@ -138,6 +157,8 @@ export class AccessControl {
 /** An identified client, for one HTTP request or one connection to the client port. */
 export class Caller {
   readonly control: AccessControl;
+  /** Undefined without the option `authorize`. */
+  readonly permissions: Permissions | undefined;
   readonly #credentials: Credentials;
   #account: Account;
 
@@ -145,6 +166,15 @@ export class Caller {
     this.control = control;
     this.#credentials = credentials;
     this.#account = account;
+    const { authorization, clock, onDefect } = control;
+    this.permissions =
+      authorization &&
+      new Permissions({ authorization, clock, onDefect, caller: () => this.#facts() });
+  }
+
+  /** The name of its token or certificate; `anonymous` with open access. */
+  get name(): string {
+    return this.#account.name;
   }
 
   get hasByteLimit(): boolean {
@@ -234,6 +264,12 @@ export class Caller {
       ...request,
       result,
     });
+  }
+
+  #facts() {
+    const { name, role } = this.#account;
+    const { token, remote, headers = new Headers() } = this.#credentials;
+    return { name, role, token, headers, address: remote.address };
   }
 
   #currentUsage(): Usage {

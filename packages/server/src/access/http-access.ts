@@ -9,6 +9,7 @@ import { healthCheckAt } from "../http/probes.ts";
 import { pathOf } from "../http/problem.ts";
 import type { Answer } from "../http/routes.ts";
 import type { Caller, ClientRefusal } from "./access-control.ts";
+import { type Action, adminActions } from "./authorization.ts";
 
 /** A route with the function that answers it. */
 export type ServedRoute = RouteContext & { readonly method: string; readonly answer: Answer };
@@ -64,6 +65,9 @@ async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
   const { caller } = arrival;
   try {
     caller.require(route.role);
+    if (route.role === "admin" && caller.permissions !== undefined) {
+      await caller.permissions.require(adminActions(`${route.method} ${route.path}`));
+    }
     const response = await route.answer(exchange);
     // It has a JSON body, and the checks below would construct it.
     if (unreadPartsOf(response) !== undefined) return response;
@@ -71,9 +75,10 @@ async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
     if (typeof response?.json !== "function")
       throw new Error(`the route ${route.method} ${route.path} has returned no Response`);
     const isWatch =
-      !caller.control.isOpen &&
+      (!caller.control.isOpen || caller.permissions !== undefined) &&
       response.headers.get("content-type")?.startsWith("text/event-stream") === true;
-    return isWatch && arrival.request.method !== "HEAD" ? asWatch(caller, response) : response;
+    if (!isWatch || arrival.request.method === "HEAD") return response;
+    return asWatch(caller, response, exchange.followed);
   } catch (error) {
     const parts = failureParts(route.service, arrival.request, error, exchange.headers);
     return arrival.isFromListener === true ? deferredResponse(parts) : responseOf(parts);
@@ -103,13 +108,27 @@ async function answerObserved(
   return observedResponse(response, { onBytes: ({ length }) => caller.countBytes(length) });
 }
 
-/** Counts a stream as a watch of the client, and ends it when the client has lost its access. Throws `QUORATE_RATE_LIMITED`. */
-export function asWatch(caller: Caller, response: Response): Response {
+/** Ends a stream when its client has lost its access. */
+export function whileAccepted(caller: Caller, response: Response): Response {
+  return observedResponse(response, { mustEnd: () => caller.refresh() !== undefined });
+}
+
+/**
+ * Counts a stream as a watch of the client. Ends it when the client has lost its access, or the
+ * permission for these actions. Throws `QUORATE_RATE_LIMITED`.
+ */
+function asWatch(caller: Caller, response: Response, actions: readonly Action[]): Response {
   try {
-    return observedResponse(response, {
-      onEnd: caller.countWatch(),
-      mustEnd: () => caller.refresh() !== undefined,
-    });
+    const release = caller.countWatch();
+    let isAllowed = true;
+    const permissions = actions.length > 0 ? caller.permissions : undefined;
+    const stopChecks = permissions?.keepChecking(actions, () => (isAllowed = false));
+    const onEnd = (): void => {
+      release();
+      stopChecks?.();
+    };
+    const mustEnd = (): boolean => !isAllowed || caller.refresh() !== undefined;
+    return observedResponse(response, { onEnd, mustEnd });
   } catch (error) {
     void response.body?.cancel();
     throw error;

@@ -1,6 +1,7 @@
 // The HTTP interface: which route does what, and the rules that hold for all of them.
 
 import { clientPath } from "@quorate/client/protocol";
+import { codeOf } from "@quorate/contracts";
 import { pageResponse } from "@quorate/dashboard";
 import * as v from "valibot";
 import { AccessControl, anonymousCaller } from "../access/access-control.ts";
@@ -24,13 +25,14 @@ import {
   readmitMember,
   removeMember,
 } from "./members.ts";
-import { corsHeaders, type HostRules, refuseOtherSites } from "./guard.ts";
+import { corsHeaders, type HostRules, isFromClientInPage, refuseOtherSites } from "./guard.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 import { parametersOf } from "./names.ts";
 import { optional } from "./operation.ts";
 import * as responses from "./responses.ts";
 import { pathOf, problemResponse } from "./problem.ts";
 import { healthCheckAt, livenessResponse, ReadinessRoute } from "./probes.ts";
+import { readableRefusal } from "./refused-origins.ts";
 import { Router } from "./router.ts";
 import { builtIn, type BuiltInAnswer, type Route } from "./routes.ts";
 import { SnapshotRoute, takeSnapshot } from "./snapshot.ts";
@@ -58,6 +60,8 @@ export type HttpOptions = {
   readonly hostRules?: HostRules;
   /** Default: open. */
   readonly access?: AccessControl;
+  /** Called for each request that is refused because of the origin of its page. */
+  readonly onOriginRefused?: (origin: string) => void;
 };
 
 /** The HTTP interface of a node, as a function from requests to answers. */
@@ -83,7 +87,7 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
   const answerAnonymous: HttpHandler = (request) =>
     dispatch(common, { request, caller: anonymous });
   const answer: HttpHandler = (request, remote, body) => {
-    const caller = access.identify(access.isOpen ? undefined : tokenOf(request), remote);
+    const caller = access.identify(tokenOf(request), remote, request.headers);
     if ("code" in caller) return answerUnidentified(request, caller, answerAnonymous);
     caller.countRequest();
     // Load balancers choose any host for their health checks.
@@ -93,15 +97,23 @@ export function createHttpHandler(service: Service, options: HttpOptions = {}): 
     if (path !== clientPath) checkCluster(service.node.raft, expectedClusterOf(request));
     return dispatch(router, { request, caller, body, isFromListener: remote !== undefined });
   };
+  const reportOrigin = ({ headers }: Request): void =>
+    options.onOriginRefused?.(headers.get("origin") ?? "null");
   const handle: HttpHandler = async (request, remote, body) => {
     const cors = corsHeaders(service, request, corsRules);
     // A browser sends its preflight without credentials.
     if (cors !== undefined && request.method === "OPTIONS")
       return new Response(null, { status: 204, headers: cors });
+    // A page of another origin sends a preflight, and its client sends GET if that fails.
+    if (cors === undefined && request.method !== "POST" && isFromClientInPage(request)) {
+      reportOrigin(request);
+      if (request.method === "GET") return readableRefusal();
+    }
     let response: Response;
     try {
       response = await answer(request, remote, body);
     } catch (error) {
+      if (codeOf(error) === "QUORATE_ORIGIN_REFUSED") reportOrigin(request);
       response = problemResponse(service, request.url, error);
     }
     if (request.method === "HEAD") response = withoutBody(response);

@@ -7,7 +7,7 @@ import { OpenWatches, type Watch, type WatchParts } from "../watches.ts";
 import { type ClusterIndex, formatClusterIndex } from "./cluster-index.ts";
 
 /** The sending end of a stream. It is not ready while the client has not read everything. */
-type Outlet = {
+export type Outlet = {
   readonly isReady: () => boolean;
   readonly send: (bytes: Uint8Array) => void;
   readonly close: () => void;

@@ -1,9 +1,10 @@
 // One request to a route of an application: its checked parts, its calls of the state, and its answer.
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { batchCaller, type Call, type CallResult, encodeCall } from "@quorate/state";
+import { batchCaller, type Call, type CallName, type CallResult, encodeCall } from "@quorate/state";
 import { errorOf } from "@quorate/state/internal";
 import type { Caller } from "../access/access-control.ts";
+import { type Action, callActions, keyOfUser, queryActions } from "../access/authorization.ts";
 import type { Role } from "../access/rules.ts";
 import { clusterHeaderOf } from "../expected-cluster.ts";
 import type { Service } from "../service-node.ts";
@@ -42,6 +43,8 @@ export class Exchange {
   readonly caller: Caller;
   /** Headers of the answer, also if it is a problem. */
   readonly headers: Record<string, string> = {};
+  /** The watches and feeds of the response. They are authorized again while it is open. */
+  readonly followed: Action[] = [];
   readonly #route: RouteContext;
   readonly #arrival: Arrival;
   #facts: AnswerFacts | undefined;
@@ -106,6 +109,8 @@ export class Exchange {
   async read(call: Call): Promise<unknown> {
     const { raft } = this.#route.service.node;
     const options = readRequestOf(this.request);
+    const { permissions } = this.caller;
+    if (permissions !== undefined) await permissions.require(queryActions(call));
     // Without a valid lease, the node answers a lease read as linearizable and returns that level.
     const { answer, index, term, consistency } = await countedQuery(raft, call, options);
     const ageMs = options.consistency === "stale" ? raft.currentStatus().stateAgeMs : undefined;
@@ -130,11 +135,12 @@ export class Exchange {
   }
 
   /**
-   * Returns a stream of server-sent events: the answer of a query now, and whenever it changes.
-   * `membersOf` makes the JSON object of an event from an answer; its index is added. Throws
+   * Resolves with server-sent events: the answer of a query now, and whenever it changes.
+   * `membersOf` makes the JSON object of an event from an answer; its index is added. Rejects with
    * `QUORATE_CLUSTER_CHANGED` if `Last-Event-ID` is an event of another cluster.
    */
-  events(call: Call, membersOf: (answer: unknown) => object): Response {
+  async events(call: Call, membersOf: (answer: unknown) => object): Promise<Response> {
+    await this.#follow(queryActions(call));
     const lastEvent = lastEventIdOf(this.request.headers);
     const stream = this.#route.service.events.open(call, { lastEvent, membersOf });
     const headers = {
@@ -151,6 +157,7 @@ export class Exchange {
    * `Last-Event-ID` takes precedence over `view.after`. Rejects with the errors of a feed.
    */
   async changes(table: string, view: ChangesView): Promise<Response> {
+    await this.#follow([{ type: "changes", path: table, input: undefined }]);
     const { changes, node } = this.#route.service;
     const lastEventId = this.request.headers.get("last-event-id") || undefined;
     const after = lastEventId ?? view.after;
@@ -165,13 +172,18 @@ export class Exchange {
     return new Response(body, { headers });
   }
 
+  async #follow(actions: readonly Action[]): Promise<void> {
+    await this.caller.permissions?.require(actions);
+    this.followed.push(...actions);
+  }
+
   async #propose(call: Call | readonly Call[]): Promise<CallResult> {
     const { node } = this.#route.service;
     const name = callNameOf(this.request.headers);
     const calls = "path" in call ? [call] : call;
     // A route for the role admin has its own audit record.
     const audit = this.#route.role === "admin" ? undefined : this.caller.requireCommands(calls);
-    const proposal = node.propose(encodeCall(call, name));
+    const proposal = this.#proposeIfAllowed(call, name);
     if (audit !== undefined) {
       proposal.catch((error: unknown) => audit(codeOf(error) ?? "QUORATE_INTERNAL"));
     }
@@ -180,6 +192,15 @@ export class Exchange {
     this.#facts = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
     if (result.replayed) this.headers["idempotency-replayed"] = "true";
     return result;
+  }
+
+  async #proposeIfAllowed(call: Call | readonly Call[], name: CallName = {}) {
+    const { node } = this.#route.service;
+    const { permissions } = this.caller;
+    if (permissions === undefined) return node.propose(encodeCall(call, name));
+    const user = await permissions.require(callActions("path" in call ? [call] : call));
+    const key = name.key === undefined ? undefined : keyOfUser(user, name.key);
+    return node.propose(encodeCall(call, { ...name, key }));
   }
 
   /** A second reading would succeed only if the body has arrived together with the headers. */

@@ -71,6 +71,10 @@ export function corsHeaders(
   };
 }
 
+export function isFromClientInPage({ headers, url }: Request): boolean {
+  return headers.has("origin") && URL.parse(url)?.pathname === clientPath;
+}
+
 function isOwnPage(
   service: Service,
   { page, target }: { readonly page: URL; readonly target: URL | null },

@@ -43,6 +43,7 @@ const entries: Readonly<
     "Send the header Authorization: Bearer TOKEN. After a redirect, curl needs --location-trusted.",
   ),
   QUORATE_FORBIDDEN: known(403),
+  QUORATE_AUTHORIZATION_FAILED: known(503),
   QUORATE_RATE_LIMITED: known(429),
   QUORATE_BUSY: known(503),
   QUORATE_TOO_LARGE: known(413, "Split the value: bodies are limited to 1 MiB."),

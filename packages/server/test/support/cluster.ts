@@ -7,10 +7,12 @@ import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from
 import { readBeginning, startNode, type StateNode, writeNewCluster } from "@quorate/node";
 import { defineState, refusal, type StateLimits, table } from "@quorate/state";
 import { ClientPort } from "../../src/client-port.ts";
-import { AccessControl, anonymousCaller } from "../../src/access/access-control.ts";
+import { AccessControl, type Caller } from "../../src/access/access-control.ts";
+import { tokenOf } from "../../src/access/http-access.ts";
 import { answerClient } from "../../src/client-requests.ts";
 import { type ClientLimits, defaultClientLimits } from "../../src/index.ts";
 import { NodeAnswers } from "../../src/node-answers.ts";
+import { WatchStreams } from "../../src/watch-streams.ts";
 import { type End, pipe } from "./pipe.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
@@ -49,6 +51,7 @@ const state = { ...shop, locks: locks.state };
 /** A client of the test cluster. */
 export type Client = StateClient<typeof state>;
 
+type AccessParts = ConstructorParameters<typeof AccessControl>[0];
 type Disk = ReturnType<typeof memoryDisk>;
 type Member = {
   readonly node: StateNode<typeof state>;
@@ -78,13 +81,16 @@ export class Cluster {
   readonly #ids = ["a", "b", "c"];
   #seed = 1;
   #stateLimits: Partial<StateLimits> = {};
+  #access: AccessParts = {};
 
   static async start(
     limits: Partial<ClientLimits> = {},
     stateLimits: Partial<StateLimits> = {},
+    access: AccessParts = {},
   ): Promise<Cluster> {
     const cluster = new Cluster();
     cluster.#stateLimits = stateLimits;
+    cluster.#access = access;
     for (const id of cluster.#ids) await cluster.#add(id, { limits });
     for (const { node } of cluster.members.values()) await cluster.clock.settle(node.ready());
     return cluster;
@@ -215,7 +221,7 @@ export class Cluster {
       random: () => this.#random(),
     });
     const addressOf = (member: string) => `${member}:1`;
-    const access = new AccessControl();
+    const access = new AccessControl({ ...this.#access, clock });
     const port = new ClientPort({
       node,
       clock,
@@ -224,8 +230,11 @@ export class Cluster {
       addressOf,
     });
     const answers = new NodeAnswers(node, addressOf, clock);
-    const handle = (request: Request) =>
-      answerClient({ request, caller: anonymousCaller() }, answers, clock);
+    const streams = new WatchStreams(answers, clock);
+    const handle = (request: Request) => {
+      const caller = access.identify(tokenOf(request), {}, request.headers) as Caller;
+      return answerClient({ request, caller }, answers, streams);
+    };
     this.members.set(id, { node, disk, port, handle });
     this.#hanging.delete(id);
     // Connections that were opened meanwhile lead to the old process.

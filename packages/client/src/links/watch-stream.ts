@@ -1,0 +1,253 @@
+// Carries all watches of a client over HTTP in one response. A browser opens at most six
+// connections to an origin, so a response for each watch would leave none for calls.
+//
+// A short request starts and ends watches in the open stream. A load balancer may send that request
+// to a node that does not have the stream. The client then replaces the stream by a new one with
+// all its watches, and receives only the answers that differ.
+
+import { type Clock, QuorateError } from "@quorate/contracts";
+import type { EncodedRequest } from "../protocol/requests.ts";
+import {
+  decodeWatchPiece,
+  encodeStreamRequest,
+  maxStreamWatches,
+  type StreamedWatch,
+} from "../protocol/watch-streams.ts";
+import { randomKey } from "../random-key.ts";
+import type { Receiver, Sent } from "./link.ts";
+
+/** Posts a request. See `post`. */
+type Post = (endpoint: string, request: EncodedRequest, receiver: Receiver) => Sent;
+
+type Watch = {
+  readonly id: number;
+  readonly content: Uint8Array;
+  readonly receiver: Receiver;
+  /** The digest of the latest answer, from this stream or an earlier one. */
+  digest: string | undefined;
+  /** Its progress in the present stream. */
+  state: "unsent" | "sent" | "answered";
+};
+
+type Stream = {
+  readonly id: string;
+  readonly response: Sent;
+  /** `unreachable`: a change did not reach the node of this stream. */
+  state: "opening" | "open" | "changing" | "unreachable";
+  /** Watches that have ended here, but not yet at the node. */
+  ended: number[];
+  /** Gives up the change that is in flight. */
+  discardChange?: () => void;
+};
+
+/** A feed starts its next watch soon after it has ended one. One request then does both. */
+const END_DELAY_MS = 100;
+/** Shorter than the time for a first answer, so that a new stream can still bring that answer. */
+const CHANGE_TIMEOUT_MS = 1000;
+/** A node accepts a request with all watches only up to a size. */
+const MAX_CONTENT_BYTES = 1024 * 1024;
+/** Errors that concern a node, and not one watch. */
+const aboutNode = /^QUORATE_(?:UNREACHABLE|STALE_TOO_OLD|NO_LEADER|INDEX_NOT_REACHED|CLOSED)$/;
+
+export class WatchStream {
+  readonly #clock: Clock;
+  readonly #post: Post;
+  readonly #watches = new Map<number, Watch>();
+  #contentBytes = 0;
+  #nextId = 1;
+  #endpoint = "";
+  #stream: Stream | undefined;
+  #isUpdateDeferred = false;
+  #cancelDelay: (() => void) | undefined;
+
+  constructor(clock: Clock, post: Post) {
+    this.#clock = clock;
+    this.#post = post;
+  }
+
+  /** The endpoint at which further watches must begin. Undefined if they can begin at any. */
+  get endpoint(): string | undefined {
+    return this.#watches.size > 0 ? this.#endpoint : undefined;
+  }
+
+  /** Starts a watch at the end of this turn. Throws `QUORATE_BUSY` or `QUORATE_TOO_LARGE`. */
+  add(endpoint: string, content: Uint8Array, receiver: Receiver): Sent {
+    if (this.#watches.size >= maxStreamWatches) throw tooManyWatches();
+    if (this.#contentBytes + content.length > MAX_CONTENT_BYTES) throw inputsTooLarge();
+    if (endpoint !== this.#endpoint) this.#disconnect();
+    this.#endpoint = endpoint;
+    const id = this.#nextId;
+    this.#nextId += 1;
+    this.#watches.set(id, { id, content, receiver, digest: undefined, state: "unsent" });
+    this.#contentBytes += content.length;
+    this.#deferUpdate();
+    return { discard: () => this.#end(id) };
+  }
+
+  /**
+   * Called after a watch has failed. Leaves a node that serves no watch. Otherwise the watches
+   * could fail and return in turns, and keep each other at that node.
+   */
+  onWatchFailed(endpoint: string, error: QuorateError): void {
+    if (endpoint !== this.#endpoint || !aboutNode.test(error.code)) return;
+    if (!this.#hasWatch(({ digest }) => digest !== undefined)) this.#loseAll(error);
+  }
+
+  /** Call it after all watches have ended. */
+  close(): void {
+    this.#cancelDelay?.();
+    this.#disconnect();
+  }
+
+  #end(id: number): void {
+    const watch = this.#watches.get(id);
+    if (watch === undefined) return;
+    this.#forget(watch);
+    if (watch.state !== "unsent") this.#stream?.ended.push(id);
+    this.#delayUpdate();
+  }
+
+  #forget({ id, content }: Watch): void {
+    if (this.#watches.delete(id)) this.#contentBytes -= content.length;
+  }
+
+  #deferUpdate(): void {
+    if (this.#isUpdateDeferred) return;
+    this.#isUpdateDeferred = true;
+    this.#clock.defer(() => {
+      this.#isUpdateDeferred = false;
+      this.#update();
+    });
+  }
+
+  #delayUpdate(): void {
+    this.#cancelDelay ??= this.#clock.schedule(this.#clock.now() + END_DELAY_MS, () => {
+      this.#cancelDelay = undefined;
+      if (this.#watches.size === 0) this.#disconnect();
+      else this.#update();
+    });
+  }
+
+  /** Sends the watches that have begun and ended, unless an earlier request is in flight. */
+  #update(): void {
+    const stream = this.#stream;
+    if (this.#watches.size === 0) return;
+    if (stream === undefined) {
+      this.#open();
+    } else if (stream.state === "open") {
+      this.#change(stream);
+    } else if (stream.state === "unreachable") {
+      // A busy feed would otherwise replace each stream before slower watches have their answers.
+      if (!this.#hasWatch(({ state }) => state === "sent")) this.#open();
+    }
+  }
+
+  #open(): void {
+    const replacedId = this.#stream?.id;
+    this.#disconnect();
+    const streamId = randomKey();
+    const started = markSent([...this.#watches.values()]);
+    const request = encodeStreamRequest({ type: "open", streamId, replacedId, ended: [], started });
+    const response = this.#post(this.#endpoint, request, {
+      onOpen: () => this.#continueAs(stream, "open"),
+      onAnswer: (piece, clusterId) => this.#onPiece(stream, piece, clusterId),
+      onLost: (error) => this.#loseAll(error),
+    });
+    const stream: Stream = { id: streamId, response, state: "opening", ended: [] };
+    this.#stream = stream;
+  }
+
+  #change(stream: Stream): void {
+    const { id: streamId, ended } = stream;
+    const added = [...this.#watches.values()].filter(({ state }) => state === "unsent");
+    if (added.length === 0 && ended.length === 0) return;
+    stream.state = "changing";
+    stream.ended = [];
+    const onMissed = (): void => {
+      for (const watch of added) watch.state = "unsent";
+      this.#continueAs(stream, "unreachable");
+    };
+    // A new stream would be refused too, and the other watches would lose theirs.
+    const onLimited = (error: QuorateError): void => {
+      stream.discardChange?.();
+      stream.state = "open";
+      stream.ended.push(...ended);
+      this.#lose(added, error);
+      this.#delayUpdate();
+    };
+    const started = markSent(added);
+    const change = { type: "change", streamId, replacedId: undefined, ended, started } as const;
+    const sent = this.#post(this.#endpoint, encodeStreamRequest(change), {
+      onAnswer: ([isDone]) => (isDone === 1 ? this.#continueAs(stream, "open") : onMissed()),
+      onLost: (error) => (error.code === "QUORATE_RATE_LIMITED" ? onLimited(error) : onMissed()),
+    });
+    const cancelTimer = this.#clock.schedule(this.#clock.now() + CHANGE_TIMEOUT_MS, onMissed);
+    stream.discardChange = () => {
+      cancelTimer();
+      sent.discard();
+    };
+  }
+
+  #continueAs(stream: Stream, state: Stream["state"]): void {
+    stream.discardChange?.();
+    stream.state = state;
+    this.#deferUpdate();
+  }
+
+  #onPiece(stream: Stream, piece: Uint8Array, clusterId: string | undefined): void {
+    const { id, digest, answer } = decodeWatchPiece(piece);
+    const watch = this.#watches.get(id);
+    if (watch === undefined) return;
+    watch.state = "answered";
+    watch.digest = digest;
+    if (digest === undefined) {
+      this.#forget(watch);
+      // The node ends a stream without watches. The next watch must not be lost with it.
+      if (!this.#hasWatch(({ state }) => state !== "unsent")) this.#disconnect();
+    }
+    if (stream !== this.#stream || stream.state === "unreachable") this.#deferUpdate();
+    if (answer.length > 0) watch.receiver.onAnswer(answer, clusterId);
+  }
+
+  #hasWatch(isMatch: (watch: Watch) => boolean): boolean {
+    return [...this.#watches.values()].some(isMatch);
+  }
+
+  #loseAll(error: QuorateError): void {
+    this.#disconnect();
+    this.#lose([...this.#watches.values()], error);
+  }
+
+  #lose(watches: readonly Watch[], error: QuorateError): void {
+    const open = watches.filter(({ id }) => this.#watches.has(id));
+    for (const watch of open) this.#forget(watch);
+    for (const { receiver } of open) receiver.onLost(error);
+  }
+
+  #disconnect(): void {
+    this.#stream?.discardChange?.();
+    this.#stream?.response.discard();
+    this.#stream = undefined;
+  }
+}
+
+function markSent(watches: readonly Watch[]): readonly StreamedWatch[] {
+  for (const watch of watches) watch.state = "sent";
+  return watches;
+}
+
+function tooManyWatches(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_BUSY",
+    message: `this client has ${maxStreamWatches} watches, which is the limit over HTTP`,
+    hint: "end some watches, or watch a query that covers several keys",
+  });
+}
+
+function inputsTooLarge(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_TOO_LARGE",
+    message: `the inputs of this client's watches would exceed ${MAX_CONTENT_BYTES} bytes`,
+    hint: "use smaller inputs, or end some watches",
+  });
+}

@@ -1,0 +1,102 @@
+// All watches of a client over HTTP share one response, their stream. A browser cannot add to a
+// request that is open, so it starts and ends watches by further requests that name the stream.
+
+import { bytesOf, DataReader } from "@quorate/state/internal";
+import { type EncodedRequest, notUnderstood } from "./requests.ts";
+
+/** A watch that begins. */
+export type StreamedWatch = {
+  readonly id: number;
+  /** The digest of the answer that the client has from an earlier stream. */
+  readonly digest: string | undefined;
+  /** The content of a request of the type `watch`. */
+  readonly content: Uint8Array;
+};
+
+/** Opens a stream, or changes the watches of an open one. */
+export type StreamRequest = {
+  readonly type: "open" | "change";
+  /** Random and secret, chosen by the client. */
+  readonly streamId: string;
+  /** The stream that this one replaces. Its watches must no longer count against limits. */
+  readonly replacedId: string | undefined;
+  readonly ended: readonly number[];
+  readonly started: readonly StreamedWatch[];
+};
+
+/** One piece of a stream. */
+export type WatchPiece = {
+  readonly id: number;
+  /** Undefined for a failure, which ends the watch. */
+  readonly digest: string | undefined;
+  /** Empty if the answer is the one whose digest the client has sent. */
+  readonly answer: Uint8Array;
+};
+
+/** The most watches of one stream. */
+export const maxStreamWatches = 1024;
+/** The kind of the request whose response is a stream. It follows the kinds of `requests.ts`. */
+export const openStreamKind = 8;
+const changeStreamKind = 9;
+const maxTextLength = 64;
+
+/** Returns the request as it is sent. */
+export function encodeStreamRequest(request: StreamRequest): EncodedRequest {
+  const { type, streamId, replacedId, ended, started } = request;
+  const content = bytesOf((writer) => {
+    writer.values(streamId, replacedId, ended.length, ...ended, started.length);
+    for (const watch of started) {
+      writer.values(watch.id, watch.digest);
+      writer.block(watch.content);
+    }
+  });
+  return { kind: type === "open" ? openStreamKind : changeStreamKind, content };
+}
+
+/**
+ * Returns undefined for a request of another kind. Throws `QUORATE_DECODE_FAILED` or
+ * `QUORATE_BYTES_MALFORMED`.
+ */
+export function decodeStreamRequest({ kind, content }: EncodedRequest): StreamRequest | undefined {
+  if (kind !== openStreamKind && kind !== changeStreamKind) return undefined;
+  const reader = new DataReader(content);
+  const streamId = shortText(reader) ?? reader.fail("the id of a stream expected");
+  const replacedId = shortText(reader);
+  const ended = listOf(reader, () => reader.wholeNumber(0));
+  const started = listOf(reader, () => {
+    const id = reader.wholeNumber(0);
+    const digest = shortText(reader);
+    return { id, digest, content: reader.block() };
+  });
+  reader.end();
+  const type = kind === openStreamKind ? "open" : "change";
+  return { type, streamId, replacedId, ended, started };
+}
+
+/** Returns the content of a piece, without its length. */
+export function encodeWatchPiece({ id, digest, answer }: WatchPiece): Uint8Array {
+  return bytesOf((writer) => {
+    writer.values(id, digest);
+    writer.raw(answer);
+  });
+}
+
+/** Throws `QUORATE_DECODE_FAILED` or `QUORATE_BYTES_MALFORMED`. */
+export function decodeWatchPiece(bytes: Uint8Array): WatchPiece {
+  const reader = new DataReader(bytes);
+  const id = reader.wholeNumber(0);
+  const digest = shortText(reader);
+  return { id, digest, answer: reader.rest() };
+}
+
+function listOf<Item>(reader: DataReader, readItem: () => Item): Item[] {
+  const length = reader.wholeNumber(0);
+  if (length > maxStreamWatches) throw notUnderstood(`a list of ${length} watches`);
+  return Array.from({ length }, readItem);
+}
+
+function shortText(reader: DataReader): string | undefined {
+  const text = reader.value();
+  if (text === undefined || (typeof text === "string" && text.length <= maxTextLength)) return text;
+  throw notUnderstood(`a string of at most ${maxTextLength} characters expected`);
+}

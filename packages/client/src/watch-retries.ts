@@ -1,0 +1,53 @@
+// One timer for all watches of a client that wait for their next attempt. With a timer for each,
+// a page with 100 watches would send hundreds of requests a second while its nodes are down.
+
+import { pauseMs } from "@quorate/connection";
+import type { Clock, Random } from "@quorate/contracts";
+
+const PAUSE = { minMs: 25, maxMs: 500 };
+/** After so many attempts, the outage is no failover, and the pauses grow further. */
+const LONG_OUTAGE = { attempts: 40, maxMs: 2000 };
+
+/** `lateMs`: how late the timer was, for example because the device has slept. */
+type Retry = (lateMs: number) => void;
+
+export class WatchRetries {
+  readonly #clock: Clock;
+  readonly #random: Random;
+  readonly #waiting = new Set<Retry>();
+  #timer: { readonly attempts: number; readonly atMs: number; cancel(): void } | undefined;
+
+  constructor(clock: Clock, random: Random) {
+    this.#clock = clock;
+    this.#random = random;
+  }
+
+  /** Calls `retry` after a pause that grows with the failed `attempts`, or with earlier watches. */
+  add(retry: Retry, attempts: number): { readonly atMs: number; readonly cancel: () => void } {
+    this.#waiting.add(retry);
+    if (this.#timer === undefined || attempts < this.#timer.attempts) {
+      const { maxMs } = attempts < LONG_OUTAGE.attempts ? PAUSE : LONG_OUTAGE;
+      const waitMs = pauseMs(attempts, { ...PAUSE, maxMs, random: this.#random });
+      const atMs = Math.min(this.#clock.now() + waitMs, this.#timer?.atMs ?? Infinity);
+      this.#timer?.cancel();
+      const cancel = this.#clock.schedule(atMs, () => this.#retryAll(atMs));
+      this.#timer = { attempts, atMs, cancel };
+    }
+    return { atMs: this.#timer.atMs, cancel: () => this.#remove(retry) };
+  }
+
+  #remove(retry: Retry): void {
+    this.#waiting.delete(retry);
+    if (this.#waiting.size > 0) return;
+    this.#timer?.cancel();
+    this.#timer = undefined;
+  }
+
+  #retryAll(atMs: number): void {
+    const due = [...this.#waiting];
+    this.#timer = undefined;
+    for (const retry of due) {
+      if (this.#waiting.delete(retry)) retry(this.#clock.now() - atMs);
+    }
+  }
+}
