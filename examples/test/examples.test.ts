@@ -41,6 +41,10 @@ const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
     ...Array.from({ length: 3 }, () => /^[abc] reports under token \d+$/),
     /^a client imports under token \d+$/,
   ],
+  "recipes/secondary-index.ts": ["by address: notes", "in engines: 0", "in notes: 1"],
+  "recipes/timer.ts": ["order 17 was cancelled"],
+  "recipes/outbox.ts": [/^Welcome to ada@example.org, under the key [\da-f-]{36}$/],
+  "recipes/flags.ts": ["enabled: []", 'enabled: ["new-checkout"]'],
   "embed.ts": [/^committed at index \d+: the counter is 1$/, "n1 has 1", "n2 has 1", "n3 has 1"],
   "swap-storage.ts": ["files: 1, and after a restart 2", "SQLite: 1, and after a restart 2"],
   "swap-transport.ts": ["in memory: 1", "over TCP: 1", "over NATS: 1"],
@@ -74,7 +78,8 @@ test(
 );
 
 test("no example is forgotten here", () => {
-  const programs = readdirSync(folder).filter(
+  const recipes = readdirSync(join(folder, "recipes")).map((name) => `recipes/${name}`);
+  const programs = [...readdirSync(folder), ...recipes].filter(
     (name) => name.endsWith(".ts") && name !== "vitest.config.ts",
   );
   const parts = [
@@ -83,6 +88,7 @@ test("no example is forgotten here", () => {
     "counter.ts",
     "free-addresses.ts",
     "map.ts",
+    "recipes/flags-page.ts",
     "serve-shop.ts",
     "shop.ts",
   ];
