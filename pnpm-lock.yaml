@@ -357,6 +357,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../packages/node
+      '@quorate/programs':
+        specifier: workspace:^
+        version: link:../tooling/programs
       '@quorate/server':
         specifier: workspace:^
         version: link:../packages/server
@@ -381,6 +384,12 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      quorate:
+        specifier: workspace:^
+        version: link:../packages/quorate
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
@@ -648,6 +657,12 @@ importers:
       '@quorate/transport-tcp':
         specifier: workspace:^
         version: link:../transport-tcp
+      cron:
+        specifier: ^4.0.0
+        version: 4.4.0
+      node-cron:
+        specifier: ^4.6.0
+        version: 4.6.0
     devDependencies:
       '@quorate/codec-json':
         specifier: workspace:^

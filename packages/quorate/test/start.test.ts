@@ -83,6 +83,20 @@ test("without peers, the options of a cluster open no port, and only a secret ca
   expect(warnings()).toMatchObject([{ code: "QUORATE_RUNS_ALONE" }]);
 });
 
+test("the data of a node alone grows into a cluster of three voters", async () => {
+  const folders = [newFolder(), newFolder(), newFolder()];
+  await countOnce({ data: folders[0] });
+  const peers = await threeAddresses();
+
+  const places = peers.map((listen, at) => ({ peers, listen, secret, data: folders[at] }));
+  const nodes = await Promise.all(places.map(member));
+
+  for (const node of nodes) {
+    await expect.poll(() => node.raft.currentStatus().configuration.voters).toHaveLength(3);
+  }
+  expect(await nodes[2]?.call.hits.add(1)).toBe(2);
+});
+
 test.each<[string, () => Options]>([
   ["without a secret on loopback", () => ({ data: newFolder() })],
   ["in worker threads", () => ({ data: newFolder(), secret, worker: true })],

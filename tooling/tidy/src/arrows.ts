@@ -58,6 +58,8 @@ const table: Readonly<Record<string, Arrows>> = {
       "transport-tcp",
     ],
     testsMayImport: ["codec-json", "demo", "memory", "storage-sqlite", "transport-nats"],
+    // The optional peers of the locks. Yarn passes a peer on only if each package declares it.
+    outsideLibraries: 2,
   },
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {

@@ -1,0 +1,71 @@
+// The program with which both READMEs begin, unchanged, in real processes.
+
+import { randomBytes } from "node:crypto";
+import { readdirSync, readFileSync } from "node:fs";
+import { findFreePorts } from "@quorate/demo/ports";
+import { expect, test } from "vitest";
+import { newProject } from "./processes.ts";
+
+const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
+const programOf = (readme: string) => /```js\n(.*?)\n```/s.exec(readme)?.[1] ?? "";
+const program = programOf(read("../README.md"));
+
+const dueTimesIn = (lines: readonly string[]) =>
+  lines.flatMap((line) => /runs the report of (\d+)$/.exec(line)?.[1] ?? []);
+
+/** Waits for reports that have not been printed yet. A failure shows the output. */
+async function moreReports(lines: readonly string[], count: number): Promise<void> {
+  const wanted = dueTimesIn(lines).length + count;
+  await expect
+    .poll(() => [...lines])
+    .toSatisfy((all: string[]) => dueTimesIn(all).length >= wanted);
+}
+
+/** Returns the variables of the three commands in the README. */
+async function threeInstances() {
+  const addresses = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
+  const shared = { SECRET: randomBytes(32).toString("base64"), PEERS: addresses.join() };
+  const folders = [undefined, "data-2", "data-3"];
+  return addresses.map((LISTEN, position) => ({ ...shared, LISTEN, DATA: folders[position] }));
+}
+
+test("both READMEs begin with the same program of at most ten lines", () => {
+  expect(programOf(read("../../../README.md"))).toBe(program);
+  expect(program.split("\n").length).toBeLessThanOrEqual(10);
+});
+
+test("three new instances run each report once, and continue when the last runner is killed", async () => {
+  const { lines, launch } = newProject(program);
+  const instances = (await threeInstances()).map(launch);
+  await expect.poll(() => lines.filter((line) => line.endsWith("is ready"))).toHaveLength(3);
+  await moreReports(lines, 2);
+
+  const lastReport = lines.findLast((line) => line.includes("runs the report")) ?? "";
+  await instances.find((each) => each.lines.includes(lastReport))?.stop("SIGKILL");
+  await moreReports(lines, 2);
+
+  expect(dueTimesIn(lines)).toEqual([...new Set(dueTimesIn(lines))]);
+});
+
+test("the program runs alone, and its data grows into a cluster that survives its loss", async () => {
+  const { folder, lines, launch } = newProject(program);
+  const laptop = launch();
+  await moreReports(lines, 1);
+  expect(await laptop.stop("SIGTERM")).toBe(0);
+  expect(lines.filter((line) => !/is ready|runs the report/.test(line))).toEqual([]);
+  expect(readdirSync(folder).toSorted()).toEqual(["app.mjs", "data", "node_modules"]);
+
+  const [first] = (await threeInstances()).map(launch);
+  await expect.poll(() => lines.filter((line) => line.endsWith("is ready"))).toHaveLength(1 + 3);
+  expect(await first?.stop("SIGTERM")).toBe(0);
+  await moreReports(lines, 2);
+
+  expect(dueTimesIn(lines)).toEqual([...new Set(dueTimesIn(lines))]);
+});
+
+test("an instance with peers and without its secret stops, and prints the remedy", async () => {
+  const { folder, lines, launch } = newProject(program);
+  expect(await launch({ PEERS: "app.internal:7100" }).exitCode).toBe(1);
+  expect(lines.join("\n")).toMatch(/secret is undefined[^]*openssl rand -base64 32/);
+  expect(readdirSync(folder)).not.toContain("data");
+});
