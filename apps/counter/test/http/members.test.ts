@@ -71,8 +71,9 @@ test("addresses in the log go before those that the node was started with", asyn
   const moved = { id: "n2", peer: "10.0.0.2:1", http: "http://10.0.0.2:2", client: "10.0.0.2:3" };
   expect(reply.json["members"]).toContainEqual(expect.objectContaining(moved));
   service.status = { ...service.status, role: "follower", leaderId: "n2" };
-  const redirected = await service.request("DELETE", `${members}/n1`);
-  expect(redirected.headers.get("location")).toBe(`http://10.0.0.2:2${members}/n1`);
+  const path = `${members}/n1/readmission`;
+  const redirected = await service.request("POST", path);
+  expect(redirected.headers.get("location")).toBe(`http://10.0.0.2:2${path}`);
 });
 
 test("a voter is added as a learner that is promoted, with its addresses for the log", async () => {

@@ -94,7 +94,10 @@ export function isNeeded(member: MemberView, view: ClusterView): boolean {
 
 /** True if all voters respond and none leaves. Only then may a deploy stop its next instance. */
 export function areVotersWell(view: ClusterView): boolean {
-  return membersOf(view).every((member) => !member.isVoter || stays(member, view));
+  const voters = membersOf(view).filter(({ isVoter }) => isVoter);
+  return voters.every(
+    ({ leaving, silentMs }) => leaving === undefined && silentMs < view.contactTimeoutMs,
+  );
 }
 
 /** True if the next learner that catches up gets a vote. */
