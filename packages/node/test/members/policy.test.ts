@@ -147,16 +147,20 @@ describe("silence", () => {
     expect(members()).toBe("abd/c");
   });
 
-  test("long heartbeats and pauses of the whole machine cause no swap", async () => {
+  test("with long timeouts, a shorter silence or a pause causes no swap", async () => {
     const options = {
       ...automatic,
       raft: { heartbeatMs: 2500, electionTimeoutMs: [8000, 9000] },
     } as const;
-    const [a] = await site.form(1, { ...options, formUntil: "2027-01-15T09:00Z" });
+    const [a, b, c] = await site.form(1, { ...options, formUntil: "2027-01-15T09:00Z" });
     const d = await site.start("d", { ...options, members: listOf("abcd") });
     await site.settle(d.ready());
     const before = changesAt(a);
-    await site.run(10_000);
+    const follower = site.leader === c ? b : c;
+    site.unplug(follower.id);
+    await site.run(4000);
+    follower.plugIn();
+    await site.run(6000);
     await site.clock.jump(3000);
     await site.run(10_000);
     expect(changesAt(a)).toBe(before);
@@ -232,6 +236,7 @@ describe("close", () => {
     await site.run(1500);
     const closed = c.close(graceful);
     await site.run(3000);
+    expect(c.signal.aborted).toBe(false);
     site.tamper = (sent) => sent;
     await site.settle(closed);
     expect(members()).toBe("abd/");
