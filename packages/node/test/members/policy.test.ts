@@ -150,7 +150,7 @@ describe("silence", () => {
   test("with long timeouts, a shorter silence or a pause causes no swap", async () => {
     const options = {
       ...automatic,
-      raft: { heartbeatMs: 2500, electionTimeoutMs: [8000, 9000] },
+      raft: { heartbeatMs: 1000, electionTimeoutMs: [8000, 9000] },
     } as const;
     const [a, b, c] = await site.form(1, { ...options, formUntil: "2027-01-15T09:00Z" });
     const d = await site.start("d", { ...options, members: listOf("abcd") });
