@@ -29,7 +29,7 @@ type Internals = {
 
 /**
  * Returns a callback for a `Cron` with a name, which runs `work` on one instance. The work receives
- * its run and croner's `context`. The options of the `Cron` hold across instances: see JOBS.md.
+ * its run and croner's `context`. The options of the `Cron` hold across instances: see the README.
  * Errors go to croner's `catch`. Without it, errors of the cluster go to `onError`.
  *
  * @example

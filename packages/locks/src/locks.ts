@@ -171,7 +171,7 @@ export class Locks {
     let cancelTimer = (): void => {};
     const tick = () => {
       if (ended.aborted || !activity.startsRuns) return;
-      const untilNextMs = period.everyMs - (clock.wallTime() % period.everyMs);
+      const untilNextMs = Math.ceil(period.everyMs - (clock.wallTime() % period.everyMs));
       cancelTimer = clock.schedule(clock.now() + Math.min(untilNextMs, MAX_SLEEP_MS), tick);
       void guard();
     };

@@ -40,7 +40,7 @@ const SHORTEST_SHARE_OF_INTERVAL = 0.9;
 
 /**
  * Decorates a method so that one instance runs it for each due time of its `@Cron`, or once in each
- * `@Interval`. Their options hold across instances: see JOBS.md. The class needs a property
+ * `@Interval`. Their options hold across instances: see the README. The class needs a property
  * `locks`. The method receives `{ token, signal, dueAt, attempt }`. Errors go to the logger of the
  * scheduler. `@Timeout` is refused with `QUORATE_OPTIONS_INVALID`.
  */

@@ -26,7 +26,7 @@ const executionsByTask = new WeakMap<object, Executions>();
 
 /**
  * Returns a coordinator that lets one instance run each due time of a task. The options of the task
- * hold across instances: see JOBS.md. Its `distributedLease` is the default of `ttlMs`.
+ * hold across instances: see the README. Its `distributedLease` is the default of `ttlMs`.
  *
  * @example
  * cron.setRunCoordinator(coordinator(locks(node)));

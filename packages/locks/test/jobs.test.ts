@@ -1,83 +1,65 @@
-// Jobs on three members, with the real schedulers in virtual time.
+// Jobs on three members in virtual time. schedulers.test.ts covers the guards.
 
-import { Module } from "@nestjs/common";
-import { NestFactory } from "@nestjs/core";
-import { Cron as NestCron, ScheduleModule } from "@nestjs/schedule";
-import { Cron, scheduledJobs } from "croner";
-import { schedule } from "node-cron";
 import { expect, test, vi } from "vitest";
-import { once } from "../src/croner.ts";
-import type { Locks, RunOptions } from "../src/index.ts";
+import type { JobRun, RunOptions } from "../src/index.ts";
 import { oncePer } from "../src/interval.ts";
-import { OncePer } from "../src/nestjs.ts";
-import { coordinator } from "../src/node-cron.ts";
 import { pass, settle, start, startCluster } from "./support/cluster.ts";
+import { name, recordWork } from "./support/schedulers.ts";
 
-type Work = (run: { readonly dueAt: number }) => unknown;
-const [name, pattern, everyMs] = ["a:job", "*/2 * * * * *", 2000];
 const YEAR_MS = 365 * 86_400_000;
 
-async function startNest(locks: Locks, work: Work, decorators: readonly unknown[]) {
-  class Reports {
-    readonly locks = locks;
-    report(run: { readonly dueAt: number }) {
-      return work(run);
-    }
-  }
-  // The compiler emits these calls for decorators.
-  const method = Object.getOwnPropertyDescriptor(Reports.prototype, "report");
-  const decorated = Reflect.decorate(
-    decorators as MethodDecorator[],
-    Reports.prototype,
-    "report",
-    method,
-  );
-  Object.defineProperty(Reports.prototype, "report", decorated);
-  class App {
-    readonly name = "app";
-  }
-  Module({ imports: [ScheduleModule.forRoot()], providers: [Reports] })(App);
-  return NestFactory.createApplicationContext(App, { logger: false, abortOnError: false });
-}
+test.each([300, 1900])("an instance that joins %i ms ahead loses no due time", async (aheadMs) => {
+  const { a, b } = await startCluster();
+  const { record, work } = recordWork();
+  a.locks.every(name, { everyMs: 500 }, work);
+  await pass(1200);
+  b.ahead.wallMs = aheadMs;
+  b.locks.every(name, { everyMs: 500 }, work);
+  await pass(5000);
+  expect(record.started).toEqual(record.started.map((_, position) => 2500 + 500 * position));
+  expect(await settle(a.locks.inspectJob(name))).toMatchObject({ incomplete: [] });
+});
 
-const schedulers: Record<string, (locks: Locks, work: Work) => unknown> = {
-  "node-cron": (locks, work) =>
-    schedule(pattern, ({ date }) => work({ dueAt: Number(date) }), {
-      name,
-      distributed: true,
-      runCoordinator: coordinator(locks),
-    }),
-  croner: (locks, work) => {
-    // Names are unique in a process, and this one stands for three.
-    scheduledJobs.length = 0;
-    return new Cron(pattern, { name }, once(locks, work));
-  },
-  every: (locks, work) => setTimeout(() => locks.every(name, { everyMs }, work), 1600),
-  setInterval: (locks, work) => {
-    const guard = oncePer(locks, { name, everyMs }, work);
-    return setInterval(() => void guard(), 1600);
-  },
-  "@nestjs/schedule": (locks, work) =>
-    startNest(locks, work, [NestCron(pattern), OncePer({ name, everyMs })]),
-  "@nestjs/schedule below the guard": (locks, work) =>
-    startNest(locks, work, [OncePer({ name, everyMs }), NestCron(pattern)]),
-};
+test("a job loses no due time in an outage that is shorter than its time to live", async () => {
+  const { b, network } = await startCluster();
+  const { record, work } = recordWork();
+  b.locks.every(name, { everyMs: 500, ttlMs: 30_000 }, work);
+  await pass(100);
+  b.isolate();
+  await pass(12_000);
+  network.heal();
+  await pass(10_000);
+  expect(record.started).toEqual(record.started.map((_, position) => 2500 + 500 * position));
+});
 
-test.each(Object.entries(schedulers))(
-  "three instances with %s run each due time once",
-  async (_name, scheduler) => {
-    const { a, all } = await startCluster();
-    const started: number[] = [];
-    for (const { locks } of all) await scheduler(locks, ({ dueAt }) => started.push(dueAt - start));
-    await pass(9000);
-    expect(started).toEqual([4000, 6000, 8000, 10_000]);
-    expect(await settle(a.locks.inspectJob(name))).toEqual({
-      latestDueAt: start + 10_000,
-      running: [],
-      incomplete: [],
-    });
-  },
-);
+test("a run starts at most maxAttempts times, and is then reported", async () => {
+  const { a } = await startCluster();
+  const attempts: number[] = [];
+  const onIncomplete = vi.fn<() => void>();
+  const loseLock = async ({ attempt, signal }: JobRun) => {
+    attempts.push(attempt);
+    void a.locks.revoke(`${name}@1`);
+    await new Promise((resolve) => signal.addEventListener("abort", resolve));
+  };
+  void a.locks.runOnce(name, { dueAt: 1, maxAttempts: 3 }, loseLock);
+  await pass(5000);
+  await settle(a.locks.runOnce(name, { dueAt: 2, maxAttempts: 3, onIncomplete }, () => {}));
+  expect(attempts).toEqual([1, 2, 3]);
+  expect(onIncomplete.mock.calls).toEqual([
+    [{ name, reason: "interrupted", dueAt: 1, owner: "a" }],
+  ]);
+});
+
+test("a run that no instance has seen interrupted is repeated at the next due time", async () => {
+  const { a, b } = await startCluster();
+  const options = { ttlMs: 1000, maxAttempts: 2 };
+  const { record, work } = recordWork();
+  await settle(b.locks.runOnce(name, { ...options, dueAt: start + 1 }, b.isolate));
+  await pass(2000);
+  await settle(a.locks.runOnce(name, { ...options, dueAt: start + 2 }, work));
+  await pass(100);
+  expect(record.started).toEqual([2, 1]);
+});
 
 test("a run whose owner is cut off is not repeated, and the next run reports it and the missed due times", async () => {
   const { a, b } = await startCluster();

@@ -3,6 +3,7 @@
 import { expect, test, vi } from "vitest";
 import { locks } from "../src/index.ts";
 import { simulateHolders, type Variant } from "./simulation/holders.ts";
+import { simulateJobRules } from "./simulation/job-rules.ts";
 import { simulateSchedule } from "./simulation/schedule.ts";
 import { simulateWrongClocks } from "./simulation/wrong-clocks.ts";
 
@@ -121,4 +122,43 @@ test("the simulation finds a blocked job that is not reported", async () => {
     for (const seed of seeds(10)) await simulateWrongClocks(seed, { state });
   };
   await expect(search()).rejects.toMatchObject({ property: "job continues" });
+});
+
+test("runs never overlap and are repeated until they finish, while instances fail and close", async () => {
+  const results = [];
+  for (const seed of seeds(isCi ? 4 : 2)) results.push(await simulateJobRules(seed));
+  expect(results.some(({ repeated, closed }) => repeated > 0 && closed > 0)).toBe(true);
+});
+
+test.each<readonly [string, string, Partial<typeof commands>]>([
+  [
+    "a start during another run",
+    "no overlap",
+    {
+      startRun: (tables, input, context) =>
+        commands.startRun(tables, { ...input, noOverlap: false }, context),
+    },
+  ],
+  [
+    "a repetition during another run",
+    "no overlap",
+    {
+      repeatRun: (tables, input, context) =>
+        commands.repeatRun(tables, { ...input, noOverlap: false }, context),
+    },
+  ],
+  ["a run that is never repeated", "repetition", { repeatRun: () => ({}) }],
+  [
+    "a limit of runs that is ignored",
+    "max runs",
+    {
+      startRun: (tables, input, context) =>
+        commands.startRun(tables, { ...input, maxRuns: undefined }, context),
+    },
+  ],
+])("the simulation finds %s", async (_mistake, property, changed) => {
+  const search = async () => {
+    for (const seed of seeds(20)) await simulateJobRules(seed, { state: withCommands(changed) });
+  };
+  await expect(search()).rejects.toMatchObject({ property });
 });

@@ -3,6 +3,7 @@
 
 import { parseArgs } from "node:util";
 import { simulateHolders } from "./holders.ts";
+import { simulateJobRules } from "./job-rules.ts";
 import { simulateSchedule } from "./schedule.ts";
 
 const { values } = parseArgs({
@@ -25,4 +26,7 @@ for (; (totals["hours"] ?? 0) < Number(values.hours); seed += 1) {
   }
 }
 console.log(JSON.stringify(totals));
+for (let position = 0; position < Number(values["job-hours"]); position += 1) {
+  await simulateJobRules(seed + position);
+}
 console.log(JSON.stringify(await simulateSchedule({ seed, hours: Number(values["job-hours"]) })));
