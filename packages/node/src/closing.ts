@@ -26,6 +26,8 @@ export type CloseOptions = {
 export const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
 /** The hooks get this share of the time. A hook that hangs must not prevent the last step. */
 const SHARE_OF_HOOKS = 0.9;
+/** A hook whose signal has aborted may still need a call, for example to release a lock. */
+const SHARE_WITH_CLEAN_UP = 0.95;
 
 type Parts = {
   readonly raft: Pick<StateRaft, "close" | "leave">;
@@ -40,6 +42,7 @@ export class Closing {
   readonly #parts: Parts;
   readonly #hooks = new Set<{ readonly run: CloseHook }>();
   readonly #hookTime = new AbortController();
+  readonly #cleanUpTime = Promise.withResolvers<void>();
   readonly #cancelTimers: (() => void)[] = [];
   readonly #closed = Promise.withResolvers<void>();
   #hasBegun = false;
@@ -47,7 +50,10 @@ export class Closing {
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    parts.ending.signal.addEventListener("abort", () => this.#hookTime.abort());
+    parts.ending.signal.addEventListener("abort", () => {
+      this.#hookTime.abort();
+      this.#cleanUpTime.resolve();
+    });
   }
 
   addHook(run: CloseHook): () => void {
@@ -75,6 +81,7 @@ export class Closing {
     }
     this.#cancelTimers.push(
       this.#after(SHARE_OF_HOOKS * timeoutMs, () => this.#hookTime.abort()),
+      this.#after(SHARE_WITH_CLEAN_UP * timeoutMs, this.#cleanUpTime.resolve),
       this.#after(timeoutMs, () => this.#stop()),
     );
     if (!this.#hasBegun) {
@@ -97,13 +104,12 @@ export class Closing {
 
   async #runHooks(): Promise<void> {
     const { signal } = this.#hookTime;
-    const timeIsOver = new Promise((resolve) => signal.addEventListener("abort", resolve));
     // A hook may start work that adds another hook.
     while (this.#hooks.size > 0 && !signal.aborted) {
       const hooks = [...this.#hooks];
       this.#hooks.clear();
       const running = hooks.map(({ run }) => this.#runHook(run));
-      await Promise.race([Promise.all(running), timeIsOver]);
+      await Promise.race([Promise.all(running), this.#cleanUpTime.promise]);
     }
   }
 

@@ -296,9 +296,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
 
   /**
    * Adds work that `close()` awaits while calls still work, such as releasing a lock. All hooks run
-   * concurrently. Their signal aborts after nine tenths of the time limit, or if the node fails. An
-   * error of a hook becomes the warning `QUORATE_CLOSE_HOOK_FAILED`. Returns a function that
-   * removes the hook.
+   * concurrently. Their signal aborts after nine tenths of the time limit, or if the node fails.
+   * They then have half of the remaining time. An error of a hook becomes the warning
+   * `QUORATE_CLOSE_HOOK_FAILED`. Returns a function that removes the hook.
    */
   beforeClose(hook: CloseHook): () => void {
     checkArgument(shape.callback, "hook", hook);

@@ -71,8 +71,19 @@ describe("beforeClose", () => {
     await site.run(890);
     expect(signals).toMatchObject([{ aborted: false }]);
     await site.run(10);
-    await closed;
     expect(signals).toMatchObject([{ aborted: true }]);
+    await site.run(50);
+    await closed;
+  });
+
+  test("a hook can still make a call after its signal has aborted", async () => {
+    const [a, b] = await site.form(0, graceful);
+    b.beforeClose(async (signal) => {
+      await new Promise((resolve) => signal.addEventListener("abort", resolve));
+      await b.call.counters.add(hit);
+    });
+    await site.settle(b.close({ timeoutMs: 1000 }));
+    expect(await site.hitsAt(a)).toBe(1);
   });
 
   test("a second call with no time ends the wait", async () => {
