@@ -21,7 +21,7 @@ const schedulers: Record<string, Scheduler> = {
     startNest(locks, [NestCron(pattern, { timeZone }), OncePer()], () => {}),
 };
 
-/** The moments at which the clocks change. Lord Howe moves by half an hour, Santiago at midnight. */
+/** Changes of the clocks. Lord Howe moves by half an hour, Santiago at midnight. */
 const changes = [
   ["Europe/London", "2027-03-28T01:00Z"],
   ["Europe/London", "2027-10-31T01:00Z"],

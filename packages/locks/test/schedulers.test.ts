@@ -207,7 +207,7 @@ describe("croner", () => {
     expect((await settle(a.locks.inspectJob(name)))?.incomplete ?? []).toEqual([]);
   });
 
-  test("trigger() runs at once, uses no due time, and protects against other instances", async () => {
+  test("trigger() runs at once, uses no due time, and counts for protect", async () => {
     const { a, b } = await startCluster();
     const { record, work } = recordWork(2000);
     const protect = vi.fn<() => void>();

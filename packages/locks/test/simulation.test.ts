@@ -124,7 +124,7 @@ test("the simulation finds a blocked job that is not reported", async () => {
   await expect(search()).rejects.toMatchObject({ property: "job continues" });
 });
 
-test("runs never overlap and are repeated until they finish, while instances fail and close", async () => {
+test("runs never overlap and are repeated, while instances fail and close", async () => {
   const results = [];
   for (const seed of seeds(isCi ? 4 : 2)) results.push(await simulateJobRules(seed));
   expect(results.some(({ repeated, closed }) => repeated > 0 && closed > 0)).toBe(true);
