@@ -50,15 +50,15 @@ test("a run starts at most maxAttempts times, and is then reported", async () =>
   ]);
 });
 
-test("a run that no instance has seen interrupted is repeated at the next due time", async () => {
+test("a run that no instance has watched is repeated after the next run", async () => {
   const { a, b } = await startCluster();
-  const options = { ttlMs: 1000, maxAttempts: 2 };
-  const { record, work } = recordWork();
+  const options = { ttlMs: 1000, maxAttempts: 2, noOverlap: true };
+  const { record, work } = recordWork(500);
   await settle(b.locks.runOnce(name, { ...options, dueAt: start + 1 }, b.isolate));
   await pass(2000);
   await settle(a.locks.runOnce(name, { ...options, dueAt: start + 2 }, work));
   await pass(100);
-  expect(record.started).toEqual([2, 1]);
+  expect(record).toMatchObject({ started: [2, 1], mostRunning: 1 });
 });
 
 test("a run whose owner is cut off is not repeated, and the next run reports it and the missed due times", async () => {

@@ -140,11 +140,14 @@ test.each<readonly [string, string, Partial<typeof commands>]>([
     },
   ],
   [
-    "a repetition during another run",
+    "a repetition of a run in progress",
     "no overlap",
     {
-      repeatRun: (tables, input, context) =>
-        commands.repeatRun(tables, { ...input, noOverlap: false }, context),
+      repeatRun: (tables, input, context) => {
+        const name = `${input.name}@${input.dueAt}`;
+        commands.revoke(tables, { name, immediately: true }, context);
+        return commands.repeatRun(tables, input, context);
+      },
     },
   ],
   ["a run that is never repeated", "repetition", { repeatRun: () => ({}) }],
