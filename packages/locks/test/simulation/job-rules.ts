@@ -40,19 +40,6 @@ export async function simulateJobRules(seed: number, { state = locks.state }: Va
     }
   };
 
-  const askForLimited = async (member: Member, api: Locks) => {
-    const run = {
-      dueAt: Math.floor(member.clock.wallTime()),
-      maxRuns: MAX_RUNS,
-      onIncomplete() {},
-    };
-    const count = () => {
-      counts.limitedRuns += 1;
-      if (counts.limitedRuns > MAX_RUNS) member.report("max runs", "one run too many");
-    };
-    await api.runOnce("limited", run, count).catch(() => {});
-  };
-
   const main = async (member: Member) => {
     const { node, clock, random, sleep, signal, trueMs } = member;
     const rules = { everyMs: EVERY_MS, ttlMs: TTL_MS, noOverlap: true, maxAttempts: 100 };
@@ -60,7 +47,7 @@ export async function simulateJobRules(seed: number, { state = locks.state }: Va
     while (!signal.aborted) {
       const api = locks(node, { clock });
       api.every("slow", options, (run) => slowWork(member, run));
-      await askForLimited(member, api);
+      await askForLimited(member, api, counts);
       await sleep(random() * 10 * EVERY_MS);
       if (trueMs() > DURATION_MS) return;
       await api.close({ timeoutMs: random() * EVERY_MS });
@@ -85,4 +72,13 @@ export async function simulateJobRules(seed: number, { state = locks.state }: Va
     settle: { calmMs: 90_000, check },
   });
   return counts;
+}
+
+async function askForLimited(member: Member, api: Locks, counts: { limitedRuns: number }) {
+  const run = { dueAt: Math.floor(member.clock.wallTime()), maxRuns: MAX_RUNS, onIncomplete() {} };
+  const count = () => {
+    counts.limitedRuns += 1;
+    if (counts.limitedRuns > MAX_RUNS) member.report("max runs", "one run too many");
+  };
+  await api.runOnce("limited", run, count).catch(() => {});
 }
