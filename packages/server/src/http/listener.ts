@@ -150,11 +150,15 @@ export async function listenAt(
   return { host, port: (server.address() as AddressInfo).port }; // it listens, and not at a pipe
 }
 
+const IDLE_CHECK_MS = 20;
+
 async function stop(server: Server, graceMs: number): Promise<void> {
   if (!server.listening) return;
   const timer = setTimeout(() => server.closeAllConnections(), graceMs);
   const closed = new Promise((resolve) => server.close(resolve));
-  server.closeIdleConnections();
+  // A stream that ends now leaves an idle connection, which a proxy would keep until the limit.
+  const sweeping = setInterval(() => server.closeIdleConnections(), IDLE_CHECK_MS);
   await closed;
+  clearInterval(sweeping);
   clearTimeout(timer);
 }
