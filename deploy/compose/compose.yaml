@@ -14,7 +14,7 @@ x-container: &container
 x-node: &node
   <<: *container
   restart: unless-stopped
-  # A node transfers its leadership and stops within 10 s.
+  # A node hands over its leadership and its vote before it stops.
   stop_grace_period: 15s
   volumes: ["./config:/etc/quorate:ro", "./data:/var/lib/quorate"]
   healthcheck:
@@ -33,9 +33,27 @@ x-client: &client
     QUORATE_TOKEN_FILE: /run/secrets/token
 
 services:
-  n1: { <<: *node, environment: { QUORATE_ID: n1 }, ports: ["127.0.0.1:8101:8101"] }
-  n2: { <<: *node, environment: { QUORATE_ID: n2 }, ports: ["127.0.0.1:8102:8101"] }
-  n3: { <<: *node, environment: { QUORATE_ID: n3 }, ports: ["127.0.0.1:8103:8101"] }
+  n1:
+    <<: *node
+    ports: ["127.0.0.1:8101:8101"]
+    environment:
+      QUORATE_DATA: /var/lib/quorate/n1
+      QUORATE_ADVERTISE_HTTP: https://n1:8101
+      QUORATE_ADVERTISE_CLIENT: n1:8201
+  n2:
+    <<: *node
+    ports: ["127.0.0.1:8102:8101"]
+    environment:
+      QUORATE_DATA: /var/lib/quorate/n2
+      QUORATE_ADVERTISE_HTTP: https://n2:8101
+      QUORATE_ADVERTISE_CLIENT: n2:8201
+  n3:
+    <<: *node
+    ports: ["127.0.0.1:8103:8101"]
+    environment:
+      QUORATE_DATA: /var/lib/quorate/n3
+      QUORATE_ADVERTISE_HTTP: https://n3:8101
+      QUORATE_ADVERTISE_CLIENT: n3:8201
 
   backup:
     <<: *client

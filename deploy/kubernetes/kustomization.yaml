@@ -15,11 +15,4 @@ configMapGenerator:
 secretGenerator:
   - { name: quorate-backup, files: [backup.token, tls/ca.pem] }
   - name: quorate-tls
-    files:
-      - tls/ca.pem
-      - tls/quorate-0.pem
-      - tls/quorate-0-key.pem
-      - tls/quorate-1.pem
-      - tls/quorate-1-key.pem
-      - tls/quorate-2.pem
-      - tls/quorate-2-key.pem
+    files: [tls/ca.pem, tls/server.pem, tls/server-key.pem, tls/peers.secret]

@@ -1,4 +1,4 @@
-# Gives each pod its name in cluster.json. Nodes must find each other before they can be ready.
+# The name in "peers" of cluster.json. Nodes must find each other before they can be ready.
 apiVersion: v1
 kind: Service
 metadata: { name: members }
@@ -29,7 +29,7 @@ kind: StatefulSet
 metadata: { name: quorate }
 spec:
   serviceName: members
-  # Changing this number does not change the members: see MEMBERSHIP.md of @quorate/counter.
+  # Pods beyond "voters" of cluster.json are learners. Lower "voters" before you scale below it.
   replicas: 3
   # No node is ready before all three have formed the cluster. Updates still replace one pod at a time.
   podManagementPolicy: Parallel
@@ -60,7 +60,10 @@ spec:
           image: quorate
           args: [start, --config, config/cluster.json]
           env:
-            - { name: QUORATE_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            # The certificate has these names, but not the addresses of the pods.
+            - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: QUORATE_ADVERTISE_HTTP, value: "https://$(POD).members.quorate.svc:8101" }
+            - { name: QUORATE_ADVERTISE_CLIENT, value: "$(POD).members.quorate.svc:8201" }
           ports:
             - { name: peer, containerPort: 7101 }
             - { name: https, containerPort: 8101 }

@@ -59,32 +59,37 @@ export function storesIn(
   return { storage, snapshots, [Symbol.asyncDispose]: close };
 }
 
+/** Returns a function, because an ephemeral node needs a new transport after it has lost its data. */
 export async function composeTransport({
   transport,
   id,
   listen,
   members,
-}: Config): Promise<Transport> {
+}: Config): Promise<() => Transport> {
   switch (transport.type) {
     case "tcp":
-      return tcpTransport({
-        listen: addressOf(listen.peer),
-        peers: peersOf(members, id),
-        codec: msgpackCodec(),
-        insecure: transport.insecure,
-        ...(transport.tls === undefined ? {} : { tls: transport.tls }),
-      });
-    case "nats":
+      return () =>
+        tcpTransport({
+          listen: addressOf(listen.peer),
+          peers: peersOf(members, id),
+          codec: msgpackCodec(),
+          insecure: transport.insecure,
+          ...(transport.tls !== undefined && { tls: transport.tls }),
+          ...(transport.secrets !== undefined && { secret: transport.secrets }),
+        });
+    case "nats": {
       // Loaded only here: the client of NATS would delay the start of every node.
-      return (await import("@quorate/transport-nats")).natsTransport({
-        servers: transport.servers,
-        subjectPrefix: transport.subjectPrefix,
-        codec: msgpackCodec(),
-      });
+      const { natsTransport } = await import("@quorate/transport-nats");
+      const { servers, subjectPrefix } = transport;
+      return () => natsTransport({ servers, subjectPrefix, codec: msgpackCodec() });
+    }
   }
 }
 
-function peersOf(members: Config["members"], id: string): Readonly<Record<string, TcpAddress>> {
+function peersOf(
+  members: Config["members"],
+  id: Config["id"],
+): Readonly<Record<string, TcpAddress>> {
   const others = Object.entries(members).filter(([member]) => member !== id);
   return Object.fromEntries(others.map(([member, { peer }]) => [member, addressOf(peer)]));
 }

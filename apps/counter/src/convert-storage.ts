@@ -22,7 +22,7 @@ const conversions: readonly Conversion[] = [
  * Rejects with the errors of the storages, such as `QUORATE_DATA_LOCKED`; no data is lost then.
  */
 export async function convertStorage(
-  { data, storage }: Pick<Config, "data" | "storage">,
+  { data, storage }: Pick<Config, "storage"> & { readonly data: string },
   onStart: (conversion: Conversion) => void,
 ): Promise<void> {
   const has = (type: StorageType): boolean => existsSync(join(data, filesOfStorage[type].identity));

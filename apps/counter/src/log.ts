@@ -4,7 +4,9 @@ import type { RecordedEvent } from "@quorate/node";
 import { type DestinationStream, type Logger, pino } from "pino";
 import type { Config } from "./config/types.ts";
 
-type Line = Readonly<Record<"level" | "time" | "cluster" | "node" | "msg", string>> & {
+type Line = Readonly<Record<"level" | "time" | "cluster" | "msg", string>> & {
+  /** Absent until a node with a random id has loaded its store. */
+  readonly node?: string;
   readonly text?: string;
   readonly hint?: string;
   readonly repeats?: number;
@@ -14,15 +16,17 @@ type Line = Readonly<Record<"level" | "time" | "cluster" | "node" | "msg", strin
 /** ANSI colours. */
 const colours: Readonly<Record<string, number>> = { debug: 90, info: 32, warn: 33, error: 31 };
 
-/** Returns a logger that writes JSON lines. */
+/** Returns a logger that writes JSON lines. Without `id`, each line gets the result of `randomId`. */
 export function createLogger(
   { cluster, id, log }: Pick<Config, "cluster" | "id" | "log">,
   destination: DestinationStream,
+  randomId: () => string | undefined = () => undefined,
 ): Logger {
   const formatters = { level: (level: string) => ({ level }) };
   return pino(
     {
       base: { cluster, node: id },
+      ...(id === undefined && { mixin: () => ({ node: randomId() }) }),
       timestamp: pino.stdTimeFunctions.isoTime,
       formatters,
       level: log.level,
@@ -39,7 +43,15 @@ export function logEvent(logger: Logger, event: RecordedEvent): void {
 
 /** Converts a JSON line of the logger to one line of text: local time, level, node, and the sentence or the fields. */
 export function prettyLine(json: string, usesColor: boolean): string {
-  const { level, time, cluster: _cluster, node, msg, text, ...facts } = JSON.parse(json) as Line; // the logger wrote it
+  const {
+    level,
+    time,
+    cluster: _cluster,
+    node = "-",
+    msg,
+    text,
+    ...facts
+  } = JSON.parse(json) as Line; // the logger wrote it
   const { hint, repeats, stack } = facts;
   const fields = Object.entries<unknown>(
     text === undefined ? facts : { repeats, hint, stack },

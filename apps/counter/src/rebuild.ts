@@ -64,8 +64,11 @@ export async function setDamageAside(
   context: Context,
   damage: Damage,
 ): Promise<{ keptIn: string }> {
-  if (!(await othersHaveLeader(context))) throw impossible(damage, context.config);
-  return { keptIn: await setAside(context.config.data) };
+  const { data } = context.config;
+  if (data === undefined || !(await othersHaveLeader(context))) {
+    throw impossible(damage, context.config);
+  }
+  return { keptIn: await setAside(data) };
 }
 
 /** Returns whether an error reports that the stored data is damaged or an older copy. */
@@ -77,15 +80,18 @@ export function isDamage<Failure>(
 
 type Damage = { readonly code: string; readonly message: string };
 
-function withAdvice(cause: Damage, { data, storage }: Config): QuorateError {
+function withAdvice(cause: Damage, { data, storage, peers }: Config): QuorateError {
   // The files of an older copy are intact.
   const canInspect = storage.type === "file" && cause.code !== "QUORATE_STORE_OUTDATED";
   const look = canInspect ? `To inspect the damage: quorate log verify ${data}. ` : "";
+  const remedy =
+    peers === undefined
+      ? 'with --rebuild, or with "storage": {"onCorruption": "rebuild"}. It moves the files to a ' +
+        "folder in the data directory, and copies all data from the other nodes."
+      : "with an empty directory. It joins as a new member, and copies all data from the others.";
   const hint =
     `The node did not start, and its files were not changed. ${look}` +
-    "If a majority of the nodes has intact files, start this node with --rebuild, or with " +
-    '"storage": {"onCorruption": "rebuild"}. It moves the files to a folder in the data directory, and copies ' +
-    "all data from the other nodes.";
+    `If a majority of the nodes has intact files, start this node ${remedy}`;
   return new QuorateError({ code: cause.code, message: cause.message, hint, cause });
 }
 

@@ -3,7 +3,7 @@
 import type { Transport } from "@quorate/contracts";
 import { type MemberAddress, type MetricTable, type NodeEvent, NodeMonitor } from "@quorate/node";
 import { formatHostPort, urlOf } from "@quorate/server/http";
-import type { DestinationStream } from "pino";
+import type { DestinationStream, Logger } from "pino";
 import { AccessFiles } from "./access-files.ts";
 import { composeTransport, storesIn } from "./compose.ts";
 import type { CheckedConfig, Config, Member } from "./config/types.ts";
@@ -36,26 +36,25 @@ export async function startServer(
   wrap: (transport: Transport) => Transport = (transport) => transport,
 ): Promise<RunningServer> {
   const { config, warnings } = checked;
-  const logger = createLogger(config, destination);
   const monitor = new NodeMonitor({ id: config.id });
+  const logger = createLogger(config, destination, () => monitor.elections.id || undefined);
   monitor.history.subscribe((event) => logEvent(logger, event));
   for (const warning of warnings) logger.warn(warning);
-  const files = await makeStoreFilesPrivate(config.data);
+  const files = config.data === undefined ? [] : await makeStoreFilesPrivate(config.data);
   if (files.length > 0) logger.warn({ files }, "filesMadePrivate");
   const failed = Promise.withResolvers<Failure>();
   // The audit and `ready` do not depend on the level of the log.
   const audit = logger.child({}, { level: "info" });
   const access = new AccessFiles(checked, audit);
   const start = async (): Promise<RunningService> => {
-    await convertStorage(config, (conversion) => logger.info(conversion, "convertingStorage"));
-    const { storage, data, listen, http, client } = config;
-    const stores = storesIn(storage.type, data, ({ type, ...facts }) => logger.warn(facts, type));
+    const { listen, http, client } = config;
+    const newTransport = await composeTransport(config);
     const onDisconnected = (facts: object): void => logger.warn(facts, "clientDisconnected");
     return startService({
       ...nodeOptionsOf(config),
-      storage: stores.storage,
-      snapshots: { ...config.snapshots, store: stores.snapshots },
-      transport: wrap(await composeTransport(config)),
+      ...placeOptionsOf(config),
+      ...(await storeOptionsOf(config, logger)),
+      transport: () => wrap(newTransport()),
       http: { ...listen.http, hosts: http.hosts, limits: http.limits, ...access.ports.http },
       ...(listen.client && {
         client: { ...listen.client, limits: client.limits, ...access.ports.client, onDisconnected },
@@ -93,17 +92,33 @@ export async function startServer(
   return { url, clientUrl, failed: failed.promise, close, [Symbol.asyncDispose]: close };
 }
 
-function nodeOptionsOf({ cluster, id, members, formUntil, raft, limits: all }: Config) {
+/** A configuration without a directory is ephemeral. */
+async function storeOptionsOf({ data, storage, snapshots, formUntil }: Config, logger: Logger) {
+  if (data === undefined) return { ephemeral: true, snapshots } as const;
+  await convertStorage({ data, storage }, (facts) => logger.info(facts, "convertingStorage"));
+  const stores = storesIn(storage.type, data, ({ type, ...facts }) => logger.warn(facts, type));
+  const store = stores.snapshots;
+  return { storage: stores.storage, snapshots: { ...snapshots, store }, formUntil };
+}
+
+function placeOptionsOf({ id, members, peers, listen }: Config) {
+  if (peers === undefined) {
+    const entries = Object.entries(members).map(
+      ([name, member]) => [name, addressOf(member)] as const,
+    );
+    return { id, members: Object.fromEntries(entries) };
+  }
+  const { names, address, advertise } = peers;
+  return { peers: names, address, advertise, listen: listen.peer && formatHostPort(listen.peer) };
+}
+
+function nodeOptionsOf({ cluster, voters, raft, limits: all }: Config) {
   const { maxStateBytes, maxEffectBytes, feedBytes, maxAnswerBytes, keyWindowMs, ...limits } = all;
   const ofState = { maxStateBytes, maxEffectBytes, feedBytes, maxAnswerBytes, keyWindowMs };
   const given = Object.entries(ofState).filter(([, value]) => value !== undefined);
   return {
     cluster,
-    id,
-    members: Object.fromEntries(
-      Object.entries(members).map(([name, member]) => [name, addressOf(member)]),
-    ),
-    formUntil,
+    voters,
     raft,
     limits,
     stateLimits: Object.fromEntries(given),
@@ -112,7 +127,7 @@ function nodeOptionsOf({ cluster, id, members, formUntil, raft, limits: all }: C
 
 /** Returns the fields of the line `ready`. The logger omits undefined ones. */
 function factsOf(
-  { transport, listen, data, members }: Config,
+  { transport, listen, data, members, peers, ephemeral }: Config,
   { url, clientUrl }: RunningService,
 ): object {
   // Other transports than TCP do not listen.
@@ -123,7 +138,8 @@ function factsOf(
     transport: transport.type,
     peer,
     data,
-    members: Object.keys(members),
+    ephemeral,
+    ...(peers === undefined ? { members: Object.keys(members) } : { peers: peers.names }),
   };
 }
 

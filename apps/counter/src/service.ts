@@ -1,7 +1,12 @@
 // One running node of the service, independent of how it was configured: counters and registers over given adapters.
 
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { type StartNodeOptions, startNode, type StateNode } from "@quorate/node";
+import {
+  type EphemeralNodeOptions,
+  type StartNodeOptions,
+  startNode,
+  type StateNode,
+} from "@quorate/node";
 import type { CommandFailure, RefusalsOf } from "@quorate/state";
 import { manifest } from "./manifest.ts";
 import { serviceRoutes } from "./routes/service-routes.ts";
@@ -12,7 +17,10 @@ import { describeRefusal, serviceState } from "./state/service-state.ts";
 export type ServiceState = typeof serviceState;
 
 /** Options of `startService`: those of `startNode` and `serve` without what makes this service. */
-export type ServiceOptions = Omit<StartNodeOptions<ServiceState>, "state"> &
+export type ServiceOptions = (
+  | Omit<StartNodeOptions<ServiceState>, "state">
+  | Omit<EphemeralNodeOptions<ServiceState>, "state">
+) &
   Omit<ServeOptions<ServiceState>, "routes" | "version" | "describeRefusal">;
 
 /** A running node of the service. */

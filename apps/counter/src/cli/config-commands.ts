@@ -38,11 +38,11 @@ export function addConfigCommands(cli: Cli): void {
       const expiries = isShared
         ? []
         : await Promise.all(checked.map((one) => checkCertificates(one.config)));
-      const nodes = checked.map((one) => one.config.id);
+      const nodes = checked.flatMap((one) => one.config.id ?? []);
       const warnings = [...new Set(checked.flatMap((one) => one.warnings)), ...expiries.flat()];
       for (const warning of warnings) cli.io.stderr(`warning: ${warning}\n`);
-      const { mayForm, line } = describeForming(checked[0]?.config.formUntil);
-      const verdict = `The configuration is valid for ${nodes.join(", ")}.\n`;
+      const { mayForm, line } = describeForming(checked[0]?.config ?? {});
+      const verdict = `The configuration is valid for ${nodes.join(", ") || "any instance"}.\n`;
       cli.report({ nodes, warnings, mayForm }, verdict + line);
     });
   config

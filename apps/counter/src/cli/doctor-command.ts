@@ -92,8 +92,12 @@ function causeOf({
     return `The first election needs all voters. Start ${down.join(", ")}.`;
   const notFormed = running.flatMap(({ problems }) => problems).find(isNotFormed);
   if (stored === 0 && notFormed !== undefined) return `${notFormed.detail}.`;
-  if (running.length < quorum)
-    return `${needed}, and ${down.join(", ")} cannot be reached. Start ${quorum - running.length} of them.`;
+  if (running.length < quorum) {
+    const cause = `${needed}, and ${down.join(", ")} cannot be reached.`;
+    const remedy = `Start ${quorum - running.length} of them.`;
+    const limit = " Other nodes cannot replace them: if their data is lost, use quorate recover.";
+    return `${cause} ${remedy}${statuses.length > running.length ? limit : ""}`;
+  }
   if (foreign !== "")
     return `The name of the cluster is not ${view.cluster} on ${foreign}. Use one name on all nodes.`;
   if (brokerless !== "")

@@ -1,13 +1,23 @@
-// quorate jobs show|reset
+// quorate jobs list|show|reset
 
-import type { IncompleteRun, Locks } from "@quorate/locks";
+import type { IncompleteRun, ListedJob, Locks } from "@quorate/locks";
 import type { Cli } from "./cli.ts";
 import { openLocks } from "./lock/session.ts";
 import { addClusterOptions } from "./options.ts";
+import { listAll } from "./requests.ts";
+import { tableText } from "./table.ts";
 import { nameText } from "./terminal.ts";
 
 export function addJobCommands(cli: Cli): void {
   const group = cli.program.command("jobs").description("inspect and reset scheduled jobs");
+  addClusterOptions(group.command("list [prefix]"))
+    .description("print the jobs that have ever started")
+    .action(async (prefix: string = "") => {
+      const jobs = await listAll<ListedJob>(cli, { collection: "jobs", prefix });
+      const head = ["JOB", "STATE", "LATEST DUE TIME", "RUNS ON", "INCOMPLETE"];
+      cli.report({ jobs }, tableText(head, jobs.map(rowOf)));
+    });
+
   addClusterOptions(group.command("show <name>"))
     .description("print the latest due time of a job, and its running and incomplete runs")
     .action(async (name: string) => {
@@ -24,6 +34,11 @@ export function addJobCommands(cli: Cli): void {
       const wasBlocked = await session.locks.resetJob(name);
       cli.report({ name, wasBlocked }, wasBlocked ? "reset\n" : "not blocked\n");
     });
+}
+
+function rowOf({ name, state, latestDueAt, running, incomplete }: ListedJob) {
+  const owners = running.map(({ owner }) => owner).join(", ");
+  return [name, state, dateText(latestDueAt), owners || undefined, incomplete.length];
 }
 
 function describeJob(job: Awaited<ReturnType<Locks["inspectJob"]>>): string {

@@ -1,13 +1,23 @@
 // quorate locks list|show|release
 
-import type { Locks } from "@quorate/locks";
+import type { LockInfo } from "@quorate/locks";
 import type { Cli } from "./cli.ts";
 import { openLocks } from "./lock/session.ts";
 import { addClusterOptions } from "./options.ts";
+import { listAll } from "./requests.ts";
+import { durationText, tableText } from "./table.ts";
 import { nameText } from "./terminal.ts";
 
 export function addLockCommands(cli: Cli): void {
   const group = cli.program.command("locks").description("inspect and release locks");
+  addClusterOptions(group.command("list [prefix]"))
+    .description("print the locks that are held")
+    .action(async (prefix: string = "") => {
+      const locks = await listAll<LockInfo>(cli, { collection: "locks", prefix });
+      const head = ["LOCK", "OWNER", "TOKEN", "REMAINING", "WAITING"];
+      cli.report({ locks }, tableText(head, locks.map(rowOf)));
+    });
+
   addClusterOptions(group.command("show <name>"))
     .description("print the owner, token and remaining time of a lock, and the waiting owners")
     .action(async (name: string) => {
@@ -29,7 +39,12 @@ export function addLockCommands(cli: Cli): void {
     });
 }
 
-function describeLock(lock: Awaited<ReturnType<Locks["inspect"]>>): string {
+function rowOf({ name, owner, token, remainingMs, isRevoked, waiting }: LockInfo) {
+  const remaining = `${durationText(remainingMs)}${isRevoked ? ", revoked" : ""}`;
+  return [name, owner, token, remaining, waiting.length];
+}
+
+function describeLock(lock: LockInfo | undefined): string {
   if (lock === undefined) return "free\n";
   const { owner, token = "not issued yet", remainingMs, isRevoked, waiting } = lock;
   const remaining = `${remainingMs} ms${isRevoked ? ", revoked" : ""}`;

@@ -1,5 +1,6 @@
 // quorate snapshot restore and quorate recover: create a new cluster from a backup, or after the loss of a majority.
 
+import { randomBytes } from "node:crypto";
 import type { Founder } from "@quorate/node";
 import { parseHostPort, parseHttpAddress, urlOf } from "@quorate/server/http";
 import { type Command, Option } from "commander";
@@ -8,7 +9,7 @@ import type { NewCluster } from "../offline/new-cluster.ts";
 import { type Cli, UsageError } from "./cli.ts";
 import { addAddresses, addOutputOption, type Addresses, requireName } from "./options.ts";
 
-type Flags = Addresses & { readonly id: string; readonly data: string; readonly cluster?: string };
+type Flags = Addresses & { readonly id?: string; readonly data: string; readonly cluster?: string };
 type RestoreFlags = Flags & { readonly storageType: "file" | "sqlite" };
 type RecoverFlags = Flags & { readonly into: string; readonly yes?: true };
 
@@ -27,7 +28,10 @@ export function addOfflineCommands(cli: Cli, snapshot: Command): void {
       const { clusterNameIn, restoreInto } = await import("../offline/new-cluster.ts");
       const clusterName = flags.cluster ?? (await clusterNameIn(file));
       const founder = { ...node, clusterName, type: flags.storageType };
-      report(cli, await restoreInto(flags.data, file, founder), founder);
+      report(cli, await restoreInto(flags.data, file, founder), {
+        ...founder,
+        isNamed: flags.id !== undefined,
+      });
     });
 
   addFounder(cli.program.command("recover"))
@@ -47,7 +51,10 @@ export function addOfflineCommands(cli: Cli, snapshot: Command): void {
       const founder = { ...node, clusterName: flags.cluster ?? from.cluster };
       cli.io.stderr(warning(from, founder));
       if (flags.yes)
-        return report(cli, await recoverInto(flags.into, flags.data, founder), founder);
+        return report(cli, await recoverInto(flags.into, flags.data, founder), {
+          ...founder,
+          isNamed: flags.id !== undefined,
+        });
       cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
       cli.exitCode = exitCodes.usage;
     });
@@ -55,13 +62,13 @@ export function addOfflineCommands(cli: Cli, snapshot: Command): void {
 
 function addFounder(command: Command): Command {
   command
-    .requiredOption("--id <id>", "id of the new cluster's first node")
+    .option("--id <id>", 'id of the first node in "members" (default: a random id, for "peers")')
     .option("--cluster <name>", "name of the new cluster (default: that of the old cluster)");
   return addOutputOption(addAddresses(command));
 }
 
 async function firstNodeOf(flags: Flags): Promise<Pick<Founder, "nodeId" | "address">> {
-  const { id, cluster, peer, http, client } = flags;
+  const { id = randomBytes(8).toString("hex"), cluster, peer, http, client } = flags;
   requireName(id);
   if (cluster !== undefined) requireName(cluster);
   if (http === undefined) {
@@ -104,11 +111,22 @@ function warning(from: NewCluster["from"], { clusterName, nodeId }: Founder): st
 }
 
 /** Prints the result, and the remaining steps of deploy/BACKUP.md. */
-function report(cli: Cli, made: NewCluster, { clusterName: cluster, nodeId: id }: Founder): void {
+function report(cli: Cli, made: NewCluster, founder: Founder & { isNamed: boolean }): void {
+  const { clusterName: cluster, nodeId: id, isNamed } = founder;
   const { directory, from } = made;
   const renaming = [
     `The name has changed: set "cluster": "${cluster}" in the configuration before step 3.`,
     "Certificates contain the name. With TLS, repeat your quorate tls init with --renew.",
+  ];
+  const withMembers = [
+    `  3. Start all nodes: ${id} with this directory, the others with empty directories.`,
+    `     Each configuration must list all of them in "members", also that of ${id}.`,
+    "  4. For each of the others: quorate members add ID --peer … --http … --client … --wait",
+  ];
+  const withPeers = [
+    '  3. Start one instance with this directory and with "peers".',
+    "  4. Start the others with empty directories. They join by themselves.",
+    '     If you use "members" instead of "peers", repeat this command with --id.',
   ];
   const lines = [
     `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
@@ -118,9 +136,7 @@ function report(cli: Cli, made: NewCluster, { clusterName: cluster, nodeId: id }
     "  1. Stop all nodes of the old cluster, and move their data directories away.",
     "  2. If you use locks, wait for their longest time to live, or stop all their holders.",
     "     Until then, a holder from the old cluster may work at the same time as a new one.",
-    `  3. Start all nodes: ${id} with this directory, the others with empty directories.`,
-    `     Each configuration must list all of them in "members", also that of ${id}.`,
-    "  4. For each of the others: quorate members add ID --peer … --http … --client … --wait",
+    ...(isNamed ? withMembers : withPeers),
     ...(cluster === from.cluster ? [] : renaming),
   ];
   cli.report({ cluster, id, ...made }, `${lines.join("\n")}\n`);

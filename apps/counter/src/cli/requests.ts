@@ -135,6 +135,21 @@ function failAfter(request: ClusterRequest, unknown: QuorateError | undefined) {
   };
 }
 
+/** Reads all pages of the locks or the jobs. */
+export async function listAll<Item>(
+  cli: Cli,
+  { collection, prefix }: { readonly collection: "locks" | "jobs"; readonly prefix: string },
+): Promise<readonly Item[]> {
+  const items: Item[] = [];
+  for (let after: unknown = ""; typeof after === "string"; ) {
+    const query = new URLSearchParams({ prefix, after, limit: "1000" });
+    const { body } = await askCluster(cli, { path: `/v1/${collection}?${query.toString()}` });
+    items.push(...(body[collection] as readonly Item[])); // the body of this route
+    after = body["next"];
+  }
+  return items;
+}
+
 /** Reads JSON from one node. Rejects with the error of the node, or with `QUORATE_UNREACHABLE`. */
 export function askNode(
   cli: Cli,

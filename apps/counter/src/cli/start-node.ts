@@ -13,7 +13,8 @@ import { startServer } from "../server.ts";
 import { tuneHeap } from "../heap.ts";
 import { escapeControls } from "./terminal.ts";
 
-const graceMs = 10_000;
+/** A node waits up to 10 s to hand over its vote. Process managers should allow 15 s. */
+const graceMs = 14_000;
 
 /**
  * Starts a node and resolves once it has stopped by itself. On SIGTERM or SIGINT it closes the node and ends the process

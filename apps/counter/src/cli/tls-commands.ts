@@ -130,9 +130,11 @@ function addShowCommand(cli: Cli, tls: Command): void {
 
 /** Takes each name from its flag, or else from the configuration, which need not be complete. */
 function namesOf(flags: NameFlags): Pick<InitOptions, "cluster" | "nodes" | "hostsOf" | "clients"> {
-  const { members, cluster: configured } = loadRaw(flags.config);
+  const { members, peers, cluster: configured } = loadRaw(flags.config);
   const cluster = flags.cluster ?? configured;
-  const nodes = flags.nodes?.split(",") ?? (isObject(members) ? Object.keys(members) : undefined);
+  // Instances with random ids share one certificate for their clients.
+  const shared = peers === undefined ? undefined : ["server"];
+  const nodes = flags.nodes?.split(",") ?? (isObject(members) ? Object.keys(members) : shared);
   if (typeof cluster !== "string" || nodes === undefined) {
     const hint = "Add --config FILE, or --cluster NAME and --nodes n1,n2,n3.";
     throw new UsageError("The names of the cluster and its nodes are missing.", hint);

@@ -72,7 +72,9 @@ export function checkAccess(config: Config, problems: Problems): Access | undefi
     return access;
   }
   if (access === undefined) {
-    const addresses = [...Object.values({ ...members[id] }), ...Object.values(listen)];
+    // With a random id, the port for other nodes is on all interfaces, and has its own protection.
+    const ports = id === undefined ? [listen.http, listen.client] : Object.values(listen);
+    const addresses = [...Object.values({ ...members[id ?? ""] }), ...ports];
     const exposed = addresses.find((address) => address !== undefined && !isLoopback(address.host));
     const hint = `${create}, or set "access": "open" in a trusted network.`;
     if (exposed)

@@ -13,7 +13,7 @@ export async function checkCertificates({
   http,
 }: Config): Promise<readonly string[]> {
   const warnings: string[] = [];
-  const identity = certificateIdentity({ clusterName: cluster, nodeId: id });
+  const identity = id && certificateIdentity({ clusterName: cluster, nodeId: id });
   const sets = {
     "transport.tls": transport.type === "tcp" ? transport.tls : undefined,
     "client.tls": client.tls,
@@ -26,7 +26,7 @@ export async function checkCertificates({
       { name, files, ...(!isForPeers && { uses: ["serverAuth"] }) },
       {
         check: ({ identities }) => {
-          if (!isForPeers || identities.includes(identity)) return;
+          if (!isForPeers || identity === undefined || identities.includes(identity)) return;
           const message = `${name}.cert (${files.cert}) does not name ${identity}`;
           throw new QuorateError({
             code: "QUORATE_TLS_UNUSABLE",

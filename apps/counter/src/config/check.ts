@@ -5,8 +5,9 @@ import { formatHostPort, isWildcard, parseHostPort, parseHttpAddress } from "@qu
 import type { HostPort, HttpAddress } from "@quorate/server/http";
 import { checkAccess } from "./access.ts";
 import { checkFormUntil } from "./forming.ts";
-import { defaultsOf, nameHint, namePattern } from "./option.ts";
+import { defaultsOf, isObject, nameHint, namePattern } from "./option.ts";
 import { type Given, options } from "./options.ts";
+import { checkForm, checkPeers, defaultPeerListen } from "./peers.ts";
 import { didYouMean, Problems } from "./problems.ts";
 import { checkBounds, readGiven } from "./read.ts";
 import { checkTransport } from "./transport.ts";
@@ -26,6 +27,7 @@ export function checkConfig(
 ): CheckedConfig {
   const problems = new Problems();
   const raw = readGiven(unchecked, problems);
+  if (isObject(unchecked)) checkForm({ ...unchecked, ...raw }, problems);
   problems.throwIfAny(source);
   checkName("cluster", raw.cluster, problems);
   if (raw.data === "")
@@ -35,13 +37,16 @@ export function checkConfig(
   checkBounds(raw, problems);
   checkFormUntil(raw.formUntil, problems);
   const { tls, ...limits } = raw.client ?? {};
+  const listen = checkListen(raw, own, problems);
+  const { secret: _secret, secretFile: _file, advertise: _advertise, ...unchanged } = raw;
   const config: Config = {
     ...defaultsOf(options),
     snapshots: {},
     limits: {},
-    ...raw,
+    ...unchanged,
     members,
-    listen: checkListen(raw, own, problems),
+    peers: checkPeers(raw, listen, problems),
+    listen,
     transport: checkTransport(raw, members, problems),
     raft: checkRaft(raw.raft ?? {}, problems),
     http: checkHttp(raw.http ?? {}, problems),
@@ -49,10 +54,37 @@ export function checkConfig(
     storage: { ...defaultsOf(options.storage), ...raw.storage },
     log: { ...defaultsOf(options.log), ...raw.log },
   };
+  checkEphemeral(config, problems);
+  checkSize(raw, problems);
   problems.throwIfAny(source);
   const access = checkAccess(config, problems);
   problems.throwIfAny(source);
   return { config: { ...config, access }, warnings: problems.warnings };
+}
+
+function checkSize({ members, voters }: Given, problems: Problems): void {
+  const listed = Object.keys(members ?? {}).length;
+  if (members !== undefined && listed === 0) {
+    problems.add("members", "is empty", "List every node of the cluster, including this one.");
+  }
+  const size = voters ?? listed;
+  if (size % 2 !== 0) return;
+  const tolerated = size / 2 - 1;
+  const failures = `${tolerated} failure${tolerated === 1 ? "" : "s"}`;
+  problems.warnings.unshift(
+    `${size} nodes tolerate ${failures}, no more than ${size - 1} nodes would: prefer an odd number`,
+  );
+}
+
+function checkEphemeral({ ephemeral, raft }: Config, problems: Problems): void {
+  if (ephemeral !== true) return;
+  problems.warnings.push(
+    "ephemeral: a lock can have two holders if the nodes cannot find each other, " +
+      "and all data is lost with a majority of the nodes",
+  );
+  if (raft.checkQuorum) return;
+  const hint = "A leader without a majority must step down. Remove the key.";
+  problems.add("raft.checkQuorum", "cannot be false with ephemeral", hint);
 }
 
 function checkName(path: string, name: string, problems: Problems): void {
@@ -96,18 +128,8 @@ function checkMembers(
     } else owners.set(place ?? "", path);
     return address;
   };
-  const size = Object.keys(raw.members).length;
-  if (size === 0)
-    problems.add("members", "is empty", "List every node of the cluster, including this one.");
-  if (size % 2 === 0) {
-    const tolerated = size / 2 - 1;
-    const failures = `${tolerated} failure${tolerated === 1 ? "" : "s"}`;
-    problems.warnings.push(
-      `${size} nodes tolerate ${failures}, no more than ${size - 1} nodes would: prefer an odd number`,
-    );
-  }
   const members: Record<string, Member> = {};
-  for (const [id, given] of Object.entries(raw.members)) {
+  for (const [id, given] of Object.entries(raw.members ?? {})) {
     checkName(`members.${id}`, id, problems);
     const [peer, http, client] = (["peer", "http", "client"] as const).map((purpose) =>
       given[purpose] === undefined
@@ -132,10 +154,11 @@ function checkOwnMember(
   members: Config["members"],
   problems: Problems,
 ): Member | undefined {
+  if (raw.id === undefined) return undefined;
   const own = Object.hasOwn(members, raw.id) ? members[raw.id] : undefined;
   const size = Object.keys(members).length;
   if (own === undefined && size > 0) {
-    const ids = Object.keys(raw.members);
+    const ids = Object.keys(raw.members ?? {});
     const hint =
       `The members are ${ids.join(", ")}. ` +
       "To add this node to their running cluster, list it with its addresses too.";
@@ -172,7 +195,10 @@ function checkListen(raw: Given, own: Member | undefined, problems: Problems): C
   const [peer, http, client] = (["peer", "http", "client"] as const).map(
     (purpose): HostPort | undefined => {
       const text = raw.listen?.[purpose];
-      if (text === undefined) return own?.[purpose];
+      if (text === undefined) {
+        const isDerived = purpose === "peer" && raw.peers !== undefined;
+        return isDerived ? defaultPeerListen(raw, problems) : own?.[purpose];
+      }
       const address = parseHostPort(text, 0);
       if (address === undefined)
         problems.add(`listen.${purpose}`, `"${text}" is not an address`, addressHint);

@@ -44,24 +44,34 @@ export function override(file: Unchecked, env: Environment, flags: Unchecked): U
     : merged;
 }
 
-/** Replaces `{id}` in the names of files and directories, so that all nodes can share one configuration. */
-export function fillInId(config: Unchecked): Unchecked {
-  const files = listOptions().filter(
-    ({ option }) => option.argument === "file" || option.argument === "directory",
-  );
-  return files.reduce((filled, { path }) => {
+/**
+ * Replaces `{id}` in the names of files and directories, so that all nodes can share one
+ * configuration. Throws `QUORATE_CONFIG_INVALID` with `peers`, whose ids are stored in those files.
+ */
+export function fillInId(config: Unchecked, source: string): Unchecked {
+  const problems = new Problems();
+  let filled = config;
+  for (const { path, option } of listOptions()) {
     const name = valueAt(config, path);
-    return typeof name === "string"
-      ? withValue(filled, path, name.replaceAll("{id}", String(config["id"])))
-      : filled;
-  }, config);
+    const isPath = option.argument === "file" || option.argument === "directory";
+    if (!isPath || typeof name !== "string" || !name.includes("{id}")) continue;
+    if (config["peers"] !== undefined) {
+      const hint =
+        "Write the path itself. Instances on one machine need a flag or a variable each.";
+      problems.add(path.join("."), "contains {id}, but with peers the id is random", hint);
+    }
+    filled = withValue(filled, path, name.replaceAll("{id}", String(config["id"])));
+  }
+  problems.throwIfAny(source);
+  return filled;
 }
 
 /** Warns of variables that resemble an option. Other unknown ones may belong to another command, or to Kubernetes. */
 export function misspelledVariables(env: Environment): readonly string[] {
   const known = listOptions().flatMap(({ path }) => namesOf(path));
   return Object.keys(env).flatMap((variable) => {
-    if (!variable.startsWith("QUORATE_")) return [];
+    // The variable for --cert-file of the other commands resembles that for --secret-file.
+    if (!variable.startsWith("QUORATE_") || variable === variableOf("cert-file")) return [];
     const meant = nearest(variable.slice("QUORATE_".length).replaceAll("_", "-"), known);
     if (meant === undefined || variableOf(meant) === variable) return [];
     return [`the variable ${variable} is ignored; did you mean ${variableOf(meant)}?`];

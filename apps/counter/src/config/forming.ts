@@ -2,6 +2,7 @@
 
 import { formingPermission, type Permission } from "@quorate/node";
 import type { Problems } from "./problems.ts";
+import type { Config } from "./types.ts";
 
 const descriptions: Readonly<Record<Permission, string>> = {
   granted: "is in force: empty nodes may form a new cluster until then",
@@ -20,10 +21,14 @@ export function checkFormUntil(formUntil: string | undefined, problems: Problems
 }
 
 /** Returns whether empty nodes may form a cluster now, and a line about `formUntil` if set. */
-export function describeForming(formUntil: string | undefined): {
+export function describeForming({ formUntil, peers, ephemeral }: Partial<Config>): {
   readonly mayForm: boolean;
   readonly line: string;
 } {
+  if (formUntil === undefined && typeof peers?.names === "string" && ephemeral !== true) {
+    const line = "formUntil is not set: with a DNS name in peers, empty nodes form no cluster.\n";
+    return { mayForm: false, line };
+  }
   if (formUntil === undefined) return { mayForm: true, line: "" };
   const permission = formingPermission(formUntil, Date.now());
   const line = `formUntil ${formUntil} ${descriptions[permission]}.\n`;

@@ -44,7 +44,7 @@ function check(
 ): CheckedConfig {
   const hasVariables = Object.keys(override({}, env, {})).length > 0;
   const source = `${file ?? "command line"}${hasVariables ? " and QUORATE_… variables" : ""}`;
-  const checked = checkConfig(fillInId(raw), source);
+  const checked = checkConfig(fillInId(raw, source), source);
   return { ...checked, warnings: [...checked.warnings, ...misspelledVariables(env)] };
 }
 

@@ -27,6 +27,7 @@ import {
   whole,
   withDefault,
 } from "./option.ts";
+import { secretKind } from "./secret.ts";
 
 /** The addresses of one member. */
 export const memberOptions = {
@@ -44,6 +45,17 @@ const members: Kind<Members> = {
   accepts: (value): value is Members => isObject(value),
   argument: "id=peer,http[,client]",
   parse: parseMember,
+};
+
+const addressList = texts("address");
+
+/** A single name is looked up in DNS, which may return any number of instances. */
+const peers: Kind<string | readonly string[]> = {
+  expected: "a string or an array of strings",
+  schema: { anyOf: [{ type: "string" }, addressList.schema] },
+  accepts: (value) => typeof value === "string" || addressList.accepts(value),
+  argument: "name|address,address",
+  parse: (list) => (list.includes(",") ? list.split(",").map((name) => name.trim()) : list),
 };
 
 const hostNames: Kind<readonly string[]> = {
@@ -149,15 +161,23 @@ const nodeLimits = {
 
 export const options = {
   cluster: required(text("name"), "name of the cluster"),
-  id: required(
-    { ...text("id"), hint: "Select one of the members with --id ID or QUORATE_ID." },
-    "this node's id",
-  ),
-  data: required(text("directory"), "directory of this node's files"),
-  members: required(
+  id: optional(text("id"), "this node's id among the members"),
+  data: optional(text("directory"), "directory of this node's files"),
+  members: optional(
     members,
     "a member, such as n1=127.0.0.1:7101,127.0.0.1:8101,127.0.0.1:8201; repeat for each",
   ),
+  peers: optional(
+    peers,
+    "instead of id and members: a DNS name with a port, an SRV name, or a list of all instances",
+  ),
+  voters: optional(whole(1), "number of members that vote; the leader adds and removes the others"),
+  secret: optional(
+    secretKind,
+    "protects the traffic between the nodes; prefer QUORATE_SECRET, because ps shows flags",
+  ),
+  secretFile: optional(text("file"), "file with the secret, or with several during a rotation"),
+  ephemeral: optional(enabled, "keep all data in memory; A LOCK CAN THEN HAVE TWO HOLDERS"),
   formUntil: optional(
     text("time"),
     "empty nodes form a cluster only in the 24 hours before this time, such as 2027-01-15T12:00Z",
@@ -166,6 +186,14 @@ export const options = {
     peer: optional(text("address"), "address to listen on for other nodes"),
     http: optional(text("address"), "address to listen on for HTTP"),
     client: optional(text("address"), "address to listen on for the binary protocol"),
+  },
+  advertise: {
+    peer: optional(text("address"), "with peers: address for other nodes (default: detected)"),
+    http: optional(
+      text("address"),
+      "with peers: address for redirects; {host} is this node's host",
+    ),
+    client: optional(text("address"), "with peers: address for the binary protocol"),
   },
   transport: {
     type: required(choice("tcp", "nats"), "the way between the nodes"),

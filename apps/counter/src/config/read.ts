@@ -21,6 +21,7 @@ export function listOptions(
 /** Reports keys and types that are wrong. If there are none, the result is complete. */
 export function readGiven(raw: unknown, problems: Problems): Given {
   const given = readObject(options, raw, { path: "", problems });
+  if (given["members"] === undefined) return given as Given; // the table describes the type
   const members = Object.entries(given["members"] ?? {}).map(([id, member]) => [
     id,
     readObject(memberOptions, member, { path: `members.${id}`, problems }),

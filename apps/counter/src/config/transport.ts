@@ -3,6 +3,7 @@
 import { formatHostPort, isLoopback, parseHostPort } from "@quorate/server/http";
 import { type Given, natsOptions, tcpOptions } from "./options.ts";
 import { type Problems, seeExample } from "./problems.ts";
+import { checkSecret } from "./secret.ts";
 import type { Config } from "./types.ts";
 
 const brokerPattern =
@@ -10,7 +11,8 @@ const brokerPattern =
 const prefixPattern = /^[A-Za-z0-9_-]+(?:\.[A-Za-z0-9_-]+)*$/;
 const risk = "any device in that network can read and change the data";
 const protectionHint =
-  'Set "tls" in "transport" (quorate tls init makes certificates), or "insecure": true if any device in that network may read and change your data.';
+  'Set "secret" (openssl rand -base64 32), or "tls" in "transport" (quorate tls init makes ' +
+  'certificates), or "insecure": true if any device in that network may read and change your data.';
 
 export function checkTransport(
   raw: Given,
@@ -30,12 +32,10 @@ export function checkTransport(
   return isNats ? checkNats(raw, problems) : checkTcp(raw, members, problems);
 }
 
-function checkTcp(
-  { transport, listen }: Given,
-  members: Config["members"],
-  problems: Problems,
-): Config["transport"] {
+function checkTcp(raw: Given, members: Config["members"], problems: Problems): Config["transport"] {
+  const { transport, listen } = raw;
   const { insecure = false, tls } = transport ?? {};
+  const secrets = checkSecret(raw, problems);
   const peers = Object.entries(members).flatMap(([id, { peer }]) => {
     if (peer === undefined)
       problems.add(`members.${id}.peer`, "is missing, must be a string", seeExample);
@@ -49,7 +49,20 @@ function checkTcp(
       "Remove one of them.",
     );
   }
-  if (insecure || tls !== undefined) return { type: "tcp", insecure, tls };
+  if (secrets !== undefined && (insecure || tls !== undefined)) {
+    const other = insecure ? "transport.insecure" : "transport.tls";
+    problems.add("secret", `cannot be combined with ${other}`, "Remove one of them.");
+  } else if (raw.peers !== undefined && tls !== undefined) {
+    const hint = 'A certificate names its node, but peers draws random ids. Set "secret" instead.';
+    problems.add("transport.tls", "cannot be combined with peers", hint);
+  }
+  if (insecure || (tls ?? secrets) !== undefined) return { type: "tcp", insecure, tls, secrets };
+  const names = [raw.peers ?? []].flat();
+  const remote = names.find((name) => !isLoopback(parseHostPort(name, 1)?.host ?? name));
+  if (remote !== undefined) {
+    const hint = 'Set "secret" or QUORATE_SECRET. Create one with openssl rand -base64 32.';
+    problems.add("secret", `is missing, and plain TCP would send all data to ${remote}`, hint);
+  }
   const exposed = peers.find(({ host }) => !isLoopback(host));
   if (exposed !== undefined) {
     const message = `plain TCP would send unencrypted data to ${exposed.id} at ${formatHostPort(exposed)}`;
@@ -63,7 +76,13 @@ function checkTcp(
   return { type: "tcp", insecure, tls };
 }
 
-function checkNats({ transport }: Given, problems: Problems): Config["transport"] {
+function checkNats(raw: Given, problems: Problems): Config["transport"] {
+  const { transport } = raw;
+  for (const key of ["peers", "secret", "secretFile"] as const) {
+    if (raw[key] === undefined) continue;
+    const hint = "NATS needs named members, and the accounts of the broker protect it.";
+    problems.add(key, 'cannot be combined with the transport "nats"', hint);
+  }
   const { servers = [], subjectPrefix = natsOptions.subjectPrefix.default } = transport ?? {};
   if (servers.length === 0) {
     problems.add(

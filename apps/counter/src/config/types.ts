@@ -1,5 +1,6 @@
 // A node's configuration after all checks: its defaults are filled in and every address is split. options.ts declares the rest.
 
+import type { Advertised } from "@quorate/node";
 import type { HostPort, HttpAddress } from "@quorate/server/http";
 import type { Given } from "./options.ts";
 
@@ -23,12 +24,25 @@ type TransportConfig =
       readonly insecure: boolean;
       /** Paths of PEM files; undefined: plain TCP. */
       readonly tls: Group<"transport">["tls"];
+      /** The node presents the first secret, and accepts all. Never print them. */
+      readonly secrets?: readonly string[] | undefined;
     }
   | { readonly type: "nats"; readonly servers: readonly string[]; readonly subjectPrefix: string };
 
+/** The place of a node with a random id. */
+type Peers = {
+  readonly names: string | readonly string[];
+  /** Its address for other nodes; undefined if the node detects it. */
+  readonly address: string | undefined;
+  readonly advertise: Advertised;
+};
+
 /** Everything that `quorate start` needs to know. */
-export type Config = Required<Pick<Given, "cluster" | "id" | "data">> & {
+export type Config = Pick<Given, "cluster" | "id" | "data" | "voters" | "ephemeral"> & {
+  /** Present instead of `id` and `members`. */
+  readonly peers?: Peers | undefined;
   readonly formUntil?: string | undefined;
+  /** Empty with `peers`. */
   readonly members: Readonly<Record<string, Member>>;
   readonly listen: Omit<Member, "http"> & { readonly http: HostPort };
   readonly transport: TransportConfig;

@@ -42,7 +42,7 @@ function adaptersOn(data: string): ReturnType<typeof storesIn> {
   const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
   const { config } = checkConfig({ cluster: "demo", id: "n1", data, members }, "test");
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
-  return storesIn(config.storage.type, config.data);
+  return storesIn(config.storage.type, String(config.data));
 }
 
 async function append(storage: LogStorage, index: number): Promise<void> {

@@ -44,6 +44,7 @@ test("a job that a wrong clock has blocked is shown, and runs again after a rese
   await expect(runAhead("report", 0)).rejects.toMatchObject({ code: "QUORATE_JOB_BLOCKED" });
   expect(await quorate("jobs show report")).toMatch(/^latest .*\nblocked .*quorate jobs reset/s);
   expect(await quorate("jobs show report -o json")).toContain('"blockedForMs":');
+  expect(await quorate("jobs list")).toMatch(/^JOB .*\nreport +blocked +\S+Z +- +0\n$/);
   expect(await quorate("jobs reset report")).toBe("reset\n");
   expect(await runAhead("report", 1000)).toBe(true);
   expect(await quorate("jobs show report")).toMatch(/^latest +\S+Z\n$/);

@@ -74,15 +74,19 @@ test("the options of flock limit the waiting, and choose the exit code", async (
   expect(await quorate("lock -n held true")).toMatchObject({ exitCode: 5 });
   expect(await quorate("lock -xnE 0 held false")).toMatchObject({ exitCode: 0, stderr: "" });
   expect(await quorate("lock --nonblock -E 9 held true")).toMatchObject({ exitCode: 9 });
-  expect(await quorate("lock --timeout 0 held true")).toMatchObject({ exitCode: 5 });
-  expect(await quorate("lock -w 0.3 --ttl-ms 600000 held true")).toMatchObject({
+  expect(await quorate("lock --timeout 0 --timeout-ms 60000 held true")).toMatchObject({
+    exitCode: 5,
+  });
+  expect(await quorate("lock -w 0.3 --timeout-ms 60000 --ttl-ms 600000 held true")).toMatchObject({
     exitCode: 5,
     stderr: expect.stringContaining("still held after 300 ms"),
   });
+  expect((await quorate("locks list he")).stdout).toMatch(/^LOCK .*\nheld +\S+ +\d+ .* 0\n$/);
+  expect(JSON.parse((await quorate("locks list other -o json")).stdout).locks).toEqual([]);
   expect((await quorate("locks show held")).stdout).toMatch(/waiting +-\n$/);
   await quorate("locks release held");
   await holding;
-  expect(await quorate("lock -w 0 held true")).toMatchObject({ exitCode: 0 });
+  expect(await quorate("lock -w 0 --timeout-ms 60000 held true")).toMatchObject({ exitCode: 0 });
 });
 
 test("options end at the first word of the program", async () => {

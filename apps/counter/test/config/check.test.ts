@@ -168,7 +168,7 @@ const bad: readonly {
     path: ["memebers"],
     value: {},
     text: 'n1.json: unknown key "memebers"; did you mean "members"?',
-    hint: "Keys of a configuration: cluster, id, data, members, formUntil, listen, transport, access, client, http, storage, raft, snapshots, limits, log.",
+    hint: "Keys of a configuration: cluster, id, data, members, peers, voters, secret, secretFile, ephemeral, formUntil, listen, advertise, transport, access, client, http, storage, raft, snapshots, limits, log.",
   },
   { path: ["zzzzzz"], value: 1, text: 'n1.json: unknown key "zzzzzz"' },
   {
@@ -220,7 +220,7 @@ const bad: readonly {
     path: ["members", "n1", "peer"],
     value: "0.0.0.0:7101",
     text: 'n1.json: 2 mistakes\n  members.n1.peer: "0.0.0.0:7101" cannot be reached by the other nodes\n  transport: plain TCP would send unencrypted data to n1 at 0.0.0.0:7101',
-    hint: 'Advertise an address of the node itself; to listen on all interfaces, set "listen" instead. This machine\'s addresses: 192.0.2.7:7101, [2001:db8::7]:7101.\nSet "tls" in "transport" (quorate tls init makes certificates), or "insecure": true if any device in that network may read and change your data.',
+    hint: 'Advertise an address of the node itself; to listen on all interfaces, set "listen" instead. This machine\'s addresses: 192.0.2.7:7101, [2001:db8::7]:7101.\nSet "secret" (openssl rand -base64 32), or "tls" in "transport" (quorate tls init makes certificates), or "insecure": true if any device in that network may read and change your data.',
     code: "QUORATE_ADVERTISE_INVALID",
   },
   {
@@ -258,7 +258,7 @@ const bad: readonly {
     path: ["members", "n3", "peer"],
     value: "10.0.0.3:7101",
     text: "n1.json: transport: plain TCP would send unencrypted data to n3 at 10.0.0.3:7101",
-    hint: 'Set "tls" in "transport" (quorate tls init makes certificates), or "insecure": true if any device in that network may read and change your data.',
+    hint: 'Set "secret" (openssl rand -base64 32), or "tls" in "transport" (quorate tls init makes certificates), or "insecure": true if any device in that network may read and change your data.',
   },
   {
     path: ["transport"],

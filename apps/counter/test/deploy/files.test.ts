@@ -1,6 +1,7 @@
 // The files in deploy/: the commands of its README complete them, and the tool of each format accepts them.
 
 import { spawn } from "node:child_process";
+import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import {
   cpSync,
@@ -37,7 +38,10 @@ async function shell(folder: string, line: string): Promise<string> {
   process.chdir(join(copy, folder));
   try {
     if (!line.startsWith("quorate ")) return (await execute("sh", ["-c", line])).stdout;
-    const { exitCode, stdout, stderr } = await run(line.split(" ").slice(1), {});
+    const { exitCode, stdout, stderr } = await run(
+      line.replaceAll("'", "").split(" ").slice(1),
+      {},
+    );
     if (exitCode !== 0) throw new Error(`${line}: ${stderr}`);
     return stderr + stdout;
   } finally {
@@ -60,14 +64,25 @@ beforeAll(async () => {
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
 test.each([
-  ...["n1", "n2", "n3"].flatMap((id) =>
-    ["compose/config", "systemd"].map((folder) => ({ folder, id })),
-  ),
-  ...[0, 1, 2].map((n) => ({ folder: "kubernetes", id: `quorate-${n}` })),
-])("the configuration of $id in $folder is valid without a warning", async ({ folder, id }) => {
-  const output = await shell(folder, `quorate config check cluster.json --id ${id}`);
+  ...["n1", "n2", "n3"].map((id) => ({ folder: "systemd", flags: `--id ${id}`, node: id })),
+  // The manifests set these as variables.
+  { folder: "compose/config", flags: "--data d --advertise-http https://n1:8101" },
+  { folder: "kubernetes", flags: "--advertise-http https://quorate-0.members.quorate.svc:8101" },
+])("the configuration in $folder is valid with $flags, without a warning", async (given) => {
+  const { folder, flags, node } = { node: "any instance", ...given };
+  const output = await shell(folder, `quorate config check cluster.json ${flags}`);
   const forming = "formUntil 2000-01-01T00:00Z has passed: empty nodes form no cluster.\n";
-  expect(output).toBe(`The configuration is valid for ${id}.\n${forming}`);
+  expect(output).toBe(`The configuration is valid for ${node}.\n${forming}`);
+});
+
+test("the configuration without volumes is valid, and warns of its risks", async () => {
+  const output = await shell("ephemeral", "quorate config check cluster.json");
+  expect(output).toMatch(/two holders.*no TLS.*is valid for any instance/s);
+});
+
+test("the certificate for Kubernetes has the name of every pod", () => {
+  const certificate = new X509Certificate(read("kubernetes/tls/server.pem"));
+  expect(certificate.checkHost("quorate-7.members.quorate.svc")).toBeDefined();
 });
 
 test.each(["Dockerfile", "app/Dockerfile"])("the linter accepts %s", (file) => {
@@ -143,6 +158,9 @@ describe.each(installers.filter((path) => path !== undefined))(
         `apply --validate=strict --warnings-as-errors -f ${copy}/app/kubernetes.yaml`,
       );
       expect(ofApplication).toContain("statefulset.apps/seats created");
+      expect(
+        await kubectl(`apply --validate=strict --warnings-as-errors -k ${copy}/ephemeral`),
+      ).toContain("deployment.apps/quorate created");
     });
   },
 );

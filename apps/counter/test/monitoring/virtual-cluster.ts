@@ -8,6 +8,8 @@ import { encodeBody } from "@quorate/state/internal";
 import { type RunningService, type ServiceOptions, startService } from "../../src/service.ts";
 import { type Run, run } from "../cli/run.ts";
 
+type Options = Partial<Exclude<ServiceOptions, { ephemeral: true }>>;
+
 export const ids = ["n1", "n2", "n3"];
 export const epochMs = 1_800_000_000_000;
 
@@ -22,7 +24,7 @@ export class VirtualCluster implements AsyncDisposable {
   #seed = 1;
 
   /** Returns a cluster that n1 leads. */
-  static async start(options: Partial<ServiceOptions> = {}): Promise<VirtualCluster> {
+  static async start(options: Options = {}): Promise<VirtualCluster> {
     const cluster = new VirtualCluster();
     for (const id of ids) await cluster.startEmpty(id, options);
     await cluster.clock.run(1000);
@@ -30,7 +32,7 @@ export class VirtualCluster implements AsyncDisposable {
     return cluster;
   }
 
-  async startEmpty(id: string, options: Partial<ServiceOptions> = {}): Promise<void> {
+  async startEmpty(id: string, options: Options = {}): Promise<void> {
     await this.kill(id);
     const service = await startService({
       cluster: "test",

@@ -107,7 +107,7 @@ export class Site {
 
   /** Resolves when the node is ready. */
   async #start(words: readonly string[], checked: CheckedConfig): Promise<void> {
-    const { id } = checked.config;
+    const { id = "" } = checked.config;
     let isReady = false;
     const write = (text: string): void => {
       this.logs[id] = (this.logs[id] ?? "") + text;

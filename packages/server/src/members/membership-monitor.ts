@@ -108,7 +108,10 @@ export class MembershipMonitor {
     this.#parts.onNotice({ type, detail });
   }
 
-  #reviewLeader({ leaderId, isRemoved, isWaitingToBeAdded }: NodeStatus): void {
+  #reviewLeader(status: NodeStatus): void {
+    const { leaderId, isRemoved, isWaitingToBeAdded, desiredVoters } = status;
+    // With the option `voters`, the node warns by itself. A notice would repeat that warning.
+    if (desiredVoters !== undefined && status.warnings.some(isAboutLeader)) return;
     const { node, clock, onNotice } = this.#parts;
     if (leaderId !== undefined || isRemoved || isWaitingToBeAdded) {
       this.#leaderlessSinceMs = undefined;
@@ -161,4 +164,8 @@ function flagsFor({ peer, http, client }: MemberAddress): string {
 function isInLog({ id, configuration, configurationIndex }: NodeStatus): boolean {
   const isListed = configuration.voters.includes(id) || configuration.learners.includes(id);
   return isListed && configurationIndex > 0;
+}
+
+function isAboutLeader({ code }: { readonly code: string }): boolean {
+  return code === "QUORATE_NOT_FORMED" || code === "QUORATE_NO_LEADER";
 }

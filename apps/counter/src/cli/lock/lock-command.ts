@@ -3,7 +3,7 @@
 
 import { once } from "node:events";
 import { constants } from "node:os";
-import { QuorateError } from "@quorate/contracts";
+import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Lock, Locks } from "@quorate/locks";
 import { type Cli, UsageError } from "../cli.ts";
 import { checkBytes } from "./bytes.ts";
@@ -68,7 +68,7 @@ async function lockAndRun(cli: Cli, request: Request, signals: SignalCatcher): P
   try {
     cli.exitCode = await runLocked(cli.io, argv, { lock, ttlMs, signals });
   } finally {
-    // The session waits for the release, but not without a limit.
+    // A revoked lock passes on only after its release. The session waits for it, within a limit.
     void lock.release();
   }
 }
@@ -88,12 +88,10 @@ async function acquire(cli: Cli, locks: Locks, bounds: Bounds): Promise<Lock | u
   const leftMs = Math.ceil(deadlineMs - performance.now());
   if (lock !== undefined || leftMs <= 0) return lock;
   cli.io.stderr(`waiting for the lock "${name}"\n`);
-  if (leftMs === Infinity) return locks.acquire(name, { ttlMs, signal });
-  const timeout = AbortSignal.timeout(leftMs);
   try {
-    return await locks.acquire(name, { ttlMs, signal: AbortSignal.any([signal, timeout]) });
+    return await locks.acquire(name, { ttlMs, signal, waitMs: leftMs });
   } catch (error) {
-    if (!timeout.aborted) throw error;
+    if (codeOf(error) !== "QUORATE_WAIT_TIMEOUT") throw error;
     return undefined;
   }
 }
