@@ -51,7 +51,9 @@ export class NodeProcess {
       this.paused = false;
       const message = `${id} ended (${describeExit(status)}) before it was ready.\n${this.output}`;
       const hint = "Its last output is above.";
-      ready.reject(new QuorateError({ code: "QUORATE_DEMO_NODE_ENDED", message, hint, cause }));
+      ready.reject(
+        new QuorateError<string>({ code: "QUORATE_DEMO_NODE_ENDED", message, hint, cause }),
+      );
       exited.resolve(status);
     };
     const onLine = (line: string): void => {

@@ -25,7 +25,7 @@ export async function until<Value>(
     const value = await probe();
     if (value !== undefined) return value;
     if (performance.now() >= deadlineMs) {
-      throw new QuorateError({
+      throw new QuorateError<string>({
         code: "QUORATE_DEMO_TIMEOUT",
         message: `Waited ${withinMs} ms in vain for ${what}.`,
         hint: "The machine may be too busy for the election timeout; otherwise this is a defect.",

@@ -23,8 +23,7 @@ function permanent(title: string, hint: string, outcome: Outcome = "none"): Erro
   return { title, hint, outcome };
 }
 
-/** The descriptions of all error codes. */
-export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
+const descriptions = {
   // Arguments and options
   QUORATE_OPTIONS_INVALID: permanent("The options are not valid", "Use the values in the message."),
   QUORATE_ARGUMENT_INVALID: permanent(
@@ -474,3 +473,9 @@ export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = {
     "unknown",
   ),
 };
+
+/** The error codes of Quorate. */
+export type ErrorCode = keyof typeof descriptions;
+
+/** The descriptions of all error codes. */
+export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = descriptions;

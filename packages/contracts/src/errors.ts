@@ -1,15 +1,19 @@
 // The one error shape of all packages: a stable code, a message and a remedy. Recognise errors by `code`, never by
 // `instanceof`: two copies of a package may be installed side by side.
 
-import { errorCatalogue } from "./error-catalogue.ts";
+import { errorCatalogue, type ErrorCode } from "./error-catalogue.ts";
 
 /** Whether the operation that failed may have taken effect: `none` = it has not and never will. */
 export type Outcome = "none" | "unknown";
 
 /** The parts of a `QuorateError`. */
-export type ErrorFacts = {
-  /** Stable identifier, `QUORATE_…`. `errorCatalogue` describes those of all packages. */
-  readonly code: string;
+export type ErrorFacts<Code extends string = string> = {
+  /**
+   * Stable identifier. A code that begins with `QUORATE_` compiles only if `errorCatalogue` has it:
+   * with a mistyped code, a node would not recognise a full disk, for example. For the codes of
+   * another catalogue, write `new QuorateError<string>(…)`.
+   */
+  readonly code: Code extends `QUORATE_${string}` ? ErrorCode : Code;
   /** Describes the failure, with names and numbers. */
   readonly message: string;
   /** The remedy. Default: that of the catalogue. */
@@ -24,14 +28,14 @@ export type ErrorFacts = {
 };
 
 /** An expected failure with a code and a remedy. */
-export class QuorateError extends Error {
+export class QuorateError<Code extends string = string> extends Error {
   readonly code: string;
   readonly hint: string;
   readonly retryable: boolean;
   readonly outcome: Outcome;
   readonly details: Readonly<Record<string, unknown>>;
 
-  constructor(facts: ErrorFacts) {
+  constructor(facts: ErrorFacts<Code>) {
     super(facts.message, facts.cause === undefined ? undefined : { cause: facts.cause });
     this.name = "QuorateError";
     this.code = facts.code;

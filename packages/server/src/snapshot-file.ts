@@ -92,7 +92,7 @@ async function readHeader(
   } catch (cause) {
     if (codeOf(cause) !== "ENOENT") throw cause;
     const hint = "Use a file that quorate snapshot save has written.";
-    throw new QuorateError({
+    throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
       message: `${file}: there is no such file`,
       hint,

@@ -183,7 +183,7 @@ async function runCopy(command: string): Promise<void> {
   if (code === 0) return;
   const message = `the command of --copy ended with ${signal ?? code}`;
   const hint = "Correct it, and run this command again.";
-  throw new QuorateError({ code: "QUORATE_COPY_FAILED", message, hint });
+  throw new QuorateError<string>({ code: "QUORATE_COPY_FAILED", message, hint });
 }
 
 /** Resolves when all members have loaded the files of a step. Rejects with `QUORATE_MEMBER_BEHIND`. */

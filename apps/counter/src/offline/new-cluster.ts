@@ -144,7 +144,7 @@ async function refuseUsed(directory: string): Promise<void> {
   });
   if (names.length === 0) return;
   const hint = "Use a directory that does not exist yet: existing files are never overwritten.";
-  throw new QuorateError({
+  throw new QuorateError<string>({
     code: "QUORATE_CONFIG_INVALID",
     message: `${directory} is not empty, or not a directory`,
     hint,

@@ -45,7 +45,7 @@ export const counterRoutes: DeclareRoutes<{ counters: typeof counters }> = (http
     const value = await read.counters.get(name, exchange);
     if (value !== undefined) return exchange.answer({ name, value });
     const hint = "Check the name; a counter exists after its first increment.";
-    throw new QuorateError({
+    throw new QuorateError<string>({
       code: "QUORATE_NOT_FOUND",
       message: "There is no such counter.",
       hint,

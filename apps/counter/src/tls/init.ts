@@ -64,7 +64,7 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
   const wrong = [cluster, ...ids, ...names].find((name) => !namePattern.test(name));
   if (wrong !== undefined) {
     const message = `"${wrong}" is not a valid name.`;
-    throw new QuorateError({ code: "QUORATE_CONFIG_INVALID", message, hint: nameHint });
+    throw new QuorateError<string>({ code: "QUORATE_CONFIG_INVALID", message, hint: nameHint });
   }
   refuseSharedFiles(directory, ["ca", "ca-next", ...ids, ...names.map((name) => `client-${name}`)]);
   mkdirSync(directory, { recursive: true, mode: 0o700 });
@@ -105,7 +105,7 @@ function refuseSharedFiles(directory: string, names: readonly string[]): void {
   );
   if (shared === undefined) return;
   const message = `${shared} would be the file of two certificates or keys.`;
-  throw new QuorateError({
+  throw new QuorateError<string>({
     code: "QUORATE_CONFIG_INVALID",
     message,
     hint: "Rename the node or client.",

@@ -194,7 +194,10 @@ describe("warnings", () => {
   test("a refused handshake is reported, and not the missing permission", async () => {
     fleet.publish([1, 2]);
     const inner = fleet.transport(1);
-    const refusal = new QuorateError({ code: "QUORATE_TLS_FAILED", message: "another secret" });
+    const refusal = new QuorateError({
+      code: "QUORATE_CERTIFICATE_REFUSED",
+      message: "another secret",
+    });
     const discovery = {
       resolve: async () => [addressOf(2)],
       identify: () => Promise.reject(refusal),

@@ -96,7 +96,7 @@ function streamOf(parts: AsyncGenerator<Uint8Array, void>): ReadableStream<Uint8
 function throwNone({ node }: Service): never {
   const hint =
     "A node has no snapshot until it has applied an entry, or if it was started without a snapshot store.";
-  throw new QuorateError({
+  throw new QuorateError<string>({
     code: "QUORATE_NOT_FOUND",
     message: `${node.id} has no snapshot.`,
     hint,
