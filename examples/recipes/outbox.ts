@@ -28,7 +28,7 @@ const accounts = defineState({
 export const state = { accounts, locks: locks.state };
 type Node = StateNode<typeof state>;
 
-/** Sends e-mails whenever this instance has the lock, until the node stops. Every instance runs it. */
+/** Sends e-mails while this instance has the lock, until the node stops. Every instance runs it. */
 export async function runOutbox(node: Node, send: Send): Promise<void> {
   // The lock saves repetitions. The key makes the remaining ones harmless.
   for await (const { signal } of locks(node).lead("outbox", { ttlMs: 3000 })) {

@@ -34,7 +34,7 @@ export type OwnOptions = {
    * Required beyond loopback addresses. To rotate it, pass two: in an array, or with a comma.
    */
   readonly secret?: string | readonly (string | undefined)[] | undefined;
-  /** Where to listen: `host:port` or a port. Default: the port of `peers`, or this member's address. */
+  /** `host:port` or a port. Default: the port of `peers`, or the address in `members`. */
   readonly listen?: string | number | undefined;
   /** Where the others reach this instance, if its address is translated. */
   readonly address?: string | undefined;

@@ -40,7 +40,6 @@ const alone = {
   listen: undefined,
   address: undefined,
   formUntil: undefined,
-  transport: undefined,
 };
 
 function inCluster<S extends State>(options: StartOptions<S>) {

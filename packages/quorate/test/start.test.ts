@@ -66,7 +66,7 @@ test("a node alone accepts a log storage without a snapshot store", async () => 
   expect(await node.call.hits.add(1)).toBe(1);
 });
 
-test("without peers, the options of a cluster open no port, and only a secret causes a warning", async () => {
+test("without peers, the options of a cluster are ignored, and a secret is reported", async () => {
   const events: NodeEvent[] = [];
   const place = {
     peers: undefined,

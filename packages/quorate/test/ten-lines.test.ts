@@ -34,7 +34,7 @@ test("both READMEs begin with the same program of at most ten lines", () => {
   expect(program.split("\n").length).toBeLessThanOrEqual(10);
 });
 
-test("three new instances run each report once, and continue when the last runner is killed", async () => {
+test("three instances run each report once, and continue when one is killed", async () => {
   const { lines, launch } = newProject(program);
   const instances = (await threeInstances()).map(launch);
   await expect.poll(() => lines.filter((line) => line.endsWith("is ready"))).toHaveLength(3);
@@ -47,7 +47,7 @@ test("three new instances run each report once, and continue when the last runne
   expect(dueTimesIn(lines)).toEqual([...new Set(dueTimesIn(lines))]);
 });
 
-test("the program runs alone, and its data grows into a cluster that survives its loss", async () => {
+test("the program runs alone, and its data grows into a cluster that outlives it", async () => {
   const { folder, lines, launch } = newProject(program);
   const laptop = launch();
   await moreReports(lines, 1);

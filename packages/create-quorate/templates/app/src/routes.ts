@@ -1,4 +1,4 @@
-// The HTTP interface. Every instance answers every request, so any load balancer can stand in front.
+// The HTTP interface. Every instance answers every request, so any load balancer works.
 
 import type { IncomingMessage, RequestListener } from "node:http";
 import { isQuorateError, refusalOf, type StateNode } from "quorate";
