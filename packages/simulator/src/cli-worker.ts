@@ -1,15 +1,19 @@
 // A worker thread of `quorate-simulate`: runs each seed that it receives, and sends back its totals.
 
 import { parentPort, workerData } from "node:worker_threads";
+import { codeOf } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 import type { Build } from "./builds/build.ts";
 import { type CliTotals, emptyTotals } from "./cli-totals.ts";
-import { SimulationFailure } from "./failure.ts";
+import { simulateDeploys } from "./deploys/simulate-deploys.ts";
 import type { FaultChoice } from "./faults/fault-options.ts";
 import { simulate } from "./simulate.ts";
 import { registers } from "./workload/registers.ts";
 
 /** The options that all seeds have in common. */
 export type CliTask = {
+  /** True for `simulateDeploys`, which takes only the seed. */
+  readonly deploys: boolean;
   /** Default: 3, 5 and 7 in turn. */
   readonly nodes: number | undefined;
   readonly durationMs: number;
@@ -24,47 +28,56 @@ export type CliTask = {
 /** The totals of one seed, with the message of its failure if it has one. */
 export type SeedReport = CliTotals & { readonly failure?: string };
 
+type Run = Partial<CliTotals> & { readonly traceHash: string };
+
 parentPort?.on("message", (seed: number) => {
   void runSeed(seed, workerData as CliTask).then((report) => parentPort?.postMessage(report, []));
 });
 
-async function runSeed(
-  seed: number,
-  { rerunEvery, builds, nodes, ...task }: CliTask,
-): Promise<SeedReport> {
+async function runSeed(seed: number, task: CliTask): Promise<SeedReport> {
   const failed = (failure: string) => ({ seeds: 1, failures: 1, failedSeeds: [seed], failure });
+  const run = () => (task.deploys ? runDeploys(seed) : runRegisters(seed, task));
   try {
-    const options = {
-      ...task,
-      seed,
-      nodes: nodes ?? 3 + 2 * (seed % 3),
-      ...(await loadBuilds(builds)),
-      ...registers(),
-    };
-    const { simulatedMs, recoveryMs, operations, events, faults, reached, traceHash } =
-      await simulate(options);
-    const reruns = rerunEvery > 0 && seed % rerunEvery === 0 ? 1 : 0;
-    const isSame = reruns === 0 || (await simulate(options)).traceHash === traceHash;
-    const sums = {
-      simulatedMs,
-      operations: operations.ok,
-      events,
-      faults,
-      reached,
-      reruns,
-      maxRecoveryMs: recoveryMs,
-    };
+    const { traceHash, ...sums } = await run();
+    const reruns = task.rerunEvery > 0 && seed % task.rerunEvery === 0 ? 1 : 0;
+    const isSame = reruns === 0 || (await run()).traceHash === traceHash;
     return {
       ...emptyTotals,
       ...sums,
+      reruns,
       seeds: 1,
       ...(!isSame && failed(`seed ${seed} gave two different traces`)),
     };
   } catch (error) {
-    const failure =
-      error instanceof SimulationFailure ? error.message : `seed ${seed}: ${String(error)}`;
+    const isViolation = codeOf(error) === "QUORATE_SIMULATION_FAILED";
+    const failure = isViolation ? messageOf(error) : `seed ${seed}: ${String(error)}`;
     return { ...emptyTotals, ...failed(failure) };
   }
+}
+
+async function runRegisters(seed: number, task: CliTask): Promise<Run> {
+  const result = await simulate({
+    seed,
+    nodes: task.nodes ?? 3 + 2 * (seed % 3),
+    durationMs: task.durationMs,
+    thinkMs: task.thinkMs,
+    faults: task.faults,
+    ...(await loadBuilds(task.builds)),
+    ...registers(),
+  });
+  const { simulatedMs, recoveryMs, operations, events, faults, reached, traceHash } = result;
+  const counts = { operations: operations.ok, events, faults, reached };
+  return { ...counts, simulatedMs, maxRecoveryMs: recoveryMs, traceHash };
+}
+
+/** Each step counts as one fault. */
+async function runDeploys(seed: number): Promise<Run> {
+  const result = await simulateDeploys({ seed });
+  const { simulatedMs, longestPauseMs, acknowledgedWrites, events, traceHash } = result;
+  const faults: Record<string, number> = {};
+  for (const step of result.steps) faults[step] = (faults[step] ?? 0) + 1;
+  const counts = { operations: acknowledgedWrites, events, faults };
+  return { ...counts, simulatedMs, maxRecoveryMs: longestPauseMs, traceHash };
 }
 
 /** Returns the option `builds` of `simulate` from the module at a URL; nothing without one. */

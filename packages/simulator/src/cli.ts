@@ -35,12 +35,15 @@ Simulates clusters of registers under faults and checks every property.
   --goals N          fails unless every kind of fault and every rare situation came up N times (default 0), and lists them
   --script SCENARIO  runs one scenario, as a failure has printed it: a file, or a link to the playground
   --builds FILE      a module that exports \`builds\`: clusters roll from one to the next and back
+  --deploys          simulates deploys of instances with peers and voters, instead of registers
   -o, --output json  the summary as one line of JSON
   -h, --help         this text
 
 Exit code: 0 all held, 1 a property did not hold, 2 wrong usage.`;
 
 const PROGRESS_MS = 2_000;
+
+const onlyForRegisters = ["nodes", "duration-ms", "think-ms", "faults", "goals", "script", "builds"];
 
 const flags = {
   seeds: { type: "string", default: "1000" },
@@ -55,6 +58,7 @@ const flags = {
   goals: { type: "string", default: "0" },
   script: { type: "string" },
   builds: { type: "string" },
+  deploys: { type: "boolean", default: false },
   output: { type: "string", short: "o" },
   help: { type: "boolean", short: "h" },
 } as const;
@@ -125,13 +129,17 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
 /** Throws an error that ends with the usage. */
 function readOptions() {
   try {
-    const { values } = parseArgs({ options: flags });
+    const { values, tokens } = parseArgs({ options: flags, tokens: true });
+    const given = tokens.flatMap((token) => (token.kind === "option" ? [token.name] : []));
+    const misplaced = values.deploys && given.find((name) => onlyForRegisters.includes(name));
+    if (misplaced) throw new RangeError(`--${misplaced} cannot be combined with --deploys`);
     const whole = (flag: keyof typeof flags, min: number): number => {
       const value = Number(values[flag]);
       if (Number.isSafeInteger(value) && value >= min) return value;
       throw new RangeError(`--${flag} is ${values[flag]}: give a whole number from ${min}`);
     };
     const task: CliTask = {
+      deploys: values.deploys,
       nodes: values.nodes === undefined ? undefined : whole("nodes", 1),
       durationMs: whole("duration-ms", 0),
       thinkMs: whole("think-ms", 0),

@@ -10,6 +10,13 @@ export type {
 } from "./application/options.ts";
 export { type ApplicationResult, simulateApplication } from "./application/simulate-application.ts";
 export { type Build, presentBuild, type SimulatedNode } from "./builds/build.ts";
+export {
+  type DeployFailure,
+  type DeployOptions,
+  type DeployResult,
+  simulateDeploys,
+} from "./deploys/simulate-deploys.ts";
+export type { StepName as DeployStep } from "./deploys/steps.ts";
 export { simulate } from "./simulate.ts";
 export { SimulationFailure } from "./failure.ts";
 export { PLAYGROUND_URL, playgroundLink, readPlaygroundLink } from "./scenario.ts";

@@ -1,17 +1,18 @@
 // Runs in a process of its own: simulates clusters in which some packages are replaced by those of a folder, until a property
-// does not hold. Arguments: folder, names of the packages, workload, faults, first seed, number of seeds. Prints a line of JSON.
+// does not hold. Arguments: folder, names of the packages, workload, its options, first seed, number of seeds. Prints a line of JSON.
 import { readFileSync } from "node:fs";
 import { registerHooks } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as Simulator from "../../src/index.ts";
 import type { Finding } from "./hunt.ts";
+import type { Mutant } from "./mutants.ts";
 
 const [folder = "", packages = "", workload = "registers", chosen = "", ...range] =
   process.argv.slice(2);
 const [firstSeed = "1", seeds = "100"] = range;
 // Written by `hunt`.
-const faults = JSON.parse(chosen) as Simulator.FaultChoice;
+const { faults = "swarm", deploys } = JSON.parse(chosen) as Pick<Mutant, "faults" | "deploys">;
 const names = packages.split(",").filter((name) => name !== "");
 const copies = pathToFileURL(folder).href;
 
@@ -51,12 +52,16 @@ const simulator = names.includes("simulator")
   ? pathToFileURL(join(folder, "simulator/index.ts")).href
   : "../../src/index.ts";
 // The copy has the same types as the package itself.
-const { registers, simulate } = (await import(simulator)) as typeof Simulator;
+const { registers, simulate, simulateDeploys } = (await import(simulator)) as typeof Simulator;
 
 async function run(seed: number): Promise<void> {
   if (workload === "ledger") {
     const { simulateLedger } = await import("../ledger/simulate-ledger.ts");
     await simulateLedger(seed);
+    return;
+  }
+  if (workload === "deploys") {
+    await simulateDeploys({ ...deploys, seed });
     return;
   }
   const nodes = seed % 2 === 0 ? 3 : 5;

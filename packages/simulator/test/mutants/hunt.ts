@@ -39,8 +39,8 @@ async function huntAnything(mutant: Mutant, { firstSeed = 1, seeds }: Range): Pr
   const folder = mkdtempSync(join(tmpdir(), "quorate-mutant-"));
   try {
     const packages = writeMutant(mutant, folder);
-    const { workload = "registers", faults = "swarm" } = mutant;
-    const subject = [folder, packages.join(), workload, JSON.stringify(faults)];
+    const { workload = "registers", faults, deploys } = mutant;
+    const subject = [folder, packages.join(), workload, JSON.stringify({ faults, deploys })];
     const worker = "test/mutants/hunt-worker.ts";
     const { code, stdout, stderr } = await runProgram(
       worker,

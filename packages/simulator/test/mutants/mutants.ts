@@ -1,6 +1,6 @@
 // Mistakes that implementations of Raft have made, as edits of the sources. The simulator must find each of them. An edit that
 // no longer fits the source fails loudly: then the mistake must be written anew for the new source.
-import type { FaultOptions } from "../../src/index.ts";
+import type { DeployOptions, FaultOptions } from "../../src/index.ts";
 import { callMutants } from "./call-mutants.ts";
 import { identityMutants } from "./identity-mutants.ts";
 import { leaseMutants } from "./lease-mutants.ts";
@@ -25,8 +25,10 @@ export type Mutant = {
   readonly edits: readonly Edit[];
   /** Found within few enough seeds for every test run. */
   readonly isFast?: boolean;
-  /** The application of `test/ledger`, with its own faults; default: registers. */
-  readonly workload?: "ledger";
+  /** The application of `test/ledger` with its own faults, or deploys; default: registers. */
+  readonly workload?: "ledger" | "deploys";
+  /** Narrows the deploys that the seeds draw. */
+  readonly deploys?: Omit<DeployOptions, "seed">;
   /** Where the seeds' own choice of faults would take too long to come to it. */
   readonly faults?: Partial<FaultOptions>;
 };

@@ -1,0 +1,178 @@
+// One process of the application, from its start to its end: a real `startNode` with `peers`.
+
+import { codeOf } from "@quorate/contracts";
+import { type NodeEvent, startNode, type StateNode } from "@quorate/node";
+import { ProcessClock } from "../ports/clock.ts";
+import type { Disk } from "../ports/disk.ts";
+import { Process } from "../ports/process.ts";
+import { simulatedSnapshots, simulatedStorage } from "../ports/storage.ts";
+import type { SeededRandom } from "../world/random.ts";
+import type { Host } from "./address-network.ts";
+import type { Site } from "./site.ts";
+import { type DeployState, state } from "./writes.ts";
+
+/** The time between SIGTERM and SIGKILL that the guide asks for. */
+const GRACE_MS = 15_000;
+/** Between two writes of an instance. */
+const MAX_THINK_MS = 1500;
+
+export type InstanceOptions = {
+  readonly name: string;
+  readonly address: string;
+  readonly voters: number;
+  /** Undefined in an ephemeral cluster. */
+  readonly disk: Disk | undefined;
+};
+
+export class Instance {
+  readonly options: InstanceOptions;
+  /** `ready` means that `ready()` has resolved. The platform does not ask again. */
+  phase: "starting" | "ready" | "stopping" | "ended" = "starting";
+  node: StateNode<DeployState> | undefined;
+  /** The start of the latest write that was acknowledged to this instance. */
+  wroteAtMs: number = Number.NEGATIVE_INFINITY;
+  readonly #site: Site;
+  readonly #random: SeededRandom;
+  readonly #host: Host;
+  readonly #removeRecord: () => void;
+
+  constructor(site: Site, options: InstanceOptions) {
+    const { address } = options;
+    const process = new Process(site.world, { afterTurn: () => {}, delayMs: () => 0 });
+    this.options = options;
+    this.#site = site;
+    this.#random = site.random.fork();
+    this.#host = { address, process, lookUp: site.dns.resolver(address) };
+    this.#removeRecord = site.dns.add(address);
+    this.#note("start", `at ${address}, voters ${options.voters}`);
+    this.#run().catch((error: unknown) => {
+      if (this.isWanted) site.report("unexpected stop", `${options.name}: ${String(error)}`);
+    });
+  }
+
+  /** False after a SIGTERM or a crash. */
+  get isWanted(): boolean {
+    return this.phase === "starting" || this.phase === "ready";
+  }
+
+  /** Sends SIGTERM, and SIGKILL if the process has not ended in time. */
+  terminate(): void {
+    const { node } = this;
+    if (!this.isWanted) return;
+    if (node === undefined) return this.crash();
+    this.phase = "stopping";
+    this.#note("terminate", "");
+    this.#host.process.post(GRACE_MS, () => {
+      this.#site.report("bounded close", `${this.options.name} needs more than ${GRACE_MS} ms`);
+    });
+    node.close().then(
+      () => this.#end("exit", { isSilent: false }),
+      (error: unknown) => this.#site.report("bounded close", String(error)),
+    );
+  }
+
+  crash(): void {
+    this.#end("crash", { isSilent: this.#random.chance(0.5) });
+  }
+
+  describe(): string {
+    const { name, address } = this.options;
+    const head = `${name} at ${address} is ${this.phase}`;
+    if (this.node === undefined) return head;
+    const { id, clusterId, role, configuration } = this.node.raft.currentStatus();
+    const members = `voters ${configuration.voters.join()}; learners ${configuration.learners.join()}`;
+    return `${head}: ${id}, ${role} in ${clusterId}; ${members}\n  ${this.node.raft.explain()}`;
+  }
+
+  async #run(): Promise<void> {
+    const node = await this.#startNode();
+    this.node = node;
+    this.#note("id", node.id);
+    await node.ready();
+    if (this.phase !== "starting") return;
+    this.phase = "ready";
+    this.#note("ready", "");
+    const { process } = this.#host;
+    while (this.isWanted) {
+      await this.#write(node);
+      const thinkMs = this.#random.between(0, MAX_THINK_MS);
+      await new Promise<void>((resolve) => process.post(thinkMs, resolve));
+    }
+  }
+
+  #startNode(): Promise<StateNode<DeployState>> {
+    const site = this.#site;
+    const { voters, disk } = this.options;
+    const { process } = this.#host;
+    const originMs = this.#random.integer(1_000_000);
+    const common = {
+      cluster: "deploys",
+      peers: "app.internal:7100",
+      voters,
+      state,
+      transport: () => site.network.transport(this.#host),
+      clock: new ProcessClock(process, { originMs, rate: 1 }),
+      wallClock: () => site.wallTime(),
+      random: this.#random.fork().next,
+      onEvent: (event: NodeEvent) => this.#onEvent(event),
+      host: { timeLimit: <T>(run: () => T) => run() },
+    };
+    // New members then need snapshots.
+    const tuning = { everyEntries: 100, retainEntries: 20 };
+    if (disk === undefined) return startNode({ ...common, ephemeral: true, snapshots: tuning });
+    disk.open();
+    return startNode({
+      ...common,
+      formUntil: site.formUntil,
+      storage: simulatedStorage({ process, disk }),
+      snapshots: { ...tuning, store: simulatedSnapshots({ process, disk }) },
+    });
+  }
+
+  async #write(node: StateNode<DeployState>): Promise<void> {
+    const { world, writes } = this.#site;
+    const startMs = world.nowMs;
+    const onAcknowledged = writes.begin();
+    try {
+      const value = await node.call.counter.add(1);
+      if (this.phase === "ended") return;
+      this.wroteAtMs = startMs;
+      onAcknowledged({ clusterId: node.raft.clusterId, value });
+    } catch (error) {
+      this.#note("write", codeOf(error) ?? String(error));
+    }
+  }
+
+  #onEvent(event: NodeEvent): void {
+    if (this.phase === "ended") return;
+    if (event.type === "failed") {
+      this.#site.report("unexpected stop", `${this.options.name}: ${event.code}: ${event.detail}`);
+    } else if (event.type === "nodeWarning") {
+      this.#note("warning", `${event.code}: ${event.detail}`);
+    } else if (event.type === "roleChanged" && event.role === "leader") {
+      this.#note("leader", `${this.node?.id} in term ${event.term}`);
+    } else if (event.type === "configurationChanged" && this.#isLeader()) {
+      const { voters, learners, outgoing = [] } = event.configuration;
+      const lists = [`voters ${voters.join()}`, `outgoing ${outgoing.join()}`];
+      this.#note("members", [...lists, `learners ${learners.join()}`].join("; "));
+    }
+  }
+
+  #isLeader(): boolean {
+    return this.node?.raft.currentStatus().role === "leader";
+  }
+
+  #end(how: "exit" | "crash", silence: { readonly isSilent: boolean }): void {
+    if (this.phase === "ended") return;
+    this.phase = "ended";
+    this.#note(how, "");
+    this.#host.process.kill();
+    this.options.disk?.crash();
+    this.#site.network.leave(this.#host, silence);
+    this.#removeRecord();
+  }
+
+  #note(kind: string, detail: string): void {
+    this.#site.world.trace.note(kind, this.options.name, 0, detail);
+  }
+}

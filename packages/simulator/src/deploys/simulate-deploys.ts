@@ -1,0 +1,141 @@
+// `simulateDeploys`: a first start and a random sequence of deploys, of instances without names.
+
+import { invalidOption } from "../invalid-option.ts";
+import { SeededRandom } from "../world/random.ts";
+import { Site, type Violation } from "./site.ts";
+import { firstStart, type StepName, steps, untilAllWrite } from "./steps.ts";
+
+/** The options of `simulateDeploys`. The seed draws those that are missing. */
+export type DeployOptions = {
+  /** A safe integer. */
+  readonly seed: number;
+  /** True for instances without disks. */
+  readonly ephemeral?: boolean;
+  /** The steps from which three are drawn. Those that do not fit the cluster are left out. */
+  readonly steps?: readonly StepName[];
+};
+
+/** A run of deploys in which every property held. */
+export type DeployResult = {
+  readonly isEphemeral: boolean;
+  /** The steps after the first start. */
+  readonly steps: readonly StepName[];
+  readonly acknowledgedWrites: number;
+  /** More than 1 only without disks. */
+  readonly clusters: number;
+  /** The longest time without an acknowledged write. It includes the pauses of the callers. */
+  readonly longestPauseMs: number;
+  readonly simulatedMs: number;
+  readonly events: number;
+  /** Equal for equal runs. */
+  readonly traceHash: string;
+};
+
+/** The error of `simulateDeploys` for a violated property. */
+export type DeployFailure = Error &
+  Violation & { readonly code: "QUORATE_SIMULATION_FAILED"; readonly seed: number };
+
+const STEPS = 3;
+// `steps` has exactly these keys.
+const allSteps = Object.keys(steps) as readonly StepName[];
+
+/**
+ * Deploys instances with `peers` and `voters` under load, with stale and partial DNS answers,
+ * reused addresses and lost messages. Checks that only one cluster acknowledges writes, that no
+ * write is lost, that each step ends, and that the cluster has the wanted voters in the end.
+ *
+ * The same options give the same run. Rejects with a `DeployFailure` if a property is violated, and
+ * with `QUORATE_OPTIONS_INVALID` on invalid options.
+ */
+export async function simulateDeploys(options: DeployOptions): Promise<DeployResult> {
+  checkOptions(options);
+  const random = new SeededRandom(options.seed);
+  const drawsEphemeral = random.chance(1 / 3);
+  const site = new Site(random, { isEphemeral: options.ephemeral ?? drawsEphemeral });
+  const { world, writes } = site;
+  const done: StepName[] = [];
+  const deploying = deploy(site, { choices: options.steps ?? allSteps, done });
+  deploying.then(
+    () => world.stop(),
+    (error: unknown) => site.report("unexpected stop", String(error)),
+  );
+  await world.run(Number.POSITIVE_INFINITY);
+  if (site.violation !== undefined) throw failureOf(site, site.violation, options);
+  return {
+    isEphemeral: site.isEphemeral,
+    steps: done,
+    acknowledgedWrites: writes.acknowledged,
+    clusters: writes.clusters,
+    longestPauseMs: writes.longestPauseMs,
+    simulatedMs: world.nowMs,
+    events: world.events,
+    traceHash: world.trace.hash(),
+  };
+}
+
+async function deploy(
+  site: Site,
+  { choices, done }: { readonly choices: readonly StepName[]; readonly done: StepName[] },
+): Promise<void> {
+  const { random, network, dns, world } = site;
+  network.loss = random.pick([0, 0, 0.01, 0.05]);
+  const omission = random.pick([0, 0.02, 0.1]);
+  world.trace.note("faults", "", 0, { loss: network.loss, omission });
+  await whileDnsOmits(site, omission, firstStart);
+  if (random.chance(0.5)) site.expirePermission();
+  for (let count = 0; count < STEPS; count += 1) {
+    const possible = choices.filter((name) => steps[name].isPossible?.(site) ?? true);
+    if (possible.length === 0) break;
+    const name = random.pick(possible);
+    done.push(name);
+    world.trace.note("STEP", name, 0, "");
+    await whileDnsOmits(site, omission, steps[name].run);
+  }
+  network.loss = 0;
+  dns.omission = 0;
+  await untilAllWrite(site);
+  await site.until(`${site.voters} voters, and no other members`, () => hasWantedMembers(site));
+}
+
+/** Runs a step to its end. Answers that never stay the same prevent forming, so they end. */
+async function whileDnsOmits(site: Site, omission: number, run: (site: Site) => Promise<void>) {
+  site.dns.omission = omission;
+  const recovery = site.world.after(20_000, () => (site.dns.omission = 0));
+  await run(site);
+  await site.untilReady();
+  await site.untilExited();
+  recovery.isCancelled = true;
+}
+
+function hasWantedMembers(site: Site): boolean {
+  const ids = site.wanted.map(({ node }) => node?.id);
+  return site.wanted.every(({ node }) => {
+    const { voters = [], learners = [], outgoing } = node?.raft.currentStatus().configuration ?? {};
+    const areAllAlive = [...voters, ...learners].every((id) => ids.includes(id));
+    return outgoing === undefined && voters.length === site.voters && areAllAlive;
+  });
+}
+
+function failureOf(site: Site, violation: Violation, options: DeployOptions): DeployFailure {
+  const { seed } = options;
+  const kind = site.isEphemeral ? "without disks" : "with disks";
+  const paragraphs = [
+    `${violation.property} does not hold after ${site.world.nowMs.toFixed(3)} ms ` +
+      `(seed ${seed}, ${kind}): ${violation.finding}`,
+    ["The latest events:", ...site.world.trace.describeLatest()].join("\n"),
+    ["The instances:", ...site.running.map((instance) => instance.describe())].join("\n"),
+    `The same run again: await simulateDeploys(${JSON.stringify(options)})`,
+  ];
+  const facts = { ...violation, code: "QUORATE_SIMULATION_FAILED", seed } as const;
+  return Object.assign(new Error(paragraphs.join("\n\n")), facts);
+}
+
+function checkOptions(options: unknown): void {
+  const given: Readonly<Record<string, unknown>> = Object(options);
+  const { seed, ephemeral = false, steps: names = [] } = given;
+  if (!Number.isSafeInteger(seed)) throw invalidOption("seed is not a safe integer: give one");
+  if (typeof ephemeral !== "boolean") throw invalidOption("ephemeral is not true or false");
+  if (!Array.isArray(names) || names.some((name) => !allSteps.includes(name))) {
+    throw invalidOption(`steps is not a list of these names: ${allSteps.join(", ")}`);
+  }
+}

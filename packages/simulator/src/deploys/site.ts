@@ -1,0 +1,128 @@
+// The platform on which instances run: it has addresses, volumes, a DNS name and a network. It
+// knows nothing of Raft, and waits only for readiness probes and for the ends of processes.
+
+import { EPOCH_MS } from "../ports/clock.ts";
+import { Disk } from "../ports/disk.ts";
+import type { SeededRandom } from "../world/random.ts";
+import { World } from "../world/world.ts";
+import { AddressNetwork } from "./address-network.ts";
+import { Dns } from "./dns.ts";
+import { Instance } from "./instance.ts";
+import { Writes } from "./writes.ts";
+
+/** So few that a new instance often gets the address of an old one. */
+const ADDRESSES = 12;
+const HOUR_MS = 3_600_000;
+/** A deploy that waits longer for one step has stopped. */
+const PATIENCE_MS = 90_000;
+const POLL_MS = 20;
+
+export type Violation = { readonly property: string; readonly finding: string };
+
+export class Site {
+  readonly world: World = new World();
+  readonly random: SeededRandom;
+  readonly isEphemeral: boolean;
+  readonly dns: Dns;
+  readonly network: AddressNetwork;
+  readonly writes: Writes;
+  readonly formUntil: string = new Date(EPOCH_MS + 2 * HOUR_MS).toISOString();
+  /** The option of the instances that start from now on. */
+  voters = 3;
+  /** The first one. It ends the run. */
+  violation: Violation | undefined;
+  readonly #instances: Instance[] = [];
+  #wallAheadMs = 0;
+
+  constructor(random: SeededRandom, { isEphemeral }: { readonly isEphemeral: boolean }) {
+    this.random = random;
+    this.isEphemeral = isEphemeral;
+    this.dns = new Dns(this.world, random.fork());
+    this.network = new AddressNetwork(this.world, random.fork());
+    this.writes = new Writes(this.world, (property, finding) => this.report(property, finding));
+    this.world.settleAfterEveryEvent();
+  }
+
+  /** The instances whose processes exist, oldest first. */
+  get running(): readonly Instance[] {
+    return this.#instances.filter(({ phase }) => phase !== "ended");
+  }
+
+  /** The running instances that have not received SIGTERM. */
+  get wanted(): readonly Instance[] {
+    return this.#instances.filter(({ isWanted }) => isWanted);
+  }
+
+  /** True while empty instances may form a cluster. */
+  get mayForm(): boolean {
+    return this.isEphemeral || this.#wallAheadMs === 0;
+  }
+
+  wallTime(): number {
+    return EPOCH_MS + this.#wallAheadMs + this.world.nowMs;
+  }
+
+  /** Moves the calendar past `formUntil`. */
+  expirePermission(): void {
+    this.#wallAheadMs = 3 * HOUR_MS;
+  }
+
+  /** Starts an instance at a free address, with this volume or an empty one. */
+  start(volume?: Disk): Instance {
+    const disk = this.isEphemeral ? undefined : (volume ?? new Disk(this.world, this.random.fork()));
+    const name = `i${this.#instances.length + 1}`;
+    const address = this.#freeAddress();
+    const instance = new Instance(this, { name, address, voters: this.voters, disk });
+    this.#instances.push(instance);
+    return instance;
+  }
+
+  startMany(count: number): readonly Instance[] {
+    return Array.from({ length: count }, () => this.start());
+  }
+
+  /** Returns so many of the wanted instances, drawn at random. */
+  pick(count: number): readonly Instance[] {
+    const left = [...this.wanted];
+    return Array.from({ length: count }).flatMap(() =>
+      left.splice(this.random.integer(left.length), 1),
+    );
+  }
+
+  sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => this.world.after(ms, resolve));
+  }
+
+  /** Reports a lack of progress, and never resolves, unless the condition comes true in time. */
+  async until(goal: string, isReached: () => boolean): Promise<void> {
+    const deadlineMs = this.world.nowMs + PATIENCE_MS;
+    while (!isReached()) {
+      if (this.world.nowMs >= deadlineMs) {
+        this.report("progress", `not within ${PATIENCE_MS} ms: ${goal}`);
+      }
+      await this.sleep(POLL_MS);
+    }
+  }
+
+  untilReady(instances: readonly Instance[] = this.wanted): Promise<void> {
+    const goal = `${instances.map(({ options }) => options.name).join(", ")} ready`;
+    return this.until(goal, () => instances.every(({ phase }) => phase !== "starting"));
+  }
+
+  /** Waits for the end of all instances that have received SIGTERM. */
+  untilExited(): Promise<void> {
+    return this.until("exits", () => this.running.every(({ isWanted }) => isWanted));
+  }
+
+  report(property: string, finding: string): void {
+    this.violation ??= { property, finding };
+    this.world.stop();
+  }
+
+  #freeAddress(): string {
+    const used = new Set(this.running.map(({ options }) => options.address));
+    const count = Math.max(ADDRESSES, used.size + 1);
+    const all = Array.from({ length: count }, (_, at) => `10.0.0.${at + 1}:7100`);
+    return this.random.pick(all.filter((address) => !used.has(address)));
+  }
+}

@@ -1,0 +1,192 @@
+// What platforms and accidents do to a cluster. Each step keeps the limits that the guide to
+// deploying states, and no others.
+
+import type { Instance } from "./instance.ts";
+import type { Site } from "./site.ts";
+
+type Step = {
+  readonly run: (site: Site) => Promise<void>;
+  /** Default: always. */
+  readonly isPossible?: (site: Site) => boolean;
+};
+
+/** The steps that can follow the first start. */
+export type StepName =
+  | "surge"
+  | "stopFirst"
+  | "blueGreen"
+  | "changeVoters"
+  | "scaleOutAndIn"
+  | "crashes"
+  | "lateReturn"
+  | "restartAll"
+  | "partition"
+  | "killMajority";
+
+const hasSpareVoter = (site: Site): boolean => site.voters >= 3;
+
+export const steps: Readonly<Record<StepName, Step>> = {
+  surge: { run: surge },
+  stopFirst: { run: stopFirst, isPossible: hasSpareVoter },
+  blueGreen: { run: blueGreen },
+  changeVoters: { run: changeVoters },
+  scaleOutAndIn: { run: scaleOutAndIn },
+  crashes: { run: crashes, isPossible: hasSpareVoter },
+  lateReturn: { run: lateReturn, isPossible: (site) => hasSpareVoter(site) && !site.isEphemeral },
+  restartAll: { run: restartAll },
+  partition: { run: partition },
+  // With disks, this needs `recover`.
+  killMajority: { run: killMajority, isPossible: (site) => site.isEphemeral },
+};
+
+/** Starts enough instances for one cluster or for two. One of them may crash meanwhile. */
+export async function firstStart(site: Site): Promise<void> {
+  const { random } = site;
+  site.voters = random.pick([1, 3, 3, 3, 5]);
+  const spares = site.voters === 3 && random.chance(0.4) ? 3 + random.integer(3) : 0;
+  const maxGapMs = random.pick([0, 100, 1000]);
+  for (let count = 0; count < site.voters + spares; count += 1) {
+    site.start();
+    await site.sleep(random.between(0, maxGapMs));
+  }
+  if (hasSpareVoter(site) && random.chance(0.5)) {
+    await (random.chance(0.5) ? site.sleep(random.between(0, 10_000)) : untilElection(site));
+    await replaceCrashed(site);
+  }
+  await site.untilReady();
+  await stopSpares(site);
+}
+
+/** A crash within the few milliseconds of the first election is the hardest case. */
+async function untilElection(site: Site): Promise<void> {
+  const hasTerm = ({ node }: Instance): boolean => (node?.raft.currentStatus().term ?? 0) > 0;
+  const deadlineMs = site.world.nowMs + 15_000;
+  while (!site.wanted.some(hasTerm) && site.world.nowMs < deadlineMs) await site.sleep(2);
+}
+
+/** Starts each new instance before an old one stops. */
+async function surge(site: Site, old: readonly Instance[] = site.pick(site.wanted.length)) {
+  // Kubernetes does not wait for the end of a terminating pod.
+  const waitsForExit = site.random.chance(0.5);
+  for (const instance of old) {
+    await site.untilReady([site.start()]);
+    instance.terminate();
+    if (waitsForExit) await site.untilExited();
+  }
+}
+
+/** Stops each old instance before a new one starts, which may get its volume. */
+async function stopFirst(site: Site): Promise<void> {
+  const keepsVolumes = site.random.chance(0.5);
+  for (const instance of site.pick(site.wanted.length)) {
+    instance.terminate();
+    await site.untilExited();
+    await site.untilReady([site.start(keepsVolumes ? instance.options.disk : undefined)]);
+  }
+}
+
+async function blueGreen(site: Site): Promise<void> {
+  const blue = site.wanted;
+  await site.untilReady(site.startMany(blue.length));
+  for (const instance of blue) instance.terminate();
+}
+
+/** From 1 to 3, from 3 to 5 or 1, or from 5 to 3. `voters` is lowered before instances stop. */
+async function changeVoters(site: Site): Promise<void> {
+  const old = site.wanted;
+  site.voters = site.voters === 3 ? site.random.pick([5, 5, 1]) : 3;
+  await site.untilReady(site.startMany(Math.max(0, site.voters - old.length)));
+  await surge(site, old);
+  await site.untilExited();
+  await stopSpares(site);
+}
+
+async function scaleOutAndIn(site: Site): Promise<void> {
+  await site.untilReady(site.startMany(1 + site.random.integer(3)));
+  await stopSpares(site);
+}
+
+/** Each instance that crashes is replaced by an empty one. No probe delays the next crash. */
+async function crashes(site: Site): Promise<void> {
+  for (let count = 2 + site.random.integer(3); count > 0; count -= 1) {
+    await replaceCrashed(site);
+    await site.sleep(site.random.between(6000, 15_000));
+  }
+}
+
+/** A volume returns after all members that it knows have been replaced. */
+async function lateReturn(site: Site): Promise<void> {
+  const crashed = await replaceCrashed(site);
+  await site.untilReady();
+  await site.random.pick([surge, blueGreen])(site);
+  await site.untilExited();
+  await site.sleep(site.random.pick([0, 35_000]));
+  await site.untilReady([site.start(crashed?.options.disk)]);
+  await stopSpares(site);
+}
+
+/** All instances stop, and start with new addresses. One volume may be lost. */
+async function restartAll(site: Site): Promise<void> {
+  const { random } = site;
+  const old = site.pick(site.wanted.length);
+  const isOrderly = random.chance(0.5);
+  const lost = hasSpareVoter(site) && random.chance(0.5) ? old[0] : undefined;
+  site.writes.mayLoseCluster = site.isEphemeral;
+  for (const instance of old) {
+    if (isOrderly) instance.terminate();
+    else instance.crash();
+  }
+  await site.untilExited();
+  for (const instance of old) {
+    await site.sleep(random.between(0, 1000));
+    site.start(instance === lost ? undefined : instance.options.disk);
+  }
+}
+
+/** Enough new instances for a cluster start behind a partition, beside a minority of the old. */
+async function partition(site: Site): Promise<void> {
+  const { random, network, dns } = site;
+  const minority = site.pick(hasSpareVoter(site) ? random.integer(2) : 0);
+  const cutOff = [...minority, ...site.startMany(site.voters)];
+  network.cutOff(cutOff.map(({ options }) => options.address));
+  // While forming is allowed, instances that DNS separates too form a second cluster.
+  if (!site.mayForm && random.chance(0.5)) {
+    dns.hides = (asker, address) => network.isCut(asker, address);
+  }
+  await site.sleep(random.between(10_000, 35_000));
+  dns.hides = () => false;
+  network.cutOff([]);
+  await site.untilReady();
+  await untilAllWrite(site);
+  await stopSpares(site);
+}
+
+async function killMajority(site: Site): Promise<void> {
+  const count = Math.floor(site.voters / 2) + 1;
+  site.writes.mayLoseCluster = true;
+  for (const instance of site.pick(count)) instance.crash();
+  await site.sleep(site.random.between(0, 3000));
+  site.startMany(count);
+  await untilAllWrite(site);
+}
+
+/** Waits until each instance has made a new write. */
+export function untilAllWrite(site: Site): Promise<void> {
+  const sinceMs = site.world.nowMs;
+  const haveWritten = () => site.wanted.every(({ wroteAtMs }) => wroteAtMs >= sinceMs);
+  return site.until("a write of each instance", haveWritten);
+}
+
+async function replaceCrashed(site: Site): Promise<Instance | undefined> {
+  const [instance] = site.pick(1);
+  instance?.crash();
+  await site.sleep(site.random.between(0, 1000));
+  site.start();
+  return instance;
+}
+
+/** Scales in to `voters` instances at once. The platform does not know which ones vote. */
+async function stopSpares(site: Site): Promise<void> {
+  for (const instance of site.pick(site.wanted.length - site.voters)) instance.terminate();
+  await site.untilExited();
+}
