@@ -30,11 +30,14 @@ const WRONG_DISK_MS = 1000;
 const NO_LEADER_MS = 5000;
 /** With `peers`, the members need a moment to find a new instance at an address of their lists. */
 const SHORT_LIST_MS = 3000;
+const MAX_REMEMBERED = 64;
 
 /** The problems of one node. */
 export class Problems {
   readonly #parts: Parts;
   #warnings: readonly MemberWarning[] = [];
+  /** A report is remembered for as long as any warning has its code. */
+  #reported: readonly MemberWarning[] = [];
   #outvotedSinceMs: number | undefined;
   #shortListSinceMs: number | undefined;
 
@@ -110,11 +113,14 @@ export class Problems {
     return ofOwnCluster.length > 0 || instances.gap !== undefined ? [] : instances.ids;
   }
 
+  /** While messages get lost, the text of one problem changes back and forth. */
   #report(warnings: readonly MemberWarning[]): void {
-    const known = new Set(this.#warnings.map(({ detail }) => detail));
+    const codes = new Set(warnings.map(({ code }) => code));
+    const remembered = this.#reported.filter(({ code }) => codes.has(code));
+    const known = new Set([...this.#warnings, ...remembered].map(({ detail }) => detail));
+    const news = warnings.filter(({ detail }) => !known.has(detail));
     this.#warnings = warnings;
-    for (const warning of warnings) {
-      if (!known.has(warning.detail)) this.#parts.loop.publish({ type: "nodeWarning", ...warning });
-    }
+    this.#reported = [...remembered, ...news].slice(-MAX_REMEMBERED);
+    for (const warning of news) this.#parts.loop.publish({ type: "nodeWarning", ...warning });
   }
 }

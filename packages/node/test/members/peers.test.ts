@@ -191,6 +191,17 @@ describe("warnings", () => {
     expect(reported(one)).toEqual([expect.stringContaining(`${NAME} does not resolve`)]);
   });
 
+  test("a voter that answers only now and then causes no repeated warning", async () => {
+    const [one, two, three] = await fleet.form();
+    await fleet.crash([three]);
+    fleet.isLost = ({ type, from }) => {
+      const isMuted = from === two.id && fleet.clock.now() % 10_000 < 5000;
+      return type !== "hello" || isMuted;
+    };
+    await fleet.run(45_000);
+    expect(reported(one)).toEqual([...new Set(reported(one))]);
+  });
+
   test("a refused handshake is reported, and not the missing permission", async () => {
     fleet.publish([1, 2]);
     const inner = fleet.transport(1);
