@@ -38,20 +38,22 @@ export function clusterView(
   const minIndex = Math.max(configurationIndex, lastIndex - raft.options.limits.maxPromotionLag);
   const viewOf = (peer: PeerStatus): MemberView => {
     const hello = contactOf(observer, peer.id)?.hello;
-    const responds = peer.silentMs < contactTimeoutMs && peer.lastContactMs <= nowMs - checkedAtMs;
+    const isChecked = peer.lastContactMs <= nowMs - checkedAtMs;
+    const responds = peer.matchIndex > 0 && peer.silentMs < contactTimeoutMs;
     return {
       id: peer.id,
       isVoter: configuration.voters.includes(peer.id),
       voters: hello?.voters,
       leaving: hello?.leaving,
       silentMs: peer.silentMs,
-      isCaughtUp: responds && peer.matchIndex >= minIndex,
+      responds,
+      isCaughtUp: responds && isChecked && peer.matchIndex >= minIndex,
     };
   };
   const byLog = status.peers.toSorted((one, other) => other.matchIndex - one.matchIndex);
   const isVoter = configuration.voters.includes(id);
   return {
-    leader: { id, isVoter, voters, leaving, silentMs: 0, isCaughtUp: true },
+    leader: { id, isVoter, voters, leaving, silentMs: 0, responds: true, isCaughtUp: true },
     followers: byLog.map(viewOf),
     joiners: joinersOf(observer, nowMs),
     contactTimeoutMs,

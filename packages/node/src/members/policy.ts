@@ -14,6 +14,8 @@ export type MemberView = {
   readonly leaving: Leaving | undefined;
   /** For how long a response has been missing. The pauses of an idle leader do not count. */
   readonly silentMs: number;
+  /** True if it has responded to this leader, and has not missed a response since. */
+  readonly responds: boolean;
   /** True if it responds now, has the latest configuration, and lacks few entries. */
   readonly isCaughtUp: boolean;
 };
@@ -92,12 +94,13 @@ export function isNeeded(member: MemberView, view: ClusterView): boolean {
   return hasSuccessor || 2 * remaining.length <= voters.length;
 }
 
-/** True if all voters respond and none leaves. Only then may a deploy stop its next instance. */
+/**
+ * True if all voters respond and none leaves. Only then may a deploy stop its next instance. A
+ * voter that has been silent for less than 2 s may be dead too, so it does not count.
+ */
 export function areVotersWell(view: ClusterView): boolean {
   const voters = membersOf(view).filter(({ isVoter }) => isVoter);
-  return voters.every(
-    ({ leaving, silentMs }) => leaving === undefined && silentMs < view.contactTimeoutMs,
-  );
+  return voters.every(({ leaving, responds }) => leaving === undefined && responds);
 }
 
 /** True if the next learner that catches up gets a vote. */
