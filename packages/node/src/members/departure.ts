@@ -18,6 +18,8 @@ import { isNeeded } from "./policy.ts";
 
 /** An election may need this node's vote. After so many timeouts, no majority is left to elect. */
 const TIMEOUTS_WITHOUT_LEADER = 3;
+/** A leader that is needed, and whose offers have all failed, repeats them after this time. */
+const REPEAT_OFFERS_MS = 1000;
 
 /** The departure of one node. */
 export class Departure {
@@ -29,6 +31,7 @@ export class Departure {
   #ledUntilIndex: number | undefined;
   /** Each failed transfer pauses the writes, so each voter gets one offer in a term. */
   readonly #offeredInTerm = new Map<NodeId, number>();
+  #offeredAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(observer: Observer, peers: PeerBook) {
     this.#observer = observer;
@@ -95,11 +98,17 @@ export class Departure {
       return true;
     }
     if (candidates.length === 0) {
-      return voters !== undefined && isNeeded(view.leader, view);
+      const mustStay = voters !== undefined && isNeeded(view.leader, view);
+      // Otherwise one lost message would end a cluster that has no majority without this node.
+      if (mustStay && nowMs - this.#offeredAtMs >= REPEAT_OFFERS_MS) {
+        this.#offeredInTerm.clear();
+      }
+      return mustStay;
     }
     const successor = candidates.find(({ isCaughtUp }) => isCaughtUp);
     if (successor !== undefined) {
       this.#offeredInTerm.set(successor.id, term);
+      this.#offeredAtMs = nowMs;
       raft.transferLeadership(successor.id, nowMs);
     }
     return true;

@@ -229,6 +229,19 @@ describe("close", () => {
     expect(await site.hitsAt(b)).toBe(1);
   });
 
+  test("a leader that is needed repeats a transfer that has failed", async () => {
+    const a = await site.start("a", { ...automatic, voters: 1, members: listOf("a") });
+    await site.settle(a.call.counters.add(hit));
+    await site.run(1000);
+    await join("b", 1);
+    site.tamper = (sent) => (sent.type === "timeoutNow" ? undefined : sent);
+    const closing = a.close(graceful);
+    await site.run(1000);
+    site.tamper = (sent) => sent;
+    expect(await durationOf(closing)).toBeLessThan(2000);
+    expect(members()).toBe("b/");
+  });
+
   test("a voter waits for a learner that still catches up", async () => {
     const [, , c] = await form();
     site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
@@ -328,6 +341,15 @@ describe("ready", () => {
     site.tamper = (sent) => sent;
     await site.settle(e.ready());
     expect(members()).toBe("abd/ce");
+  });
+
+  test("a learner is not ready while a voter has not answered the new leader yet", async () => {
+    const [a] = await form();
+    const d = await join("d");
+    await a.close();
+    const again = await site.restart(d, { ...automatic, members: listOf("abcd") });
+    await site.settle(again.ready());
+    expect(members()).toBe("bcd/a");
   });
 
   test("a new node is ready only when it has taken the vote of a missing voter", async () => {
