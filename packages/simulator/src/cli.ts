@@ -43,7 +43,15 @@ Exit code: 0 all held, 1 a property did not hold, 2 wrong usage.`;
 
 const PROGRESS_MS = 2_000;
 
-const onlyForRegisters = ["nodes", "duration-ms", "think-ms", "faults", "goals", "script", "builds"];
+const onlyForRegisters = [
+  "nodes",
+  "duration-ms",
+  "think-ms",
+  "faults",
+  "goals",
+  "script",
+  "builds",
+];
 
 const flags = {
   seeds: { type: "string", default: "1000" },

@@ -136,7 +136,8 @@ export class AddressNetwork {
       links.set(peer, link);
       const isLate = target === undefined && isSilent;
       process.post(isLate ? CONNECT_TIMEOUT_MS : MAX_DELAY_MS, () => {
-        const isCurrent = links.get(peer) === link && this.#reach(listener, listener.address) === listener;
+        const isCurrent =
+          links.get(peer) === link && this.#reach(listener, listener.address) === listener;
         if (isCurrent) receiver.onEvent(eventOf(peer, { before, link, found }));
       });
     }

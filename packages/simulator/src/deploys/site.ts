@@ -69,7 +69,9 @@ export class Site {
 
   /** Starts an instance at a free address, with this volume or an empty one. */
   start(volume?: Disk): Instance {
-    const disk = this.isEphemeral ? undefined : (volume ?? new Disk(this.world, this.random.fork()));
+    const disk = this.isEphemeral
+      ? undefined
+      : (volume ?? new Disk(this.world, this.random.fork()));
     const name = `i${this.#instances.length + 1}`;
     const address = this.#freeAddress();
     const instance = new Instance(this, { name, address, voters: this.voters, disk });

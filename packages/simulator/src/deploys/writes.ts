@@ -1,7 +1,13 @@
 // The load of the instances, and the check of its answers. Each write adds 1 to one counter. So a
 // lost write shows as a value that is not larger than one that was acknowledged before.
 
-import { defineState, type Definition, type Table, table, type WritableTables } from "@quorate/state";
+import {
+  defineState,
+  type Definition,
+  type Table,
+  table,
+  type WritableTables,
+} from "@quorate/state";
 import type { World } from "../world/world.ts";
 
 type Tables = { readonly values: Table<number> };
