@@ -12,7 +12,6 @@ import {
 } from "@quorate/contracts";
 import type { Process } from "../ports/process.ts";
 import type { SeededRandom } from "../world/random.ts";
-import type { World } from "../world/world.ts";
 
 const MIN_DELAY_MS = 0.2;
 const MAX_DELAY_MS = 3;
@@ -40,14 +39,12 @@ type Link = { readonly address: string | undefined; readonly target: Listener | 
 export class AddressNetwork {
   /** The probability that a message is lost. */
   loss = 0;
-  readonly #world: World;
   readonly #random: SeededRandom;
   readonly #listeners = new Map<string, Listener>();
   /** The addresses on the far side of a partition. */
   #cutOff: ReadonlySet<string> = new Set();
 
-  constructor(world: World, random: SeededRandom) {
-    this.#world = world;
+  constructor(random: SeededRandom) {
     this.#random = random;
   }
 

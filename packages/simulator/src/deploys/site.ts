@@ -38,7 +38,7 @@ export class Site {
     this.random = random;
     this.isEphemeral = isEphemeral;
     this.dns = new Dns(this.world, random.fork());
-    this.network = new AddressNetwork(this.world, random.fork());
+    this.network = new AddressNetwork(random.fork());
     this.writes = new Writes(this.world, (property, finding) => this.report(property, finding));
     this.world.settleAfterEveryEvent();
   }
