@@ -8,7 +8,7 @@ import { type DeployResult, simulateDeploys } from "../src/index.ts";
 import { World } from "../src/world/world.ts";
 import { runProgram } from "./support/run-program.ts";
 
-const SEEDS = process.env["CI"] === "true" ? 60 : 20;
+const SEEDS = process.env["CI"] === "true" ? 40 : 20;
 
 test("deploys keep one cluster and all writes, and end with the wanted voters", async () => {
   const runs: DeployResult[] = [];

@@ -11,6 +11,8 @@ export type DeployOptions = {
   readonly seed: number;
   /** True for instances without disks. */
   readonly ephemeral?: boolean;
+  /** The option `voters` at the first start. */
+  readonly voters?: 1 | 3 | 5;
   /** The steps from which three are drawn. Those that do not fit the cluster are left out. */
   readonly steps?: readonly StepName[];
 };
@@ -52,6 +54,8 @@ export async function simulateDeploys(options: DeployOptions): Promise<DeployRes
   const random = new SeededRandom(options.seed);
   const drawsEphemeral = random.chance(1 / 3);
   const site = new Site(random, { isEphemeral: options.ephemeral ?? drawsEphemeral });
+  const drawnVoters = random.pick([1, 3, 3, 3, 5]);
+  site.voters = options.voters ?? drawnVoters;
   const { world, writes } = site;
   const done: StepName[] = [];
   const deploying = deploy(site, { choices: options.steps ?? allSteps, done });
@@ -132,9 +136,10 @@ function failureOf(site: Site, violation: Violation, options: DeployOptions): De
 
 function checkOptions(options: unknown): void {
   const given: Readonly<Record<string, unknown>> = Object(options);
-  const { seed, ephemeral = false, steps: names = [] } = given;
+  const { seed, ephemeral = false, voters = 3, steps: names = [] } = given;
   if (!Number.isSafeInteger(seed)) throw invalidOption("seed is not a safe integer: give one");
   if (typeof ephemeral !== "boolean") throw invalidOption("ephemeral is not true or false");
+  if (voters !== 1 && voters !== 3 && voters !== 5) throw invalidOption("voters is not 1, 3 or 5");
   if (!Array.isArray(names) || names.some((name) => !allSteps.includes(name))) {
     throw invalidOption(`steps is not a list of these names: ${allSteps.join(", ")}`);
   }

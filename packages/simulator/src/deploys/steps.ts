@@ -42,7 +42,6 @@ export const steps: Readonly<Record<StepName, Step>> = {
 /** Starts enough instances for one cluster or for two. One of them may crash meanwhile. */
 export async function firstStart(site: Site): Promise<void> {
   const { random } = site;
-  site.voters = random.pick([1, 3, 3, 3, 5]);
   const spares = site.voters < 5 && random.chance(0.4) ? site.voters + random.integer(3) : 0;
   const maxGapMs = random.pick([0, 100, 1000]);
   for (let count = 0; count < site.voters + spares; count += 1) {

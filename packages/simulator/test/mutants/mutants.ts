@@ -2,6 +2,7 @@
 // no longer fits the source fails loudly: then the mistake must be written anew for the new source.
 import type { DeployOptions, FaultOptions } from "../../src/index.ts";
 import { callMutants } from "./call-mutants.ts";
+import { deployMutants } from "./deploy-mutants.ts";
 import { identityMutants } from "./identity-mutants.ts";
 import { leaseMutants } from "./lease-mutants.ts";
 import { membershipMutants } from "./membership-mutants.ts";
@@ -328,6 +329,7 @@ export const mutants: readonly Mutant[] = [
   ...leaseMutants,
   ...timingMutants,
   ...identityMutants,
+  ...deployMutants,
   ...membershipMutants,
   ...stateMutants,
   ...callMutants,

@@ -1,0 +1,90 @@
+// Mistakes in the rules by which instances without names form a cluster, join it and leave it.
+import type { Edit, Mutant } from "./mutants.ts";
+
+function inNode(file: string, find: string, replace: string): Edit {
+  return { package: "node", file, find, replace };
+}
+
+const inPolicy = (find: string, replace: string) => inNode("members/policy.ts", find, replace);
+
+const mistakes: readonly Mutant[] = [
+  {
+    name: "forms a cluster although some addresses do not answer",
+    edits: [inNode("members/survey.ts", "gap: this.#gap(),", "gap: undefined,")],
+    deploys: { steps: ["partition"], voters: 3, ephemeral: true },
+  },
+  {
+    name: "forms a cluster on the first answer of DNS",
+    edits: [inNode("members/founders.ts", "STABLE_DNS_MS = 5000", "STABLE_DNS_MS = 0")],
+    deploys: { steps: [], voters: 1 },
+  },
+  {
+    name: "keeps the founders of an interrupted first start for ever",
+    edits: [inNode("members/founders.ts", "FIRST_START_MS = 20_000", "FIRST_START_MS = 1e12")],
+    deploys: { steps: [], voters: 3, ephemeral: false },
+  },
+  {
+    name: "keeps the data of a lost ephemeral cluster",
+    edits: [inNode("ephemeral/lives.ts", "LEADERLESS_MS = 20_000", "LEADERLESS_MS = 1e9")],
+    deploys: { steps: ["killMajority"], voters: 3, ephemeral: true },
+  },
+  {
+    name: "takes the addresses of members only from the log",
+    edits: [
+      inNode(
+        "members/route.ts",
+        "    this.#known.set(source, address);\n",
+        '    this.#known.set(source, address);\n    if (source === "logged") this.#address = address;\n',
+      ),
+      inNode(
+        "members/route.ts",
+        "    this.#tried.add(this.#address);\n",
+        '    if (this.#known.get("logged") !== undefined) return;\n',
+      ),
+    ],
+    deploys: { steps: ["restartAll"], voters: 3, ephemeral: false },
+  },
+  {
+    name: "adds only empty nodes as learners",
+    edits: [
+      inNode(
+        "members/cluster-view.ts",
+        "!members.includes(nodeId) &&",
+        '!members.includes(nodeId) && hello.stage !== "member" &&',
+      ),
+    ],
+    deploys: { steps: ["lateReturn"], voters: 3, ephemeral: false },
+  },
+  {
+    name: "waits 30 s before it replaces a silent voter",
+    edits: [inPolicy("VOTER_SILENCE_MS = 2000", "VOTER_SILENCE_MS = 30_000")],
+    deploys: { steps: ["crashes"], voters: 3, ephemeral: false },
+  },
+  {
+    name: "demotes a voter that has no successor",
+    edits: [
+      inPolicy(
+        "const demoted = ranking.slice(seats).filter(({ isVoter }) => isVoter);",
+        "const demoted = ranking.filter((each, at) => each.isVoter && (at >= seats || unfit.includes(each)));",
+      ),
+    ],
+    deploys: { steps: ["restartAll"], voters: 3, ephemeral: false },
+  },
+  {
+    name: "closes without waiting for the successor of its vote",
+    edits: [
+      inPolicy("return hasSuccessor || 2 * remaining.length <= voters.length;", "return false;"),
+    ],
+    deploys: { steps: ["blueGreen"], voters: 3, ephemeral: false },
+  },
+  {
+    name: "is ready as a learner while a voter is missing",
+    edits: [inNode("readiness.ts", "if (status.isAwaitingVoters) return false;", "")],
+    deploys: { steps: ["stopFirst", "restartAll"], voters: 3, ephemeral: false },
+  },
+];
+
+export const deployMutants: readonly Mutant[] = mistakes.map((mistake) => ({
+  ...mistake,
+  workload: "deploys",
+}));
