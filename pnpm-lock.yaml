@@ -963,6 +963,9 @@ importers:
       '@quorate/demo':
         specifier: workspace:^
         version: link:../../apps/demo
+      '@quorate/dns':
+        specifier: workspace:^
+        version: link:../dns
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
@@ -978,6 +981,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      quorate:
+        specifier: workspace:^
+        version: link:../../packages/quorate
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))

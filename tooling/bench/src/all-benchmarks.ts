@@ -32,6 +32,7 @@ export async function loadBenchmarks({
     import("./benchmarks/large-state.ts").then((file) => [file.largeStateBenchmark(keys)]),
     import("./benchmarks/service.ts").then((file) => file.serviceBenchmarks()),
     import("./benchmarks/locks.ts").then((file) => file.lockBenchmarks),
+    import("./benchmarks/deploys.ts").then((file) => [file.deployBenchmark]),
   ]);
   return files.flatMap((file) => {
     if (file.status === "fulfilled") return file.value;

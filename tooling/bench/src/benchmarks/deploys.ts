@@ -1,0 +1,24 @@
+// The slowest write during a rolling deploy of three instances with DNS and a secret. Each new
+// instance has a new address and an empty disk. Every ready instance writes 100 times a second.
+import { Fleet, inOneHour } from "../../../deployments/src/fleet/fleet.ts";
+import type { Benchmark } from "../measure.ts";
+
+export const deployBenchmark: Benchmark = {
+  group: "deploy",
+  name: "rolling-deploy",
+  unit: "ms",
+  async open(resources) {
+    const fleet = resources.use(await Fleet.create());
+    await fleet.add(3, { formUntil: inOneHour() });
+    return async (_sampleMs, isWarmUp) => {
+      if (isWarmUp) return 0;
+      const earlier = new Map(fleet.processes.map((each) => [each, each.reported("wrote").length]));
+      await fleet.replaceInTurn();
+      await Promise.all(fleet.running.map((each) => each.next("wrote")));
+      const writes = fleet.processes.flatMap((each) =>
+        each.reported("wrote").slice(earlier.get(each)),
+      );
+      return Math.max(...writes.map(({ tookMs }) => tookMs));
+    };
+  },
+};

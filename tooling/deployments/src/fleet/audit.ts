@@ -1,0 +1,31 @@
+// Compares the reports of all instances with each other, and with the state of the cluster.
+
+import type { Fleet } from "./fleet.ts";
+
+/** Returns the violations. Waits first until every running instance has written and worked. */
+export async function audit({ running, processes }: Fleet): Promise<readonly string[]> {
+  await Promise.all(running.flatMap((each) => [each.next("wrote"), each.next("worked")]));
+  const writes = processes.flatMap((each) => each.reported("wrote"));
+  const steps = processes.flatMap((each) =>
+    each.reported("worked").map((step) => ({ ...step, host: each.host })),
+  );
+  const failures = processes.flatMap((each) => each.reported("failed"));
+  const violations = failures.map(({ error }) => `a call has failed: ${error}`);
+
+  for (const instance of running) {
+    const counts = await instance.counts();
+    const lost = writes.filter(({ key, count }) => counts[key] !== count);
+    if (lost.length > 0) violations.push(`${instance.host} lacks ${lost.length} writes`);
+    const values = Object.values(counts);
+    if (values.some((count) => count > values.length)) violations.push("a call has counted twice");
+  }
+
+  const inOrder = steps.toSorted((one, other) => one.atMs - other.atMs);
+  for (const [position, step] of inOrder.entries()) {
+    const before = inOrder[position - 1] ?? step;
+    const isSameHolder = step.token === before.token && step.host === before.host;
+    if (isSameHolder || step.token > before.token) continue;
+    violations.push(`two holders: ${JSON.stringify([before, step])}`);
+  }
+  return violations;
+}
