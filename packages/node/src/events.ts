@@ -1,5 +1,6 @@
 // How events reach their readers, and a default output of problems if no program listens.
 
+import { errorCatalogue } from "@quorate/contracts";
 import type { CommandFailure } from "@quorate/state";
 import type { NodeEvent, NodeWarning } from "./api.ts";
 
@@ -69,8 +70,11 @@ export function toDo(hint: string): string {
 
 /** The listener of a node that was given none: a server must not stop, or fill its disk, without a word. */
 export function printProblem(event: NodeEvent): void {
-  if (event.type === "nodeWarning")
-    console.warn(`${event.code}: ${event.detail}. ${toDo(event.hint)}`);
+  if (event.type === "nodeWarning" || event.type === "transportWarning") printWarning(event);
+  // After a deploy, peers dial a reused address for a while, and expect its previous owner.
+  if (event.type === "peerRefused" && event.code !== "QUORATE_PEER_MISMATCH") {
+    printWarning({ code: event.code, detail: `refused ${event.peer}: ${event.detail}` });
+  }
   if (event.type === "removed") {
     console.warn(
       `This node was removed from the cluster as of index ${event.index}. To do: stop it, or add it again.`,
@@ -80,6 +84,11 @@ export function printProblem(event: NodeEvent): void {
   console.error(
     `${event.code}: the node has stopped: ${event.detail}. ${toDo(event.hint)}\n${event.stack ?? ""}`,
   );
+}
+
+function printWarning(warning: { code: string; detail: string; hint?: string }): void {
+  const { code, detail, hint = errorCatalogue[code]?.hint } = warning;
+  console.warn(hint === undefined ? `${code}: ${detail}` : `${code}: ${detail}. ${toDo(hint)}`);
 }
 
 /** The listener of a replicated state that was given none: the caller does not get the stack. */
