@@ -81,13 +81,17 @@ export class Names {
     return started;
   }
 
+  /** Only the system knows the names of mDNS and of some VPNs. It is not asked while DNS hangs. */
   async #findOrAskSystem(address: TcpAddress): Promise<readonly LookupAddress[]> {
-    const found = await this.#run(address.host, (lookup) => findHost(address, lookup));
+    const mayAskSystem = this.#settings.dnsServers === undefined;
+    const found = await this.#run(address.host, (lookup) =>
+      findHost(address, lookup).catch((error: unknown) => {
+        if (mayAskSystem && !isSilence(error)) return [];
+        throw error;
+      }),
+    );
     if (found.length > 0) return found.map(({ host }) => ({ address: host, family: isIP(host) }));
-    // DNS has just responded, so this call does not hang. It also finds the names of mDNS and VPNs.
-    if (this.#settings.dnsServers === undefined) {
-      return dns.promises.lookup(address.host, { all: true });
-    }
+    if (mayAskSystem) return dns.promises.lookup(address.host, { all: true });
     throw Object.assign(new Error(`${address.host} has no address`), { code: "ENOTFOUND" });
   }
 
@@ -138,10 +142,17 @@ async function search<Found>(
   lookup: Lookup,
   ask: (candidate: string, lookup: Lookup) => Promise<readonly Found[]>,
 ): Promise<readonly Found[]> {
+  const failures: unknown[] = [];
   for (const candidate of candidatesOf(name, lookup.system)) {
-    const records = await ask(candidate, lookup);
-    if (records.length > 0) return records;
+    try {
+      const records = await ask(candidate, lookup);
+      if (records.length > 0) return records;
+    } catch (error) {
+      // A pod inherits the search domains of its host. Their failure must not hide a full name.
+      failures.push(error);
+    }
   }
+  if (failures.length > 0) throw failures[0];
   return [];
 }
 
@@ -169,10 +180,12 @@ function cancel(lookup: Lookup): void {
   lookup.resolver.cancel();
 }
 
+function isSilence(error: unknown): boolean {
+  return codeOf(error) === "ECANCELLED" || codeOf(error) === "ETIMEOUT";
+}
+
 function lookupFailed(name: string, cause: unknown): QuorateError {
-  const code = codeOf(cause);
-  const isSilent = code === "ECANCELLED" || code === "ETIMEOUT";
-  const reason = isSilent ? "no DNS server has responded" : code;
+  const reason = isSilence(cause) ? "no DNS server has responded" : codeOf(cause);
   const message = `the DNS lookup of ${printable(name)} has failed: ${reason}`;
   return new QuorateError({ code: codes.lookupFailed, message, cause });
 }

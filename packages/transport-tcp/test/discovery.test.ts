@@ -57,6 +57,15 @@ describe("resolve", () => {
     expect(await namesOf(dns, { resolvConf }).resolve(name)).toEqual(["10.0.0.1:7"]);
   });
 
+  test("passes over a search domain that fails, but only if another name has records", async () => {
+    await using dns = await startDnsServer();
+    const names = namesOf(dns, { resolvConf: "search broken.lan\noptions ndots:5" });
+    dns.treat = (_type, name) => (name.endsWith("broken.lan") ? "fail" : "answer");
+    await expect(names.resolve("app.test:7")).rejects.toMatchObject(lookupFailed);
+    dns.records.set("app.test", ["10.0.0.1"]);
+    expect(await names.resolve("app.test:7")).toEqual(["10.0.0.1:7"]);
+  });
+
   test("takes a name of the hosts file from there, and prefers IPv4", async () => {
     await using dns = await startDnsServer();
     const hosts = "fd00::1 db\n10.0.0.1\tdb.lan DB # was 10.0.0.2\n# 10.0.0.3 db\nfd00::2 six";

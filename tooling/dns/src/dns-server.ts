@@ -16,7 +16,7 @@ export type DnsServer = {
   /** The names of all questions, in order of arrival. */
   readonly asked: readonly string[];
   /** Decides how to treat a question; `type` is "A", "AAAA" or "SRV". */
-  treat: (type: string) => "answer" | "fail" | "ignore";
+  treat: (type: string, name: string) => "answer" | "fail" | "ignore";
   [Symbol.asyncDispose](): Promise<void>;
 };
 
@@ -38,7 +38,7 @@ export async function startDnsServer(): Promise<DnsServer> {
     const [question] = questions;
     if (question === undefined) return;
     asked.push(question.name);
-    const treatment = server.treat(question.type);
+    const treatment = server.treat(question.type, question.name);
     if (treatment === "ignore") return;
     const content =
       treatment === "fail" ? { flags: responseCodes.serverFailure } : answer(question, server);
