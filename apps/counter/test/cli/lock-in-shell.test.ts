@@ -118,6 +118,16 @@ describe.runIf(process.platform === "linux")("in a terminal", () => {
     expect(await lockOf("loop")).toBeUndefined();
   });
 
+  test("a job that is resumed in time continues with its lock", async () => {
+    const output = await bash(
+      `set -m; (await started; printf '\\032' >&9) &
+      $LOCK resumed -c '${untilEnd}; echo worked'; echo "exit $?"
+      touch end; fg > /dev/null; echo "exit $?"`,
+      inTerminal,
+    );
+    expect(output).toBe("exit 148\nworked\nexit 0");
+  });
+
   test("a job that stays suspended is killed before it can work without its lock", async () => {
     const output = await bash(
       `set -m; (await started; printf '\\032' >&9) &
