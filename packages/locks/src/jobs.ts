@@ -245,24 +245,33 @@ function grantRun(
 
 /** Returns the job with a new run, and with the incomplete runs that this run detects. */
 function withNewRun(tables: Readable, { job, input }: Request): Job {
-  const { name, id, owner, dueAt, manualLock } = input;
+  const { id, owner, dueAt, manualLock } = input;
   const number = job.latestRun + 1;
   const run = { number, dueAt, owner, id, attempt: 1 };
-  if (manualLock !== undefined) {
-    return { ...job, latestRun: number, running: append(job.running, { ...run, manualLock }) };
-  }
-  const abandoned = runsOf(tables, name, job).interrupted.filter((each) => !mayRepeat(each, input));
+  const isManual = manualLock !== undefined;
+  const abandoned = findAbandoned(tables, { job, input });
   const remaining = job.running.filter((each) => !abandoned.includes(each));
-  const found = [...abandoned.map(describeInterruption), ...findMissed({ job, input })];
+  const missed = isManual ? [] : findMissed({ job, input });
+  const found = [...abandoned.map(describeInterruption), ...missed];
   const incomplete = [...job.incomplete, ...found.map((each) => ({ run: each, foundBy: number }))];
-  return {
+  const withRun = {
     ...job,
-    latestDueAt: dueAt,
     latestRun: number,
-    countedRuns: input.maxRuns === undefined ? 0 : job.countedRuns + 1,
-    running: append(remaining, run),
+    running: append(remaining, isManual ? { ...run, manualLock } : run),
     incomplete: incomplete.slice(-MAX_INCOMPLETE),
   };
+  const countedRuns = input.maxRuns === undefined ? 0 : job.countedRuns + 1;
+  return isManual ? withRun : { ...withRun, latestDueAt: dueAt, countedRuns };
+}
+
+/** Returns the interrupted runs that a new run reports. They never start again. */
+function findAbandoned(tables: Readable, { job, input }: Request): readonly Run[] {
+  const { interrupted } = runsOf(tables, input.name, job);
+  const isManual = input.manualLock !== undefined;
+  const spent = isManual ? [] : interrupted.filter((each) => !mayRepeat(each, input));
+  // A refused caller does not learn of the runs to repeat, so a full list would stay full for ever.
+  const isFull = job.running.length - spent.length >= MAX_RUNNING;
+  return isFull ? interrupted.slice(0, 1) : spent;
 }
 
 function append(running: readonly Run[], run: Run): Run[] {

@@ -125,6 +125,25 @@ test("a job has at most 32 running runs and 32 reports, and no due time in the f
   await expect(run(time.now + 61_000)).rejects.toMatchObject({ code: "QUORATE_CLOCK_AHEAD" });
 });
 
+test.each([
+  ["that may be repeated", () => ({ maxAttempts: 3 })],
+  ["outside the schedule", (dueAt: number) => ({ manualLock: `x@manual${dueAt}` })],
+])("32 interrupted runs %s do not end a job: the oldest is reported", async (_, rulesOf) => {
+  const { call, time } = start();
+  const run = (dueAt: number) => {
+    const times = { dueAt, previousDueAt: dueAt - 1 };
+    return call.locks.startRun({ ...claim, id: String(dueAt), ...times, ...rulesOf(dueAt) });
+  };
+  for (const dueAt of numbers(32)) {
+    await run(dueAt);
+  }
+  time.now += 1100;
+  expect(await run(33)).toMatchObject({
+    token: expect.any(Number),
+    incomplete: [{ reason: "interrupted", dueAt: 1 }],
+  });
+});
+
 test("invalid input is refused", async () => {
   await expect(start().call.locks.acquire({ ...claim, ttlMs: -1 })).rejects.toThrow(
     "locks.acquire: ttlMs: must be",
