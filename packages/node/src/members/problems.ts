@@ -11,7 +11,7 @@ import type { Identity } from "./identity.ts";
 import { noLeader } from "./not-ready.ts";
 import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
 import type { PeerBook } from "./peer-book.ts";
-import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./warnings.ts";
+import { copies, duplicate, listsTooFew, otherCluster, wrongDisk } from "./warnings.ts";
 import type { Whereabouts } from "./whereabouts.ts";
 
 type Parts = {
@@ -61,9 +61,16 @@ export class Problems {
     const ofDuplicates = duplicates.find(nowMs).map(duplicate);
     const ofElections = leaderlessMs >= NO_LEADER_MS ? this.#explainNoLeader(nowMs) : [];
     const ofEmptyStore = identity.warnings();
-    this.#report([ofOtherClusters, ofEmptyStore, ofLists, ofDuplicates, ofElections].flat());
+    const ofIds = [...ofDuplicates, ...this.#findCopies()];
+    this.#report([ofOtherClusters, ofEmptyStore, ofLists, ofIds, ofElections].flat());
     const isListWarningDue = this.#shortListSinceMs !== undefined && ofLists.length === 0;
     return ofOtherClusters.length + ofDuplicates.length > 0 || isListWarningDue;
+  }
+
+  #findCopies(): readonly MemberWarning[] {
+    const { loop, whereabouts } = this.#parts;
+    const addresses = whereabouts.survey?.addressesOfCopies ?? [];
+    return addresses.length > 0 ? [copies(loop.raft.options.id, addresses)] : [];
   }
 
   #explainNoLeader(nowMs: number): readonly MemberWarning[] {

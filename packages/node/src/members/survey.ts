@@ -104,6 +104,17 @@ export class Survey {
     return own?.[0] ?? this.#found()[0]?.ownAddress;
   }
 
+  /**
+   * The addresses at which this node's id answers, if they are more than one host has. Copies of
+   * the directory of a single voter all lead, and never send each other a hello.
+   */
+  get addressesOfCopies(): readonly string[] {
+    const own = [...this.#probes]
+      .filter(([, { found, failure }]) => found?.nodeId === this.#parts.id && failure === undefined)
+      .map(([address]) => address);
+    return fitOneHost(own) ? [] : own.toSorted();
+  }
+
   /** True if another node has taken the address of this one. */
   isReplaced(id: NodeId): boolean {
     return this.#replaced.includes(id) && !this.findings.ids.includes(id);
@@ -167,7 +178,8 @@ export class Survey {
     const probe = this.#probes.get(address) ?? { isAsking: false };
     this.#probes.set(address, probe);
     const nodeId = probe.failure === undefined ? probe.found?.nodeId : undefined;
-    if (nodeId === id || probe.isAsking) return;
+    const isOwn = nodeId === id && this.addressesOfCopies.length === 0;
+    if (isOwn || probe.isAsking) return;
     const isInUse = nodeId !== undefined && peers.get(nodeId)?.route.address === address;
     const isAnswering = isInUse && peers.isAnswering(nodeId, clock.now());
     if (isAnswering && !this.#mustAskAll) peers.keep(nodeId, clock.now());
@@ -232,6 +244,10 @@ export class Survey {
 
 /** True for `host:port` with at most one IPv4 address and one IPv6 address. */
 function isOneHost({ name, addresses }: Lookup): boolean {
+  return splitAddress(name) !== undefined && fitOneHost(addresses);
+}
+
+function fitOneHost(addresses: readonly string[]): boolean {
   const families = new Set(addresses.map((address) => address.startsWith("[")));
-  return splitAddress(name) !== undefined && families.size === addresses.length;
+  return families.size === addresses.length;
 }

@@ -67,6 +67,19 @@ export function duplicate(peer: NodeId): MemberWarning {
   };
 }
 
+export function copies(id: NodeId, addresses: readonly string[]): MemberWarning {
+  return {
+    code: "QUORATE_DUPLICATE_ID",
+    peer: id,
+    detail:
+      `the node id ${id} answers at several addresses of peers (${list(addresses)}), so ` +
+      "instances probably run on copies of one directory, and each may accept writes",
+    hint:
+      "keep one copy, and start the other instances with empty directories. If these are " +
+      "addresses of one instance, let peers name only one of them",
+  };
+}
+
 export function peerWasOlderCopy(peer: NodeId): MemberWarning {
   return {
     code: "QUORATE_STORE_OUTDATED",
