@@ -133,16 +133,22 @@ export class Runner {
   }
 
   async #ask(lease: Lease, input: StartInput): Promise<Started> {
-    const { caller, clock } = this.#parts;
+    const { activity, caller, clock } = this.#parts;
     const previousLock = lockOfRun(input.name, { dueAt: input.previousDueAt });
     const previousAgeMs = Math.max(0, clock.wallTime() - input.previousDueAt);
     const awaitsUntilMs = clock.now() + MAX_CLOCK_OFFSET_MS - previousAgeMs;
     this.#asked.add(lease.claim.name);
+    // A call without an answer may have started the run, so it is repeated even while closing.
+    let wasToldToWait = false;
     try {
-      return await lease.obtain((bounds) => {
+      return await lease.obtain(async (bounds): Promise<Started> => {
+        if (wasToldToWait && !activity.startsRuns) return {};
+        wasToldToWait = false;
         // After an election, the repeated calls of this instance arrive in any order.
         const awaitsPrevious = clock.now() < awaitsUntilMs || this.#asked.has(previousLock);
-        return caller.call.locks.startRun({ ...input, awaitsPrevious }, bounds);
+        const answer = await caller.call.locks.startRun({ ...input, awaitsPrevious }, bounds);
+        wasToldToWait = answer.retryInMs !== undefined;
+        return answer;
       }, input.ttlMs);
     } catch (error) {
       return explainBlock(error);

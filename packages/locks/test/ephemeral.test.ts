@@ -48,6 +48,15 @@ test("a job that is due in a new cluster runs when the cluster is old enough", a
   expect(Date.now() - start).toBeGreaterThanOrEqual(5000);
 });
 
+test("a job that waits for a new cluster does not start after close()", async () => {
+  const { node } = await startCluster();
+  const running = locks(node).runOnce("report", { dueAt: start, ttlMs: 8000 }, () => {});
+  await pass(100);
+  await settle(node.close());
+  expect(await running).toBe(false);
+  expect(Date.now() - start).toBeLessThan(5000);
+});
+
 test("the holder of a lost cluster ends before the next one begins, with a higher token", async () => {
   const { node, loseCluster } = await startCluster();
   const ttlMs = 50_000;
