@@ -274,6 +274,8 @@ export class DialledConnection {
 function describeSocketError(error: Error): string {
   const code = codeOf(error) ?? "unknown error";
   if (code === codes.lookupFailed) return `: the name was not found (${error.message})`;
-  if (notTlsCodes.includes(code)) return ` does not support TLS 1.3 (${code})`;
+  if (notTlsCodes.includes(code)) {
+    return ` does not support TLS 1.3 (${code}): it may have no secret or certificate`;
+  }
   return socketProblems.find(([pattern]) => pattern.test(code))?.[1] ?? ` failed: ${code}`;
 }

@@ -107,7 +107,7 @@ describe("without the secret", () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { secret: oldSecret });
     const n2 = await stage.start("n2");
-    await expect(identify(n1, n2)).rejects.toThrow(/does not support TLS/);
+    await expect(identify(n1, n2)).rejects.toThrow(/does not support TLS.*secret/);
     await expect(identify(n2, n1)).rejects.toThrow(/the server at|dialled/);
   });
 });

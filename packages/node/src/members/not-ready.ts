@@ -92,7 +92,8 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
       return describeGap(cause.gap);
     case "tooFew":
       return [
-        `voters is ${cause.voters}, but peers leads to only ${cause.found} of so many instances`,
+        `voters is ${cause.voters}, but peers leads to only ` +
+          (cause.found === 1 ? "1 instance" : `${cause.found} instances`),
         "start more instances, or lower voters. DNS must also list instances that are not ready",
       ];
     case "dnsChanges":
@@ -143,7 +144,8 @@ function describeGap(gap: Gap): ReasonAndHint {
     case "silent":
       return [
         `no instance answers at ${list(gap.addresses)} (${printable(gap.cause)})`,
-        "start an instance at each address of peers, and check the option listen and the firewall",
+        "start an instance at each address of peers, and check the option listen and the " +
+          "firewall. If one instance has a secret, all need it",
       ];
     case "refused":
       return [

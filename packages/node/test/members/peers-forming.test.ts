@@ -56,6 +56,8 @@ test("new instances behind a partition form no cluster", async () => {
   await fleet.run(30_000);
   expect(fleet.clusterIds).toHaveLength(1);
   expect(reported(four)).toEqual([expect.stringContaining("no instance answers at 10.0.0.1:7100")]);
+  // An instance that uses no secret only closes the connection, so it looks the same.
+  expect(reported(four)).toEqual([expect.stringContaining("secret")]);
 });
 
 test("empty instances form no cluster while one answer has data", async () => {
@@ -130,7 +132,7 @@ test("too few instances say so, and form a cluster with the last one", async () 
   const one = await fleet.start(1);
   await fleet.start(2);
   await fleet.run(10_000);
-  expect(reported(one)).toEqual([expect.stringMatching(/voters is 3, but .* only 2/)]);
+  expect(reported(one)).toEqual([expect.stringMatching(/voters is 3, but .* only 2 instances/)]);
   fleet.publish([1, 2, 3]);
   await fleet.start(3);
   await fleet.ready(fleet.instances);
