@@ -43,6 +43,14 @@ test.each([
   },
 );
 
+test.each([
+  [["list"], "`quorate locks list`"],
+  [["backup", "echo a | cat"], "-c 'COMMAND LINE'"],
+  [["--", "echo", "no-such-program"], "lock NAME"],
+])("the mistake %j gets its remedy", async (words, remedy) => {
+  expect((await quorate("lock", ...words)).stderr).toContain(remedy);
+});
+
 test("a forced release stops the program and its children, and then the waiting program runs", async () => {
   const child = `trap 'echo yes > $DIR/stopped; exit' TERM; echo $QUORATE_LOCK_TOKEN > $DIR/token; sleep 100 & wait`;
   const holding = quorate(
@@ -71,7 +79,10 @@ test("a forced release stops the program and its children, and then the waiting 
 test("the options of flock limit the waiting, and choose the exit code", async () => {
   const holding = quorate("lock held --ttl-ms 60000 -c", "echo yes > $DIR/holds; sleep 200");
   await written("holds");
-  expect(await quorate("lock -n held true")).toMatchObject({ exitCode: 5 });
+  expect(await quorate("lock -n held true")).toMatchObject({
+    exitCode: 5,
+    stderr: expect.stringContaining("`quorate locks show NAME`"),
+  });
   expect(await quorate("lock -xnE 0 held false")).toMatchObject({ exitCode: 0, stderr: "" });
   expect(await quorate("lock --nonblock -E 9 held true")).toMatchObject({ exitCode: 9 });
   expect(await quorate("lock --timeout 0 --timeout-ms 60000 held true")).toMatchObject({

@@ -44,7 +44,8 @@ function programOf(cli: Cli, words: readonly string[], { command }: LockFlags): 
   throw new UsageError(
     command === undefined ? "the program is missing" : "-c takes exactly one argument",
     "Write quorate lock NAME -- COMMAND…, or quorate lock NAME -c 'COMMAND LINE'. " +
-      "A descriptor cannot be locked, because a process must renew the lock.",
+      "A descriptor cannot be locked, because a process must renew the lock. " +
+      "`quorate locks list` prints the locks that are held.",
   );
 }
 
@@ -105,6 +106,6 @@ function heldError(name: string, waitMs: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_PRECONDITION",
     message: `the lock "${name}" is ${waitMs === 0 ? "held" : `still held after ${waitMs} ms`}`,
-    hint: "`quorate locks show` prints its owner. Without -n and -w, the command waits for it.",
+    hint: "`quorate locks show NAME` prints its owner. Without -n and -w, the command waits.",
   });
 }

@@ -94,6 +94,9 @@ function stdioOf(io: CliIo): (number | "ignore")[] {
 
 function cannotRun(io: CliIo, file: string, error: unknown): number {
   const code = file === "" ? "ENOENT" : codeOf(error);
-  io.stderr(`error: cannot run "${file}": ${code}\n  Check its name, its permissions and PATH.\n`);
+  const hint =
+    "Check its name, its permissions and PATH. " +
+    "Write quorate lock NAME -- PROGRAM…, or for a shell quorate lock NAME -c 'COMMAND LINE'.";
+  io.stderr(`error: cannot run "${file}": ${code}\n  ${hint}\n`);
   return code === "ENOENT" ? 127 : 126;
 }
