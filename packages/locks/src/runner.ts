@@ -268,6 +268,14 @@ function explainBlock(error: unknown): never {
   throw new QuorateError({ code: error.code, message, details, cause: error });
 }
 
-function printIncomplete({ name, dueAt, reason }: IncompleteRun & { readonly name: string }): void {
-  console.warn(`job "${name}": the run of ${new Date(dueAt).toISOString()} was ${reason}`);
+function printIncomplete(run: IncompleteRun & { readonly name: string }): void {
+  const dueAt = new Date(run.dueAt).toISOString();
+  if (run.reason === "interrupted") {
+    console.warn(`job "${run.name}": the run of ${dueAt} was interrupted`);
+    return;
+  }
+  const after = new Date(run.after).toISOString();
+  console.warn(
+    `job "${run.name}": every run after ${after} was missed, up to and including ${dueAt}`,
+  );
 }

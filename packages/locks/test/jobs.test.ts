@@ -189,3 +189,13 @@ test("one instance whose clock is ahead neither blocks a job nor causes a report
   expect(await run({ dueAt: start + 1000, previousDueAt: start + YEAR_MS })).toBe(true);
   expect(await settle(b.locks.inspectJob(name))).toMatchObject({ incomplete: [] });
 });
+
+test("the default report names all due times of a gap, and not only the last", async () => {
+  const { a } = await startCluster();
+  using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  await settle(a.locks.runOnce(name, { dueAt: 1000 }, () => {}));
+  await settle(a.locks.runOnce(name, { dueAt: 5000, previousDueAt: 4000 }, () => {}));
+  expect(warn).toHaveBeenCalledExactlyOnceWith(
+    expect.stringMatching(/every run after \S+01.000Z was missed, up to and including \S+04.000Z$/),
+  );
+});
