@@ -30,6 +30,7 @@ const descriptions = {
     "An argument of a call has the wrong type",
     "Correct the argument in the message. The call had no effect.",
   ),
+  QUORATE_RUNTIME_UNSUPPORTED: permanent("The runtime is too old", "Use Node 22.12 or later."),
   QUORATE_RUNS_ALONE: permanent(
     "An instance with a secret runs alone",
     "In a cluster, set peers, and empty the data directories of all instances but one. " +

@@ -141,8 +141,16 @@ export type NodeHost = {
 export async function startNode<S extends State>(
   options: StartNodeOptions<S> | WorkerNodeOptions<S> | EphemeralNodeOptions<S>,
 ): Promise<StateNode<S>> {
+  checkRuntime();
   if (isEphemeral<S>(options)) return startEphemeralNode(options, startMember);
   return startMember(options, new AbortController());
+}
+
+/** npm only warns about an old version of Node, which would then fail with a `TypeError`. */
+function checkRuntime(): void {
+  if ("withResolvers" in Promise) return;
+  const message = "this runtime is too old for Quorate: it lacks Promise.withResolvers";
+  throw new QuorateError({ code: "QUORATE_RUNTIME_UNSUPPORTED", message });
 }
 
 async function startMember<S extends State>(

@@ -75,3 +75,21 @@ test("an error about the secret does not contain it", async () => {
   const error = await startWith({ peers, secret: "hunter2" }).catch((thrown: unknown) => thrown);
   expect(inspect(error, { depth: 9 })).not.toContain("hunter2");
 });
+
+test("a version of Node without Promise.withResolvers gets the required version", async () => {
+  const original = Object.getOwnPropertyDescriptors(Promise).withResolvers;
+  Reflect.deleteProperty(Promise, "withResolvers");
+  const starting = startWith({});
+  Object.defineProperty(Promise, "withResolvers", original);
+  await expect(starting).rejects.toMatchObject({
+    code: "QUORATE_RUNTIME_UNSUPPORTED",
+    hint: expect.stringContaining("Node 22.12"),
+  });
+  expect(readdirSync(".")).toEqual([]);
+});
+
+test("locks in the place of locks.state gets its remedy", async () => {
+  await expect(startWith({ state: { locks } })).rejects.toMatchObject({
+    hint: expect.stringContaining("locks: locks.state"),
+  });
+});

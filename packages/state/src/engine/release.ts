@@ -48,7 +48,7 @@ const RESERVED_NAME = "quorate";
 
 /** Throws `QUORATE_STATE_INVALID` unless all names of the state are unambiguous. */
 export function releaseOf(state: State): Release {
-  const hint = "name each definition, as in { counters: defineState(…) }";
+  const hint = "name each definition, as in { counters: defineState(…), locks: locks.state }";
   const code = "QUORATE_STATE_INVALID";
   check(shape.recordOf(definitionShape), { name: "state", value: state, hint, code });
   const definitions = Object.entries(state);
