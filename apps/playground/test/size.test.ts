@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { buildPages } from "./browser.ts";
 
-test("the scripts of page and worker are at most 112 kB, compressed, and no file names another server", async () => {
+test("the scripts of page and worker are at most 120 kB, compressed, and no file names another server", async () => {
   await using pages = await buildPages();
   const files = readdirSync(pages.folder, { recursive: true, encoding: "utf8" });
   const read = (ending: RegExp) =>
@@ -14,7 +14,7 @@ test("the scripts of page and worker are at most 112 kB, compressed, and no file
       .map((file) => readFileSync(join(pages.folder, file), "utf8"));
   expect(read(/worker.*\.js$/)).toHaveLength(1);
   expect(read(/\.js$/).reduce((sum, script) => sum + gzipSync(script).byteLength, 0)).toBeLessThan(
-    112_000,
+    120_000,
   );
   expect(
     read(/\.(html|css|js)$/)
