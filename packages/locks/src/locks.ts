@@ -73,7 +73,12 @@ const shapes = {
     ),
     clock: optional(shape.port("Clock", "now", "wallTime", "schedule")),
   }),
-  lock: object<LockOptions>({ ttlMs: optional(inputs.ttlMs), signal: optional(shape.signal) }),
+  signal: object({ signal: optional(shape.signal) }),
+  // A misspelled `ttlMs` would silently change how long a lost holder blocks the lock.
+  lock: shape.exactObject<LockOptions>({
+    ttlMs: optional(inputs.ttlMs),
+    signal: optional(shape.signal),
+  }),
   list: object<inputs.ListOptions>(inputs.listOptions),
   close: object<{ timeoutMs?: number }>({ timeoutMs: optional(shape.duration) }),
 };
@@ -113,9 +118,9 @@ export class Locks {
    */
   async acquire(name: string, options: AcquireOptions = {}): Promise<Lock> {
     checkArgument(shape.anyObject, "options", options);
-    const { waitMs = Number.POSITIVE_INFINITY } = options;
+    const { waitMs = Number.POSITIVE_INFINITY, ...lockOptions } = options;
     checkArgument(shape.duration, "options.waitMs", waitMs);
-    const lease = this.#lease(name, options);
+    const lease = this.#lease(name, lockOptions);
     if (Number.isFinite(waitMs)) {
       lease.limitWait(waitMs);
     }
@@ -163,7 +168,7 @@ export class Locks {
    * locks(node).every("cleanup", { everyMs: 60_000 }, cleanUp);
    */
   every(name: string, options: EveryOptions, work: Work): void {
-    checkArgument(shapes.lock, "options", options);
+    checkArgument(shapes.signal, "options", options);
     const { signal, ...period } = options;
     const guard = oncePer(this, { ...period, name }, work);
     const { activity, caller, clock } = this.#parts;

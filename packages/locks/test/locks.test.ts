@@ -347,6 +347,7 @@ test("invalid arguments are named", async () => {
   const { a } = await startCluster();
   await expect(a.locks.acquire("")).rejects.toThrow("name must be a string of 1 to 256 characters");
   await expect(a.locks.tryAcquire("x", { ttlMs: 10 })).rejects.toThrow("options.ttlMs must be");
+  await expect(a.locks.acquire("x", { ttl: 500 } as never)).rejects.toThrow('"ttl"');
   await expect(a.locks.revoke("")).rejects.toMatchObject({ code: "QUORATE_ARGUMENT_INVALID" });
   await expect(a.locks.runOnce("x".repeat(250), { dueAt: Date.now() }, () => {})).rejects.toThrow(
     "1 to 240 characters",
