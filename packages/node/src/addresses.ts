@@ -28,7 +28,8 @@ export const addressShape: shape.Shape = shape.object<MemberAddress>({
 
 /** Returns the addresses as text for the log. Throws `QUORATE_ARGUMENT_INVALID`. */
 export function encodeAddress(address: MemberAddress): string {
-  const hint = 'pass some of { peer: "HOST:PORT", http: "http://HOST:PORT", client: "HOST:PORT" }';
+  const hint =
+    'pass some of { peer: "HOST:PORT", http: "http://localhost:8100", client: "HOST:PORT" }';
   check(addressShape, { name: "address", value: address, hint, code: "QUORATE_ARGUMENT_INVALID" });
   const { peer, http, client } = address;
   return JSON.stringify({ peer, http, client });

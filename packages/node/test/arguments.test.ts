@@ -301,7 +301,7 @@ test.each([beginFromSnapshot, defineState, encodeAddress, healthOf, metricsOf, r
 );
 
 test("the hint for a wrong address shows the form of that address", () => {
-  const hint = expect.stringContaining('http: "http://HOST:PORT"');
+  const hint = expect.stringContaining('http: "http://localhost:8100"');
   expect(() => encodeAddress({ http: "10.0.0.1:8100" })).toThrow(expect.objectContaining({ hint }));
 });
 
