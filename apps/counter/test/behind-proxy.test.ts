@@ -34,7 +34,7 @@ async function startNodes() {
   const network = memoryNetwork();
   const start = async (id: string) => {
     const parts = { storage: memoryLogStorage(), transport: network.transport(id) };
-    const raft = { electionTimeoutMs: [1000, 2000] } as const;
+    const raft = { electionTimeoutMs: [5000, 6000] } as const;
     const service = await startService({
       cluster: "shop",
       id,
@@ -53,10 +53,11 @@ async function startNodes() {
 }
 
 test("a client of an https:// endpoint does not follow it to a leader with plain HTTP", async () => {
-  const nodes = await startNodes();
-  const follower = nodes.find(({ node }) => node.raft.currentStatus().role === "follower");
+  // Making certificates blocks the event loop. Running nodes could elect another leader meanwhile.
   const authority = new Authority();
   const proxy = createTlsServer(authority.issue({ name: "proxy", ips: ["127.0.0.1"] }));
+  const nodes = await startNodes();
+  const follower = nodes.find(({ node }) => node.raft.currentStatus().role === "follower");
   const endpoints = [
     `https://${await forward(proxy, "secureConnection", () => follower?.port ?? 0)}`,
   ];

@@ -54,7 +54,8 @@ test.each([true, false])(
     await using cluster = await VirtualCluster.start({ raft: { preVote } });
     cluster.loses = () => true;
     cluster.report("n2", unreachable("n1"));
-    await cluster.clock.run(5000);
+    // After 5 s without a leader, the node says why, once.
+    await cluster.clock.run(7000);
     // The notice `noLeader` follows real time.
     const recorded = async () =>
       (await cluster.events("n2")).filter(({ type }) => type !== "noLeader");
