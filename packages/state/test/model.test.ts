@@ -83,6 +83,8 @@ class Cluster {
     assertSame(this.#follower.engine.hash, engine.hash);
     const records = Object.values(this.#pending).flatMap((each) => [...each.values()]);
     assertSame(engine.nextDueMs, Math.min(...records.map(({ deadlineMs }) => deadlineMs)));
+    // The same look-up before and after each event shows what the leader remembers for too long.
+    this.#run({ steps: [{ type: "get", table: "right", key: "a" }], end: "return" });
   }
 
   async checkSnapshots(): Promise<void> {
@@ -147,6 +149,18 @@ test("commands see the pending writes, and queries and followers the committed o
   });
   await expect(fc.assert(property, { numRuns: 200 })).resolves.toBeUndefined();
 }, 60_000);
+
+test("a command reads a record correctly after a commit to another table has moved it", () => {
+  const member = newMember();
+  const call = (step: Partial<Step>) =>
+    member.call("scripted.run", { steps: [{ key: "a", ...step }], end: "return" });
+  call({ type: "set", table: "left", value: 1 });
+  call({ type: "set", table: "right", value: 2 });
+  call({ type: "get", table: "right" });
+  call({ type: "delete", table: "left" });
+  call({ type: "set", table: "left", value: 3 });
+  expect(call({ type: "get", table: "right" })).toEqual(answered([[1, 2, Infinity]]));
+});
 
 function newMember(): Member {
   const onAlarm = (error: Error) => expect.unreachable(error.message);

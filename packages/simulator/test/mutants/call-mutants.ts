@@ -114,9 +114,10 @@ const mistakes: readonly Mutant[] = [
     edits: [
       {
         package: "state",
-        file: "engine/pending-table.ts",
-        find: "if (this.#writes.get(write.key) === write) {",
-        replace: "{",
+        file: "engine/pending-state.ts",
+        find: "    return batch?.effects;",
+        replace:
+          "for (const write of batch?.writes ?? []) write.table.keep(write);\nreturn batch?.effects;",
       },
     ],
   },

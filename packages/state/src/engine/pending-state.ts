@@ -136,12 +136,10 @@ export class PendingState {
   /** Forgets the oldest sealed batch. The caller must commit the returned effects at once. */
   releaseOldest(): Uint8Array | undefined {
     const batch = this.#sealed.shift();
-    const isLast = this.#sealed.length === 0 && this.#unsealed.length === 0;
-    if (isLast) {
-      // Deleting the keys one by one would rebuild their map several times.
-      for (const table of this.#tables.values()) table.releaseAll();
-    } else {
-      for (const write of batch?.writes ?? []) write.table.release(write);
+    for (const table of this.#tables.values()) table.reset();
+    // The next calls must still see the writes of later batches.
+    for (const writes of this.#pendingWrites()) {
+      for (const write of writes) write.table.keep(write);
     }
     return batch?.effects;
   }
@@ -170,6 +168,11 @@ export class PendingState {
     }
   }
 
+  /** The writes of each batch that is not committed, oldest first. */
+  #pendingWrites(): (readonly PendingWrite[])[] {
+    return [...this.#sealed.map((batch) => batch.writes), this.#unsealed];
+  }
+
   /** Earliest first. Omits the records that a pending write has renewed or deleted. */
   *#committedDeadlines(): Generator<Deadline> {
     for (const deadline of this.#store.byDeadline()) {
@@ -179,7 +182,7 @@ export class PendingState {
   }
 
   *#pendingDeadlines(): Generator<Deadline> {
-    for (const writes of [...this.#sealed.map((batch) => batch.writes), this.#unsealed]) {
+    for (const writes of this.#pendingWrites()) {
       for (const write of writes) {
         const { table, key, record } = write;
         if (record?.deadlineMs === undefined || table.pendingWrite(key) !== write) continue;

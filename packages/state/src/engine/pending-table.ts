@@ -27,7 +27,7 @@ export class PendingTable implements TableView {
   size: number;
   readonly #committed: RecordTable;
   /** The latest pending write of each key. */
-  readonly #writes = new Map<string, PendingWrite>();
+  #writes = new Map<string, PendingWrite>();
   /** Made by the first scan after a commit. May also hold keys of calls that were rolled back. */
   #sortedKeys: SortedKeys | undefined;
   /** The latest look-up in the committed table: a `set` mostly follows a `get` of its key. */
@@ -100,25 +100,22 @@ export class PendingTable implements TableView {
     }
   }
 
-  /** Forgets a write that was committed. A later write of the same key is still pending. */
-  release(write: PendingWrite): void {
-    if (this.#writes.get(write.key) === write) {
-      this.#writes.delete(write.key);
-    }
-    this.#forgetLookUps();
-  }
-
-  /** Forgets all writes: they were committed. */
-  releaseAll(): void {
-    if (this.#writes.size === 0) return;
-    this.#writes.clear();
-    this.#forgetLookUps();
-  }
-
-  #forgetLookUps(): void {
+  /**
+   * Forgets the pending writes and all that was read. Call it for every table at each commit: a
+   * record is a view of memory that all tables share, so a write to another table may move it.
+   */
+  reset(): void {
+    // `clear` and `delete` would link the map's old storage to its new one. The garbage collector
+    // would then keep every write until its next full collection.
+    if (this.#writes.size > 0) this.#writes = new Map();
     this.#sortedKeys = undefined;
     this.#lastKey = undefined;
     this.#lastRecord = undefined;
+  }
+
+  /** Adds a write again that is still pending after `reset`. Call it for the oldest write first. */
+  keep(write: PendingWrite): void {
+    this.#writes.set(write.key, write);
   }
 
   *#merge(firstKey: string): Generator<StoredRecord> {
