@@ -52,8 +52,8 @@ class EnvelopeWriter {
   readonly #out = new Writer();
   readonly #listOut = new Writer();
   #elements = 0;
-  /** A leader sends the same list to every peer. Lists of entries are not modified after hand-over. */
-  readonly #entries = new WeakMap<readonly Entry[], Uint8Array>();
+  /** A leader sends the same list to every peer in turn. A list never changes after hand-over. */
+  #latestList: { readonly entries: readonly Entry[]; readonly bytes: Uint8Array } | undefined;
 
   write(envelope: Envelope): Uint8Array {
     const { message } = envelope;
@@ -93,16 +93,14 @@ class EnvelopeWriter {
   }
 
   #writeEntries(entries: readonly Entry[]): void {
-    let bytes = this.#entries.get(entries);
-    if (bytes === undefined) {
+    if (this.#latestList?.entries !== entries) {
       const dataBytes = entries.reduce((sum, { data }) => sum + data.length, 0);
       if (dataBytes >= largeEntryBytes * entries.length) return writeEntries(this.#out, entries);
       this.#listOut.clear();
       writeEntries(this.#listOut, entries);
-      bytes = this.#listOut.take();
-      this.#entries.set(entries, bytes);
+      this.#latestList = { entries, bytes: this.#listOut.take() };
     }
-    this.#out.append(bytes);
+    this.#out.append(this.#latestList.bytes);
   }
 }
 

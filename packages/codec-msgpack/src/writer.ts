@@ -1,5 +1,7 @@
 // Writes MessagePack values one after the other.
 
+import { BytePool } from "@quorate/contracts/adapter-kit";
+
 /** First bytes by size: values below `shortEnd` are part of the first byte, others follow it in one, two or four bytes. */
 type Heads = {
   readonly short: number;
@@ -21,6 +23,8 @@ const maxKeptBytes = 4 * 1024 * 1024;
 export class Writer {
   #buffer = new Uint8Array(initialBytes);
   #length = 0;
+  /** A buffer for each short message would cost more than encoding it. */
+  readonly #pool = new BytePool();
   /** Large values, each with the place in the buffer at which it belongs. */
   #large: { readonly offset: number; readonly bytes: Uint8Array }[] = [];
 
@@ -95,7 +99,7 @@ export class Writer {
 
   /** Returns a copy of everything that was written, and clears. */
   take(): Uint8Array {
-    const taken = this.#large.length === 0 ? this.#buffer.slice(0, this.#length) : this.#joined();
+    const taken = this.#large.length === 0 ? this.#copied() : this.#joined();
     this.clear();
     return taken;
   }
@@ -105,6 +109,10 @@ export class Writer {
     this.#length = 0;
     if (this.#large.length > 0) this.#large = [];
     if (this.#buffer.length > maxKeptBytes) this.#buffer = new Uint8Array(initialBytes);
+  }
+
+  #copied(): Uint8Array {
+    return this.#pool.copy(this.#buffer.subarray(0, this.#length));
   }
 
   #joined(): Uint8Array {

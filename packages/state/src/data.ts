@@ -27,6 +27,11 @@ const halfPair = /\p{Surrogate}/u;
 /** For each length, the latest well-formed member name. Comparing costs less than `halfPair`. */
 const checkedNames = Array.from({ length: 32 }, () => "");
 
+/** Returns false for a string with half a surrogate pair, which UTF-8 cannot encode. */
+export function isWellFormed(text: string): boolean {
+  return !halfPair.test(text);
+}
+
 /**
  * Returns a copy of plain data, or undefined for undefined. Members that are undefined are left
  * out, and -0 becomes 0. The copy has no getters, so encoding it runs no code of the user.
@@ -61,7 +66,7 @@ class DataCopier {
         if (Number.isNaN(value)) throw this.#invalid("NaN", depth);
         return value + 0;
       case "string":
-        if (halfPair.test(value)) throw this.#invalid("text with half a surrogate pair", depth);
+        if (!isWellFormed(value)) throw this.#invalid("text with half a surrogate pair", depth);
         this.#grow(heapBytes.text + value.length, depth);
         return value;
       case "boolean":

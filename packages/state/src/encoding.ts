@@ -105,7 +105,7 @@ export class DataWriter {
 
   /** Returns what was written, without a copy. It is valid until the next change of this writer. */
   view(): Uint8Array {
-    return new Uint8Array(this.#bytes.buffer, 0, this.#length);
+    return new Uint8Array(this.#view.buffer, 0, this.#length);
   }
 
   /** Returns a copy of what was written, and starts again. */

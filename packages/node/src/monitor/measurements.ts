@@ -109,8 +109,8 @@ export class Measurements {
   readonly batchBytes: Histogram = new Histogram(SIZES_BYTES);
   readonly stepDowns: Record<string, number> = { higherTerm: 0, quorumLost: 0, diskStalled: 0 };
   readonly droppedMessages: Record<string, number> = { queueFull: 0, tooLarge: 0, notEncodable: 0 };
-  /** The start times of the disk writes in progress, by their sequence numbers. */
-  readonly writes: Map<number, number> = new Map();
+  /** The disk writes in progress, oldest first. */
+  readonly writes: { readonly sequence: number; readonly startMs: number }[] = [];
   leaderChanges = 0;
   stalledMs = 0;
   readonly #clock: Clock;
@@ -159,16 +159,20 @@ export class Measurements {
   }
 
   onWrite({ sequence, count, sizeBytes }: WriteFacts, nowMs: number): void {
-    this.writes.set(sequence, nowMs);
+    this.writes.push({ sequence, startMs: nowMs });
     if (count === 0) return;
     this.batchEntries.add(count);
     this.batchBytes.add(sizeBytes);
   }
 
   onPersisted(sequence: number, nowMs: number): void {
-    this.syncsMs.add(nowMs - (this.writes.get(sequence) ?? nowMs));
+    let startMs = nowMs;
     // Writes end in order. A worker thread may have dropped the report of an earlier one.
-    for (const each of this.writes.keys()) if (each <= sequence) this.writes.delete(each);
+    for (let write = this.writes[0]; write && write.sequence <= sequence; write = this.writes[0]) {
+      if (write.sequence === sequence) startMs = write.startMs;
+      this.writes.shift();
+    }
+    this.syncsMs.add(nowMs - startMs);
   }
 
   onSent(message: MessageFacts, nowMs: number): void {

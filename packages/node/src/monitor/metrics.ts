@@ -145,7 +145,7 @@ function healthMetrics(node: MonitoredNode): MetricTable {
   const queues = (): readonly Series[] => {
     const { lastIndex, commitIndex, lastApplied } = raft.currentStatus();
     const entries = { uncommitted: lastIndex - commitIndex, unapplied: commitIndex - lastApplied };
-    const lengths = { ...monitor.queues(), ...entries, disk: monitor.measurements.writes.size };
+    const lengths = { ...monitor.queues(), ...entries, disk: monitor.measurements.writes.length };
     return by("queue", Object.entries(lengths), (length) => length);
   };
   const warnings = (): readonly Series[] => {

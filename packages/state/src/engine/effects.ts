@@ -7,7 +7,7 @@
 // An item holds the writes of one call. The change feed keeps the bytes of items unchanged.
 
 import type { DataReader, DataWriter } from "../encoding.ts";
-import type { Checksum } from "../store/record-store.ts";
+import type { Checksum, StoredRecord } from "../store/record-store.ts";
 
 /** The new contents of one key. */
 export type Write = {
@@ -23,14 +23,21 @@ export type Trailer = { readonly checksum: Checksum; readonly feedBytes: number 
 
 const DELETED = new Uint8Array(0);
 
-export function writeItem(writer: DataWriter, revision: number, writes: readonly Write[]): void {
+/** A write as the leader holds it. A deletion has no record. */
+type NewWrite = {
+  readonly table: { readonly name: string };
+  readonly key: string;
+  readonly record: Pick<StoredRecord, "value" | "deadlineMs"> | undefined;
+};
+
+export function writeItem(writer: DataWriter, revision: number, writes: readonly NewWrite[]): void {
   writer.value(revision);
   writer.value(writes.length);
-  for (const { table, key, value, deadlineMs } of writes) {
-    writer.value(table);
+  for (const { table, key, record } of writes) {
+    writer.value(table.name);
     writer.value(key);
-    writer.value(deadlineMs);
-    writer.block(value ?? DELETED);
+    writer.value(record?.deadlineMs);
+    writer.block(record?.value ?? DELETED);
   }
 }
 

@@ -5,7 +5,7 @@
 
 import { DataWriter } from "../encoding.ts";
 import type { Checksum, RecordStore, StoredRecord } from "../store/record-store.ts";
-import { type Write, writeItem, writeTrailer } from "./effects.ts";
+import { writeItem, writeTrailer } from "./effects.ts";
 import { PendingTable, type PendingWrite } from "./pending-table.ts";
 
 /** A record that has a time to live. */
@@ -26,11 +26,11 @@ export class PendingState {
   readonly #tables = new Map<string, PendingTable>();
   /** Oldest first. */
   readonly #sealed: SealedBatch[] = [];
-  /** The writes of the calls since the last seal, and their effects. */
+  /** The writes since the last seal, one for each call and key, and their effects. */
   #unsealed: PendingWrite[] = [];
   readonly #effects = new DataWriter();
-  /** The writes of the running call, one for each key. */
-  #running: PendingWrite[] = [];
+  /** The writes of the running call are those of `#unsealed` from this position on. */
+  #writesBeforeCall = 0;
   #totals: Totals;
   #totalsBeforeCall: Totals;
   #effectBytesBeforeCall = 0;
@@ -70,7 +70,7 @@ export class PendingState {
     const old = write === undefined ? table.getCommitted(key) : write.record;
     if (write?.before === undefined) {
       write = { table, key, record, before: { write, tableSize: table.size } };
-      this.#running.push(write);
+      this.#unsealed.push(write);
     }
     write.record = record;
     table.put(write);
@@ -91,30 +91,29 @@ export class PendingState {
     if (this.#unfinishedWrites > 0) {
       throw new RangeError("the stack overflowed during a write, and the command continued");
     }
-    if (this.#running.length > 0) {
-      writeItem(this.#effects, revision, this.#running.map(effectOf));
-    }
+    const writes = this.#unsealed;
+    const first = this.#writesBeforeCall;
+    if (first === writes.length) return 0;
+    writeItem(this.#effects, revision, writes.slice(first));
     return this.#effects.length - this.#effectBytesBeforeCall;
   }
 
   keepCall(): void {
-    if (this.#running.length === 0) return;
-    for (const write of this.#running) {
-      write.before = undefined;
-      this.#unsealed.push(write);
+    for (; this.#writesBeforeCall < this.#unsealed.length; this.#writesBeforeCall += 1) {
+      const write = this.#unsealed[this.#writesBeforeCall];
+      if (write !== undefined) write.before = undefined;
     }
-    this.#running = [];
     this.#totalsBeforeCall = this.#totals;
     this.#effectBytesBeforeCall = this.#effects.length;
   }
 
   rollBackCall(): void {
     this.#unfinishedWrites = 0;
-    if (this.#running.length === 0) return;
-    for (const write of this.#running.toReversed()) {
+    const running = this.#unsealed.splice(this.#writesBeforeCall);
+    if (running.length === 0) return;
+    for (const write of running.toReversed()) {
       write.table.rollBack(write);
     }
-    this.#running = [];
     this.#totals = this.#totalsBeforeCall;
     this.#effects.truncate(this.#effectBytesBeforeCall);
     this.#dueMs = undefined;
@@ -129,6 +128,7 @@ export class PendingState {
     }
     this.#sealed.push({ effects, writes: this.#unsealed });
     this.#unsealed = [];
+    this.#writesBeforeCall = 0;
     this.#effectBytesBeforeCall = 0;
     return effects;
   }
@@ -190,10 +190,6 @@ export class PendingState {
       }
     }
   }
-}
-
-function effectOf({ table, key, record }: PendingWrite): Write {
-  return { table: table.name, key, value: record?.value, deadlineMs: record?.deadlineMs };
 }
 
 function replaced(totals: Totals, { old, next }: { old: Totals; next: Totals }): Totals {

@@ -2,7 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { type Data, transientData } from "../data.ts";
+import { type Data, isWellFormed, transientData } from "../data.ts";
 import { DataReader, decodeValue } from "../encoding.ts";
 import { maxKeyLength, maxPageEntries } from "../table.ts";
 import type { Page, PageRequest, SetOptions, WritableTable } from "../table.ts";
@@ -147,7 +147,7 @@ function checkOpen(scope: Scope, { name }: TableView): void {
 }
 
 function isPossibleKey(key: unknown): boolean {
-  return typeof key === "string" && key.length <= maxKeyLength && key.isWellFormed();
+  return typeof key === "string" && key.length <= maxKeyLength && isWellFormed(key);
 }
 
 function deadlineOf(options: SetOptions | undefined, elapsedMs: number): number | undefined {
