@@ -2,10 +2,10 @@
 // as unsigned integers up to 32 bits or as float64. Its work is bounded by the size of the input.
 
 import { decodeFailed } from "@quorate/contracts/adapter-kit";
+import { decodeName } from "./recent-names.ts";
 
 /** All text is names of up to 256 characters. */
 const maxTextBytes = 1024;
-const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** A position in MessagePack bytes. Every method throws `QUORATE_DECODE_FAILED` for what this format does not use. */
 export class Reader {
@@ -116,13 +116,7 @@ export class Reader {
     if (length > maxTextBytes) {
       throw decodeFailed(`text of ${length} bytes, more than ${maxTextBytes}`, { offset: start });
     }
-    let text = "";
-    for (let offset = start; offset < start + length; offset += 1) {
-      const byte = this.#bytes[offset] ?? 0;
-      if (byte >= 0x80) return utf8.decode(this.#bytes.subarray(start, start + length));
-      text += String.fromCharCode(byte);
-    }
-    return text;
+    return decodeName(this.#bytes, start, start + length);
   }
 
   /** A big-endian number. Multiplied, not shifted, so that 2^31 and above stay positive. */

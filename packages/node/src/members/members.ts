@@ -208,8 +208,10 @@ export class Members {
    */
   tick(nowMs: number): void {
     // The peers sent their last messages before their connections closed.
-    for (const peer of this.#disconnected) this.#loop.raft.reportDisconnect(peer, nowMs);
-    this.#disconnected.clear();
+    for (const peer of this.#disconnected) {
+      this.#disconnected.delete(peer);
+      this.#loop.raft.reportDisconnect(peer, nowMs);
+    }
     if (this.#changes.tick(nowMs)) this.#reviewSoon();
     this.#continueDeparture(nowMs);
     // Any message may fill an empty store, and no node may campaign on outdated answers.
