@@ -529,9 +529,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   #perform(ready: Ready, now: number): void {
     this.#options.monitor?.onReady(ready, now);
     this.#members.perform(ready, now);
-    // A peer's write begins later than the own one, so the messages go first. Thesis 10.2.1.
-    for (const message of ready.messages) this.#members.send(message);
     this.#log.perform(ready);
+    for (const message of ready.messages) this.#members.send(message);
     for (const event of ready.events) {
       // With `voters`, a removal needs no operator: the node leaves, or is added again.
       const isRoutine = event.type === "removed" && this.#options.voters !== undefined;

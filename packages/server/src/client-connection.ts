@@ -1,5 +1,6 @@
-// One client's connection: handshake, requests in, answers out. Requests are processed in slices, so that a large frame does not hold up
-// the node, and no further ones are read while many are under way. All answers of a turn leave in one frame.
+// One client's connection: handshake, requests in, answers out. Requests are processed in slices,
+// so that a large frame does not hold up the node. No further ones are read while many are in
+// flight. The answers that are ready together leave in one frame.
 
 import {
   answerKind,
@@ -90,7 +91,6 @@ export class ClientConnection {
   #isReading = true;
   #isSliceScheduled = false;
   #isFlushScheduled = false;
-  #isBatchEnding = false;
 
   constructor(channel: ByteChannel, parts: ConnectionParts) {
     this.#channel = channel;
@@ -315,7 +315,6 @@ export class ClientConnection {
     this.#underWay -= 1;
     this.#send(id, answer);
     if (this.#unprocessed.length > 0) this.#scheduleSlice();
-    else this.#flushAfterBatch();
     if (this.#state === "ending") this.#endIfDone();
   }
 
@@ -360,20 +359,11 @@ export class ClientConnection {
     this.#sentClusterId = clusterId;
   }
 
+  /** The answers of one commit leave together, before the leader runs its next calls. */
   #scheduleFlush(): void {
     this.#isFlushScheduled = true;
-    this.#parts.clock.defer(() => {
-      this.#isFlushScheduled = false;
-      this.#flush();
-    });
-  }
-
-  /** The answers of one commit leave together, before the leader runs its next calls. */
-  #flushAfterBatch(): void {
-    if (this.#isBatchEnding) return;
-    this.#isBatchEnding = true;
     queueMicrotask(() => {
-      this.#isBatchEnding = false;
+      this.#isFlushScheduled = false;
       this.#flush();
     });
   }
