@@ -159,3 +159,14 @@ function watchPageBytes(): () => number {
   const free = vi.spyOn(Pages.prototype, "free");
   return () => (allocate.mock.calls.length - free.mock.calls.length) * PAGE_BYTES;
 }
+
+test("equal keys of different tables stay apart in the cache of records", () => {
+  const store = new RecordStore();
+  const numbers = Array.from({ length: 2000 }, (_, number) => number);
+  const valueOf = (number: number) => store.table(`t${number}`).get("key")?.value[0];
+  for (const number of numbers) {
+    store.table(`t${number}`).set("key", Uint8Array.of(number % 251), undefined);
+    valueOf(number);
+  }
+  expect(numbers.map(valueOf)).toEqual(numbers.map((number) => number % 251));
+});

@@ -1,0 +1,72 @@
+// Which calls share a request, and which are sent on their own.
+import { expect, test } from "vitest";
+import { decodeBundle } from "../src/bundle.ts";
+import { Bundler, type Shipment } from "../src/bundler.ts";
+import { decodeBody } from "../src/call.ts";
+import { bytesOf } from "../src/encoding.ts";
+import { writeOutcome } from "../src/outcome.ts";
+import type { CallResult } from "../src/result.ts";
+
+const large = "x".repeat(20_000);
+
+test("the calls of one turn share a request, and each gets its own answer", async () => {
+  expect(await requestsFor(["a", "b", "c"])).toEqual([["a", "b", "c"]]);
+});
+
+test("a bundle holds at most 64 calls", async () => {
+  const requests = await requestsFor(Array.from({ length: 130 }, (_, at) => String(at)));
+  expect(requests.map(({ length }) => length)).toEqual([64, 64, 2]);
+});
+
+test("a large call is sent on its own, and keeps its place in the order", async () => {
+  const inputs = [large, "a", "b", large, "c", large, large];
+  expect(await requestsFor(inputs)).toEqual([large, ["a", "b"], large, "c", large, large]);
+});
+
+test("calls that the leader has not run are sent again on their own", async () => {
+  expect(await requestsFor(["a", "b", "c"], 1)).toEqual([["a", "b", "c"], "b", "c"]);
+});
+
+test("a getter of an input may make a call itself", async () => {
+  const { bundler, requests } = echoing(Infinity);
+  const answers = [bundler.call({ path: "echo", input: "first" }, 1000)];
+  const input = {
+    get name() {
+      answers.push(bundler.call({ path: "echo", input: "inner" }, 1000));
+      return "outer";
+    },
+  };
+  answers.push(bundler.call({ path: "echo", input }, 1000));
+  expect(await Promise.all(answers)).toEqual(["first", "inner", { name: "outer" }]);
+  expect(requests).toHaveLength(1);
+});
+
+/** Makes the calls in one turn, checks their answers, and returns the inputs of each request. */
+async function requestsFor(inputs: readonly string[], maxRuns = Infinity) {
+  const { bundler, requests } = echoing(maxRuns);
+  const answers = inputs.map((input) => bundler.call({ path: "echo", input }, 1000));
+  expect(await Promise.all(answers)).toEqual(inputs);
+  return requests;
+}
+
+/** A bundler whose leader answers each call with its input, for `maxRuns` calls of a bundle. */
+function echoing(maxRuns: number) {
+  const requests: (string | string[])[] = [];
+  const send = async ({ body, isBundle }: Shipment): Promise<CallResult> => {
+    const request = isBundle ? decodeBundle(body).map(inputOf) : inputOf(body);
+    requests.push(request);
+    const answer = Array.isArray(request) ? outcomesOf(request.slice(0, maxRuns)) : request;
+    return { type: "answered", answer, index: 1, term: 1, replayed: false };
+  };
+  return { bundler: new Bundler(send, { now: () => 0 }), requests };
+}
+
+function inputOf(body: Uint8Array): string {
+  return (decodeBody(body) as { input: string }).input;
+}
+
+function outcomesOf(answers: readonly string[]): Uint8Array {
+  return bytesOf((writer) => {
+    for (const answer of answers) writeOutcome(writer, { type: "answered", answer });
+  });
+}
