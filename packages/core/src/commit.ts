@@ -14,9 +14,10 @@ export function advanceCommit(server: Server, leader: Leader): void {
   const stored = storedByMajority(server, leader);
   // An old entry on a majority can still be overwritten; it is committed by committing one of the own term after it.
   if (stored <= server.commitIndex || server.log.termAt(stored) !== server.term) return;
-  releaseUncommittedBytes(server, leader, stored);
+  const sizeBytes = ownCommandBytes(server, leader, stored);
+  leader.uncommittedBytes -= sizeBytes;
   commitUpTo(server, stored);
-  server.pace.onCommit(server.now);
+  server.pace.onCommit(server.now, sizeBytes);
 }
 
 /** Returns the last index that is durable on a majority. */
@@ -40,14 +41,15 @@ export function commitUpTo(server: Server, index: number): void {
   if (server.configurations.asOf(index).index > previous) noteMembership(server);
 }
 
-function releaseUncommittedBytes(server: Server, leader: Leader, upTo: number): void {
+/** Returns the size of this leader's uncommitted commands up to the index `upTo`. */
+function ownCommandBytes(server: Server, leader: Leader, upTo: number): number {
   const firstOwn = Math.max(server.commitIndex + 1, leader.firstOwnIndex);
-  for (const entry of required(
-    server.log.slice(firstOwn, upTo, Number.POSITIVE_INFINITY),
-    "an uncommitted entry",
-  )) {
-    leader.uncommittedBytes -= entry.kind === "command" ? sizeOf(entry) : 0;
+  const entries = server.log.slice(firstOwn, upTo, Number.POSITIVE_INFINITY);
+  let sizeBytes = 0;
+  for (const entry of required(entries, "an uncommitted entry")) {
+    sizeBytes += entry.kind === "command" ? sizeOf(entry) : 0;
   }
+  return sizeBytes;
 }
 
 /**

@@ -18,6 +18,8 @@ const MAX_EXTENSION_MS = 2_000;
 const MAX_GRACE_MS = 60_000;
 /** Commits that are less than this share of a heartbeat apart form a stream. */
 const STREAM_SHARE = 0.1;
+/** A commit of this size belongs to a stream too: large batches are slow, but more will follow. */
+const STREAM_BYTES = 16 * 1024;
 
 type LeaderContact = {
   /** The time since the previous message of a leader. */
@@ -118,11 +120,12 @@ export class Pace {
    * Records a commit of the leader. Within a stream, the next entries carry the commit index at no
    * cost. This also applies with fixed timing.
    */
-  onCommit(now: number): void {
+  onCommit(now: number, sizeBytes: number): void {
     // Commits of one moment count as one.
     if (now === this.#committedAt) return;
     const gapMs = STREAM_SHARE * this.options.heartbeatMs;
-    this.announceAt = now - this.#committedAt < gapMs ? now + gapMs : now;
+    const isStream = now - this.#committedAt < gapMs || sizeBytes >= STREAM_BYTES;
+    this.announceAt = isStream ? now + gapMs : now;
     this.#committedAt = now;
   }
 

@@ -249,6 +249,15 @@ test.each([true, false])(
   },
 );
 
+test("a leader expects more entries after a large commit, and announces it a moment later", () => {
+  const server = idleLeader();
+  server.raft.propose(new Uint8Array(16 * 1024));
+  server.wait(1);
+  const response = { from: "n2", term: 1, accepted: true, matchIndex: 2 } as const;
+  expect(server.tell({ type: "appendResponse", ...response })).toEqual([]);
+  expect(server.wait(5)).toMatchObject([{ to: "n2", commitIndex: 2, round: 0 }]);
+});
+
 describe("an expected pause", () => {
   test("is announced at once, and until the leader withdraws it", () => {
     const server = idleLeader();
