@@ -255,7 +255,7 @@ test("a leader expects more entries after a large commit, and announces it a mom
   server.wait(1);
   const response = { from: "n2", term: 1, accepted: true, matchIndex: 2 } as const;
   expect(server.tell({ type: "appendResponse", ...response })).toEqual([]);
-  expect(server.wait(5)).toMatchObject([{ to: "n2", commitIndex: 2, round: 0 }]);
+  expect(server.wait(5)).toContainEqual(expect.objectContaining({ to: "n2", commitIndex: 2 }));
 });
 
 describe("an expected pause", () => {

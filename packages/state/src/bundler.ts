@@ -4,8 +4,8 @@
 // The calls stay independent. If one cannot end within its bundle, it is sent again on its own.
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
-import { BundleWriter, decodeBundle, maxBundleCalls } from "./bundle.ts";
-import { type Call, copyCallOrBatch } from "./call.ts";
+import { encodeBundle, maxBundleCalls } from "./bundle.ts";
+import { type Call, encodeBody } from "./call.ts";
 import { DataReader } from "./encoding.ts";
 import { type CallOutcome, dependsOnRelease, errorOf, readOutcome } from "./outcome.ts";
 import { answerOf, type CallResult } from "./result.ts";
@@ -23,13 +23,13 @@ export type Shipment = {
 
 type WaitingCall = {
   readonly path: string;
-  readonly sizeBytes: number;
+  readonly body: Uint8Array;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: unknown) => void;
 };
 
 /** The calls of a bundle have the same deadline. */
-type Bundle = { readonly calls: WaitingCall[]; readonly timeoutMs: number };
+type Bundle = { readonly calls: WaitingCall[]; readonly timeoutMs: number; sizeBytes: number };
 
 /** A larger call gains nothing from company. */
 const MAX_BUNDLE_BYTES = 16 * 1024;
@@ -41,7 +41,6 @@ const MAX_BYTES = 4 * 1024 * 1024;
 export class Bundler {
   readonly #send: (shipment: Shipment) => Promise<CallResult>;
   readonly #clock: Pick<Clock, "now">;
-  readonly #writer = new BundleWriter();
   #open: Bundle | undefined;
   #callsInFlight = 0;
   #bytesInFlight = 0;
@@ -55,21 +54,20 @@ export class Bundler {
   /** Resolves with the answer of the command. Throws `QUORATE_DATA_INVALID` or `QUORATE_BUSY`. */
   call(call: Call, timeoutMs: number): Promise<unknown> {
     if (this.#callsInFlight >= MAX_CALLS) throw tooManyCalls();
-    const plain = copyCallOrBatch(call);
-    const bundle = this.#bundleFor(timeoutMs);
-    const sizeBytes = this.#writer.add(plain);
+    const body = encodeBody(call);
     // If the sender refuses such a call, its bytes must be free at once. A loop over many large
     // calls would otherwise exhaust the memory before the first rejection arrives.
-    if (sizeBytes > MAX_BUNDLE_BYTES || this.#bytesInFlight > MAX_BYTES) {
-      const body = this.#writer.takeLast();
+    if (body.length > MAX_BUNDLE_BYTES || this.#bytesInFlight > MAX_BYTES) {
       this.flush();
       const shipment = { path: call.path, body, isBundle: false, isRetry: false, timeoutMs };
       return this.#send(shipment).then(answerOf);
     }
     this.#callsInFlight += 1;
-    this.#bytesInFlight += sizeBytes;
+    this.#bytesInFlight += body.length;
+    const bundle = this.#bundleFor(body.length, timeoutMs);
+    bundle.sizeBytes += body.length;
     return new Promise((resolve, reject) => {
-      bundle.calls.push({ path: call.path, sizeBytes, resolve, reject });
+      bundle.calls.push({ path: call.path, body, resolve, reject });
     });
   }
 
@@ -79,20 +77,19 @@ export class Bundler {
     this.#open = undefined;
     const [first, second] = bundle?.calls ?? [];
     if (bundle === undefined || first === undefined) return;
-    if (second !== undefined) return void this.#sendBundle(first.path, bundle);
-    const body = this.#writer.takeLast();
-    this.#sendAlone(first, { body, isRetry: false, timeoutMs: bundle.timeoutMs });
+    if (second === undefined) this.#sendAlone(first, bundle.timeoutMs, false);
+    else void this.#sendBundle(first.path, bundle);
   }
 
-  #bundleFor(timeoutMs: number): Bundle {
+  #bundleFor(sizeBytes: number, timeoutMs: number): Bundle {
     const open = this.#open;
-    const hasRoom =
+    const fits =
       open?.timeoutMs === timeoutMs &&
       open.calls.length < maxBundleCalls &&
-      this.#writer.sizeBytes < MAX_BUNDLE_BYTES;
-    if (hasRoom) return open;
+      open.sizeBytes + sizeBytes <= MAX_BUNDLE_BYTES;
+    if (fits) return open;
     this.flush();
-    const bundle = { calls: [], timeoutMs };
+    const bundle = { calls: [], timeoutMs, sizeBytes: 0 };
     this.#open = bundle;
     if (open === undefined) queueMicrotask(() => this.flush());
     return bundle;
@@ -100,7 +97,7 @@ export class Bundler {
 
   async #sendBundle(path: string, { calls, timeoutMs }: Bundle): Promise<void> {
     const deadlineMs = this.#clock.now() + timeoutMs;
-    const body = this.#writer.take();
+    const body = encodeBundle(calls.map((call) => call.body));
     let outcomes: readonly CallOutcome[] = [];
     let isRetry = false;
     try {
@@ -114,24 +111,16 @@ export class Bundler {
         return;
       }
     }
-    const unfinished = new Map<number, WaitingCall>();
-    calls.forEach((call, position) => {
+    for (const [position, call] of calls.entries()) {
       const outcome = outcomes[position];
-      if (outcome === undefined || dependsOnRelease(outcome)) unfinished.set(position, call);
-      else this.#settle(call, outcome);
-    });
-    if (unfinished.size === 0) return;
-    const remainingMs = Math.max(0, deadlineMs - this.#clock.now());
-    for (const [position, ownBody] of decodeBundle(body).entries()) {
-      const call = unfinished.get(position);
-      if (call === undefined) continue;
-      this.#sendAlone(call, { body: ownBody, isRetry, timeoutMs: remainingMs });
+      if (outcome !== undefined && !dependsOnRelease(outcome)) this.#settle(call, outcome);
+      else this.#sendAlone(call, Math.max(0, deadlineMs - this.#clock.now()), isRetry);
     }
   }
 
-  #sendAlone(call: WaitingCall, shipment: Omit<Shipment, "path" | "isBundle">): void {
-    const { body, isRetry, timeoutMs } = shipment;
-    const sending = this.#send({ path: call.path, body, isBundle: false, isRetry, timeoutMs });
+  #sendAlone(call: WaitingCall, timeoutMs: number, isRetry: boolean): void {
+    const { path, body } = call;
+    const sending = this.#send({ path, body, isBundle: false, isRetry, timeoutMs });
     sending.then(
       (result) => this.#settle(call, result),
       (error: unknown) => this.#reject(call, error),
@@ -149,9 +138,9 @@ export class Bundler {
     call.reject(error);
   }
 
-  #forget({ sizeBytes }: WaitingCall): void {
+  #forget({ body }: WaitingCall): void {
     this.#callsInFlight -= 1;
-    this.#bytesInFlight -= sizeBytes;
+    this.#bytesInFlight -= body.length;
   }
 }
 

@@ -86,14 +86,6 @@ export class DataWriter {
     this.raw(bytes);
   }
 
-  /** Like `block`, for the bytes that `write` appends. It saves a copy of them. */
-  blockOf<Content>(write: (writer: DataWriter, content: Content) => void, content: Content): void {
-    this.#head(tag.int32, 4);
-    const start = this.#length;
-    write(this, content);
-    this.#view.setInt32(start - 4, this.#length - start);
-  }
-
   /** Discards what was written. */
   clear(): void {
     this.#length = 0;
