@@ -8,7 +8,7 @@ export { changesPath } from "./changes/page.ts";
 export { ChangePages } from "./changes/pages.ts";
 export { heapBytesOf } from "./data.ts";
 export { bytesOf, DataReader, DataWriter } from "./encoding.ts";
-export type { ChangesPage, ChangesRequest, KeyChange } from "./engine/change-feed.ts";
+export type { ChangesPage, ChangesRequest, StoredChange } from "./engine/change-feed.ts";
 export { releaseOutdated } from "./engine/failures.ts";
 export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
 export type { CopyPart, CopyPosition, CopyRequest } from "./engine/table-copy.ts";

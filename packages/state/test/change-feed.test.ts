@@ -2,14 +2,21 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Data } from "../src/index.ts";
-import type { CopyPosition, KeyChange } from "../src/internal.ts";
+import { decodeValue } from "../src/encoding.ts";
+import type { CopyPosition, StoredChange } from "../src/internal.ts";
 import { Member } from "./member.ts";
 import { type Edit, notes } from "./notes-state.ts";
 
 const expired = expect.objectContaining({ code: "QUORATE_CURSOR_EXPIRED" });
 
 function after(member: Member, revision: number, maxBytes = Infinity) {
-  return member.engine.changesAfter({ table: "notes", revision, maxBytes });
+  const page = member.engine.changesAfter({ table: "notes", revision, maxBytes });
+  const items = page.items.map((item) => ({ ...item, writes: item.writes.map(decoded) }));
+  return { ...page, items };
+}
+
+function decoded({ key, value }: StoredChange) {
+  return { key, value: value && decodeValue(value) };
 }
 
 test("an item holds the committed writes of one call to one table", () => {
@@ -37,6 +44,15 @@ test("a cursor expires with a write of its own table only, also after a snapshot
   const member = await new Member({ notes }).restore(leader.engine.snapshot());
   expect(() => after(member, 0)).toThrow(expired);
   expect(after(member, 1).items).toMatchObject([{ revision: 2 ** 40 + 3 }]);
+});
+
+test("a member passes values on as they are stored, because decoded ones can be far larger", () => {
+  const member = new Member({ notes });
+  member.call("notes.edit", { set: ["a"], value: [{}, {}] });
+  const writes = [{ key: "a", value: Uint8Array.of(0x92, 0x80, 0x80) }];
+  const request = { table: "notes", revision: 0, maxBytes: 100 };
+  expect(member.engine.changesAfter(request).items).toEqual([{ revision: 1, writes }]);
+  expect(member.engine.copyPart(request).writes).toEqual(writes);
 });
 
 test("a member that is behind a cursor does not move the cursor back", () => {
@@ -85,8 +101,8 @@ test("a copy that is read in parts during writes ends as the table of its last r
   );
 });
 
-function applyTo(copy: Map<string, Data>, writes: readonly KeyChange[]): void {
-  for (const { key, value } of writes) {
+function applyTo(copy: Map<string, Data>, writes: readonly StoredChange[]): void {
+  for (const { key, value } of writes.map(decoded)) {
     if (value === undefined) {
       copy.delete(key);
     } else {

@@ -35,6 +35,14 @@ test("many records expire in slices, also on a leader that does not know their t
   expect([member.engine.size.keys, member.engine.nextDueMs]).toEqual([500, 0]);
 });
 
+test("a slice of large records ends after 8 MiB", () => {
+  const member = new Member({ notes });
+  member.call("notes.edit", { set: manyKeys(12), value: new Uint8Array(1024 * 1024), ttlMs: 0 });
+  member.expire();
+  member.commit();
+  expect(member.engine.size.keys).toBe(4);
+});
+
 test("a query that reads the remaining time of a record depends on the time", () => {
   const member = new Member({ notes });
   member.call("notes.edit", { set: ["a"], ttlMs: 50 });

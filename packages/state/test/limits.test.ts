@@ -1,6 +1,9 @@
 // The quota of the state, and the limit on the effects of one call.
 import { expect, test } from "vitest";
+import { PendingState } from "../src/engine/pending-state.ts";
+import { Transaction, unlimited } from "../src/engine/transaction.ts";
 import { type Data, defineState, localState, table } from "../src/index.ts";
+import { RecordStore } from "../src/store/record-store.ts";
 import { answered, Member } from "./member.ts";
 import { manyKeys, notes } from "./notes-state.ts";
 
@@ -85,4 +88,18 @@ test("a key may have 4,096 code units, and a longer one is absent", () => {
   member.call("notes.edit", { set: [key], remove: [`${key}x`], ttlMs: 5 });
   expect(member.read("notes.remainingMs", key)).toBe(5);
   expect(member.read("notes.remainingMs", `${key}x`)).toBeUndefined();
+});
+
+test("small values keep no overwritten ones of their call in memory", () => {
+  const pending = new PendingState(new RecordStore());
+  const values = pending.table("values");
+  const transaction = new Transaction(pending, 0, unlimited);
+  const keys = manyKeys(5000);
+  for (const key of keys) {
+    transaction.set(values, key, { data: text(70), deadlineMs: undefined });
+    transaction.set(values, "summary", { data: text(1900), deadlineMs: undefined });
+  }
+  const buffers = new Set(keys.map((key) => values.get(key)?.value.buffer));
+  const heldBytes = [...buffers].reduce((sum, buffer) => sum + (buffer?.byteLength ?? 0), 0);
+  expect(heldBytes).toBeLessThan(2 * 1024 * 1024);
 });

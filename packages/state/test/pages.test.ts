@@ -62,6 +62,23 @@ test("taking the head of a queue does not walk over all pending deletions again"
   step.mockRestore();
 });
 
+test("several queues in one table, and an emptied one, are as cheap as a single queue", () => {
+  const keys = many.slice(0, 200).toSorted();
+  const prefixes = ["a/", "b/", "c/"];
+  const member = memberAfter({ set: prefixes.flatMap((each) => keys.map((key) => each + key)) });
+  member.run("notes.edit", { remove: keys.map((key) => `c/${key}`) });
+  const step = vi.spyOn(SortedKeys.prototype, "firstFrom");
+  for (const key of keys) {
+    for (const prefix of prefixes) {
+      const entries = prefix === "c/" ? [] : [[prefix + key, 0]];
+      expect(member.run("notes.page", { prefix, limit: 1 })).toMatchObject({ answer: { entries } });
+      member.run("notes.edit", { remove: [prefix + key] });
+    }
+  }
+  expect(step.mock.calls.length).toBeLessThan(15 * keys.length);
+  step.mockRestore();
+});
+
 test("a page counts the memory of decoded values, not only their bytes", () => {
   const member = memberAfter({
     set: ["a", "b"],

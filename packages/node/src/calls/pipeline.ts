@@ -46,6 +46,8 @@ const MAX_IN_FLIGHT = 2;
 const FULL_BYTES = 256 * 1024;
 /** An open batch of this size ends a bundle early. Its commit blocks the event loop for long. */
 const LARGE_BYTES = 8 * FULL_BYTES;
+/** Answers of this size end a bundle early. They travel in one message, whose size is limited. */
+const LARGE_ANSWERS_BYTES = 512 * 1024;
 /** The memory of the objects around a held answer. */
 const HELD_BYTES = 64;
 
@@ -134,7 +136,8 @@ export class Pipeline {
     if (bundle === undefined) return;
     const { submission, request, requestHash, nextBody } = bundle;
     const engine = this.#parts.committed.engines[request.engine];
-    if (nextBody !== undefined && engine !== undefined && this.#openBytes < LARGE_BYTES) {
+    const isLarge = this.#openBytes >= LARGE_BYTES || bundle.sizeBytes >= LARGE_ANSWERS_BYTES;
+    if (nextBody !== undefined && engine !== undefined && !isLarge) {
       bundle.add(this.#execute(engine, nextBody, elapsedMs).outcome);
       return;
     }

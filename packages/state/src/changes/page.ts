@@ -8,7 +8,7 @@
 import type { Data } from "../data.ts";
 import type { Change } from "../definition.ts";
 import { bytesOf, DataReader } from "../encoding.ts";
-import type { KeyChange } from "../engine/change-feed.ts";
+import type { StoredChange } from "../engine/change-feed.ts";
 
 /** The built-in query for watches. Input: `PageRequest`. Answer: `Slice` or undefined. */
 export const changesPath = "quorate.changes";
@@ -42,14 +42,27 @@ export type Page = {
   readonly next: Position & { readonly cursor: string };
 };
 
+/** A page as the member has it. */
+export type StoredPage = Pick<Page, "next"> & {
+  readonly items: readonly {
+    readonly cursor: string | undefined;
+    readonly writes: readonly StoredChange[];
+  }[];
+};
+
+/** The new value of a key, or undefined if the key was deleted. */
+export type KeyChange = { readonly key: string; readonly value: Data | undefined };
+
 /** Each value is written on its own, because it may already have the greatest depth and size. */
-export function encodePage({ items, next }: Page): Uint8Array {
+export function encodePage({ items, next }: StoredPage): Uint8Array {
   return bytesOf((writer) => {
     writer.values(next.cursor, next.nextKey);
     for (const { cursor, writes } of items) {
       writer.values(cursor, writes.length);
       for (const { key, value } of writes) {
-        writer.values(key, value);
+        writer.value(key);
+        if (value === undefined) writer.value(undefined);
+        else writer.raw(value);
       }
     }
   });

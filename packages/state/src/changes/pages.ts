@@ -7,7 +7,7 @@ import type { TableEngine } from "../engine/table-engine.ts";
 import { fingerprintOf } from "../watches/fingerprint.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import { formatCursor, revisionOf } from "./cursor.ts";
-import { changesPath, encodePage, type Page, type PageRequest, type Slice } from "./page.ts";
+import { changesPath, encodePage, type PageRequest, type Slice, type StoredPage } from "./page.ts";
 
 type Reading = {
   readonly clusterId: string;
@@ -80,7 +80,11 @@ export class ChangePages {
     return sliceOf(bytes, fingerprint, fingerprint === begun ? offset : 0);
   }
 
-  #pageOf(table: string, { cursor, nextKey }: PageRequest, clusterId: string): Page | undefined {
+  #pageOf(
+    table: string,
+    { cursor, nextKey }: PageRequest,
+    clusterId: string,
+  ): StoredPage | undefined {
     const engine = this.#engine;
     const present = { clusterId, revision: engine.lastRevision };
     const revision = cursor === undefined ? present.revision : revisionOf(cursor, present);

@@ -2,12 +2,14 @@
 // and chunks depend only on the committed effects, so they are equal on all members.
 
 import { QuorateError } from "@quorate/contracts";
-import type { Data } from "../data.ts";
 import { DataReader, type DataWriter } from "../encoding.ts";
 import { readWrite, skipWrite } from "./effects.ts";
 
-/** The new value of a key, or undefined if the key was deleted. */
-export type KeyChange = { readonly key: string; readonly value: Data | undefined };
+/**
+ * The new value of a key as it is stored, or undefined if the key was deleted. The bytes are valid
+ * until the next commit. Decoded, the values of one call could take a gigabyte of the heap.
+ */
+export type StoredChange = { readonly key: string; readonly value: Uint8Array | undefined };
 
 export type ChangesRequest = {
   /** The stored name of the table. */
@@ -20,7 +22,10 @@ export type ChangesRequest = {
 
 export type ChangesPage = {
   /** One item for each call that wrote the table, oldest first. */
-  readonly items: readonly { readonly revision: number; readonly writes: readonly KeyChange[] }[];
+  readonly items: readonly {
+    readonly revision: number;
+    readonly writes: readonly StoredChange[];
+  }[];
   /** The feed was read up to here. Pass it to the next request. */
   readonly revision: number;
   /** True if the feed has more. This is possible even without items. */
@@ -179,16 +184,9 @@ export class ChangeFeed {
   }
 }
 
-/** Decodes a stored value, and returns it with the approximate memory of the result. */
-export function decodeChange(
-  key: string,
-  bytes: Uint8Array | undefined,
-): { readonly change: KeyChange; readonly sizeBytes: number } {
-  const headerBytes = 32 + key.length;
-  if (bytes === undefined) return { change: { key, value: undefined }, sizeBytes: headerBytes };
-  const reader = new DataReader(bytes);
-  const change = { key, value: reader.data() };
-  return { change, sizeBytes: headerBytes + bytes.length + reader.containerBytes };
+/** Returns the approximate size of a change in a page. */
+export function sizeOfChange({ key, value }: StoredChange): number {
+  return 32 + key.length + (value?.length ?? 0);
 }
 
 function readerOf({ bytes, start, end }: Chunk): DataReader {
@@ -202,14 +200,13 @@ function skipWrites(reader: DataReader): void {
 }
 
 function readChanges(reader: DataReader, table: string) {
-  const writes: KeyChange[] = [];
+  const writes: StoredChange[] = [];
   let sizeBytes = 0;
   for (let count = reader.wholeNumber(1); count > 0; count -= 1) {
     const write = readWrite(reader);
     if (write.table !== table) continue;
-    const decoded = decodeChange(write.key, write.value);
-    writes.push(decoded.change);
-    sizeBytes += decoded.sizeBytes;
+    writes.push({ key: write.key, value: write.value });
+    sizeBytes += sizeOfChange(write);
   }
   return { writes, sizeBytes };
 }

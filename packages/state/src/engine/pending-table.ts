@@ -22,6 +22,12 @@ export type PendingWrite = {
   before: { readonly write: PendingWrite | undefined; readonly tableSize: number } | undefined;
 };
 
+/** Keys from `first` (inclusive) to `end` (exclusive; undefined for none) that have no record. */
+type Gap = { readonly first: string; readonly end: string | undefined };
+
+/** One table may hold several queues. Each write is compared with all gaps. */
+const MAX_GAPS = 32;
+
 export class PendingTable implements TableView {
   readonly name: string;
   size: number;
@@ -34,10 +40,10 @@ export class PendingTable implements TableView {
   #lastKey: string | undefined;
   #lastRecord: StoredRecord | undefined;
   /**
-   * Keys from `first` (inclusive) to `end` (exclusive) that have no record. Without it, each call
-   * that takes the head of a queue would walk over the deletions of all pending calls before it.
+   * What the latest scans have passed over, oldest first. Without it, each call that takes the head
+   * of a queue would walk over the deletions of all pending calls before it.
    */
-  #gap: { readonly first: string; readonly end: string } | undefined;
+  #gaps: readonly Gap[] = [];
 
   constructor(name: string, committed: RecordTable) {
     this.name = name;
@@ -61,16 +67,18 @@ export class PendingTable implements TableView {
 
   /** The command may write between two steps. The scan includes the keys that it adds ahead. */
   *from(firstKey: string): Generator<StoredRecord> {
-    const gap = this.#gap;
-    const isInGap = gap !== undefined && gap.first <= firstKey && firstKey < gap.end;
-    let isFirst = true;
-    for (const record of this.#merge(isInGap ? gap.end : firstKey)) {
-      if (isFirst) {
-        this.#gap = { first: firstKey, end: record.key };
-        isFirst = false;
-      }
-      yield record;
+    const known = this.#gaps.find((gap) => isInGap(firstKey, gap));
+    if (known !== undefined && known.end === undefined) return;
+    const records = this.#merge(known?.end ?? firstKey);
+    const head = records.next();
+    const end = head.done === true ? undefined : head.value.key;
+    if (end !== firstKey) {
+      const others = this.#gaps.filter((gap) => gap !== known).slice(1 - MAX_GAPS);
+      this.#gaps = [...others, { first: firstKey, end }];
     }
+    if (head.done === true) return;
+    yield head.value;
+    yield* records;
   }
 
   pendingWrite(key: string): PendingWrite | undefined {
@@ -80,9 +88,8 @@ export class PendingTable implements TableView {
   /** Makes the write the latest of its key. */
   put(write: PendingWrite): void {
     const { key, record } = write;
-    const gap = this.#gap;
-    if (record !== undefined && gap !== undefined && gap.first <= key && key < gap.end) {
-      this.#gap = undefined;
+    if (record !== undefined && this.#gaps.some((gap) => isInGap(key, gap))) {
+      this.#gaps = this.#gaps.filter((gap) => !isInGap(key, gap));
     }
     this.#writes.set(key, write);
     this.#sortedKeys?.add(key);
@@ -92,7 +99,7 @@ export class PendingTable implements TableView {
   rollBack({ key, before }: PendingWrite): void {
     if (before === undefined) throw new Error(`the write of ${key} belongs to a finished call`);
     this.size = before.tableSize;
-    this.#gap = undefined;
+    this.#gaps = [];
     if (before.write === undefined) {
       this.#writes.delete(key);
     } else {
@@ -146,4 +153,8 @@ export class PendingTable implements TableView {
     this.#sortedKeys ??= new SortedKeys(this.#writes.keys());
     return this.#sortedKeys.firstFrom(position);
   }
+}
+
+function isInGap(key: string, { first, end }: Gap): boolean {
+  return first <= key && (end === undefined || key < end);
 }

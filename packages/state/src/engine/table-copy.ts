@@ -2,7 +2,7 @@
 // and holds no memory between them. Each part first repeats the latest writes of the keys that were
 // already sent. So after the last part, the reader has exactly the table of one revision.
 
-import { decodeChange, type KeyChange } from "./change-feed.ts";
+import { sizeOfChange, type StoredChange } from "./change-feed.ts";
 import type { CommittedState } from "./committed-state.ts";
 
 /** The reader has all keys before `nextKey`, as they were at `revision`. */
@@ -19,7 +19,7 @@ export type CopyRequest = {
 
 export type CopyPart = {
   /** Apply them in order. They can repeat or delete the keys of earlier parts. */
-  readonly writes: readonly KeyChange[];
+  readonly writes: readonly StoredChange[];
   /** After the last part, continue with the changes after this revision. */
   readonly revision: number;
   /** Undefined in the last part. */
@@ -41,9 +41,8 @@ export function copyPart({ store, feed }: CommittedState, request: CopyRequest):
     if (recordBytes > 0 && recordBytes >= maxBytes) {
       return { writes, revision, next: { nextKey: key, revision } };
     }
-    const { change, sizeBytes } = decodeChange(key, value);
-    writes.push(change);
-    recordBytes += sizeBytes;
+    writes.push({ key, value });
+    recordBytes += sizeOfChange({ key, value });
   }
   return { writes, revision, next: undefined };
 }

@@ -26,6 +26,12 @@ type NewRecord = { readonly data: Data; readonly deadlineMs: number | undefined 
 /** Each of the four parts of a write has at least one byte besides its contents. */
 const WRITE_HEADER_BYTES = 4;
 
+/**
+ * Encoded values share buffers, and a small value keeps its whole buffer in memory. After a call
+ * has overwritten this much of its own writes, which no limit counts, each value gets its own.
+ */
+const MAX_OVERWRITTEN_BYTES = 1024 * 1024;
+
 export class Transaction {
   readonly pending: PendingState;
   readonly elapsedMs: number;
@@ -34,6 +40,7 @@ export class Transaction {
   isOpen = true;
   /** A lower bound, which ends a command before its writes exhaust the memory. */
   #effectBytes = 0;
+  #overwrittenBytes = 0;
 
   constructor(pending: PendingState, elapsedMs: number, allowance: Allowance) {
     this.pending = pending;
@@ -43,7 +50,8 @@ export class Transaction {
 
   /** Throws `QUORATE_STATE_FULL` or `QUORATE_TOO_LARGE`, and then has no effect. */
   set(table: PendingTable, key: string, { data, deadlineMs }: NewRecord): void {
-    const value = encodeValue(data);
+    const encoded = encodeValue(data);
+    const value = this.#overwrittenBytes > MAX_OVERWRITTEN_BYTES ? encoded.slice() : encoded;
     const sizeBytes = recordSize(key, value.length, deadlineMs !== undefined);
     const growthBytes = sizeBytes - (table.get(key)?.sizeBytes ?? 0);
     const { maxStateBytes } = this.allowance;
@@ -71,12 +79,13 @@ export class Transaction {
 
   #count(table: PendingTable, key: string, valueBytes: number): void {
     const earlier = table.pendingWrite(key);
+    const isFirst = earlier?.before === undefined;
     // Only the last write of a key in a call is logged.
-    const addedBytes =
-      earlier?.before === undefined
-        ? table.name.length + key.length + WRITE_HEADER_BYTES + valueBytes
-        : valueBytes - (earlier.record?.value.length ?? 0);
+    const overwrittenBytes = isFirst ? 0 : (earlier.record?.value.length ?? 0);
+    const headerBytes = isFirst ? table.name.length + key.length + WRITE_HEADER_BYTES : 0;
+    const addedBytes = headerBytes + valueBytes - overwrittenBytes;
     this.checkEffectBytes(this.#effectBytes + addedBytes);
     this.#effectBytes += addedBytes;
+    this.#overwrittenBytes += overwrittenBytes;
   }
 }
