@@ -1,23 +1,13 @@
 // When instances with `peers` form a cluster, and when they must not.
 
 import type { Message } from "@quorate/contracts";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import {
-  addressOf,
-  Fleet,
-  idsOf,
-  type Instance,
-  NAME,
-  reported,
-  votersOf,
-  YESTERDAY,
-} from "../support/fleet.ts";
+import { describe, expect, test } from "vitest";
+import { idsOf, type Instance, NAME, reported, votersOf, YESTERDAY } from "../support/fleet.ts";
+import { fleet, listing, useFleet } from "../support/fleet-setup.ts";
 
-let fleet: Fleet;
-beforeEach(() => void (fleet = new Fleet()));
-afterEach(() => fleet.crash());
+useFleet();
 
-const LIST = { peers: [1, 2, 3].map(addressOf), formUntil: undefined };
+const LIST = listing(1, 2, 3);
 const hasData = ({ raft }: Instance) => raft.clusterId !== undefined;
 
 test("a list forms a cluster at once, without formUntil", async () => {

@@ -1,11 +1,10 @@
 // Nodes with random ids: their identity, their addresses, their options and their warnings.
 
 import { type FoundServer, QuorateError, type Transport } from "@quorate/contracts";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { healthOf } from "../../src/index.ts";
 import {
   addressOf,
-  Fleet,
   idsOf,
   type InstanceOptions,
   NAME,
@@ -13,13 +12,10 @@ import {
   votersOf,
   YESTERDAY,
 } from "../support/fleet.ts";
+import { ALONE, fleet, listing, useFleet } from "../support/fleet-setup.ts";
 import { hit } from "../support/state-cluster.ts";
 
-let fleet: Fleet;
-beforeEach(() => void (fleet = new Fleet()));
-afterEach(() => fleet.crash());
-
-const ALONE = { peers: undefined, voters: undefined, transport: undefined };
+useFleet();
 
 describe("a member without peers", () => {
   test("makes no transport, ignores formUntil, and keeps its id and its data", async () => {
@@ -45,7 +41,7 @@ describe("a member without peers", () => {
   test.each<[string, InstanceOptions]>([
     ["DNS without formUntil", { formUntil: undefined }],
     ["DNS after formUntil", { formUntil: YESTERDAY }],
-    ["a list", { formUntil: undefined, peers: [1, 2, 3].map(addressOf) }],
+    ["a list", listing(1, 2, 3)],
   ])("grows into a cluster of three with %s", async (_, options) => {
     const alone = await fleet.start(1, ALONE);
     await fleet.settle(alone.call.counters.add(hit));
@@ -64,11 +60,6 @@ describe("a member without peers", () => {
 });
 
 describe("a list", () => {
-  const listing = (...numbers: number[]) => ({
-    peers: numbers.map(addressOf),
-    formUntil: undefined,
-  });
-
   test("of one member that could form alone prevents new voters", async () => {
     const one = await fleet.start(1, { ...listing(1), voters: 1 });
     const two = await fleet.start(2, { ...listing(1, 2), voters: 1 });

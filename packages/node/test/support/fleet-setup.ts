@@ -1,0 +1,26 @@
+// The set-up that the tests of `peers` share: a new fleet for each test, and the usual options.
+
+import { afterEach, beforeEach } from "vitest";
+import { addressOf, Fleet, type InstanceOptions } from "./fleet.ts";
+
+/** The fleet of the running test. */
+export let fleet: Fleet;
+
+/** Call it once at the top of a test file. */
+export function useFleet(): void {
+  beforeEach(() => {
+    fleet = new Fleet();
+  });
+  afterEach(() => fleet.crash());
+}
+
+export const ALONE = { peers: undefined, voters: undefined, transport: undefined };
+
+const withoutDisk = { storage: undefined, snapshots: undefined, formUntil: undefined };
+// `Fleet.start` has only the types of a node with a disk.
+export const EPHEMERAL = { ...withoutDisk, ephemeral: true } as unknown as InstanceOptions;
+
+/** Returns the options of an instance that lists these instances, and may always form a cluster. */
+export function listing(...numbers: readonly number[]): InstanceOptions {
+  return { peers: numbers.map(addressOf), formUntil: undefined };
+}
