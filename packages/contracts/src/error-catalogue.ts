@@ -326,6 +326,10 @@ const descriptions = {
     "The data belongs to another cluster",
     "Use each directory and address only with its own cluster.",
   ),
+  QUORATE_EPHEMERAL_MISMATCH: permanent(
+    "An ephemeral node has met a node with a disk",
+    "Set the option ephemeral on all instances or on none.",
+  ),
   QUORATE_NODE_MISMATCH: permanent(
     "The data belongs to another node",
     "Give each node its own data directory and transport.",

@@ -62,7 +62,10 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
    * in the options for ever. Default: empty nodes may always form a cluster.
    */
   readonly formUntil?: string | undefined;
-  /** True if the stores are in memory on purpose. DNS in `peers` then needs no `formUntil`. */
+  /**
+   * True if the stores are in memory on purpose. DNS in `peers` then needs no `formUntil`. The node
+   * shares a cluster only with other ephemeral nodes.
+   */
   readonly ephemeral?: boolean | undefined;
   /**
    * The number of voters, from 1 on. With it, the leader adds every node of this cluster as a

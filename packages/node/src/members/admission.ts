@@ -39,6 +39,8 @@ export function admissionOf(
   { identity, notebook, peers }: Receiver,
 ): Admission {
   if (sender === undefined) return "ask";
+  // A majority with an ephemeral member can lose a write that members with disks have acknowledged.
+  if (sender.hello.isEphemeral !== identity.isEphemeral) return "refuse";
   const { clusterId } = identity;
   if (clusterId === undefined) return "hold";
   if (sender.hello.clusterId !== clusterId && !isOfFirstElection(message, sender, identity)) {

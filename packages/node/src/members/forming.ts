@@ -6,6 +6,8 @@
 //
 // An empty store has promised nothing but votes, and it keeps those. It can therefore change its id
 // as often as needed, and a first start that is interrupted leaves nothing to clean up.
+//
+// Ephemeral nodes and nodes with disks never share a cluster, so the disks keep their promise.
 
 import type { NodeId } from "@quorate/core";
 import type { Contact } from "./contacts.ts";
@@ -23,6 +25,7 @@ import { isRecent } from "./question.ts";
 export type EmptyNode = {
   readonly id: NodeId;
   readonly incarnation: string;
+  readonly isEphemeral: boolean;
   /** The voters that its options list. With `peers`, those that it has chosen; see founders.ts. */
   readonly founders: readonly NodeId[];
   /** Undefined without `peers`. */
@@ -39,6 +42,7 @@ export type EmptyNode = {
 export type Obstacle =
   | InstancesObstacle
   | { readonly type: "twoClusters"; readonly leaders: readonly Contact[] }
+  | { readonly type: "otherStorage"; readonly peer: NodeId }
   | { readonly type: "dataExists"; readonly holder: Contact }
   | { readonly type: "notAdded" }
   | { readonly type: "notAFounder" }
@@ -54,10 +58,11 @@ const SURVEY_MS = 1000;
 
 /** Returns the id that an empty store must adopt now, if there is one. */
 export function clusterIdToAdopt(node: EmptyNode): string | undefined {
-  const current = holdersOf(node).filter((holder) => isCurrent(holder, node));
   // This store has voted in that cluster's first election, or was readmitted to it. The cluster may
   // need its vote to elect a leader at all.
-  const naming = current.filter(({ hello }) => hello.recordedIncarnation === node.incarnation);
+  const naming = sourcesOf(node).filter(
+    ({ hello }) => hello.recordedIncarnation === node.incarnation,
+  );
   // The first leader to answer may belong to another cluster of the same name.
   const hasSurveyed = haveAllAnswered(node) || node.nowMs >= surveyEndMs(node);
   const leaders = leadersOf(node);
@@ -91,7 +96,11 @@ export function ownObstacle(node: EmptyNode): Obstacle | undefined {
   const hasTwoLeaders = leaders.length > 1 && onlyClusterId(leaders) === undefined;
   if (hasTwoLeaders) return { type: "twoClusters", leaders };
   // A server that has stopped answering counts too: it still has its data.
-  const [holder] = holdersOf(node);
+  const holders = holdersOf(node);
+  const running = node.contacts.filter((contact) => isCurrent(contact, node));
+  const unlike = [...holders, ...running].find((contact) => !hasSameStorage(contact, node));
+  if (unlike !== undefined) return { type: "otherStorage", peer: unlike.nodeId };
+  const [holder] = holders;
   if (holder !== undefined) return { type: "dataExists", holder };
   if (node.instances !== undefined) return obstacleWithPeers(node, node.instances);
   if (!node.founders.includes(node.id)) return { type: "notAFounder" };
@@ -140,8 +149,17 @@ function holdersOf({ contacts }: EmptyNode): readonly Contact[] {
   return contacts.filter(({ hello }) => hello.stage === "member");
 }
 
+/** Returns the running nodes whose cluster this node could join. */
+function sourcesOf(node: EmptyNode): readonly Contact[] {
+  return holdersOf(node).filter((each) => isCurrent(each, node) && hasSameStorage(each, node));
+}
+
 function leadersOf(node: EmptyNode): readonly Contact[] {
-  return holdersOf(node).filter((holder) => holder.hello.isLeader && isCurrent(holder, node));
+  return sourcesOf(node).filter(({ hello }) => hello.isLeader);
+}
+
+function hasSameStorage({ hello }: Contact, { isEphemeral }: EmptyNode): boolean {
+  return hello.isEphemeral === isEphemeral;
 }
 
 function haveAllAnswered(node: EmptyNode): boolean {

@@ -24,6 +24,8 @@ export type Introduction = {
   readonly clusterId: string;
   readonly stage: Stage;
   readonly history: StoreHistory;
+  /** True if the sender loses its votes and entries when it stops. It never changes. */
+  readonly isEphemeral: boolean;
   /** The voters with which the sender would form a cluster on an empty disk; none if it may not. */
   readonly founders?: readonly NodeId[] | undefined;
   /** The founders that an empty node with `peers` has chosen. */
@@ -91,6 +93,7 @@ const helloShape = object<Hello>({
   clusterId: name,
   stage: oneOf("forming", "waiting", "member"),
   history: historyShape,
+  isEphemeral: flag,
   founders: optional(listUpTo(256, name)),
   choice: optional(listUpTo(256, name)),
   configurationIndex: count,

@@ -78,6 +78,10 @@ export class Identity {
     return this.#stage;
   }
 
+  get isEphemeral(): boolean {
+    return this.#parts.whereabouts.isEphemeral;
+  }
+
   /** True from the first entry on, even if it is not durable yet. The id never changes then. */
   get hasData(): boolean {
     this.#hasData ||= this.#parts.loop.raft.status().lastIndex > 0;
@@ -123,6 +127,7 @@ export class Identity {
       clusterId,
       stage: this.#stage,
       history,
+      isEphemeral: this.isEphemeral,
       founders: this.#founders(),
       choice: this.#stage === "member" || whereabouts.survey === undefined ? undefined : choice,
       address: whereabouts.ownAddress,
@@ -184,6 +189,7 @@ export class Identity {
     const node: EmptyNode = {
       id: loop.raft.options.id,
       incarnation,
+      isEphemeral: this.isEphemeral,
       founders: this.listed,
       instances: whereabouts.instances,
       permission: this.#permission(),

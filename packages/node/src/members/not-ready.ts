@@ -8,7 +8,7 @@ import type { EmptyNode, Obstacle } from "./forming.ts";
 import { FIRST_START_MS, STABLE_DNS_MS } from "./founders.ts";
 import type { PeerBook } from "./peer-book.ts";
 import type { Gap } from "./survey.ts";
-import { clusterOf, list } from "./warnings.ts";
+import { clusterOf, list, otherStorage } from "./warnings.ts";
 
 type ReasonAndHint = readonly [reason: string, hint: string];
 
@@ -63,6 +63,10 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
         `two clusters of this name have a leader (${cause.leaders.map(clusterOf).join("; ")})`,
         "stop the nodes of the wrong cluster",
       ];
+    case "otherStorage": {
+      const { detail, hint } = otherStorage(node, cause.peer);
+      return [detail, hint];
+    }
     case "dataExists":
       return [
         `${clusterOf(cause.holder)}, and no leader of that cluster has answered`,

@@ -11,7 +11,8 @@ import type { Identity } from "./identity.ts";
 import { noLeader } from "./not-ready.ts";
 import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
 import type { PeerBook } from "./peer-book.ts";
-import { copies, duplicate, listsTooFew, otherCluster, wrongDisk } from "./warnings.ts";
+import { isRecent } from "./question.ts";
+import { copies, duplicate, listsTooFew, otherCluster, otherStorage, wrongDisk } from "./warnings.ts";
 import type { Whereabouts } from "./whereabouts.ts";
 
 type Parts = {
@@ -56,7 +57,7 @@ export class Problems {
    */
   review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
     const { identity, duplicates } = this.#parts;
-    const ofOtherClusters = this.#watchOtherClusters(nowMs);
+    const ofOtherClusters = [...this.#watchOtherClusters(nowMs), ...this.#findOtherStorage(nowMs)];
     const ofLists = this.#watchLists(nowMs);
     const ofDuplicates = duplicates.find(nowMs).map(duplicate);
     const ofElections = leaderlessMs >= NO_LEADER_MS ? this.#explainNoLeader(nowMs) : [];
@@ -65,6 +66,21 @@ export class Problems {
     this.#report([ofOtherClusters, ofEmptyStore, ofLists, ofIds, ofElections].flat());
     const isListWarningDue = this.#shortListSinceMs !== undefined && ofLists.length === 0;
     return ofOtherClusters.length + ofDuplicates.length > 0 || isListWarningDue;
+  }
+
+  #findOtherStorage(nowMs: number): readonly MemberWarning[] {
+    const { loop, identity, contacts } = this.#parts;
+    const { hasData, isEphemeral } = identity;
+    // An empty node reports this as its obstacle.
+    if (!hasData) {
+      return [];
+    }
+    const unlike = contacts.filter(
+      ({ hello, receivedAtMs }) =>
+        hello.isEphemeral !== isEphemeral && isRecent(receivedAtMs, nowMs),
+    );
+    const own = { id: loop.raft.options.id, isEphemeral };
+    return unlike.map(({ nodeId }) => otherStorage(own, nodeId));
   }
 
   #findCopies(): readonly MemberWarning[] {

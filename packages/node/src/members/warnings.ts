@@ -47,6 +47,23 @@ export function wrongDisk(
   });
 }
 
+export function otherStorage(
+  own: { readonly id: NodeId; readonly isEphemeral: boolean },
+  peer: NodeId,
+): MemberWarning {
+  const [inMemory, onDisk] = own.isEphemeral ? [own.id, peer] : [peer, own.id];
+  return {
+    code: "QUORATE_EPHEMERAL_MISMATCH",
+    peer,
+    detail:
+      `${printable(inMemory)} is ephemeral, but ${printable(onDisk)} has a disk, ` +
+      "so they cannot be in one cluster",
+    hint:
+      "set the option ephemeral on all instances or on none. To change it, stop all old " +
+      "instances: the new ones then form an empty cluster",
+  };
+}
+
 export function listsTooFew(peer: NodeId): MemberWarning {
   return {
     code: "QUORATE_MEMBERS_OUTDATED",
