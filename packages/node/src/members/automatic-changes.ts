@@ -5,8 +5,9 @@ import type { NodeId } from "@quorate/core";
 import { isJoint } from "@quorate/core/configuration";
 import { checkPeers, clusterView, contactOf, leaderHello, type Observer } from "./cluster-view.ts";
 import type { Departure } from "./departure.ts";
-import type { Introduction, Leaving } from "./hello.ts";
+import { type Introduction, isSameList, type Leaving } from "./hello.ts";
 import { areVotersWell, isNeeded, lacksVoters, learnerChanges, voteChanges } from "./policy.ts";
+import { ReadyLearners } from "./ready-learners.ts";
 
 /** A busy leader has thousands of turns each second. It looks for due changes only this often. */
 const PAUSE_MS = 25;
@@ -15,14 +16,15 @@ const PAUSE_MS = 25;
 export class AutomaticChanges {
   readonly #observer: Observer;
   readonly #departure: Pick<Departure, "leaving">;
+  readonly #readyLearners: ReadyLearners;
   #dueAtMs = Number.NEGATIVE_INFINITY;
-  #isSteady = false;
   #leavingIds: readonly NodeId[] = [];
   #listingTooFew: readonly NodeId[] = [];
 
   constructor(observer: Observer, departure: Pick<Departure, "leaving">) {
     this.#observer = observer;
     this.#departure = departure;
+    this.#readyLearners = new ReadyLearners(observer);
   }
 
   /** The members whose lists prevent a change of the voters. */
@@ -30,21 +32,22 @@ export class AutomaticChanges {
     return this.#listingTooFew;
   }
 
-  /** True on a learner while its leader reports that a voter is missing or leaves. */
+  /** True on a learner unless its leader reports that all voters respond and none leaves. */
   get isAwaitingVoters(): boolean {
-    const { raft, voters } = this.#observer;
+    const { raft, voters, run } = this.#observer;
     const { learners } = raft.latestConfiguration.configuration;
     if (voters === undefined || !learners.includes(raft.options.id)) {
       return false;
     }
     const hello = leaderHello(this.#observer);
-    return hello === undefined || (hello.voters !== undefined && hello.isSteady !== true);
+    const isConfirmed = hello?.readyRuns?.includes(run) === true;
+    return hello === undefined || (hello.voters !== undefined && !isConfirmed);
   }
 
   /** The part of this node's hellos that concerns the policy. */
-  introduction(): Pick<Introduction, "voters" | "leaving" | "isSteady"> {
+  introduction(): Pick<Introduction, "voters" | "leaving" | "readyRuns"> {
     const { voters } = this.#observer;
-    return { voters, leaving: this.#departure.leaving, isSteady: this.#isSteady || undefined };
+    return { voters, leaving: this.#departure.leaving, readyRuns: this.#readyLearners.runs };
   }
 
   /** Returns the step of a leaving peer that is complete. See `Hello.released`. */
@@ -76,20 +79,24 @@ export class AutomaticChanges {
     if (this.#observer.voters === undefined || nowMs < this.#dueAtMs) {
       return false;
     }
-    const wasSteady = this.#isSteady;
+    const readyRuns = this.#readyLearners.runs;
     const listedTooFew = this.#listingTooFew;
     this.#noteDepartures(nowMs);
-    // The responses to a check must not wait for the next heartbeat.
-    this.#dueAtMs = nowMs < this.#observer.checkedAtMs + PAUSE_MS ? nowMs : nowMs + PAUSE_MS;
+    this.#dueAtMs = nowMs + PAUSE_MS;
     if (!this.#observer.raft.isLeader) {
-      this.#isSteady = false;
+      this.#readyLearners.clear();
       this.#listingTooFew = [];
     } else if (this.#isConfigurationCommitted()) {
       this.#propose(nowMs);
     } else {
       this.hurry();
     }
-    return wasSteady !== this.#isSteady || listedTooFew.join() !== this.#listingTooFew.join();
+    // The responses to a check must not wait for the next heartbeat.
+    if (nowMs < this.#observer.checkedAtMs + PAUSE_MS) {
+      this.hurry();
+    }
+    const areSameReady = isSameList(readyRuns, this.#readyLearners.runs);
+    return !areSameReady || !isSameList(listedTooFew, this.#listingTooFew);
   }
 
   #noteDepartures(nowMs: number): void {
@@ -110,7 +117,11 @@ export class AutomaticChanges {
     this.#listingTooFew = isBlocked ? (result.ids ?? []) : [];
     // The remedy for a short list is a restart, which may wait until the learners are ready.
     const isComplete = isBlocked || (ofVotes.length === 0 && !lacksVoters(view));
-    this.#isSteady = isComplete && areVotersWell(view);
+    if (isComplete && areVotersWell(view)) {
+      this.#readyLearners.update(view, nowMs);
+    } else {
+      this.#readyLearners.clear();
+    }
     const ofLearners = learnerChanges(view);
     if (result?.accepted !== true && ofLearners.length > 0) {
       raft.proposeConfiguration({ changes: ofLearners });

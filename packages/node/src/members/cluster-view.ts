@@ -13,6 +13,8 @@ export type Observer = {
   readonly contacts: Contacts;
   readonly clusterId: () => string | undefined;
   readonly voters: number | undefined;
+  /** The run of this process. See store-history.ts. */
+  readonly run: number;
   /** When {@link checkPeers} was called last. */
   checkedAtMs: number;
 };
@@ -46,14 +48,16 @@ export function clusterView(
       voters: hello?.voters,
       leaving: hello?.leaving,
       silentMs: peer.silentMs,
+      lastContactMs: peer.lastContactMs,
       responds,
       isCaughtUp: responds && isChecked && peer.matchIndex >= minIndex,
     };
   };
   const byLog = status.peers.toSorted((one, other) => other.matchIndex - one.matchIndex);
   const isVoter = configuration.voters.includes(id);
+  const present = { silentMs: 0, lastContactMs: 0, responds: true, isCaughtUp: true };
   return {
-    leader: { id, isVoter, voters, leaving, silentMs: 0, responds: true, isCaughtUp: true },
+    leader: { id, isVoter, voters, leaving, ...present },
     followers: byLog.map(viewOf),
     joiners: joinersOf(observer, nowMs),
     contactTimeoutMs,

@@ -37,8 +37,8 @@ export type Introduction = {
   /** The sender's option `voters`. */
   readonly voters?: number | undefined;
   readonly leaving?: Leaving | undefined;
-  /** True from a leader with the option `voters`, if no voter is missing, silent or leaving. */
-  readonly isSteady?: boolean | undefined;
+  /** From a leader with the option `voters`: the runs of the learners that may be ready. */
+  readonly readyRuns?: readonly number[] | undefined;
 };
 
 export type Hello = Introduction & {
@@ -99,7 +99,7 @@ const helloShape = object<Hello>({
   configurationIndex: count,
   voters: optional(shape.wholeNumber({ from: 1 })),
   leaving,
-  isSteady: optional(flag),
+  readyRuns: optional(listUpTo(256, count)),
   sequence: count,
   isQuestion: flag,
   answers: optional(count),
@@ -118,7 +118,7 @@ export function isSameIntroduction(one: Introduction, other: Introduction): bool
     one.clusterId === other.clusterId &&
     one.stage === other.stage &&
     one.leaving === other.leaving &&
-    one.isSteady === other.isSteady &&
+    isSameList(one.readyRuns, other.readyRuns) &&
     stampOf(one.history) === stampOf(other.history) &&
     isSameList(one.founders, other.founders) &&
     isSameList(one.choice, other.choice) &&
@@ -133,9 +133,9 @@ export function foundersOf({ choice, founders }: Introduction): readonly NodeId[
 }
 
 /** True if both lists are missing, or have the same ids in the same order. */
-export function isSameList(
-  one: readonly NodeId[] | undefined,
-  other: readonly NodeId[] | undefined,
+export function isSameList<Id>(
+  one: readonly Id[] | undefined,
+  other: readonly Id[] | undefined,
 ): boolean {
   if (one === undefined || other === undefined) return one === other;
   return one.length === other.length && one.every((id, at) => id === other[at]);

@@ -13,6 +13,7 @@
 //   peer-book.ts, route.ts, moves.ts    addresses
 //   whereabouts.ts                      the own address, and what the option `peers` leads to
 //   policy.ts, automatic-changes.ts     who is added, promoted and removed
+//   ready-learners.ts                   when a deploy may go on
 //   departure.ts                        how a node leaves
 
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
@@ -34,7 +35,7 @@ import { Notebook, type Notes } from "./notes.ts";
 import { PeerBook } from "./peer-book.ts";
 import { Problems } from "./problems.ts";
 import { RETRY_MS } from "./question.ts";
-import { stampOf } from "./store-history.ts";
+import { currentRun, stampOf } from "./store-history.ts";
 import type { Pace } from "./survey.ts";
 import { type Received, WaitingMessages } from "./waiting-messages.ts";
 import { type Place, Whereabouts } from "./whereabouts.ts";
@@ -87,7 +88,8 @@ export class Members {
     this.#whereabouts = whereabouts;
     const { voters } = options;
     const clusterId = () => this.clusterId;
-    const observer = { raft: loop.raft, contacts, clusterId, voters, checkedAtMs: -Infinity };
+    const run = currentRun(options.notes.history);
+    const observer = { raft: loop.raft, contacts, clusterId, voters, run, checkedAtMs: -Infinity };
     this.#departure = new Departure(observer, peers);
     this.#changes = new AutomaticChanges(observer, this.#departure);
     this.#loop = loop;

@@ -14,6 +14,8 @@ export type MemberView = {
   readonly leaving: Leaving | undefined;
   /** For how long a response has been missing. The pauses of an idle leader do not count. */
   readonly silentMs: number;
+  /** The time since its last response, including those pauses. */
+  readonly lastContactMs: number;
   /** True if it has responded to this leader, and has not missed a response since. */
   readonly responds: boolean;
   /** True if it responds now, has the latest configuration, and lacks few entries. */

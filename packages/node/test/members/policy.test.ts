@@ -352,6 +352,49 @@ describe("ready", () => {
     expect(members()).toBe("bcd/a");
   });
 
+  test("a new learner is not ready just after a voter of an idle cluster has crashed", async () => {
+    const [, , c] = await form();
+    await site.run(10_000);
+    await c.close();
+    await join("d");
+    expect(members()).toBe("abd/c");
+  });
+
+  test("nor is a learner that restarts", async () => {
+    const [, , c] = await form();
+    const d = await join("d");
+    await site.run(10_000);
+    await c.close();
+    const again = await site.restart(d, { ...automatic, members: listOf("abcd") });
+    await site.settle(again.ready());
+    expect(members()).toBe("abd/c");
+  });
+
+  test("nor is a learner that was still catching up at the crash", async () => {
+    const [, , c] = await form();
+    site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
+    const d = await start("d");
+    await site.run(10_000);
+    await c.close();
+    site.tamper = (sent) => sent;
+    await site.settle(d.ready());
+    expect(members()).toBe("abd/c");
+  });
+
+  test("a learner stays ready while the leader checks the voters for another one", async () => {
+    await form();
+    const d = await join("d");
+    const e = await join("e");
+    const awaiting = new Set<boolean>();
+    site.tamper = (sent) => {
+      awaiting.add(d.raft.currentStatus().isAwaitingVoters);
+      return sent;
+    };
+    const again = await site.restart(e, { ...automatic, members: listOf("abcde") });
+    await site.settle(again.ready());
+    expect([...awaiting]).toEqual([false]);
+  });
+
   test("a new node is ready only when it has taken the vote of a missing voter", async () => {
     const [, , c] = await form();
     await c.close();
