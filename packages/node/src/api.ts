@@ -64,7 +64,8 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   readonly formUntil?: string | undefined;
   /**
    * True if the stores are in memory on purpose. DNS in `peers` then needs no `formUntil`. The node
-   * shares a cluster only with other ephemeral nodes.
+   * shares a cluster only with other ephemeral nodes. If most of its peers belong to another
+   * cluster, it does not stop, but warns with `QUORATE_CLUSTER_CHANGED`: replace it by an empty node.
    */
   readonly ephemeral?: boolean | undefined;
   /**

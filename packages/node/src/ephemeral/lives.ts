@@ -3,6 +3,8 @@
 // Without disks, a cluster that has lost its majority can never elect a leader again. So a member
 // that has had no leader for 20 s is replaced by an empty one. The new member has another
 // incarnation, so no vote or acknowledgement of the old member counts for it.
+//
+// A single voter always has a leader. It is replaced when most of its peers are in another cluster.
 
 import { QuorateError, systemClock, type Clock, type Transport } from "@quorate/contracts";
 import { checkArgument } from "@quorate/contracts/adapter-kit";
@@ -99,7 +101,7 @@ export class Lives<S extends State> {
       storage: memoryLogStorage(),
       snapshots: inheriting(options.snapshots ?? {}, { store: memorySnapshotStore() }),
       transport: newTransport && ((address: string) => (transport = newTransport(address))),
-      onEvent: (event: NodeEvent) => this.#onEvent(event),
+      onEvent: (event: NodeEvent) => this.#onEventOfMember(event),
     };
     // With `own`, only the value of `ephemeral` differs from the options of an ordinary member.
     const ordinary = inheriting(options, own) as StartNodeOptions<S>;
@@ -118,12 +120,19 @@ export class Lives<S extends State> {
     signal.addEventListener("abort", onEnded);
   }
 
-  #onEvent(event: NodeEvent): void {
-    const { onEvent = printProblem } = this.#options;
+  #onEventOfMember(event: NodeEvent): void {
+    if (event.type === "nodeWarning" && event.code === "QUORATE_CLUSTER_CHANGED") {
+      return this.#dropData(event.detail);
+    }
     if (event.type === "leaderChanged") {
       this.#cancelTimer();
       if (event.leaderId === undefined) this.#awaitLeader();
     }
+    this.#publish(event);
+  }
+
+  #publish(event: NodeEvent): void {
+    const { onEvent = printProblem } = this.#options;
     onEvent(event);
     this.onEvent(event);
   }
@@ -132,7 +141,7 @@ export class Lives<S extends State> {
   #awaitLeader(): void {
     const life = this.#life;
     if (life === undefined) return;
-    const { raft } = life.node;
+    const { id, raft } = life.node;
     const deadlineMs = raft.activeMs() + LEADERLESS_MS;
     const check = (): void => {
       if (this.#isClosing || this.signal.aborted || this.#life !== life) return;
@@ -140,20 +149,28 @@ export class Lives<S extends State> {
       if (leftMs > 0) {
         this.#cancelTimer = this.#clock.schedule(this.#clock.now() + leftMs, check);
       } else if (raft.clusterId !== undefined) {
-        this.#replacing ??= this.#replace(life).finally(() => (this.#replacing = undefined));
+        this.#dropData(`${id} has had no leader for ${LEADERLESS_MS / 1000} s`);
       }
     };
     check();
   }
 
+  #dropData(cause: string): void {
+    const life = this.#life;
+    if (life === undefined || this.#isClosing) {
+      return;
+    }
+    this.#replacing ??= this.#replace(life, cause).finally(() => (this.#replacing = undefined));
+  }
+
   /** The old member takes calls until the new one runs, so that no call finds a closed node. */
-  async #replace(old: Life<S>): Promise<void> {
-    const { id, raft, monitor } = old.node;
-    const reason = clusterLost(id, raft.clusterId);
+  async #replace(old: Life<S>, cause: string): Promise<void> {
+    const { raft, monitor } = old.node;
+    const reason = clusterLost(cause, raft.clusterId);
     const { code, message: detail, hint } = reason;
     const warning = { type: "nodeWarning", code, detail, hint } as const;
     monitor.onEvent(warning);
-    this.#onEvent(warning);
+    this.#publish(warning);
     try {
       // The new transport needs the same port.
       await old.transport?.close();
@@ -169,12 +186,12 @@ export class Lives<S extends State> {
   }
 }
 
-function clusterLost(id: string, clusterId: string | undefined): QuorateError {
+function clusterLost(cause: string, clusterId: string | undefined): QuorateError {
   return new QuorateError({
     code: "QUORATE_CLUSTER_CHANGED",
     message:
-      `${id} has had no leader for ${LEADERLESS_MS / 1000} s, so it drops the data of the ` +
-      `ephemeral cluster ${clusterId} and starts again as a new member`,
+      `${cause}, so it drops the data of the ephemeral cluster ${clusterId} ` +
+      "and starts again as a new member",
     hint:
       "go on using this node, and read the state again: it may be empty. " +
       "If the data must survive, use a disk instead of the option ephemeral",

@@ -12,7 +12,7 @@ import { noLeader } from "./not-ready.ts";
 import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
 import type { PeerBook } from "./peer-book.ts";
 import { isRecent } from "./question.ts";
-import { copies, duplicate, listsTooFew, otherCluster, otherStorage, wrongDisk } from "./warnings.ts";
+import { copies, duplicate, listsTooFew, otherCluster, otherStorage, superseded, wrongDisk } from "./warnings.ts";
 import type { Whereabouts } from "./whereabouts.ts";
 
 type Parts = {
@@ -119,8 +119,14 @@ export class Problems {
     const majority = namesakes.length > 0 ? majorityOfOtherCluster(node) : undefined;
     this.#outvotedSinceMs = majority && (this.#outvotedSinceMs ?? nowMs);
     const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
-    if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) throw wrongDisk(own, majority);
     for (const { nodeId } of namesakes) peers.get(nodeId)?.question.poll(nowMs);
+    if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) {
+      // An ephemeral node has no disk that an operator could correct. See ephemeral/lives.ts.
+      if (identity.isEphemeral) {
+        return [superseded(own, majority)];
+      }
+      throw wrongDisk(own, majority);
+    }
     return namesakes.map((namesake) => otherCluster(own, namesake));
   }
 

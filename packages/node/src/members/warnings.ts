@@ -47,6 +47,19 @@ export function wrongDisk(
   });
 }
 
+/** The warning of an ephemeral node in the situation of {@link wrongDisk}. */
+export function superseded(
+  own: { readonly id: NodeId; readonly clusterId: string },
+  majority: readonly Contact[],
+): MemberWarning {
+  const peers = list(majority.map(({ nodeId }) => nodeId));
+  return {
+    code: "QUORATE_CLUSTER_CHANGED",
+    detail: `${own.id} has found a majority of its peers (${peers}) in another cluster`,
+    hint: `start ${own.id} again with empty stores`,
+  };
+}
+
 export function otherStorage(
   own: { readonly id: NodeId; readonly isEphemeral: boolean },
   peer: NodeId,

@@ -1,7 +1,7 @@
 // Instances with `peers` and without disks.
 
 import { expect, test } from "vitest";
-import { idsOf, votersOf } from "../support/fleet.ts";
+import { idsOf, reported, votersOf } from "../support/fleet.ts";
 import { EPHEMERAL, fleet, useFleet } from "../support/fleet-setup.ts";
 import { hit } from "../support/state-cluster.ts";
 
@@ -30,4 +30,25 @@ test("an instance that meets the successor of its cluster joins it, and does not
   await fleet.ready([one]);
 
   expect(await fleet.settle(one.call.counters.add(hit))).toBe(2);
+});
+
+test("a single voter that meets a larger cluster drops its data, and joins it", async () => {
+  const options = { ...EPHEMERAL, voters: 1 };
+  let isSplit = true;
+  fleet.partition([1], [2, 3]);
+  const one = await fleet.start(1, { ...options, sees: () => (isSplit ? [1] : [1, 2, 3]) });
+  const two = await fleet.start(2, { ...options, sees: () => (isSplit ? [2, 3] : [1, 2, 3]) });
+  const three = await fleet.start(3, { ...options, sees: () => (isSplit ? [2, 3] : [1, 2, 3]) });
+  await fleet.ready([one, two, three]);
+  await fleet.settle(two.call.counters.add(hit));
+
+  isSplit = false;
+  fleet.network.heal();
+  await fleet.until(() => one.signal.aborted || one.raft.clusterId === two.raft.clusterId);
+
+  expect(one.signal.reason).toBeUndefined();
+  expect(await fleet.settle(one.call.counters.add(hit))).toBe(2);
+  expect(reported(one).filter((text) => text.startsWith("QUORATE_CLUSTER_CHANGED"))).toEqual([
+    expect.stringContaining("in another cluster, so it drops the data"),
+  ]);
 });
