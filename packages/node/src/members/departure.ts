@@ -105,11 +105,14 @@ export class Departure {
       }
       return mustStay;
     }
-    const successor = candidates.find(({ isCaughtUp }) => isCaughtUp);
+    // A deploy stops the oldest instance next, and each transfer pauses the writes. The core lists
+    // the voters in the order of their promotion.
+    const caughtUp = candidates.filter(({ isCaughtUp }) => isCaughtUp).map(({ id }) => id);
+    const successor = status.configuration.voters.findLast((id) => caughtUp.includes(id));
     if (successor !== undefined) {
-      this.#offeredInTerm.set(successor.id, term);
+      this.#offeredInTerm.set(successor, term);
       this.#offeredAtMs = nowMs;
-      raft.transferLeadership(successor.id, nowMs);
+      raft.transferLeadership(successor, nowMs);
     }
     return true;
   }

@@ -180,3 +180,14 @@ test("an instance returns after all members that it knew were replaced", async (
   await fleet.stop([fleet.leader]);
   await expectIntact();
 });
+
+test("a leader that stops hands over to the voter that a rolling deploy stops last", async () => {
+  await fleet.begin(3);
+  await fleet.roll();
+  const { term } = fleet.leader.raft.currentStatus();
+  await fleet.roll();
+  await fleet.roll();
+  await expectIntact();
+  // Each leader passes over one of the instances that stop after it.
+  expect(fleet.leader.raft.currentStatus().term - term).toBe(3);
+});
