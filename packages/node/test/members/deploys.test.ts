@@ -89,10 +89,14 @@ class Deployment extends Fleet {
     for (let turn = 0; this.isWriting; turn += 1) {
       const startMs = clock.now();
       const instance = this.#serving[turn % this.#serving.length];
-      await instance?.call.counters.add(hit).then(
-        () => (this.acknowledged += 1),
-        () => (this.failed += 1),
+      const call = instance?.call.counters.add(hit).then(
+        () => void (this.acknowledged += 1),
+        () => void (this.failed += 1),
       );
+      // A lost message is repeated after 500 ms. Without a hook, `close` would reject the call.
+      const removeHook = instance?.beforeClose(async () => call);
+      await call;
+      removeHook?.();
       await new Promise<void>((resolve) => clock.schedule(clock.now() + WRITE_EVERY_MS, resolve));
       this.longestPauseMs = Math.max(this.longestPauseMs, clock.now() - startMs);
     }
@@ -140,6 +144,16 @@ test("so does blue/green", async () => {
   await expectIntact();
   expect(fleet.longestPauseMs).toBeLessThanOrEqual(100);
   expect(fleet.leader.raft.currentStatus().configuration.learners).toEqual([]);
+});
+
+test("no call fails in deploys that lose 3 % of all messages", async () => {
+  await fleet.begin(3);
+  let seed = 1;
+  fleet.isLost = () => (seed = (seed * 16_807) % 2_147_483_647) % 100 < 3;
+  await fleet.roll();
+  await fleet.roll();
+  fleet.isLost = () => false;
+  await expectIntact();
 });
 
 test("a cluster grows from 1 to 3 to 5 voters, and shrinks to 3", async () => {
