@@ -65,7 +65,7 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   /**
    * True if the stores are in memory on purpose. DNS in `peers` then needs no `formUntil`. The node
    * shares a cluster only with other ephemeral nodes. If most of its peers belong to another
-   * cluster, it does not stop, but warns with `QUORATE_CLUSTER_CHANGED`: replace it by an empty node.
+   * cluster, it does not stop, but warns with `QUORATE_CLUSTER_CHANGED`: start an empty node then.
    */
   readonly ephemeral?: boolean | undefined;
   /**

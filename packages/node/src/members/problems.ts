@@ -12,7 +12,15 @@ import { noLeader } from "./not-ready.ts";
 import { majorityOfOtherCluster, namesakesOf } from "./other-clusters.ts";
 import type { PeerBook } from "./peer-book.ts";
 import { isRecent } from "./question.ts";
-import { copies, duplicate, listsTooFew, otherCluster, otherStorage, superseded, wrongDisk } from "./warnings.ts";
+import {
+  copies,
+  duplicate,
+  listsTooFew,
+  otherCluster,
+  otherStorage,
+  superseded,
+  wrongDisk,
+} from "./warnings.ts";
 import type { Whereabouts } from "./whereabouts.ts";
 
 type Parts = {
