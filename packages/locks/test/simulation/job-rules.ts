@@ -4,15 +4,15 @@
 import { simulateApplication } from "@quorate/simulator";
 import { type JobRun, type Locks, locks } from "../../src/index.ts";
 import type { Member, Variant } from "./holders.ts";
+import { CALM_MS, EVERY_MS, jobCluster } from "./job-cluster.ts";
 
-const EVERY_MS = 5000;
 const TTL_MS = 6000;
 const MAX_RUNS = 6;
 const DURATION_MS = 150_000;
 const faults = { loss: 0.01, duplicate: 0.02, isolate: 3, partition: 1, crash: 3, transfer: 3 };
 
 /** Rejects if runs overlap, an attempt starts twice, a run is abandoned, or too many runs start. */
-export async function simulateJobRules(seed: number, { state = locks.state }: Variant = {}) {
+export async function simulateJobRules(seed: number, variant?: Variant) {
   const counts = { runs: 0, repeated: 0, closed: 0, limitedRuns: 0 };
   const attempts = new Set<string>();
   const unfinished = new Set<number>();
@@ -61,15 +61,11 @@ export async function simulateJobRules(seed: number, { state = locks.state }: Va
   };
 
   await simulateApplication({
-    seed,
-    stretch: 10,
+    ...jobCluster(seed, variant),
     durationMs: DURATION_MS,
     faults,
-    raft: { heartbeatMs: 500, electionTimeoutMs: [1500, 3000] },
-    wallClockErrorMs: 500,
-    state: { locks: state },
     main,
-    settle: { calmMs: 90_000, check },
+    settle: { calmMs: CALM_MS, check },
   });
   return counts;
 }

@@ -6,11 +6,10 @@ import { simulateApplication } from "@quorate/simulator";
 import { locks } from "../../src/index.ts";
 import { oncePer } from "../../src/interval.ts";
 import type { Member, Variant } from "./holders.ts";
-
-const EVERY_MS = 5000;
+import { CALM_MS, EVERY_MS, jobCluster } from "./job-cluster.ts";
 
 /** Rejects if a due time starts twice without a reset, or if the job does not run in the end. */
-export async function simulateWrongClocks(seed: number, { state = locks.state }: Variant = {}) {
+export async function simulateWrongClocks(seed: number, variant?: Variant) {
   const counts = { runs: 0, resets: 0 };
   /** For each due time, the number of resets that had ended when an instance asked for it. */
   const started = new Map<number, number>();
@@ -55,16 +54,11 @@ export async function simulateWrongClocks(seed: number, { state = locks.state }:
   };
 
   await simulateApplication({
-    seed,
-    stretch: 10,
+    ...jobCluster(seed, variant),
     durationMs: 300_000,
     faults: { clockJump: 30, duplicate: 0.02, isolate: 1, crash: 1, transfer: 2 },
-    raft: { heartbeatMs: 500, electionTimeoutMs: [1500, 3000] },
-    wallClockErrorMs: 500,
-    state: { locks: state },
     main,
-    // A job that is at most a minute ahead is not blocked, and waits.
-    settle: { calmMs: 90_000, check },
+    settle: { calmMs: CALM_MS, check },
   });
   return counts;
 }

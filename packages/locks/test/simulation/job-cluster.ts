@@ -1,0 +1,19 @@
+// The simulated cluster of the workloads for jobs that run every five seconds.
+
+import { locks } from "../../src/index.ts";
+import type { Variant } from "./holders.ts";
+
+export const EVERY_MS = 5000;
+/** Longer than a minute, because a job that is at most a minute ahead is not blocked, and waits. */
+export const CALM_MS = 90_000;
+
+/** Returns options of `simulateApplication`. Ten times longer timeouts make the seeds cheap. */
+export function jobCluster(seed: number, { state = locks.state }: Variant = {}) {
+  return {
+    seed,
+    stretch: 10,
+    raft: { heartbeatMs: 500, electionTimeoutMs: [1500, 3000] },
+    wallClockErrorMs: 500,
+    state: { locks: state },
+  } as const;
+}
