@@ -59,7 +59,7 @@ export function endlessLog(nodeId: string): NodeWarning {
     type: "nodeWarning",
     code: "QUORATE_NO_SNAPSHOTS",
     detail: `${nodeId} keeps its whole log: it grows until the disk is full, and every start applies all of it`,
-    hint: "give RaftNode.start the option snapshots, for example { store: fileSnapshotStore({ directory }) }",
+    hint: "set the option snapshots, for example { store: fileSnapshotStore({ directory }) }",
   };
 }
 

@@ -188,7 +188,7 @@ function closerOf<S extends State>(
 }
 
 function checkArguments(node: unknown, options: unknown): void {
-  const hint = "pass the result of await startNode(…)";
+  const hint = "pass the result of await start(…) or await startNode(…)";
   check(aNode, { name: "node", value: node, hint, code: "QUORATE_ARGUMENT_INVALID" });
   check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
 }

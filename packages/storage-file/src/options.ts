@@ -68,7 +68,7 @@ const logOptions = object<FileLogStorageOptions>({
   onEvent: optional(callback),
 });
 
-const hint = "Correct this option of fileLogStorage. The options after it were not checked yet.";
+const hint = "Correct this option of the store. The options after it were not checked yet.";
 
 /** Validates the options and applies defaults. Throws `QUORATE_OPTIONS_INVALID` for the first invalid option. */
 export function checkOptions(options: FileLogStorageOptions): LogSettings {

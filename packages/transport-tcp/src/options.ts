@@ -112,7 +112,7 @@ const MiB = 1024 * 1024;
 /** Control messages are small by nature; a larger one is a mistake or an attack. */
 const maxControlBytes = 64 * 1024;
 
-const hint = "Correct this option of tcpTransport; the other options were not looked at yet.";
+const hint = "Correct this option of the transport; the other options were not looked at yet.";
 
 const { callback, flag, is, object, optional, wholeNumber } = shape;
 

@@ -79,7 +79,7 @@ export async function loadSnapshot(
 
 async function loadSections(state: CommittedState, frames: FrameReader): Promise<void> {
   if ((await frames.nextSection()) !== sections.position) {
-    throw snapshotCorrupt("it was not written for a state of startNode");
+    throw snapshotCorrupt("it was not written for a replicated state with tables");
   }
   state.answers = new KeptAnswers();
   state.unfinished.discard();

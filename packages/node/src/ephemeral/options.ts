@@ -66,6 +66,6 @@ export function isEphemeral<S extends State>(options: object): options is Epheme
 
 /** Throws `QUORATE_OPTIONS_INVALID` for an option that contradicts `ephemeral`. */
 export function checkEphemeralOptions(options: unknown): void {
-  const hint = "correct this option of startNode, or remove the option ephemeral";
+  const hint = "correct this option, or remove the option ephemeral";
   check(ephemeralOptions, { name: "", value: options, hint });
 }

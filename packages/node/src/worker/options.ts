@@ -58,7 +58,7 @@ const MAX_DEPTH = 32;
 const { is, object, optional, text, wholeNumber } = shape;
 
 const hint =
-  "correct this option of startNode. With the option worker, name each adapter like " +
+  "correct this option. With the option worker, name each adapter like " +
   '{ module: import.meta.resolve("@quorate/storage-file"), export: "files", options: "./data" }';
 
 const moduleUrl = is(
