@@ -32,41 +32,35 @@ const ownShapes: Readonly<Record<keyof OwnOptions, shape.Shape>> = {
   codec: anyObject,
 };
 
-/** Pairs of options that exclude each other. */
-const conflicts: readonly {
-  readonly options: readonly [keyof OwnOptions, keyof OwnOptions];
+type Name = keyof OwnOptions;
+type Conflict = {
+  readonly options: readonly [Name, Name];
   readonly cause: string;
   readonly hint: string;
-}[] = [
+};
+
+const withEphemeral = (name: Name, { cause }: Pick<Conflict, "cause">): Conflict => ({
+  options: [name, "ephemeral"],
+  cause,
+  hint: `remove ephemeral if the data must survive; otherwise remove ${name}`,
+});
+
+const withAdapter = (name: Name, { adapter }: { readonly adapter: Name }): Conflict => ({
+  options: [name, adapter],
+  cause: `${name} applies only to the default ${adapter}`,
+  hint: `remove ${name}, and pass it to your ${adapter}`,
+});
+
+/** Pairs of options that exclude each other. */
+const conflicts: readonly Conflict[] = [
+  withEphemeral("data", { cause: "an ephemeral node writes no files" }),
+  withEphemeral("storage", { cause: "an ephemeral node keeps its log in memory" }),
+  withEphemeral("formUntil", { cause: "ephemeral nodes may always form a cluster" }),
+  withAdapter("data", { adapter: "storage" }),
+  withAdapter("codec", { adapter: "transport" }),
   {
-    options: ["data", "ephemeral"],
-    cause: "an ephemeral node writes no files",
-    hint: "remove ephemeral if the data must survive; otherwise remove data",
-  },
-  {
-    options: ["storage", "ephemeral"],
-    cause: "an ephemeral node keeps its log in memory",
-    hint: "remove ephemeral if the data must survive; otherwise remove storage",
-  },
-  {
-    options: ["formUntil", "ephemeral"],
-    cause: "ephemeral nodes may always form a cluster",
-    hint: "remove ephemeral if the data must survive; otherwise remove formUntil",
-  },
-  {
-    options: ["data", "storage"],
-    cause: "storage replaces the files in data",
-    hint: "remove data, and pass the directory to your storage",
-  },
-  {
-    options: ["secret", "transport"],
-    cause: "the secret protects only TCP, which transport replaces",
+    ...withAdapter("secret", { adapter: "transport" }),
     hint: "remove secret. Pass it to tcp({ secret }), or protect NATS with the broker's accounts",
-  },
-  {
-    options: ["codec", "transport"],
-    cause: "a transport has its own codec",
-    hint: "remove codec, and pass it to your transport",
   },
   {
     options: ["peers", "members"],
@@ -94,7 +88,7 @@ export function checkOptions(options: OwnOptions): void {
     const value: unknown = Reflect.get(options, name);
     check(optional(expected), { name, value, hint: hintFor(name, value) });
   }
-  const isSet = (name: keyof OwnOptions) => options[name] !== undefined && options[name] !== false;
+  const isSet = (name: Name) => options[name] !== undefined && options[name] !== false;
   for (const { options: pair, cause, hint } of conflicts) {
     if (!pair.every(isSet)) continue;
     throw invalid(pair[0], `${pair.join(" and ")} exclude each other: ${cause}`, hint);
