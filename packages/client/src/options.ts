@@ -82,6 +82,7 @@ export type ClientChangesOptions = ChangesOptions & ClientWatchOptions;
 const {
   callback,
   duration,
+  exactObject,
   flag,
   is,
   listOf,
@@ -116,7 +117,7 @@ const connectOptions = object<Omit<ConnectOptions, "token">>({
 });
 
 const bounds = { timeoutMs: optional(duration), signal: optional(signal) };
-const readOptions = object<ClientReadOptions>({
+const readOptions = exactObject<ClientReadOptions>({
   ...bounds,
   consistency: optional(oneOf("linearizable", "lease", "stale")),
   forward: optional(flag),
@@ -128,10 +129,10 @@ const readOptions = object<ClientReadOptions>({
 export const argumentShapes: Readonly<
   Record<"call" | "read" | "bounds" | "watch" | "changes" | "memberId", shape.Shape>
 > = {
-  call: optional(object<ClientCallOptions>({ ...bounds, idempotencyKey: optional(keyShape) })),
+  call: optional(exactObject<ClientCallOptions>({ ...bounds, idempotencyKey: optional(keyShape) })),
   read: optional(readOptions),
-  bounds: optional(object<ClientBounds>(bounds)),
-  watch: optional(object<ClientWatchOptions>({ ...bounds, onStatus: optional(callback) })),
+  bounds: optional(exactObject<ClientBounds>(bounds)),
+  watch: optional(exactObject<ClientWatchOptions>({ ...bounds, onStatus: optional(callback) })),
   // `followChanges` checks the other options.
   changes: optional(object({ onStatus: optional(callback) })),
   memberId: optional(

@@ -8,6 +8,8 @@ export type Mismatch = {
   readonly path: string;
   readonly expected: string;
   readonly value: unknown;
+  /** Set if the value is the name of a property of the object at `path`. */
+  readonly isName?: true;
 };
 
 /** Returns the first part of the value that does not match, or undefined if the value is valid. */
@@ -32,9 +34,11 @@ export function check(
   const mismatch = shape(value, name);
   if (mismatch === undefined) return;
   const { path, expected } = mismatch;
+  const part = path || "the argument with the options";
+  const subject = mismatch.isName ? `a property of ${part}` : part;
   throw new QuorateError({
     code,
-    message: `${path || "the argument with the options"} must be ${expected}, not ${describeValue(mismatch.value)}.`,
+    message: `${subject} must be ${expected}, not ${describeValue(mismatch.value)}.`,
     hint,
     details: { option: path, expected },
   });
@@ -165,12 +169,16 @@ export function object<T>(properties: { readonly [Key in keyof Required<T>]: Sha
 /** Like `object`, but refuses other properties: a misspelled option would be ignored. */
 export function exactObject<T>(properties: { readonly [Key in keyof Required<T>]: Shape }): Shape {
   const values = object<T>(properties);
-  const known = oneOf(...Object.keys(properties));
+  const names = new Set(Object.keys(properties));
+  const known = oneOf(...names);
   return (value, path) => {
     const mismatch = values(value, path);
     if (mismatch !== undefined || !isObject(value)) return mismatch;
-    for (const key of Object.keys(value)) {
-      if (!Object.hasOwn(properties, key)) return known(key, `a property of ${path}`);
+    // Every call checks its options, and `Object.keys` would allocate an array.
+    for (const key in value) {
+      if (names.has(key) || !Object.hasOwn(value, key)) continue;
+      const unknown = known(key, path);
+      return unknown && { ...unknown, isName: true };
     }
     return undefined;
   };

@@ -61,7 +61,8 @@ test("without its peers, it is not ready, and still exits with 0 at SIGTERM", as
   await instance.printed("listening");
 
   expect((await instance.request("/readyz")).status).toBe(503);
-  expect((await instance.stop("SIGTERM")).exitCode).toBe(0);
+  const output: unknown = expect.not.stringMatching(/QUORATE_CLOSED|^\s+at /m);
+  expect(await instance.stop("SIGTERM")).toEqual({ exitCode: 0, output });
 });
 
 test.each([

@@ -20,11 +20,14 @@ const matching = (expected: string, form: RegExp): shape.Shape =>
   shape.optional(shape.is(expected, (value) => typeof value === "string" && form.test(value)));
 
 /** Clients receive `http` and `client` as they are, and could not find the leader with another form. */
-export const addressShape: shape.Shape = shape.object<MemberAddress>({
+const addressFields = {
   peer: shape.optional(shape.text),
   http: matching("a URL with http:// or https:// and no final slash", /^https?:\/\/\S*[^\s/]$/),
   client: matching("HOST:PORT", /^[^\s/]+:\d+$/),
-});
+};
+export const addressShape: shape.Shape = shape.object<MemberAddress>(addressFields);
+/** For addresses that a user writes, where another name is misspelled. */
+export const exactAddressShape: shape.Shape = shape.exactObject<MemberAddress>(addressFields);
 
 /** Returns the addresses as text for the log. Throws `QUORATE_ARGUMENT_INVALID`. */
 export function encodeAddress(address: MemberAddress): string {
@@ -95,6 +98,11 @@ export class AddressBook {
     });
     checkArgument(expected, "known", known);
     this.#known = known;
+  }
+
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "AddressBook";
   }
 
   /** Returns the addresses of a member, or of a server that the options name; undefined if they are unknown. */

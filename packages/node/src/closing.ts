@@ -91,6 +91,21 @@ export class Closing {
     return this.#closed.promise;
   }
 
+  /**
+   * Settles like the wait. If closing has ended the wait, it rejects only after `close()` has
+   * resolved. Otherwise a program that awaits it at its start crashes before it can exit in order.
+   */
+  async rejectLast(wait: Promise<void>): Promise<void> {
+    try {
+      await wait;
+    } catch (error) {
+      if (this.#hasStopped) {
+        await Promise.allSettled([this.#closed.promise]);
+      }
+      throw error;
+    }
+  }
+
   async #runSteps(): Promise<void> {
     const { raft } = this.#parts;
     if (this.#hooks.size > 0) {

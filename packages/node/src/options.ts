@@ -9,7 +9,7 @@ import {
   type MembershipChange,
   type RaftOptions,
 } from "@quorate/core";
-import { addressShape } from "./addresses.ts";
+import { exactAddressShape } from "./addresses.ts";
 import type * as api from "./api.ts";
 import { formUntilShape } from "./members/form-until.ts";
 import { checkPlace, listenShape, peersFields } from "./place.ts";
@@ -17,6 +17,7 @@ import { checkPlace, listenShape, peersFields } from "./place.ts";
 const {
   callback,
   duration,
+  exactObject,
   flag,
   is,
   listOf,
@@ -168,7 +169,7 @@ export const startFields: Readonly<
   cluster: text,
   id: optional(text),
   members: optional(
-    recordOf((value, path) => (typeof value === "object" ? addressShape : text)(value, path)),
+    recordOf((value, path) => (typeof value === "object" ? exactAddressShape : text)(value, path)),
   ),
   listen: listenShape,
   ...commonOptions,
@@ -190,13 +191,13 @@ export function checkStartOptions(options: unknown): void {
   check(startOptions, {
     name: "",
     value: options,
-    hint: hasModule ? hint : "correct this option of startNode",
+    hint: hasModule ? hint : "correct this option",
   });
 }
 
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option of a node that has another type than it should. */
 export function checkNodeOptions(options: NodeOptions): void {
-  const checked = { name: "", value: options, hint: "correct this option of RaftNode.start" };
+  const checked = { name: "", value: options, hint: "correct this option" };
   check(object({}), checked);
   const isDurable = options.durableStateMachine !== undefined;
   check(isDurable ? durableNodeOptions : nodeOptions, checked);
@@ -232,20 +233,21 @@ export const changesShape: shape.Shape = listOf(
 export const leavingShape: shape.Shape = oneOf("duties", "cluster");
 
 /** The options of each kind of call. */
-export const optionsOf: Readonly<Record<"call" | "query" | "change", shape.Shape>> = {
-  call: optional(object<api.CallOptions>(callFields)),
-  query: object<api.QueryOptions>({
+export const optionsOf: Readonly<Record<"call" | "query" | "change" | "close", shape.Shape>> = {
+  call: optional(exactObject<api.CallOptions>(callFields)),
+  query: exactObject<api.QueryOptions>({
     ...callFields,
     consistency: optional(oneOf("linearizable", "lease", "stale")),
     forward: optional(flag),
     minIndex: fromZero,
     maxAgeMs: optional(duration),
   }),
-  change: object<api.ChangeOptions>({
+  change: exactObject<api.ChangeOptions>({
     ...callFields,
     expectedIndex: fromZero,
     force: optional(flag),
   }),
+  close: optional(exactObject({ timeoutMs: optional(duration) })),
 };
 
 /** Throws `QUORATE_ARGUMENT_INVALID` unless a command consists of bytes. */

@@ -80,18 +80,17 @@ export type StateCallOptions = CallOptions & {
   readonly idempotencyKey?: string;
 };
 
-/** Each attempt of a read gets a timeout of its own, so `RaftNode.query` checks all options but this one. */
-const readOptions = shape.object({ timeoutMs: shape.optional(shape.duration) });
-const callOptions = shape.object({
+const boundFields = {
   timeoutMs: shape.optional(shape.duration),
   signal: shape.optional(shape.signal),
+};
+const callOptions = shape.exactObject<StateCallOptions>({
+  ...boundFields,
   idempotencyKey: shape.optional(keyShape),
 });
-const closeOptions = shape.object({ timeoutMs: shape.optional(shape.duration) });
-const watchOptions = shape.object({
-  signal: shape.optional(shape.signal),
-  timeoutMs: shape.optional(shape.duration),
-});
+const watchOptions = shape.exactObject(boundFields);
+/** Each attempt of a read gets its own timeout, so `RaftNode.query` checks all other options. */
+const readOptions = shape.object({ timeoutMs: boundFields.timeoutMs });
 
 /** A running member of a cluster with a replicated state. Made by `startNode`. */
 export class StateNode<S extends State> implements AsyncDisposable {
@@ -208,16 +207,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * Waits without limit, unless `timeoutMs` is given. Rejects with `QUORATE_NO_LEADER` or
    * `QUORATE_MEMBER_BEHIND` after that time, with `QUORATE_CLOSED` if the node stops, and with
    * `QUORATE_RELEASE_OUTDATED` if its release lacks a breaking migration that has begun.
+   * `close()` resolves before that `QUORATE_CLOSED`, so a handler of SIGTERM can exit first.
    */
   async ready(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
-    const { clock } = this.#parts;
-    const { timeoutMs = Number.POSITIVE_INFINITY } = options;
-    const deadlineMs = clock.now() + timeoutMs;
-    const { index } = await this.#calls.keepSession({ ...options, timeoutMs });
-    const place = { id: this.id, minIndex: index, statuses: () => this.raft.status() };
-    await untilInPlace({ ...place, clock, deadlineMs, signal: options.signal });
-    if (this.machine.outdated !== undefined) throw this.machine.outdated;
+    await this.#closing.rejectLast(this.#untilReady(options));
   }
 
   /**
@@ -236,7 +230,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
       call: (call: Call, bounds: CallOptions) => this.#call(call, bounds).then(answerOf),
       read: (call: Call, bounds: CallOptions) => this.#read(call, bounds),
     };
-    await migrate(migrator, options);
+    await this.#closing.rejectLast(migrate(migrator, options));
   }
 
   /** Asks the leader why it refuses writes, such as for a full disk. Empty if it accepts them; undefined if no leader answers. */
@@ -311,7 +305,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * other member can take over, or when the time is over.
    */
   async handOver(options: CloseOptions = {}): Promise<void> {
-    checkArgument(closeOptions, "options", options);
+    checkArgument(optionsOf.close, "options", options);
     await this.#closing.handOver(options.timeoutMs ?? this.#parts.closeTimeoutMs);
   }
 
@@ -321,12 +315,22 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * `close({ timeoutMs: 0 })` stops at once, even if an earlier call still waits.
    */
   async close(options: CloseOptions = {}): Promise<void> {
-    checkArgument(closeOptions, "options", options);
+    checkArgument(optionsOf.close, "options", options);
     await this.#closing.close(options.timeoutMs ?? this.#parts.closeTimeoutMs);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  async #untilReady(options: CallOptions): Promise<void> {
+    const { clock } = this.#parts;
+    const { timeoutMs = Number.POSITIVE_INFINITY } = options;
+    const deadlineMs = clock.now() + timeoutMs;
+    const { index } = await this.#calls.keepSession({ ...options, timeoutMs });
+    const place = { id: this.id, minIndex: index, statuses: () => this.raft.status() };
+    await untilInPlace({ ...place, clock, deadlineMs, signal: options.signal });
+    if (this.machine.outdated !== undefined) throw this.machine.outdated;
   }
 
   #callCommand(call: Call, options: StateCallOptions): Promise<unknown> {

@@ -4,8 +4,9 @@ import { readdirSync } from "node:fs";
 import { inspect } from "node:util";
 import { jsonCodec } from "@quorate/codec-json";
 import { memoryLogStorage } from "@quorate/memory";
+import { files } from "@quorate/storage-file";
 import { natsTransport } from "@quorate/transport-nats";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { locks, start } from "../src/index.ts";
 import { newFolder } from "./processes.ts";
 
@@ -14,6 +15,8 @@ const peers = "app.internal:7100";
 const named = { id: "a", members: { a: "10.0.0.1:7100" } };
 const nats = () => natsTransport({ servers: ["nats://127.0.0.1:1"], codec: jsonCodec() });
 const startWith = (options: object) => start({ state: { locks: locks.state }, ...options });
+/** The user of `start` has not called the functions below it. */
+const innerFunctions = /startNode|RaftNode|tcpTransport|fileLogStorage/;
 
 beforeEach(() => {
   const before = process.cwd();
@@ -28,6 +31,9 @@ test.each<[object, RegExp, RegExp]>([
   [{ limits: { maxBytes: 5 } }, /no option limits.maxBytes$/, /maxCommandBytes/],
   [{ snapshots: { every: 5 } }, /no option snapshots.every$/, /everyEntries/],
   [{ worker: { hang: 5 } }, /no option worker.hang$/, /hangMs/],
+  [{ ...named, members: { a: { pear: "a:1" } } }, /members.a must be .*not "pear"/, /./],
+  [{ peers, secret, codec: {} }, /codec must be/, /./],
+  [{ ephemeral: true, raft: { checkQuorum: false } }, /checkQuorum must be true/, /ephemeral/],
   [{ peers, secret: undefined }, /secret is undefined.*environment/, /openssl rand/],
   [{ peers: "127.0.0.1:1,127.0.0.1:2", secret: undefined }, /secret is undefined/, /openssl/],
   [{ peers, secret: "" }, /secret.*not empty/, /openssl rand/],
@@ -63,12 +69,22 @@ test.each<[object, RegExp, RegExp]>([
   [{ id: "a" }, /id and members need each other/, /set both/],
   [{ worker: true, storage: memoryLogStorage() }, /storage must be \{ module/, /worker/],
 ])("the options %o are rejected, and no file is written", async (options, message, hint) => {
-  await expect(startWith(options)).rejects.toMatchObject({
+  const starting = startWith(options);
+  await expect(starting).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",
     message: expect.stringMatching(message),
     hint: expect.stringMatching(hint),
   });
+  await expect(starting).rejects.toMatchObject({ hint: expect.not.stringMatching(innerFunctions) });
   expect(readdirSync(".")).toEqual([]);
+});
+
+test("the warning about a log without snapshots names no function below start", async () => {
+  const onEvent = vi.fn<(event: unknown) => void>();
+  await using node = await startWith({ storage: files("data").storage, onEvent });
+  await node.ready();
+  const warning = { code: "QUORATE_NO_SNAPSHOTS", hint: expect.not.stringMatching(innerFunctions) };
+  expect(onEvent).toHaveBeenCalledWith(expect.objectContaining(warning));
 });
 
 test("an error about the secret does not contain it", async () => {

@@ -140,3 +140,19 @@ test("named members use the transport of the options", async () => {
   const all = Object.keys(members).map((id) => ({ ...placeOf(id), data: newFolder() }));
   expect(await countAtEach(all)).toEqual([1, 2, 3]);
 });
+
+test.each<[string, () => Options]>([
+  ["on files", () => ({ data: newFolder() })],
+  ["in a worker thread", () => ({ data: newFolder(), worker: true })],
+  ["without a disk", () => ({ ephemeral: true })],
+])("the waits of a node %s reject only when close() has ended", async (_name, more) => {
+  const peers = await threeAddresses();
+  const node = await member({ peers, listen: peers[0], onEvent: () => {}, ...more() });
+  const events: string[] = [];
+  const waits = [node.ready(), node.migrate()].map((wait) =>
+    wait.catch(() => events.push("rejected")),
+  );
+  await node.close().finally(() => events.push("closed"));
+  await Promise.all(waits);
+  expect(events).toEqual(["closed", "rejected", "rejected"]);
+});

@@ -63,6 +63,16 @@ test("the program runs alone, and its data grows into a cluster that outlives it
   expect(dueTimesIn(lines)).toEqual([...new Set(dueTimesIn(lines))]);
 });
 
+test("SIGTERM ends an instance that is not ready with 0, and without a stack", async () => {
+  const announcing = program.replace("await node.ready()", 'console.log("waits");\n$&');
+  const { lines, launch } = newProject(announcing);
+  const [first] = await threeInstances();
+  const instance = launch(first);
+  await expect.poll(() => lines).toContain("waits");
+  expect(await instance.stop("SIGTERM")).toBe(0);
+  expect(lines.join("\n")).not.toMatch(/QUORATE_CLOSED|^\s+at /m);
+});
+
 test("an instance with peers and without its secret stops, and prints the remedy", async () => {
   const { folder, lines, launch } = newProject(program);
   expect(await launch({ PEERS: "app.internal:7100" }).exitCode).toBe(1);

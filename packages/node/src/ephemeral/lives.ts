@@ -84,7 +84,7 @@ export class Lives<S extends State> {
   }
 
   async close(options: CloseOptions | undefined): Promise<void> {
-    checkArgument(optionsOf.call, "options", options);
+    checkArgument(optionsOf.close, "options", options);
     this.#isClosing = true;
     this.#cancelTimer();
     if (this.#replacing !== undefined) await this.#replacing;
