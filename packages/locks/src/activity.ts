@@ -3,11 +3,14 @@
 //
 //   open ──► draining: no run starts ──► closed: signals abort, then claims are removed
 
-import { type Clock, QuorateError } from "@quorate/contracts";
+import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { Lease, LocksCaller } from "./lease.ts";
 
-/** Long enough for an election. A claim that is not removed expires. */
-const RELEASE_MS = 1000;
+/**
+ * How long `close` waits for the cluster alone, which may have lost its majority because the other
+ * instances close too. Long enough for an election. A claim that is not removed expires.
+ */
+const ANSWER_MS = 1000;
 /** How long `close` waits for runs, unless a node or the caller sets the limit. */
 export const DRAIN_MS = 10_000;
 
@@ -19,7 +22,13 @@ export function activityOf(caller: LocksCaller, clock: Clock): Activity {
   if (known !== undefined) return known;
   const activity = new Activity(clock);
   activities.set(caller, activity);
-  caller.signal.addEventListener("abort", () => activity.checkLeases());
+  whenAborted(caller.signal, () => {
+    // A close without time runs no hook. After a failure, each due time must still report it.
+    if (!isQuorateError(caller.signal.reason)) {
+      activity.stopStarting();
+    }
+    activity.checkLeases();
+  });
   caller.beforeClose?.((signal) => activity.close(signal ?? DRAIN_MS));
   return activity;
 }
@@ -29,7 +38,11 @@ export class Activity {
   /** The activity of the node or client, if this is the activity of one `Locks` object. */
   readonly #parent: Activity | undefined;
   readonly #leases = new Set<Lease>();
+  /** A run consists of calls to the cluster, and of the user's work between them. */
   readonly #runs = new Set<Promise<unknown>>();
+  #workCount = 0;
+  /** Called when work starts or ends. Each `close` in progress has one. */
+  readonly #workListeners = new Set<() => void>();
   readonly #releases = new Set<Promise<void>>();
   #latestReleaseMs = 0;
   readonly #draining = new AbortController();
@@ -40,7 +53,7 @@ export class Activity {
     this.#parent = parent;
   }
 
-  /** Aborted when `close` of this object is called. */
+  /** Aborted when this object starts no more runs. */
   get draining(): AbortSignal {
     return this.#draining.signal;
   }
@@ -75,6 +88,16 @@ export class Activity {
     this.#parent?.addRun(run);
   }
 
+  /** Counts the work of a run as in progress until it has ended. */
+  async perform(work: () => unknown): Promise<void> {
+    this.#countWork(1);
+    try {
+      await work();
+    } finally {
+      this.#countWork(-1);
+    }
+  }
+
   addRelease(release: Promise<void>): void {
     this.#latestReleaseMs = this.#clock.now();
     keepUntilSettled(this.#releases, release);
@@ -93,37 +116,84 @@ export class Activity {
     return result.finally(() => this.checkLeases());
   }
 
+  stopStarting(): void {
+    this.#draining.abort();
+  }
+
   /** Waits for the runs until a signal aborts or for a number of ms. Then releases all leases. */
   async close(limit: AbortSignal | number): Promise<void> {
-    this.#draining.abort();
+    this.stopStarting();
     for (const lease of this.#leases) {
       lease.askAgain();
     }
-    await this.#waitFor(this.#runs, limit);
+    const silence = this.#watchSilence();
+    await this.#waitFor(this.#runs, [limit, silence.signal]);
+    silence.stop();
     this.#isClosed = true;
     for (const lease of Array.from(this.#leases)) {
       // The signal aborts first: the next holder must not start while this one appears to hold.
       lease.end("QUORATE_CLOSED", "its node, client or locks were closed");
       void lease.release();
     }
-    await this.#waitFor(this.#releases, this.#latestReleaseMs + RELEASE_MS - this.#clock.now());
+    const leftMs = this.#latestReleaseMs + ANSWER_MS - this.#clock.now();
+    await this.#waitFor(this.#releases, [leftMs, silence.signal]);
   }
 
-  async #waitFor(pending: ReadonlySet<Promise<unknown>>, limit: AbortSignal | number) {
+  #countWork(change: number): void {
+    this.#workCount += change;
+    for (const listener of this.#workListeners) {
+      listener();
+    }
+    if (this.#parent !== undefined) {
+      this.#parent.#countWork(change);
+    }
+  }
+
+  /** Returns a signal that aborts when no work was in progress for `ANSWER_MS`. */
+  #watchSilence(): { readonly signal: AbortSignal; readonly stop: () => void } {
+    const silence = new AbortController();
+    let cancelTimer = (): void => {};
+    const restart = () => {
+      cancelTimer();
+      if (this.#workCount > 0) return;
+      cancelTimer = this.#clock.schedule(this.#clock.now() + ANSWER_MS, () => silence.abort());
+    };
+    const stop = () => {
+      cancelTimer();
+      this.#workListeners.delete(restart);
+    };
+    this.#workListeners.add(restart);
+    restart();
+    return { signal: silence.signal, stop };
+  }
+
+  /** Waits until all promises are settled, or until the first limit: a signal, or a time in ms. */
+  async #waitFor(
+    pending: ReadonlySet<Promise<unknown>>,
+    limits: readonly [AbortSignal | number, AbortSignal],
+  ) {
     if (pending.size === 0) return;
     const { promise, resolve } = Promise.withResolvers<void>();
     const stop = () => resolve();
     void Promise.allSettled(pending).then(stop);
-    if (limit === Number.POSITIVE_INFINITY) {
-      await promise;
-    } else if (typeof limit === "number") {
-      const cancelTimer = this.#clock.schedule(this.#clock.now() + limit, stop);
-      await promise;
-      cancelTimer();
-    } else if (!limit.aborted) {
-      limit.addEventListener("abort", stop);
-      await promise;
+    let cancelTimer = (): void => {};
+    for (const limit of limits) {
+      if (typeof limit !== "number") {
+        whenAborted(limit, stop);
+      } else if (Number.isFinite(limit)) {
+        cancelTimer = this.#clock.schedule(this.#clock.now() + limit, stop);
+      }
     }
+    await promise;
+    cancelTimer();
+  }
+}
+
+function whenAborted(signal: AbortSignal, listener: () => void): void {
+  if (signal.aborted) {
+    listener();
+  } else {
+    signal.addEventListener("abort", listener);
   }
 }
 

@@ -3,7 +3,8 @@
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { nextSecond } from "./due-times.ts";
 import type { Locks } from "./locks.ts";
-import { type JobOptions, jobOptions, type JobRun, type RunOptions } from "./runner.ts";
+import { quietOnClose } from "./quiet-close.ts";
+import { jobMembers, type JobOptions, type JobRun, type RunOptions } from "./runner.ts";
 
 /** The part of a `Cron` that the guard uses. */
 export type CronerJob = {
@@ -26,6 +27,8 @@ type Internals = {
   readonly fn: unknown;
   readonly _states: { readonly currentTimeout: unknown; maxRuns: number };
 };
+
+const jobOptions = shape.exactObject<JobOptions>(jobMembers);
 
 /**
  * Returns a callback for a `Cron` with a name, which runs `work` on one instance. The work receives
@@ -52,11 +55,16 @@ export function once<Context = undefined>(
       : { ...dueTimesOf(job, now), ...countInCluster(job) };
     const run = { ...protectionOf(job), ...options, ...timing, onError };
     let hasStarted = false;
+    const begin = (started: JobRun) => {
+      hasStarted = true;
+      return work(started, context);
+    };
     try {
-      await locks.runOnce(String(job.name), run, (started) => {
-        hasStarted = true;
-        return work(started, context);
-      });
+      await locks.runOnce(
+        String(job.name),
+        run,
+        "isManual" in timing ? begin : quietOnClose(begin),
+      );
     } catch (error) {
       // Without `catch`, a rejection ends the process. An outage of the cluster must not do that.
       if (hasStarted || Boolean(job.options.catch) || "isManual" in timing) throw error;

@@ -3,7 +3,8 @@
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import * as inputs from "./inputs.ts";
 import type { Locks } from "./locks.ts";
-import { type JobOptions, jobOptions, type Work } from "./runner.ts";
+import { quietOnClose } from "./quiet-close.ts";
+import { jobMembers, type JobOptions, type Work } from "./runner.ts";
 
 /** The options of a job that runs once in each period. */
 export type PeriodOptions = JobOptions & {
@@ -15,6 +16,12 @@ export type PeriodOptions = JobOptions & {
 /** A timer for the start of a period may fire this much too early. */
 const EARLY_MS = 20;
 
+const periodOptions = shape.exactObject<PeriodOptions>({
+  name: inputs.jobName,
+  everyMs: inputs.everyMs,
+  ...jobMembers,
+});
+
 /**
  * Returns a function that runs `work` unless an instance has started it in the current period.
  * Further calls in a period cost nothing. Call it several times in each period: a timer of the same
@@ -25,18 +32,15 @@ const EARLY_MS = 20;
  */
 export function oncePer(locks: Locks, options: PeriodOptions, work: Work): () => Promise<void> {
   checkArgument(shape.port("Locks", "runOnce"), "locks", locks);
-  checkArgument(jobOptions, "options", options);
+  checkArgument(periodOptions, "options", options);
   checkArgument(shape.callback, "work", work);
   const { name, everyMs, ...job } = options;
-  checkArgument(inputs.jobName, "name", name);
-  checkArgument(inputs.everyMs, "everyMs", everyMs);
   let latestDueAt: number | undefined;
   return async () => {
     const dueAt = Math.floor((locks.clock.wallTime() + EARLY_MS) / everyMs) * everyMs;
     if (dueAt === latestDueAt) return;
     latestDueAt = dueAt;
-    await locks
-      .runOnce(name, { ...job, dueAt, previousDueAt: Math.max(0, dueAt - everyMs) }, work)
-      .catch(job.onError ?? console.error);
+    const run = { ...job, dueAt, previousDueAt: Math.max(0, dueAt - everyMs) };
+    await locks.runOnce(name, run, quietOnClose(work)).catch(job.onError ?? console.error);
   };
 }

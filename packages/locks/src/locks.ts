@@ -7,7 +7,7 @@ import * as inputs from "./inputs.ts";
 import { oncePer, type PeriodOptions } from "./interval.ts";
 import { DEFAULT_TTL_MS, Lease, type LeaseParts, type LocksCaller } from "./lease.ts";
 import type { JobPage, LockPage } from "./queries.ts";
-import { type RunOptions, Runner, type Work } from "./runner.ts";
+import { jobMembers, type RunOptions, Runner, type Work } from "./runner.ts";
 import { state } from "./state.ts";
 
 /** The options of `locks`. */
@@ -61,26 +61,29 @@ export type Lock = AsyncDisposable & {
 const TRY_PATIENCE_MS = 1000;
 /** Limits the delay of a period after the wall clock was set, or the machine was suspended. */
 const MAX_SLEEP_MS = 10_000;
-const { is, object, optional } = shape;
+const { exactObject, is, optional } = shape;
+const lockMembers = { ttlMs: optional(inputs.ttlMs), signal: optional(shape.signal) };
 const shapes = {
   caller: is('a node or client whose state has "locks: locks.state"', (caller) => {
     return (caller as Partial<LocksCaller> | undefined)?.call?.locks !== undefined; // any value may lack the members
   }),
-  locks: object<LocksOptions>({
+  locks: exactObject<LocksOptions>({
     owner: optional(inputs.text),
     maxClockDrift: optional(
       is("from 0 to 0.5", (drift) => typeof drift === "number" && drift >= 0 && drift <= 0.5),
     ),
     clock: optional(shape.port("Clock", "now", "wallTime", "schedule")),
   }),
-  signal: object({ signal: optional(shape.signal) }),
-  // A misspelled `ttlMs` would silently change how long a lost holder blocks the lock.
-  lock: shape.exactObject<LockOptions>({
-    ttlMs: optional(inputs.ttlMs),
+  lock: exactObject<LockOptions>(lockMembers),
+  acquire: exactObject<AcquireOptions>({ ...lockMembers, waitMs: optional(shape.duration) }),
+  every: exactObject<EveryOptions>({
+    everyMs: inputs.everyMs,
+    ...jobMembers,
     signal: optional(shape.signal),
   }),
-  list: object<inputs.ListOptions>(inputs.listOptions),
-  close: object<{ timeoutMs?: number }>({ timeoutMs: optional(shape.duration) }),
+  list: exactObject<inputs.ListOptions>(inputs.listOptions),
+  revoke: exactObject({ immediately: optional(shape.flag) }),
+  close: exactObject({ timeoutMs: optional(shape.duration) }),
 };
 
 /**
@@ -111,15 +114,24 @@ export class Locks {
     this.#runner = new Runner(this.#parts);
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "Locks";
+  }
+
+  /** Without this method, Chai and Vitest would call `inspect` to print this object. */
+  [Symbol.for("chai/inspect")](): string {
+    return "Locks";
+  }
+
   /**
    * Waits for a lock in the order of arrival, even while the cluster is unreachable. Locks are not
    * reentrant. Rejects with `QUORATE_WAIT_TIMEOUT`, `QUORATE_ABORTED`, `QUORATE_CLOSED`, or a
    * permanent error of the node or client.
    */
   async acquire(name: string, options: AcquireOptions = {}): Promise<Lock> {
-    checkArgument(shape.anyObject, "options", options);
+    checkArgument(shapes.acquire, "options", options);
     const { waitMs = Number.POSITIVE_INFINITY, ...lockOptions } = options;
-    checkArgument(shape.duration, "options.waitMs", waitMs);
     const lease = this.#lease(name, lockOptions);
     if (Number.isFinite(waitMs)) {
       lease.limitWait(waitMs);
@@ -168,7 +180,8 @@ export class Locks {
    * locks(node).every("cleanup", { everyMs: 60_000 }, cleanUp);
    */
   every(name: string, options: EveryOptions, work: Work): void {
-    checkArgument(shapes.signal, "options", options);
+    checkArgument(inputs.jobName, "name", name);
+    checkArgument(shapes.every, "options", options);
     const { signal, ...period } = options;
     const guard = oncePer(this, { ...period, name }, work);
     const { activity, caller, clock } = this.#parts;
@@ -247,16 +260,19 @@ export class Locks {
    */
   async revoke(
     name: string,
-    { immediately = false }: { readonly immediately?: boolean } = {},
+    options: { readonly immediately?: boolean | undefined } = {},
   ): Promise<boolean> {
     checkArgument(inputs.text, "name", name);
+    checkArgument(shapes.revoke, "options", options);
+    const { immediately = false } = options;
     return this.#checked(this.#parts.caller.call.locks.revoke({ name, immediately }));
   }
 
   /**
    * Starts no more jobs, and waits for the running ones for `timeoutMs` (default 10 000). Then it
-   * aborts all signals, leaves all queues and releases all locks of this object, which takes at
-   * most another second. The `close()` of a node or client does the same. Idempotent.
+   * aborts all signals, leaves all queues and releases all locks of this object. A cluster that
+   * does not answer delays this by a second. The `close()` of a node or client does the same.
+   * Idempotent.
    */
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     checkArgument(shapes.close, "options", options);

@@ -7,7 +7,8 @@ import { CronTime } from "cron";
 import { lastDueAt, type NextDueAt, nextSecond } from "./due-times.ts";
 import * as inputs from "./inputs.ts";
 import type { Locks } from "./locks.ts";
-import { type JobOptions, jobOptions, type RunOptions, type Work } from "./runner.ts";
+import { quietOnClose } from "./quiet-close.ts";
+import { jobMembers, type JobOptions, type RunOptions, type Work } from "./runner.ts";
 
 /** The options of `OncePer`. */
 export type OncePerOptions = JobOptions & {
@@ -38,6 +39,12 @@ const LATE_MS = 60_000;
 /** A run must not be skipped because the run before it was late. */
 const SHORTEST_SHARE_OF_INTERVAL = 0.9;
 
+const oncePerOptions = shape.exactObject<OncePerOptions>({
+  name: shape.optional(inputs.jobName),
+  everyMs: shape.optional(inputs.everyMs),
+  ...jobMembers,
+});
+
 /**
  * Decorates a method so that one instance runs it for each due time of its `@Cron`, or once in each
  * `@Interval`. Their options hold across instances: see the README. The class needs a property
@@ -45,20 +52,20 @@ const SHORTEST_SHARE_OF_INTERVAL = 0.9;
  * scheduler. `@Timeout` is refused with `QUORATE_OPTIONS_INVALID`.
  */
 export function OncePer(options: OncePerOptions = {}) {
-  checkArgument(jobOptions, "options", options);
-  checkArgument(shape.optional(inputs.jobName), "options.name", options.name);
-  checkArgument(shape.optional(inputs.everyMs), "options.everyMs", options.everyMs);
+  checkArgument(oncePerOptions, "options", options);
+  const { name: givenName, everyMs, ...job } = options;
   return (_prototype: Service, key: string | symbol, descriptor: PropertyDescriptor): void => {
     const method = descriptor.value as Work; // the decorated method
     async function guarded(this: Service): Promise<void> {
       checkArgument(shape.port("Locks", "runOnce"), "this.locks", this.locks);
       // Another decorator may have wrapped the guard before `@Cron` was applied.
       const schedule = scheduleOf([Reflect.get(this, key), guarded]);
-      const name = options.name ?? schedule.name ?? `${this.constructor.name}.${String(key)}`;
+      const name = givenName ?? schedule.name ?? `${this.constructor.name}.${String(key)}`;
       const now = Math.floor(this.locks.clock.wallTime());
-      const { cron, intervalMs = options.everyMs } = schedule;
+      const { cron, intervalMs = everyMs } = schedule;
       const timing = cron ? cronTiming(cron, now) : intervalTiming(intervalMs, now);
-      const hasRun = await this.locks.runOnce(name, { ...timing, ...options }, method.bind(this));
+      const work = quietOnClose(method.bind(this));
+      const hasRun = await this.locks.runOnce(name, { ...timing, ...job }, work);
       if (!hasRun && now - timing.dueAt > LATE_MS) throw calledOutsideSchedule(name, timing.dueAt);
     }
     // Refuses a `@Timeout` below the guard before the application starts.

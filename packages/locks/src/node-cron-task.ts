@@ -17,7 +17,7 @@ export type Settings = {
 
 export type Task = ScheduledTask & {
   readonly timeMatcher: { getNextMatch(after: Date): Date };
-  readonly logger: { error(error: unknown): void };
+  logger: Record<"info" | "warn" | "error" | "debug", (...logged: readonly unknown[]) => void>;
   /** Present if the task is a function. */
   readonly runner?: Settings & {
     readonly runCoordinator: unknown;

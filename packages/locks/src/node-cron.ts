@@ -6,7 +6,8 @@ import type { TaskContext } from "node-cron";
 import { lastDueAt } from "./due-times.ts";
 import type { Locks } from "./locks.ts";
 import { findTask, type GetTasks, settingsOf, type Task } from "./node-cron-task.ts";
-import { Interruption, type JobOptions, jobOptions, type JobRun } from "./runner.ts";
+import { isCausedByClose } from "./quiet-close.ts";
+import { Interruption, jobMembers, type JobOptions, type JobRun } from "./runner.ts";
 
 /** The interface `RunCoordinator` of node-cron. */
 export type RunCoordinator = {
@@ -22,6 +23,11 @@ export type CoordinatorOptions = JobOptions & {
 
 const TIME_LENGTH = "2030-01-01T00:00:00.000Z".length;
 
+const coordinatorOptions = shape.exactObject<CoordinatorOptions>({
+  ...jobMembers,
+  getTasks: shape.optional(shape.callback),
+});
+
 const executionsByTask = new WeakMap<object, Executions>();
 
 /**
@@ -34,17 +40,17 @@ const executionsByTask = new WeakMap<object, Executions>();
  */
 export function coordinator(locks: Locks, options: CoordinatorOptions = {}): RunCoordinator {
   checkArgument(shape.port("Locks", "runOnce"), "locks", locks);
-  checkArgument(jobOptions, "options", options);
-  checkArgument(shape.optional(shape.callback), "options.getTasks", options.getTasks);
+  checkArgument(coordinatorOptions, "options", options);
+  const { getTasks: registry, ...job } = options;
   const finishing = new Map<string, Promise<void>>();
   const self: RunCoordinator = {
     async shouldRun(key, ttlMs) {
       const name = key.slice(0, -TIME_LENGTH - 1);
       const dueAt = Date.parse(key.slice(-TIME_LENGTH));
-      const task = findTask(name, { coordinator: self, registry: options.getTasks });
+      const task = findTask(name, { coordinator: self, registry });
       const executions = executionsByTask.get(task) ?? new Executions(task);
       executionsByTask.set(task, executions);
-      const { noOverlap, maxExecutions = 0 } = settingsOf(task, options);
+      const { noOverlap, maxExecutions = 0 } = settingsOf(task, job);
       const next = (after: number) => task.timeMatcher.getNextMatch(new Date(after)).getTime();
       const decision = Promise.withResolvers<boolean>();
       const work = (run: JobRun) => {
@@ -56,7 +62,7 @@ export function coordinator(locks: Locks, options: CoordinatorOptions = {}): Run
         ttlMs,
         noOverlap: Boolean(noOverlap),
         onError: (error: unknown) => task.logger.error(error),
-        ...options,
+        ...job,
         dueAt,
         previousDueAt: lastDueAt(next, dueAt),
         // For node-cron, 0 means no limit.
@@ -113,6 +119,7 @@ class Executions {
       this.#endOf(context)?.reject(context.execution?.error),
     );
     task.on("task:stopped", () => this.#onStopped());
+    this.#filterLog();
   }
 
   /** Settles when node-cron has executed the due time, or will never do so. */
@@ -156,6 +163,22 @@ class Executions {
     } else {
       task.runner.onMaxExecutions(new Date());
     }
+  }
+
+  /** node-cron logs the error of a task itself, so `quietOnClose` cannot take it out. */
+  #filterLog(): void {
+    const { logger } = this.#task;
+    const error = (...logged: readonly unknown[]) => {
+      if ([...this.runs.values()].some((run) => isCausedByClose(logged[0], run))) return;
+      logger.error(...logged);
+    };
+    // Other tasks share the logger. Its methods may need it as `this`.
+    this.#task.logger = {
+      info: (...logged) => logger.info(...logged),
+      warn: (...logged) => logger.warn(...logged),
+      debug: (...logged) => logger.debug(...logged),
+      error,
+    };
   }
 
   /** A stop cancels a random delay without any event. The lock would be held for ever. */

@@ -62,16 +62,16 @@ type Request = { readonly name: string; readonly options: RunOptions; readonly w
 /** The clocks of the instances may differ by this much without the loss of a due time. */
 const MAX_CLOCK_OFFSET_MS = 2000;
 
-const { callback, flag, object, optional } = shape;
-const jobMembers = {
+const { callback, exactObject, flag, optional } = shape;
+/** The shapes of `JobOptions`. Guards add those of their own options. */
+export const jobMembers = {
   ttlMs: optional(inputs.ttlMs),
   noOverlap: inputs.jobRules.noOverlap,
   maxAttempts: inputs.jobRules.maxAttempts,
   onIncomplete: optional(callback),
   onError: optional(callback),
 };
-export const jobOptions = object<JobOptions>(jobMembers);
-const runOptions = object<RunOptions>({
+const runOptions = exactObject<RunOptions>({
   ...jobMembers,
   ...inputs.jobRules,
   dueAt: inputs.natural,
@@ -151,6 +151,8 @@ export class Runner {
         return answer;
       }, input.ttlMs);
     } catch (error) {
+      // Closing skips a due time. The scheduler must not log that as a failure.
+      if (!activity.startsRuns && input.manualLock === undefined) return {};
       return explainBlock(error);
     } finally {
       this.#asked.delete(lease.claim.name);
@@ -172,10 +174,11 @@ export class Runner {
     this.#attended.add(lease.claim.name);
     try {
       notify(options, started);
-      for (const run of incomplete) {
-        onIncomplete({ name, ...run });
+      for (const found of incomplete) {
+        onIncomplete({ name, ...found });
       }
-      await work({ token, signal: lease.signal, dueAt, attempt });
+      const run = { token, signal: lease.signal, dueAt, attempt };
+      await this.#parts.activity.perform(() => work(run));
     } catch (error) {
       hasFailed = true;
       isDropped = error instanceof Interruption;

@@ -1,5 +1,6 @@
 // What happens to jobs, holders and waiters when a node or a `Locks` object is closed.
 
+import { QuorateError } from "@quorate/contracts";
 import { describe, expect, test, vi } from "vitest";
 import { type JobRun, locks } from "../src/index.ts";
 import { pass, settle, startCluster } from "./support/cluster.ts";
@@ -93,4 +94,48 @@ test("without a majority, closing waits a second for its releases", async () => 
   const closedAt = Date.now();
   await settle(b.locks.close());
   expect(Date.now() - closedAt).toBeLessThan(1050);
+});
+
+test("if all instances close together, the last one ends a second after its job", async () => {
+  const { b, all } = await startCluster();
+  await settle(b.locks.acquire("x", { ttlMs }));
+  const run = b.locks.runOnce("job", { dueAt: 1, ttlMs }, recordWork(2100).work);
+  await pass(100);
+  const closedAt = Date.now();
+  await settle(Promise.all(all.map(({ node }) => node.close())));
+  expect(Date.now() - closedAt).toBeGreaterThanOrEqual(2000);
+  expect(Date.now() - closedAt).toBeLessThan(3100);
+  expect(await run).toBe(true);
+});
+
+test("without a majority, closing waits a second for a job that has not started", async () => {
+  const { b } = await startCluster();
+  b.isolate();
+  const run = b.locks
+    .runOnce("job", { dueAt: 1, ttlMs }, () => {})
+    .catch((error: unknown) => error);
+  const closedAt = Date.now();
+  await settle(b.node.close());
+  expect(Date.now() - closedAt).toBeLessThan(1100);
+  expect(await run).toBe(false);
+});
+
+test("a job that ends during closing is recorded, even if an election comes first", async () => {
+  const { a, b, c, network } = await startCluster();
+  void b.locks.runOnce("job", { dueAt: 1, ttlMs }, recordWork(2100).work);
+  await pass(100);
+  const closing = b.node.close();
+  await pass(1950);
+  a.isolate();
+  await settle(closing);
+  network.heal();
+  expect((await settle(c.locks.listJobs())).jobs).toMatchObject([{ lastRun: { dueAt: 1 } }]);
+});
+
+test("a job on a node that has failed reports that", async () => {
+  const { b } = await startCluster();
+  b.node.raft.fail(new QuorateError({ code: "QUORATE_INTERNAL", message: "broken" }));
+  await pass(10);
+  const run = b.locks.runOnce("job", { dueAt: 1 }, () => {});
+  await expect(run).rejects.toMatchObject({ cause: { code: "QUORATE_INTERNAL" } });
 });

@@ -1,5 +1,6 @@
 // The options of the real schedulers on three instances, in virtual time.
 
+import { once as nextEvent } from "node:events";
 import { createRequire } from "node:module";
 import { Interval, Cron as NestCron, Timeout } from "@nestjs/schedule";
 import { Cron } from "croner";
@@ -14,6 +15,7 @@ import { pass, settle, start, startCluster } from "./support/cluster.ts";
 import {
   decorate,
   name,
+  recordErrors,
   recordWork,
   silent,
   startCroner,
@@ -57,6 +59,13 @@ const schedulers: Record<string, Scheduler> = {
   },
 };
 
+type Member = Awaited<ReturnType<typeof startCluster>>["a"];
+const closings: Record<string, (member: Member) => Promise<void>> = {
+  "the node": ({ node }) => node.close({ timeoutMs: 2000 }),
+  "the node at once": ({ node }) => node.close({ timeoutMs: 0 }),
+  "the locks": ({ locks }) => locks.close({ timeoutMs: 2000 }),
+};
+
 describe.each(Object.entries(schedulers))("with %s", (_name, scheduler) => {
   async function startAll(work: Work, wishes: Wishes = {}, instances = 3) {
     const cluster = await startCluster();
@@ -97,6 +106,33 @@ describe.each(Object.entries(schedulers))("with %s", (_name, scheduler) => {
     ]);
     expect(await settle(a.locks.inspectJob(name))).toMatchObject({ running: [], incomplete: [] });
   });
+
+  describe.each(Object.entries(closings))("closing %s", (_what, close) => {
+    test("is silent while a due time waits for the cluster, and afterwards", async () => {
+      const { b } = await startCluster();
+      const errors = recordErrors();
+      b.isolate();
+      await scheduler(b.locks, () => {}, {});
+      await pass(2000);
+      await settle(close(b));
+      await pass(5000);
+      expect(errors).toEqual([]);
+    });
+
+    test("is silent if a job ends with the abort of its signal", async () => {
+      const { b } = await startCluster();
+      const errors = recordErrors();
+      const work = vi.fn<Work>(({ signal = AbortSignal.abort() }) =>
+        nextEvent(new EventTarget(), "never", { signal }),
+      );
+      await scheduler(b.locks, work, {});
+      await pass(2000);
+      await settle(close(b));
+      await pass(5000);
+      expect(work).toHaveBeenCalledOnce();
+      expect(errors).toEqual([]);
+    });
+  });
 });
 
 describe("node-cron", () => {
@@ -134,6 +170,18 @@ describe("node-cron", () => {
     await pass(2000);
     const { jobs } = await settle(a.locks.listJobs());
     expect(jobs).toMatchObject([{ lastRun: { dueAt: start + 4000, outcome: "failed" } }]);
+  });
+
+  test("a task that throws its own error during closing is still logged", async () => {
+    const { b } = await startCluster();
+    const errors = recordErrors();
+    startNodeCron(b.locks, { pattern }, async (context) => {
+      await nextEvent(runOf(context)?.signal ?? new EventTarget(), "abort");
+      throw new Error("no paper");
+    });
+    await pass(2000);
+    await settle(b.node.close({ timeoutMs: 100 }));
+    expect(errors).toEqual([[new Error("no paper")]]);
   });
 
   test("a task that starts later reports the due times that were missed before", async () => {

@@ -31,10 +31,10 @@ export function addLockCommands(cli: Cli): void {
       "take a lock from its holder; it passes on when the holder has stopped or its time is over",
     )
     .option("--immediately", "pass it on at once, although the holder may still work")
-    .action(async (name: string, flags: { readonly immediately?: boolean }) => {
+    .action(async (name: string, { immediately }: { readonly immediately?: boolean }) => {
       await using session = await openLocks(cli);
       cli.isWriting = true;
-      const wasHeld = await session.locks.revoke(name, flags);
+      const wasHeld = await session.locks.revoke(name, { immediately });
       cli.report({ name, wasHeld }, wasHeld ? "revoked\n" : "free\n");
     });
 }

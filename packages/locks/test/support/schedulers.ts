@@ -1,11 +1,11 @@
 // Starts the real schedulers, and records what the work of a job does.
 
-import { Module } from "@nestjs/common";
+import { Logger, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { ScheduleModule } from "@nestjs/schedule";
 import { Cron, type CronOptions, scheduledJobs } from "croner";
 import { schedule, type TaskFn, type TaskOptions } from "node-cron";
-import { onTestFinished } from "vitest";
+import { onTestFinished, vi } from "vitest";
 import { once } from "../../src/croner.ts";
 import type { JobOptions, JobRun, Locks } from "../../src/index.ts";
 import { coordinator } from "../../src/node-cron.ts";
@@ -28,6 +28,17 @@ export function recordWork(ms = 0) {
     record.running -= 1;
   };
   return { record, work };
+}
+
+/** Collects the errors that the schedulers log. An unhandled rejection fails the test anyway. */
+export function recordErrors(): unknown[][] {
+  const errors: unknown[][] = [];
+  const record = (...logged: unknown[]) => void errors.push(logged);
+  vi.spyOn(console, "error").mockImplementation(record);
+  vi.spyOn(silent, "error").mockImplementation(record);
+  vi.spyOn(Logger.prototype, "error").mockImplementation(record);
+  onTestFinished(() => void vi.restoreAllMocks());
+  return errors;
 }
 
 export function startNodeCron(
