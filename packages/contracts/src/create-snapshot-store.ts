@@ -73,6 +73,11 @@ class DiskSnapshotStore implements SnapshotStore {
     this.#lifecycle = new StoreLifecycle(path);
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "DiskSnapshotStore";
+  }
+
   async load(): Promise<ChecksummedSnapshot | undefined> {
     const { found } = await this.#lifecycle.load(this.#load);
     this.#latestIndex = found?.index ?? 0;

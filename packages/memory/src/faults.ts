@@ -154,6 +154,11 @@ class FaultyTransport implements Transport {
     this.discovery = inner.discovery && this.#withCuts(inner.discovery);
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "FaultyTransport";
+  }
+
   get maxMessageBytes(): number {
     return this.#inner.maxMessageBytes;
   }

@@ -54,6 +54,11 @@ export class PeerCalls {
     this.#nextId = Math.floor(parts.random() * 2 ** 40);
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "PeerCalls";
+  }
+
   /** Sends a call to another member. Rejects with an unknown outcome if no answer arrives in time. */
   call(to: NodeId, data: Uint8Array, options: CallOptions): Promise<Uint8Array> {
     if (this.#waiting.size >= MAX_CALLS) return Promise.reject(busy("calls to other members"));

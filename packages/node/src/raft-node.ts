@@ -160,6 +160,11 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#slowness = monitor && new SlownessWarnings({ monitor, status, publish: loop.publish });
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "RaftNode";
+  }
+
   /**
    * Reads the store, checks that it belongs to this node, and joins the cluster. From here on the node owns `storage` and
    * `transport`: `close()` closes them, and so does a failed start. If that closing fails too, the error of the start has the

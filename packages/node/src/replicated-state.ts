@@ -88,6 +88,11 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     });
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "ReplicatedState";
+  }
+
   /** The reason for which this member refuses all writes as the leader, if there is one. */
   get refusal(): QuorateError | undefined {
     return this.layer.refusal;

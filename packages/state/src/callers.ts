@@ -55,7 +55,13 @@ function callers<Options>(
       const caller = (input?: unknown, options?: Options) => invoke({ path, input }, options);
       return [each, kind === "queries" ? withOptionalInput(caller) : caller] as const;
     });
-    return [name, Object.fromEntries(functions)] as const;
+    return [name, printable(Object.fromEntries(functions))] as const;
   });
   return Object.fromEntries(definitions);
+}
+
+/** Chai and Vitest print an object by calling its member `inspect`, which may be a command. */
+function printable(functions: object): object {
+  const value = () => `{ ${Object.keys(functions).join(", ")} }`;
+  return Object.defineProperty(functions, Symbol.for("chai/inspect"), { value });
 }

@@ -92,6 +92,11 @@ class FileLogStorage implements LogStorage {
     this.#lifecycle = new StoreLifecycle(settings.directory);
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "FileLogStorage";
+  }
+
   get isShortOfSpace(): boolean {
     return this.#lifecycle.loaded?.writer.supply.isShortOfSpace === true;
   }

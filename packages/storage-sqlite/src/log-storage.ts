@@ -129,6 +129,11 @@ class SqliteLogStorage implements LogStorage {
     this.#lifecycle = new StoreLifecycle(this.#start.file);
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "SqliteLogStorage";
+  }
+
   async load(): Promise<StoredState> {
     const { link, stored } = await this.#lifecycle.load(async () => {
       const { directory } = this.#start;

@@ -73,6 +73,11 @@ class RunningTransport implements NatsTransport {
     this.maxMessageBytes = settings.limits.maxMessageBytes;
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "NatsTransport";
+  }
+
   get isConnected(): boolean {
     return this.#closing === undefined && this.#parts?.link.isUp === true;
   }

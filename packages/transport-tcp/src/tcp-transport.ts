@@ -125,6 +125,11 @@ class RunningTransport implements TcpTransport {
     this.discovery = settings.tls === undefined ? this.#discovery : undefined;
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "TcpTransport";
+  }
+
   get address(): TcpAddress | undefined {
     return this.#address;
   }

@@ -69,6 +69,11 @@ export class Elections {
     this.contactMs = nowMs;
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "Elections";
+  }
+
   /** The node has begun again as a new member. Only the counts go on. */
   restart(id: NodeId): void {
     this.id = id;

@@ -52,6 +52,11 @@ export class EventHistory {
   readonly #seen = new Map<string, Map<string, { readonly timeMs: number; repeats: number }>>();
   #leaderTerm = 0;
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "EventHistory";
+  }
+
   /** Returns the kept events after the one with this `sequence`, oldest first. */
   after(sequence = 0): readonly RecordedEvent[] {
     return this.#events.filter((event) => event.sequence > sequence);

@@ -130,6 +130,11 @@ export class Measurements {
     };
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "Measurements";
+  }
+
   /** Returns the shortest of the latest round trips to a peer; 0 if too few were measured. */
   lastingRoundTripMs(peer: NodeId): number {
     const { latestMs = [] } = this.roundTrips.get(peer) ?? {};

@@ -92,6 +92,11 @@ export class NodeMonitor {
     this.elections = new Elections(id, clock.now());
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "NodeMonitor";
+  }
+
   /** Called by the node, because a random id is known only after its store is loaded. */
   setNodeId(id: NodeId): void {
     checkArgument(shape.text, "id", id);

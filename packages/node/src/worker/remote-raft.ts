@@ -69,6 +69,11 @@ export class RemoteRaft implements StateRaft {
     thread.onCrash((error) => this.#onCrash(error));
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "RemoteRaft";
+  }
+
   /** Rejects like `RaftNode.start`, or with the error of the thread. The thread has ended then. */
   static async start(setup: RemoteSetup, thread: Thread): Promise<RemoteRaft> {
     const raft = new RemoteRaft(setup, thread);
