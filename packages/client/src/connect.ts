@@ -18,6 +18,7 @@ import type {
   Changes,
   PlannedCalls,
   Reads,
+  State,
   Watches,
 } from "@quorate/state";
 import { ClientCalls, Endpoints } from "./calls.ts";
@@ -49,15 +50,18 @@ const transferring: CallKind = {
 };
 
 /**
- * Returns a client of the cluster behind `endpoints`. It connects at the first call, finds the leader and follows it. The type
- * parameter gives it the names and types of the state; the state itself is not loaded. Throws `QUORATE_OPTIONS_INVALID`.
+ * Returns a client of the cluster behind `endpoints`. It connects at the first call, finds the
+ * leader and follows it. Throws `QUORATE_OPTIONS_INVALID`.
+ *
+ * The type parameter is the type of the whole state, such as `{ counters: typeof counters }`. It
+ * gives the client its names and types; the state itself is not loaded.
  *
  * @example
  * import type { shop } from "./shop.ts";
  * await using client = connect<typeof shop>({ endpoints: ["tcp://10.0.0.1:8201", "tcp://10.0.0.2:8201"] });
  * const hits = await client.call.counters.add({ name: "hits", by: 1 });
  */
-export function connect<S>(options: ConnectOptions): StateClient<S> {
+export function connect<S extends State>(options: ConnectOptions): StateClient<S> {
   return new StateClient<S>(options);
 }
 
@@ -67,7 +71,7 @@ export function connect<S>(options: ConnectOptions): StateClient<S> {
  * A client belongs to the cluster of its first result. If it meets another cluster, such as a
  * restored one, all its calls and watches end with `QUORATE_CLUSTER_CHANGED`, and so do later ones.
  */
-export class StateClient<S> implements AsyncDisposable {
+export class StateClient<S extends State> implements AsyncDisposable {
   /**
    * The commands of the state. A call resolves with the command's answer and takes effect once, also if the leader fails meanwhile.
    * It rejects with the refusal of the command (see `refusalOf`), with the errors of `@quorate/state`, or with

@@ -96,7 +96,14 @@ export type Definition<
 };
 
 /** A replicated state: definitions by name. */
-export type State = { readonly [name: string]: Definition };
+export type State = NotOneDefinition & { readonly [name: string]: Definition };
+
+/** Puts the remedy into the error of the compiler. Every definition has `adminCommands`. */
+type NotOneDefinition = {
+  readonly adminCommands?: {
+    readonly hint?: "expected a state, not one definition: write { name: definition }";
+  } & Definition;
+};
 
 /**
  * Defines replicated state: tables, commands that change them, and queries that read them. Commands

@@ -1,0 +1,21 @@
+// The type parameter of a client. The compiler runs these checks.
+
+import { defineState, table } from "@quorate/state";
+import { expectTypeOf, test } from "vitest";
+import { connect, StateClient } from "../src/index.ts";
+
+const counters = defineState({
+  tables: { counters: table<number>("counters") },
+  commands: { reset: ({ counters: own }, name: string) => own.delete(name) },
+});
+const options = { endpoints: ["http://127.0.0.1:1"] };
+
+test("a client takes a state, and not one of its definitions", () => {
+  expectTypeOf(connect<{ counters: typeof counters }>(options).call).toHaveProperty("counters");
+  // @ts-expect-error: the names of its calls would lack the name of the definition
+  connect<typeof counters>(options);
+  // @ts-expect-error: the same mistake
+  void new StateClient<typeof counters>(options);
+  // @ts-expect-error: a module with a state is no state
+  connect<{ state: { counters: typeof counters } }>(options);
+});
