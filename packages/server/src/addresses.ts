@@ -51,6 +51,21 @@ export function urlOf(httpAddress: HttpAddress): string {
   return new URL(`${isTls === true ? "https" : "http"}://${formatHostPort(address)}`).origin + path;
 }
 
+/**
+ * Returns the host and the normal form of an address of a member, or undefined if it is invalid.
+ * The address `http` is a URL, and the other two are `HOST:PORT`.
+ */
+export function normalAddress(
+  purpose: "peer" | "http" | "client",
+  text: string,
+): { readonly host: string; readonly text: string } | undefined {
+  checkArgument(shape.oneOf("peer", "http", "client"), "purpose", purpose);
+  const address = purpose === "http" ? parseHttpAddress(text) : parseHostPort(text, 1);
+  if (address === undefined) return undefined;
+  const format = purpose === "http" ? urlOf : formatHostPort;
+  return { host: address.host, text: format(address) };
+}
+
 /** True for addresses that never leave the machine. */
 export function isLoopback(host: string): boolean {
   checkArgument(shape.string, "host", host);

@@ -5,9 +5,8 @@ import {
   formatHostPort,
   type HostPort,
   isWildcard,
+  normalAddress,
   parseHostPort,
-  parseHttpAddress,
-  urlOf,
 } from "@quorate/server/http";
 import type { Given } from "./options.ts";
 import { type Problems, seeExample } from "./problems.ts";
@@ -128,7 +127,7 @@ function checkAdvertised(
   problems: Problems,
 ): string {
   const text = purpose === "peer" ? template : template.replace("{host}", PLACEHOLDER);
-  const address = purpose === "http" ? parseHttpAddress(text) : parseHostPort(text, 1);
+  const address = normalAddress(purpose, text);
   if (address === undefined || isWildcard(address.host) || address.host.includes("{")) {
     const hint =
       `Set advertise.${purpose} to the HOST:PORT at which others reach this node. ` +
@@ -137,6 +136,5 @@ function checkAdvertised(
     problems.add(`advertise.${purpose}`, message, hint, "QUORATE_ADVERTISE_INVALID");
     return template;
   }
-  const normal = purpose === "http" ? urlOf(address) : formatHostPort(address);
-  return normal.replace(PLACEHOLDER, "{host}");
+  return address.text.replace(PLACEHOLDER, "{host}");
 }

@@ -38,6 +38,7 @@ export {
   formatHostPort,
   isLoopback,
   isWildcard,
+  normalAddress,
   parseHostPort,
   parseHttpAddress,
   urlOf,

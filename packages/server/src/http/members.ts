@@ -6,14 +6,7 @@ import { codeOf } from "@quorate/contracts";
 import { type Consistency, encodeAddress, type MembershipChange } from "@quorate/node";
 import { emptyQuery } from "@quorate/state";
 import * as v from "valibot";
-import {
-  formatHostPort,
-  type HostPort,
-  isWildcard,
-  parseHostPort,
-  parseHttpAddress,
-  urlOf,
-} from "../addresses.ts";
+import { isWildcard, normalAddress } from "../addresses.ts";
 import { checkCluster } from "../expected-cluster.ts";
 import type { Service } from "../service-node.ts";
 import { jsonAnswer } from "./answers.ts";
@@ -44,8 +37,6 @@ const aPriority = v.pipe(
   v.minValue(0, range),
   v.maxValue(100, range),
 );
-const hostPort = addressSchema("HOST:PORT", (text) => parseHostPort(text, 1), formatHostPort);
-const baseUrl = addressSchema("HOST:PORT or https://HOST:PORT", parseHttpAddress, urlOf);
 
 const anyChange = {
   summary: "Change the members",
@@ -85,9 +76,9 @@ export const addMember: BuiltInAnswer = builtIn(
     body: {
       id: anId,
       role: v.optional(aRole, "voter"),
-      peer: v.optional(hostPort),
-      http: baseUrl,
-      client: v.optional(hostPort),
+      peer: v.optional(addressSchema("peer")),
+      http: addressSchema("http"),
+      client: v.optional(addressSchema("client")),
     },
   },
   (service, request, { id, role, ...input }) =>
@@ -292,17 +283,14 @@ function memberInPath({ url }: Request): string {
 }
 
 /** Accepts an address that other nodes can connect to, and returns its normal form. */
-function addressSchema<Address extends HostPort>(
-  form: string,
-  parse: (text: string) => Address | undefined,
-  format: (address: Address) => string,
-): v.GenericSchema<string> {
+function addressSchema(purpose: keyof Addresses): v.GenericSchema<string> {
+  const form = purpose === "http" ? "HOST:PORT or https://HOST:PORT" : "HOST:PORT";
   return v.pipe(
     v.string(`must be ${form}`),
     v.description(form),
     v.rawTransform(({ dataset, addIssue, NEVER }) => {
-      const address = parse(dataset.value);
-      if (address !== undefined && !isWildcard(address.host)) return format(address);
+      const address = normalAddress(purpose, dataset.value);
+      if (address !== undefined && !isWildcard(address.host)) return address.text;
       addIssue({
         message: address === undefined ? `must be ${form}` : "cannot be dialled by the other nodes",
       });
