@@ -238,6 +238,9 @@ importers:
       '@quorate/certificates':
         specifier: workspace:^
         version: link:../../tooling/certificates
+      '@quorate/dns':
+        specifier: workspace:^
+        version: link:../../tooling/dns
       '@quorate/memory':
         specifier: workspace:^
         version: link:../../packages/memory
