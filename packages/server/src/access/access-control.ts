@@ -98,6 +98,11 @@ export class AccessControl {
     this.replace(access);
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  get [Symbol.toStringTag](): string {
+    return "AccessControl";
+  }
+
   get access(): Access | undefined {
     return this.#access;
   }
@@ -170,6 +175,11 @@ export class Caller {
     this.permissions =
       authorization &&
       new Permissions({ authorization, clock, onDefect, caller: () => this.#facts() });
+  }
+
+  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  get [Symbol.toStringTag](): string {
+    return "Caller";
   }
 
   /** The name of its token or certificate; `anonymous` with open access. */

@@ -76,6 +76,11 @@ export class Permissions {
     this.#parts = parts;
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  get [Symbol.toStringTag](): string {
+    return "Permissions";
+  }
+
   /** Rejects with `QUORATE_UNAUTHENTICATED` or `QUORATE_AUTHORIZATION_FAILED`. */
   user(): Promise<User> {
     const nowMs = this.#parts.clock.now();
