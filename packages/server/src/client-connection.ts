@@ -285,18 +285,22 @@ export class ClientConnection {
       this.#expectedClusterId = request.clusterId;
       return;
     }
+    const expectedClusterId = this.#expectedClusterId;
     try {
       // If it is limited, `requireRole` refuses a bundle, and its calls arrive one by one.
       if (request.type !== "write" || !isBundleRequest(request.request)) caller.countRequest();
       caller.countBytes(content.length);
-      answers.checkCluster(request, this.#expectedClusterId);
+      answers.checkCluster(request, expectedClusterId);
       const audit = requireRole(caller, request);
       this.#checkUser();
-      if (request.type === "watch") return this.#watch(id, request, caller);
+      if (request.type === "watch") {
+        return this.#watch(id, { ...request, expectedClusterId }, caller);
+      }
       this.#underWay += 1;
       const { permissions } = caller;
       const asked = permissions === undefined ? request : this.#permit(permissions, request);
-      void answers.answer(asked, audit).then((answer) => this.#onAnswer(id, answer));
+      const answering = answers.answer(asked, { audit, expectedClusterId });
+      void answering.then((answer) => this.#onAnswer(id, answer));
     } catch (error) {
       this.#send(id, encodeFailure(error));
     }

@@ -76,7 +76,8 @@ export async function answerClient(
   const audit = requireRole(caller, asked);
   const { permissions } = caller;
   const allowed = permissions === undefined ? asked : permitted(permissions, asked);
-  return respond(answers, new Uint8Array(await answers.answer(allowed, audit)));
+  const answer = await answers.answer(allowed, { audit, expectedClusterId });
+  return respond(answers, new Uint8Array(answer));
 }
 
 /** Resolves with the request, or with the response that refuses it. */

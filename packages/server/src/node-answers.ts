@@ -29,7 +29,14 @@ export type ServedNode = Pick<
 /** Requests with one answer. */
 export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" | "cluster" }>;
 
-export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex">;
+/** `expectedClusterId`: the cluster that the client requires. */
+export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex"> & {
+  readonly expectedClusterId?: string | undefined;
+};
+
+type AnswerOptions = Pick<WatchRequest, "expectedClusterId"> & {
+  readonly audit?: Audit | undefined;
+};
 
 /** The client's end of a watch, where answers and failures are bytes. */
 export type Watcher = Pick<Follower, "isReady"> &
@@ -92,7 +99,7 @@ export class NodeAnswers {
   }
 
   /** Throws unless the node may answer a client of this cluster. Any client may read the status. */
-  checkCluster({ type }: ClientRequest, expectedId: string | undefined): void {
+  checkCluster({ type }: Pick<ClientRequest, "type">, expectedId: string | undefined): void {
     if (type !== "status") checkCluster(this.#node.raft, expectedId);
   }
 
@@ -100,9 +107,14 @@ export class NodeAnswers {
    * Resolves with the bytes of the result or failure. Does not reject. A request that waits for its
    * permission is a promise.
    */
-  async answer(asked: SingleRequest | Promise<SingleRequest>, audit?: Audit): Promise<Uint8Array> {
+  async answer(
+    asked: SingleRequest | Promise<SingleRequest>,
+    { audit, expectedClusterId }: AnswerOptions = {},
+  ): Promise<Uint8Array> {
     try {
       const request = "type" in asked ? asked : await asked;
+      // The node may have changed its cluster while the request waited for its permission.
+      this.checkCluster(request, expectedClusterId);
       if (request.type === "query") {
         const { call, conditions } = request;
         const options =
@@ -125,7 +137,8 @@ export class NodeAnswers {
   }
 
   /** Starts a watch. The watcher is called only after this has returned. */
-  watch({ call, minIndex }: WatchRequest, { isReady, onAnswer, onEnd }: Watcher): Watch {
+  watch(request: WatchRequest, { isReady, onAnswer, onEnd }: Watcher): Watch {
+    const { call, minIndex, expectedClusterId } = request;
     const { raft, id } = this.#node;
     const onError = (error: unknown): void => onEnd(this.#failure(error));
     const follower: Follower = {
@@ -141,7 +154,7 @@ export class NodeAnswers {
       onError,
     };
     // A client does not wait for this node to find a leader: it asks the next node.
-    const watch = this.watches.follow(call, follower, { startMs: 0 });
+    const watch = this.watches.follow(call, follower, { startMs: 0, expectedClusterId });
     return watch;
   }
 

@@ -63,6 +63,8 @@ class WatchStream implements Watch {
   readonly #answers: NodeAnswers;
   readonly #outlet: Outlet;
   readonly #onEnd: () => void;
+  /** The id in the header of the response. The client attributes all answers to this cluster. */
+  readonly #clusterId: string | undefined;
   readonly #watches = new Map<number, Watch>();
   /** The watches with a piece to send, in order: a busy watch must not hold up the others. */
   readonly #waiting = new Set<number>();
@@ -72,6 +74,7 @@ class WatchStream implements Watch {
     this.#answers = answers;
     this.#outlet = outlet;
     this.#onEnd = onEnd;
+    this.#clusterId = answers.clusterId;
   }
 
   change({ ended, started }: StreamRequest, sender: Sender): boolean {
@@ -121,6 +124,10 @@ class WatchStream implements Watch {
       this.resume();
     };
     const onAnswer = (bytes: Uint8Array): void => {
+      if (this.#clusterId !== undefined && this.#clusterId !== this.#answers.clusterId) {
+        this.close();
+        return;
+      }
       if (bytes.length > maxContentBytes) {
         onEnd(encodeFailure(tooLarge("answer", bytes.length, maxContentBytes)));
         return;
@@ -135,9 +142,10 @@ class WatchStream implements Watch {
       const request = decodeRequest({ kind: watchKind, content: new Uint8Array(content) });
       if (request.type !== "watch") return;
       const answers = this.#answers;
-      answers.checkCluster(request, sender.expectedClusterId);
-      const watch = watchAs(sender.caller, { answers, request }, { isReady, onAnswer, onEnd });
-      this.#watches.set(id, watch);
+      const { caller, expectedClusterId } = sender;
+      answers.checkCluster(request, expectedClusterId);
+      const asked = { answers, request: { ...request, expectedClusterId } };
+      this.#watches.set(id, watchAs(caller, asked, { isReady, onAnswer, onEnd }));
     } catch (error) {
       this.#fail(id, encodeFailure(error));
     }

@@ -4,6 +4,7 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { CurrentWatches, type WatchPatience } from "@quorate/node/internal";
 import { type Call, decodeCall } from "@quorate/state";
+import { checkCluster } from "./expected-cluster.ts";
 import type { ServiceNode } from "./service-node.ts";
 import { countInput } from "./waiting-inputs.ts";
 
@@ -21,6 +22,9 @@ export type Follower = {
   /** The node has ended the watch. */
   readonly onError: (error: unknown) => void;
 };
+
+/** `expectedClusterId`: the cluster that the client requires. */
+export type FollowOptions = WatchPatience & { readonly expectedClusterId?: string | undefined };
 
 export type Watch = {
   /** The client has read the earlier answers. */
@@ -47,7 +51,8 @@ export class OpenWatches {
   }
 
   /** Follows the answer of a query. The follower is called only after this has returned. */
-  follow(query: Call | Uint8Array, follower: Follower, patience: WatchPatience): Watch {
+  follow(query: Call | Uint8Array, follower: Follower, options: FollowOptions): Watch {
+    const { clusterId } = this.#node;
     let latest: { readonly answer: unknown; readonly index: number } | undefined;
     const resume = (): void => {
       if (latest === undefined || !follower.isReady()) return;
@@ -56,6 +61,12 @@ export class OpenWatches {
       follower.onAnswer(answer, index);
     };
     const onAnswer = (answer: unknown, index: number): void => {
+      // A watch that waits for its first answer can outlast the cluster of an ephemeral node.
+      if (clusterId !== undefined && clusterId !== this.#node.clusterId) {
+        stop();
+        onError(clusterLeft(clusterId));
+        return;
+      }
       latest = { answer, index };
       resume();
     };
@@ -68,9 +79,10 @@ export class OpenWatches {
     let stop: () => void;
     try {
       if (this.#isClosed) throw serverClosing();
+      checkCluster(this.#node, options.expectedClusterId);
       const call = query instanceof Uint8Array ? decodeCall(query) : query;
       release = countInput(this.#node, call);
-      stop = this.#watches.add(call, { onAnswer, onError }, patience);
+      stop = this.#watches.add(call, { onAnswer, onError }, options);
     } catch (error) {
       stop = this.#clock.schedule(this.#clock.now(), () => onError(error));
     }
@@ -87,6 +99,15 @@ export class OpenWatches {
     this.#isClosed = true;
     this.#watches.failAll(serverClosing());
   }
+}
+
+/** Retryable, because the cluster may still run on other nodes. */
+function clusterLeft(clusterId: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STALE_TOO_OLD",
+    message: `the watch has ended: the node has left the cluster ${clusterId}`,
+    hint: "watch again, here or at another node",
+  });
 }
 
 function serverClosing(): QuorateError {

@@ -1,6 +1,7 @@
 // Applies roles, limits and the audit to HTTP requests, and answers requests without valid credentials.
 
 import { codeOf } from "@quorate/contracts";
+import { checkCluster, expectedClusterOf } from "../expected-cluster.ts";
 import { failureParts } from "../http/answers.ts";
 import { deferredResponse, responseOf, unreadPartsOf } from "../http/deferred-response.ts";
 import { earlyProblem } from "../http/early-problems.ts";
@@ -67,6 +68,7 @@ async function answer(route: ServedRoute, arrival: Arrival): Promise<Response> {
     caller.require(route.role);
     if (route.role === "admin" && caller.permissions !== undefined) {
       await caller.permissions.require(adminActions(`${route.method} ${route.path}`));
+      checkCluster(route.service.node.raft, expectedClusterOf(arrival.request));
     }
     const response = await route.answer(exchange);
     // It has a JSON body, and the checks below would construct it.

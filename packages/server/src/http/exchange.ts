@@ -6,7 +6,7 @@ import { errorOf } from "@quorate/state/internal";
 import type { Caller } from "../access/access-control.ts";
 import { type Action, callActions, keyOfUser, queryActions } from "../access/authorization.ts";
 import type { Role } from "../access/rules.ts";
-import { clusterHeaderOf } from "../expected-cluster.ts";
+import { checkCluster, clusterHeaderOf, expectedClusterOf } from "../expected-cluster.ts";
 import type { Service } from "../service-node.ts";
 import { countedQuery } from "../waiting-inputs.ts";
 import { type AnswerFacts, headersOf, jsonParts, streamHeaders } from "./answers.ts";
@@ -57,6 +57,11 @@ export class Exchange {
     this.caller = arrival.caller;
   }
 
+  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  get [Symbol.toStringTag](): string {
+    return "Exchange";
+  }
+
   /** Returns a parameter of the path, such as `name` of `/v1/counters/:name`, percent-decoded. Throws `QUORATE_NAME_INVALID`. */
   parameter(name: string): string {
     const segment = this.#route.parameters.get(name);
@@ -70,12 +75,12 @@ export class Exchange {
     members: readonly string[],
     options: { readonly mayBeEmpty?: boolean } = {},
   ): Promise<JsonObject> {
-    return checkMembers(await readValue(this.#unread(), options.mayBeEmpty ?? false), members);
+    return checkMembers(await this.#readBody(options.mayBeEmpty ?? false), members);
   }
 
   /** Reads the body: any JSON value, or undefined if it is empty. Throws the errors of `readValue`. */
   async value(): Promise<JsonValue | undefined> {
-    const value = await readValue(this.#unread(), true);
+    const value = await this.#readBody(true);
     return value === undefined ? undefined : storable(value, "The body");
   }
 
@@ -111,6 +116,7 @@ export class Exchange {
     const options = readRequestOf(this.request);
     const { permissions } = this.caller;
     if (permissions !== undefined) await permissions.require(queryActions(call));
+    this.#checkCluster();
     // Without a valid lease, the node answers a lease read as linearizable and returns that level.
     const { answer, index, term, consistency } = await countedQuery(raft, call, options);
     const ageMs = options.consistency === "stale" ? raft.currentStatus().stateAgeMs : undefined;
@@ -174,6 +180,7 @@ export class Exchange {
 
   async #follow(actions: readonly Action[]): Promise<void> {
     await this.caller.permissions?.require(actions);
+    this.#checkCluster();
     this.followed.push(...actions);
   }
 
@@ -197,18 +204,28 @@ export class Exchange {
   async #proposeIfAllowed(call: Call | readonly Call[], name: CallName = {}) {
     const { node } = this.#route.service;
     const { permissions } = this.caller;
-    if (permissions === undefined) return node.propose(encodeCall(call, name));
-    const user = await permissions.require(callActions("path" in call ? [call] : call));
-    const key = name.key === undefined ? undefined : keyOfUser(user, name.key);
-    return node.propose(encodeCall(call, { ...name, key }));
+    const calls = "path" in call ? [call] : call;
+    const user = permissions && (await permissions.require(callActions(calls)));
+    this.#checkCluster();
+    if (user === undefined || name.key === undefined) return node.propose(encodeCall(call, name));
+    return node.propose(encodeCall(call, { ...name, key: keyOfUser(user, name.key) }));
   }
 
-  /** A second reading would succeed only if the body has arrived together with the headers. */
-  #unread(): Arrival {
-    if (this.#hasReadBody || this.request.bodyUsed)
+  async #readBody(mayBeEmpty: boolean): ReturnType<typeof readValue> {
+    // A second reading would succeed only if the body has arrived together with the headers.
+    if (this.#hasReadBody || this.request.bodyUsed) {
       throw new Error(`the route ${this.#route.path} reads the body twice`);
+    }
     this.#hasReadBody = true;
-    return this.#arrival;
+    const value = await readValue(this.#arrival, mayBeEmpty);
+    this.#checkCluster();
+    return value;
+  }
+
+  /** Even without the header, a route must not write to a cluster what it has read from another. */
+  #checkCluster(): void {
+    const expectedId = expectedClusterOf(this.request) ?? this.#facts?.clusterId;
+    checkCluster(this.#route.service.node.raft, expectedId);
   }
 
   #latestFacts(): AnswerFacts {

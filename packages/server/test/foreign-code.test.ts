@@ -1,0 +1,47 @@
+// Vue wraps the objects in its state in proxies, through which private fields cannot be read.
+
+import { connect } from "@quorate/client";
+import { expect, test } from "vitest";
+import { serve } from "../src/index.ts";
+import { hit, type Shop } from "./support/cluster.ts";
+import { singleMember } from "./support/single-member.ts";
+
+/** Wraps an object and its members, by the rules of Vue's `reactive`. */
+function reactive<T>(value: T): T {
+  const isOrdinary = Object.prototype.toString.call(value) === "[object Object]";
+  if (!isOrdinary || !Object.isExtensible(value)) return value;
+  const get = (target: object, key: PropertyKey, receiver: unknown): unknown =>
+    reactive(Reflect.get(target, key, receiver));
+  return new Proxy(Object(value), { get });
+}
+
+test("a service, its client, a watch and a feed work in the state of Vue", async () => {
+  await using service = reactive(await serve(await singleMember(), { http: 0, client: 0 }));
+  service.setAccess(undefined);
+  expect(await service.handle(new Request("http://localhost/livez"))).toMatchObject({ ok: true });
+  await using client = reactive(connect<Shop>(reactive({ endpoints: [service.clientUrl ?? ""] })));
+  await client.call.counters.add(reactive(hit));
+  await client.batch((call) => reactive([call.counters.add(hit)]));
+  const watch = reactive(client.watch.counters.get("hits"));
+  const feed = reactive(client.changes.counters.counters());
+  expect(await watch.next()).toMatchObject({ value: 2 });
+  expect(await feed.next()).toMatchObject({ value: { writes: [{ key: "hits", value: 2 }] } });
+  await Promise.all([watch.return?.(), feed.return?.()]);
+});
+
+test("the exchange of a route and its caller work in the state of Vue", async () => {
+  await using service = await serve(await singleMember(), {
+    authorize: { allow: () => true },
+    routes: (http, call) =>
+      http.post("/hit", async (given) => {
+        const exchange = reactive(given);
+        const caller = reactive(exchange.caller);
+        const user = await reactive(caller.permissions)?.user();
+        const hits = await call.counters.add(hit, exchange);
+        const { isOpen } = reactive(caller.control);
+        return exchange.answer({ hits, name: caller.name, user, isOpen });
+      }),
+  });
+  const response = await service.handle(new Request("http://localhost/hit", { method: "POST" }));
+  expect(await response.json()).toMatchObject({ hits: 1, name: "anonymous", isOpen: true });
+});
