@@ -49,6 +49,11 @@ const transferring: CallKind = {
   effect: "each time",
 };
 
+/** The type of a state. It may be written by hand, with only the parts that the client uses. */
+type StateType<S> = Pick<State, "adminCommands"> & {
+  readonly [Name in keyof S]: Partial<Record<"tables" | "commands" | "queries", object>>;
+};
+
 /**
  * Returns a client of the cluster behind `endpoints`. It connects at the first call, finds the
  * leader and follows it. Throws `QUORATE_OPTIONS_INVALID`.
@@ -61,7 +66,7 @@ const transferring: CallKind = {
  * await using client = connect<typeof shop>({ endpoints: ["tcp://10.0.0.1:8201", "tcp://10.0.0.2:8201"] });
  * const hits = await client.call.counters.add({ name: "hits", by: 1 });
  */
-export function connect<S extends State>(options: ConnectOptions): StateClient<S> {
+export function connect<S extends StateType<S>>(options: ConnectOptions): StateClient<S> {
   return new StateClient<S>(options);
 }
 
@@ -71,7 +76,7 @@ export function connect<S extends State>(options: ConnectOptions): StateClient<S
  * A client belongs to the cluster of its first result. If it meets another cluster, such as a
  * restored one, all its calls and watches end with `QUORATE_CLUSTER_CHANGED`, and so do later ones.
  */
-export class StateClient<S extends State> implements AsyncDisposable {
+export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   /**
    * The commands of the state. A call resolves with the command's answer and takes effect once, also if the leader fails meanwhile.
    * It rejects with the refusal of the command (see `refusalOf`), with the errors of `@quorate/state`, or with

@@ -1,6 +1,6 @@
 // The type parameter of a client. The compiler runs these checks.
 
-import { defineState, table } from "@quorate/state";
+import { defineState, type State, table } from "@quorate/state";
 import { expectTypeOf, test } from "vitest";
 import { connect, StateClient } from "../src/index.ts";
 
@@ -16,6 +16,18 @@ test("a client takes a state, and not one of its definitions", () => {
   connect<typeof counters>(options);
   // @ts-expect-error: the same mistake
   void new StateClient<typeof counters>(options);
+  // @ts-expect-error: the same mistake in a type that is written by hand
+  connect<{ commands: (typeof counters)["commands"] }>(options);
   // @ts-expect-error: a module with a state is no state
   connect<{ state: { counters: typeof counters } }>(options);
+});
+
+test("the state may be an interface, a type parameter, or absent", () => {
+  interface Shop {
+    readonly counters: Pick<typeof counters, "commands">;
+  }
+  const connectTo = <S extends State>(_state: S) => connect<S>(options);
+  expectTypeOf(connect<Shop>(options).call.counters).toHaveProperty("reset");
+  expectTypeOf(connectTo({ counters }).call.counters).toHaveProperty("reset");
+  expectTypeOf(connect(options)).toHaveProperty("status");
 });
