@@ -88,7 +88,7 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
       runLocksExample(rehearsal, manager),
     );
     await check(`${manager.name}: the README's ten lines run a job in three processes`, () =>
-      runTenLines(rehearsal, manager),
+      runTenLines(rehearsal, project, [manager.node, manager.node, manager.node]),
     );
     await check(
       `${manager.name}: the demo starts, kills the leader and loses nothing`,
@@ -185,24 +185,31 @@ async function runLocksExample(rehearsal: Rehearsal, manager: Manager): Promise<
   await Promise.race(["a", "b", "c"].map((id) => instances.use(launch(id)).printed(" works ")));
 }
 
-/** The repository's README begins with a program that does not end by itself. */
-async function runTenLines(rehearsal: Rehearsal, manager: Manager): Promise<void> {
-  const project = await install(rehearsal, manager);
+/**
+ * Runs the first program of the repository's README as one cluster, with an instance in each
+ * runtime. The program does not end by itself.
+ */
+export async function runTenLines(
+  rehearsal: Pick<Rehearsal, "checkout">,
+  project: Place,
+  runtimes: readonly Command[],
+): Promise<void> {
   const readme = readText(rehearsal.checkout, "README.md");
   writeFiles(project.cwd, { "job.mjs": /^```js\n([^]*?)^```/m.exec(readme)?.[1] ?? "" });
-  const addresses = [await freeAddress(), await freeAddress(), await freeAddress()];
+  const addresses = await Promise.all(runtimes.map(() => freeAddress()));
+  const data = mkdtempSync(join(project.cwd, "job-"));
   const shared = {
     ...project.env,
     PEERS: addresses.join(),
     SECRET: randomBytes(32).toString("hex"),
   };
   await using instances = new AsyncDisposableStack();
-  const reports = addresses.map((address, position) => {
-    const env = { ...shared, LISTEN: address, DATA: `job-${position}` };
-    const instance = start([...manager.node, "job.mjs"], { ...project, env, deadlineMs: 120_000 });
-    return instances.use(instance).printed(" runs the report ");
+  const running = runtimes.map((runtime, position) => {
+    const env = { ...shared, LISTEN: addresses[position], DATA: join(data, String(position)) };
+    return instances.use(start([...runtime, "job.mjs"], { ...project, env, deadlineMs: 120_000 }));
   });
-  await Promise.race(reports);
+  await Promise.all(running.map((instance) => instance.printed(" is ready")));
+  await Promise.race(running.map((instance) => instance.printed(" runs the report ")));
 }
 
 /** With pnpm, a project cannot import the dependencies of its dependencies. */

@@ -6,7 +6,7 @@ import { build } from "rolldown";
 import { type Command, type Place, run, start } from "../../programs/src/processes.ts";
 import { findChromium } from "../../programs/src/provide-chromium.ts";
 import { check, forAll } from "./checks.ts";
-import { install, npm, runExamples } from "./install.ts";
+import { install, npm, runExamples, runTenLines } from "./install.ts";
 import { freeAddress, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
 
 const runtimes = Object.entries<Command>({
@@ -22,6 +22,11 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
       runExamples(runtime, project),
     );
   }
+  // Each runtime has its own TLS, and must derive the same certificate from the secret.
+  const commands = runtimes.map(([, command]) => command);
+  await check("the README's ten lines form one cluster of Node, Bun and Deno", () =>
+    runTenLines(rehearsal, project, commands),
+  );
   // Node's TLS and SQLite differ between its versions.
   for (const storage of ["file", "sqlite"]) {
     await check(
