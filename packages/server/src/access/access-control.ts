@@ -98,7 +98,7 @@ export class AccessControl {
     this.replace(access);
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  /** Keeps Vue from wrapping this object in a proxy, which cannot read private fields. */
   get [Symbol.toStringTag](): string {
     return "AccessControl";
   }
@@ -177,7 +177,7 @@ export class Caller {
       new Permissions({ authorization, clock, onDefect, caller: () => this.#facts() });
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  /** Keeps Vue from wrapping this object in a proxy, which cannot read private fields. */
   get [Symbol.toStringTag](): string {
     return "Caller";
   }

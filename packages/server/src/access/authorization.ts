@@ -76,7 +76,7 @@ export class Permissions {
     this.#parts = parts;
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  /** Keeps Vue from wrapping this object in a proxy, which cannot read private fields. */
   get [Symbol.toStringTag](): string {
     return "Permissions";
   }

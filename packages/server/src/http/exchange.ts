@@ -57,7 +57,7 @@ export class Exchange {
     this.caller = arrival.caller;
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  /** Keeps Vue from wrapping this object in a proxy, which cannot read private fields. */
   get [Symbol.toStringTag](): string {
     return "Exchange";
   }
