@@ -6,11 +6,8 @@
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { Lease, LocksCaller } from "./lease.ts";
 
-/**
- * How long `close` waits for the cluster alone, which may have lost its majority because the other
- * instances close too. Long enough for an election. A claim that is not removed expires.
- */
-const ANSWER_MS = 1000;
+/** Long enough for an election. A claim that is not removed expires. */
+const RELEASE_MS = 1000;
 /** How long `close` waits for runs, unless a node or the caller sets the limit. */
 export const DRAIN_MS = 10_000;
 
@@ -22,13 +19,17 @@ export function activityOf(caller: LocksCaller, clock: Clock): Activity {
   if (known !== undefined) return known;
   const activity = new Activity(clock);
   activities.set(caller, activity);
-  whenAborted(caller.signal, () => {
+  const onEnd = (): void => {
     // A close without time runs no hook. After a failure, each due time must still report it.
     if (!isQuorateError(caller.signal.reason)) {
       activity.stopStarting();
     }
     activity.checkLeases();
-  });
+  };
+  if (caller.signal.aborted) {
+    onEnd();
+  }
+  caller.signal.addEventListener("abort", onEnd);
   caller.beforeClose?.((signal) => activity.close(signal ?? DRAIN_MS));
   return activity;
 }
@@ -38,11 +39,7 @@ export class Activity {
   /** The activity of the node or client, if this is the activity of one `Locks` object. */
   readonly #parent: Activity | undefined;
   readonly #leases = new Set<Lease>();
-  /** A run consists of calls to the cluster, and of the user's work between them. */
   readonly #runs = new Set<Promise<unknown>>();
-  #workCount = 0;
-  /** Called when work starts or ends. Each `close` in progress has one. */
-  readonly #workListeners = new Set<() => void>();
   readonly #releases = new Set<Promise<void>>();
   #latestReleaseMs = 0;
   readonly #draining = new AbortController();
@@ -88,16 +85,6 @@ export class Activity {
     this.#parent?.addRun(run);
   }
 
-  /** Counts the work of a run as in progress until it has ended. */
-  async perform(work: () => unknown): Promise<void> {
-    this.#countWork(1);
-    try {
-      await work();
-    } finally {
-      this.#countWork(-1);
-    }
-  }
-
   addRelease(release: Promise<void>): void {
     this.#latestReleaseMs = this.#clock.now();
     keepUntilSettled(this.#releases, release);
@@ -120,80 +107,42 @@ export class Activity {
     this.#draining.abort();
   }
 
-  /** Waits for the runs until a signal aborts or for a number of ms. Then releases all leases. */
+  /**
+   * Waits for the runs until a signal aborts or for a number of ms. Then releases all leases.
+   *
+   * It also waits while the cluster does not answer. Otherwise a short outage would lose a run that
+   * the cluster has granted, or leave a finished one to be repeated.
+   */
   async close(limit: AbortSignal | number): Promise<void> {
     this.stopStarting();
     for (const lease of this.#leases) {
       lease.askAgain();
     }
-    const silence = this.#watchSilence();
-    await this.#waitFor(this.#runs, [limit, silence.signal]);
-    silence.stop();
+    await this.#waitFor(this.#runs, limit);
     this.#isClosed = true;
     for (const lease of Array.from(this.#leases)) {
       // The signal aborts first: the next holder must not start while this one appears to hold.
       lease.end("QUORATE_CLOSED", "its node, client or locks were closed");
       void lease.release();
     }
-    const leftMs = this.#latestReleaseMs + ANSWER_MS - this.#clock.now();
-    await this.#waitFor(this.#releases, [leftMs, silence.signal]);
+    await this.#waitFor(this.#releases, this.#latestReleaseMs + RELEASE_MS - this.#clock.now());
   }
 
-  #countWork(change: number): void {
-    this.#workCount += change;
-    for (const listener of this.#workListeners) {
-      listener();
-    }
-    if (this.#parent !== undefined) {
-      this.#parent.#countWork(change);
-    }
-  }
-
-  /** Returns a signal that aborts when no work was in progress for `ANSWER_MS`. */
-  #watchSilence(): { readonly signal: AbortSignal; readonly stop: () => void } {
-    const silence = new AbortController();
-    let cancelTimer = (): void => {};
-    const restart = () => {
-      cancelTimer();
-      if (this.#workCount > 0) return;
-      cancelTimer = this.#clock.schedule(this.#clock.now() + ANSWER_MS, () => silence.abort());
-    };
-    const stop = () => {
-      cancelTimer();
-      this.#workListeners.delete(restart);
-    };
-    this.#workListeners.add(restart);
-    restart();
-    return { signal: silence.signal, stop };
-  }
-
-  /** Waits until all promises are settled, or until the first limit: a signal, or a time in ms. */
-  async #waitFor(
-    pending: ReadonlySet<Promise<unknown>>,
-    limits: readonly [AbortSignal | number, AbortSignal],
-  ) {
+  async #waitFor(pending: ReadonlySet<Promise<unknown>>, limit: AbortSignal | number) {
     if (pending.size === 0) return;
     const { promise, resolve } = Promise.withResolvers<void>();
     const stop = () => resolve();
     void Promise.allSettled(pending).then(stop);
-    let cancelTimer = (): void => {};
-    for (const limit of limits) {
-      if (typeof limit !== "number") {
-        whenAborted(limit, stop);
-      } else if (Number.isFinite(limit)) {
-        cancelTimer = this.#clock.schedule(this.#clock.now() + limit, stop);
-      }
+    if (limit === Number.POSITIVE_INFINITY) {
+      await promise;
+    } else if (typeof limit === "number") {
+      const cancelTimer = this.#clock.schedule(this.#clock.now() + limit, stop);
+      await promise;
+      cancelTimer();
+    } else if (!limit.aborted) {
+      limit.addEventListener("abort", stop);
+      await promise;
     }
-    await promise;
-    cancelTimer();
-  }
-}
-
-function whenAborted(signal: AbortSignal, listener: () => void): void {
-  if (signal.aborted) {
-    listener();
-  } else {
-    signal.addEventListener("abort", listener);
   }
 }
 

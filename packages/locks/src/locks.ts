@@ -270,9 +270,8 @@ export class Locks {
 
   /**
    * Starts no more jobs, and waits for the running ones for `timeoutMs` (default 10 000). Then it
-   * aborts all signals, leaves all queues and releases all locks of this object. A cluster that
-   * does not answer delays this by a second. The `close()` of a node or client does the same.
-   * Idempotent.
+   * aborts all signals, leaves all queues and releases all locks of this object, which takes at
+   * most another second. The `close()` of a node or client does the same. Idempotent.
    */
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     checkArgument(shapes.close, "options", options);

@@ -177,8 +177,7 @@ export class Runner {
       for (const found of incomplete) {
         onIncomplete({ name, ...found });
       }
-      const run = { token, signal: lease.signal, dueAt, attempt };
-      await this.#parts.activity.perform(() => work(run));
+      await work({ token, signal: lease.signal, dueAt, attempt });
     } catch (error) {
       hasFailed = true;
       isDropped = error instanceof Interruption;

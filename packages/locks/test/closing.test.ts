@@ -96,28 +96,45 @@ test("without a majority, closing waits a second for its releases", async () => 
   expect(Date.now() - closedAt).toBeLessThan(1050);
 });
 
-test("if all instances close together, the last one ends a second after its job", async () => {
+test("if all instances close together, the one with a job ends within its limit", async () => {
   const { b, all } = await startCluster();
-  await settle(b.locks.acquire("x", { ttlMs }));
-  const run = b.locks.runOnce("job", { dueAt: 1, ttlMs }, recordWork(2100).work);
+  const run = b.locks.runOnce("job", { dueAt: 1, ttlMs: 60_000 }, recordWork(2100).work);
   await pass(100);
   const closedAt = Date.now();
   await settle(Promise.all(all.map(({ node }) => node.close())));
-  expect(Date.now() - closedAt).toBeGreaterThanOrEqual(2000);
-  expect(Date.now() - closedAt).toBeLessThan(3100);
+  expect(Date.now() - closedAt).toBeLessThanOrEqual(10_050);
   expect(await run).toBe(true);
 });
 
-test("without a majority, closing waits a second for a job that has not started", async () => {
-  const { b } = await startCluster();
+test("a job that ends during closing is not repeated after a short outage", async () => {
+  const { b, c, network } = await startCluster();
+  const options = { dueAt: 1, maxAttempts: 2, onIncomplete() {} };
+  const repetition = vi.fn<() => void>();
+  void b.locks.runOnce("job", options, recordWork(2000).work);
+  await pass(50);
+  await settle(c.locks.runOnce("job", options, repetition));
+  const closing = b.node.close();
+  await pass(1900);
   b.isolate();
-  const run = b.locks
-    .runOnce("job", { dueAt: 1, ttlMs }, () => {})
-    .catch((error: unknown) => error);
-  const closedAt = Date.now();
-  await settle(b.node.close());
-  expect(Date.now() - closedAt).toBeLessThan(1100);
-  expect(await run).toBe(false);
+  await pass(1100);
+  network.heal();
+  await settle(closing);
+  await pass(20_000);
+  expect(repetition).not.toHaveBeenCalled();
+});
+
+test("a closing instance runs the job that it was granted, even if it learns that late", async () => {
+  const { b, c, network } = await startCluster();
+  const work = vi.fn<() => void>();
+  network.cut({ from: "a", to: "b" });
+  void b.locks.runOnce("job", { dueAt: 1 }, work);
+  const closing = b.node.close();
+  await pass(50);
+  await settle(c.locks.runOnce("job", { dueAt: 1 }, work));
+  await pass(1050);
+  network.heal();
+  await settle(closing);
+  expect(work).toHaveBeenCalledOnce();
 });
 
 test("a job that ends during closing is recorded, even if an election comes first", async () => {
