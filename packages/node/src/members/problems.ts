@@ -124,7 +124,10 @@ export class Problems {
     const own = { id: loop.raft.options.id, clusterId };
     const node = { clusterId, listed: this.#witnessesOfDisk(clusterId), contacts, nowMs };
     const namesakes = namesakesOf(node);
-    const majority = namesakes.length > 0 ? majorityOfOtherCluster(node) : undefined;
+    const others = namesakes.length > 0 ? majorityOfOtherCluster(node) : undefined;
+    // This node could never join a cluster with the other kind of storage.
+    const isJoinable = others?.every(({ hello }) => hello.isEphemeral === identity.isEphemeral);
+    const majority = isJoinable === true ? others : undefined;
     this.#outvotedSinceMs = majority && (this.#outvotedSinceMs ?? nowMs);
     const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
     for (const { nodeId } of namesakes) peers.get(nodeId)?.question.poll(nowMs);

@@ -41,6 +41,20 @@ describe.each([
     expect(fleet.clusterIds).toHaveLength(2);
   });
 
+  test("lets a single voter go on beside a larger cluster of the other kind", async () => {
+    let isSplit = true;
+    const side = (own: number[]) => ({ voters: 1, sees: () => (isSplit ? own : [1, 2, 3]) });
+    const one = await fleet.start(1, { ...before, ...side([1]) });
+    const others = await fleet.startEach([2, 3], { ...after, ...side([2, 3]) });
+    await fleet.ready([one, ...others]);
+    await fleet.settle(one.call.counters.add(hit));
+
+    isSplit = false;
+    await fleet.run(60_000);
+
+    expect(await fleet.settle(one.call.counters.add(hit))).toBe(2);
+  });
+
   test("during the first start forms no cluster", async () => {
     fleet.publish([1, 2, 3]);
     const one = await fleet.start(1, before);
