@@ -4,7 +4,7 @@
 import { mkdir, readdir, readFile, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { fetchWith } from "@quorate/client/protocol";
+import { fetchWith } from "@quorate/client/internal";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { urlOf } from "@quorate/server/http";

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { connect } from "node:net";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { helloFrame, MessageWriter } from "@quorate/client/protocol";
+import { helloFrame, MessageWriter } from "@quorate/client/internal";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { hashToken } from "@quorate/server";
 import { roles } from "@quorate/server/http";

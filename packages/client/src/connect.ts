@@ -27,7 +27,7 @@ import { isClientPort } from "./links/link.ts";
 import { NumberedCalls } from "./numbered-calls.ts";
 import { argumentShapes, completeConnectOptions, endpointOf } from "./options.ts";
 import type {
-  ClientBounds,
+  ClientRequestOptions,
   ClientCallOptions,
   ClientChangesOptions,
   ClientReadOptions,
@@ -169,7 +169,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   }
 
   /** Returns the status of the node at this address. Rejects with `QUORATE_UNREACHABLE` if it does not answer within a second. */
-  async status(endpoint: string, options: ClientBounds = {}): Promise<ServerStatus> {
+  async status(endpoint: string, options: ClientRequestOptions = {}): Promise<ServerStatus> {
     checkArgument(argumentShapes.bounds, "options", options);
     const address = endpointOf(endpoint);
     const endpoints = new Endpoints([address]);
@@ -192,7 +192,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    * Rejects with `QUORATE_TRANSFER_REFUSED`, with `QUORATE_TRANSFER_ABORTED` if that server does not take over in time, or with an
    * error of `outcome: "unknown"`: a transfer that may have taken effect is not repeated.
    */
-  async transferLeadership(to?: string, options: ClientBounds = {}): Promise<Transferred> {
+  async transferLeadership(to?: string, options: ClientRequestOptions = {}): Promise<Transferred> {
     checkArgument(argumentShapes.memberId, "to", to);
     checkArgument(argumentShapes.bounds, "options", options);
     const pending = this.#begin(transferring, options);
@@ -320,7 +320,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
 
   #begin(
     kind: CallKind,
-    { timeoutMs, signal }: ClientBounds,
+    { timeoutMs, signal }: ClientRequestOptions,
     defaultMs = this.#timeoutMs,
   ): PendingCall {
     return new PendingCall(this.#calls, kind, { timeoutMs: timeoutMs ?? defaultMs, signal });

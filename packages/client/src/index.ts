@@ -2,7 +2,7 @@
 
 export { connect, StateClient } from "./connect.ts";
 export type {
-  ClientBounds,
+  ClientRequestOptions,
   ClientCallOptions,
   ClientChangesOptions,
   ClientReadOptions,

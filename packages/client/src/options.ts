@@ -43,7 +43,7 @@ export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials | 
 };
 
 /** When a client gives up. */
-export type ClientBounds = {
+export type ClientRequestOptions = {
   /** Time for the call with all its attempts, in ms. Default: that of the client. */
   readonly timeoutMs?: number;
   /** Rejects the call with `QUORATE_ABORTED`. A command may still take effect. */
@@ -51,7 +51,7 @@ export type ClientBounds = {
 };
 
 /** Options of a call. */
-export type ClientCallOptions = ClientBounds & {
+export type ClientCallOptions = ClientRequestOptions & {
   /**
    * Recognizes the call if another process repeats it, for the time `keyWindowMs` of the state's
    * limits: a string of 1 to 128 bytes. `call` needs none for its own repetitions.
@@ -60,7 +60,7 @@ export type ClientCallOptions = ClientBounds & {
 };
 
 /** Options of a query. By default it is linearizable, and the leader answers it. */
-export type ClientReadOptions = ClientBounds & Partial<Omit<ReadConditions, "timeoutMs">>;
+export type ClientReadOptions = ClientRequestOptions & Partial<Omit<ReadConditions, "timeoutMs">>;
 
 /** Whether a node serves a watch or a feed. If not, `error` is the reason. */
 export type WatchStatus =
@@ -131,7 +131,7 @@ export const argumentShapes: Readonly<
 > = {
   call: optional(exactObject<ClientCallOptions>({ ...bounds, idempotencyKey: optional(keyShape) })),
   read: optional(readOptions),
-  bounds: optional(exactObject<ClientBounds>(bounds)),
+  bounds: optional(exactObject<ClientRequestOptions>(bounds)),
   watch: optional(exactObject<ClientWatchOptions>({ ...bounds, onStatus: optional(callback) })),
   // `followChanges` checks the other options.
   changes: optional(object({ onStatus: optional(callback) })),

@@ -1,7 +1,7 @@
 // One call of a client. Asks one node after the other until one answers. If an attempt takes long,
 // it continues while another node is asked as well: a command has a name, and takes effect once.
 
-import { pauseMs } from "@quorate/connection";
+import { backoffMs } from "@quorate/connection/internal";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { type CallResult, decodeResult } from "@quorate/state";
 import { type CallRequest, dependsOnRelease, errorOf, markRetry } from "@quorate/state/internal";
@@ -300,7 +300,7 @@ export class PendingCall {
     this.#errors = new Map([[endpoint, refusal]]);
     this.#mayHaveEffect = false;
     this.#lostAttempts = 0;
-    const waitMs = pauseMs(this.#rounds, { ...PAUSE, random: this.#calls.random });
+    const waitMs = backoffMs(this.#rounds, { ...PAUSE, random: this.#calls.random });
     this.#rounds += 1;
     // An attempt that is open at the deadline would turn a certain refusal into an unknown outcome.
     if (waitMs + HEDGE_MS >= this.leftMs) this.end(refusal);
@@ -355,7 +355,7 @@ export class PendingCall {
       return this.#wakeIn(0);
     }
     const maxMs = this.#open.length > 0 ? MAX_SEARCH_PAUSE_MS : PAUSE.maxMs;
-    this.#wakeIn(pauseMs(this.#rounds, { ...PAUSE, maxMs, random: this.#calls.random }));
+    this.#wakeIn(backoffMs(this.#rounds, { ...PAUSE, maxMs, random: this.#calls.random }));
     this.#rounds += 1;
   }
 

@@ -1,7 +1,7 @@
 // One timer for all watches of a client that wait for their next attempt. With a timer for each,
 // a page with 100 watches would send hundreds of requests a second while its nodes are down.
 
-import { pauseMs } from "@quorate/connection";
+import { backoffMs } from "@quorate/connection/internal";
 import type { Clock, Random } from "@quorate/contracts";
 
 const PAUSE = { minMs: 25, maxMs: 500 };
@@ -27,7 +27,7 @@ export class WatchRetries {
     this.#waiting.add(retry);
     if (this.#timer === undefined || attempts < this.#timer.attempts) {
       const { maxMs } = attempts < LONG_OUTAGE.attempts ? PAUSE : LONG_OUTAGE;
-      const waitMs = pauseMs(attempts, { ...PAUSE, maxMs, random: this.#random });
+      const waitMs = backoffMs(attempts, { ...PAUSE, maxMs, random: this.#random });
       const atMs = Math.min(this.#clock.now() + waitMs, this.#timer?.atMs ?? Infinity);
       this.#timer?.cancel();
       const cancel = this.#clock.schedule(atMs, () => this.#retryAll(atMs));

@@ -6,7 +6,7 @@ import { QuorateError } from "@quorate/contracts";
 import { encodeFailure, encodeResult } from "@quorate/state";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { connect, type ConnectOptions, type StateClient } from "../src/index.ts";
-import { contentType, encodeWatchPiece, streamPiece } from "../src/protocol/index.ts";
+import { contentType, encodeWatchPiece, streamPiece } from "../src/internal.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
 /** The type of a state, as a program gets it by `import type`. */

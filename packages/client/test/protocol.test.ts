@@ -10,7 +10,7 @@ import {
   MessageReader,
   MessageWriter,
   streamPiece,
-} from "../src/protocol/index.ts";
+} from "../src/internal.ts";
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 const double = (value: number): string => {

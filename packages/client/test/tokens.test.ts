@@ -4,7 +4,7 @@ import { QuorateError } from "@quorate/contracts";
 import { encodeFailure, encodeResult } from "@quorate/state";
 import { expect, test } from "vitest";
 import { connect, type ConnectOptions } from "../src/index.ts";
-import { clusterIdHeader, contentType } from "../src/protocol/index.ts";
+import { clusterIdHeader, contentType } from "../src/internal.ts";
 
 /** Returns the result of a request to a follower whose leader is on another machine, and the credentials that this leader received. */
 async function askFollower(options: ConnectOptions): Promise<readonly unknown[]> {

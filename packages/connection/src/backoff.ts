@@ -2,7 +2,6 @@
 // together.
 
 import type { Random } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 /** The bounds of pauses, in ms. */
 export type PauseBounds = {
@@ -11,16 +10,8 @@ export type PauseBounds = {
   readonly random: Random;
 };
 
-const boundsShape = shape.object<PauseBounds>({
-  minMs: shape.number,
-  maxMs: shape.number,
-  random: shape.callback,
-});
-
 /** The pause after `failures` earlier failures in a row: between half of and all of `minMs * 2^failures`, at most `maxMs`. */
-export function pauseMs(failures: number, bounds: PauseBounds): number {
-  checkArgument(shape.number, "failures", failures);
-  checkArgument(boundsShape, "bounds", bounds);
+export function backoffMs(failures: number, bounds: PauseBounds): number {
   const { minMs, maxMs, random } = bounds;
   return Math.min(maxMs, minMs * 2 ** failures) * (0.5 + random() / 2);
 }
@@ -31,13 +22,12 @@ export class Backoff {
   #failures = 0;
 
   constructor(bounds: PauseBounds) {
-    checkArgument(boundsShape, "bounds", bounds);
     this.#bounds = bounds;
   }
 
   /** The pause after one more failure. */
   nextMs(): number {
-    const ms = pauseMs(this.#failures, this.#bounds);
+    const ms = backoffMs(this.#failures, this.#bounds);
     this.#failures = Math.min(this.#failures + 1, 30);
     return ms;
   }

@@ -4,7 +4,6 @@
 // OpenSSL takes the first certificate of `cert` as the own one. It also prefers an expired
 // authority in `ca` to a valid certificate of the same name that the peer presents.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import { certificatesIn, privateKeyIn, unusable } from "./pem.ts";
 
 /** PEM strings, or their names in errors. */
@@ -27,12 +26,10 @@ type Certificate = {
   readonly isOwn: boolean;
 };
 
-const { object, optional, string } = shape;
-const textsShape = object({ ca: optional(string), cert: optional(string), key: optional(string) });
 const defaultSources = { ca: "tls.ca", cert: "tls.cert", key: "tls.key" };
 
 /** The certificates and the key of one server or client. */
-export class Bundles {
+export class CertificateBundles {
   readonly #authorities: readonly Certificate[] | undefined;
   readonly #chain: readonly Certificate[] | undefined;
   readonly #key: string | undefined;
@@ -40,8 +37,6 @@ export class Bundles {
 
   /** `sources` names the strings in errors. Throws `QUORATE_TLS_UNUSABLE` if one is unreadable. */
   constructor(texts: Texts, sources: Texts = {}) {
-    checkArgument(textsShape, "texts", texts);
-    checkArgument(textsShape, "sources", sources);
     const { ca, cert, key } = texts;
     const names = { ...defaultSources, ...sources };
     this.#key = key === undefined ? undefined : privateKeyIn(key, names.key);

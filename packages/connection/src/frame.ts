@@ -43,15 +43,13 @@ const crc32: (bytes: Uint8Array) => number =
 
 /** The header to send before a payload. */
 export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
-  checkArgument(shape.text, "type", type);
-  checkArgument(shape.bytes, "payload", payload);
   const header = pool.allocate(headerBytes);
   fillHeader(header, type, payload);
   return header;
 }
 
 /** A whole frame in one piece, for the small ones. */
-export function frameOf(type: FrameType, payload: Uint8Array = empty): Uint8Array {
+export function encodeFrame(type: FrameType, payload: Uint8Array = empty): Uint8Array {
   checkArgument(shape.text, "type", type);
   checkArgument(shape.bytes, "payload", payload);
   const frame = new Uint8Array(headerBytes + payload.length);
@@ -62,8 +60,6 @@ export function frameOf(type: FrameType, payload: Uint8Array = empty): Uint8Arra
 
 /** Writes the header into the first bytes of `frame`, whose payload is in place already. */
 export function writeHeader(frame: Uint8Array, type: FrameType): void {
-  checkArgument(shape.bytes, "frame", frame);
-  checkArgument(shape.text, "type", type);
   fillHeader(frame, type, frame.subarray(headerBytes));
 }
 

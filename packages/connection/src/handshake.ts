@@ -3,8 +3,8 @@
 // refusal and the end of the connection. Each protocol adds its own fields to hello and welcome.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, printable, shape } from "@quorate/contracts/adapter-kit";
-import { frameOf, protocolVersion } from "./frame.ts";
+import { printable, shape } from "@quorate/contracts/adapter-kit";
+import { encodeFrame, protocolVersion } from "./frame.ts";
 
 /** Largest payload of a frame of the handshake. */
 export const maxHandshakeBytes = 1024;
@@ -24,9 +24,8 @@ export type Refusal = {
 
 /** A frame of the handshake. @throws QuorateError `QUORATE_OPTIONS_INVALID` if the names in it are too long. */
 export function handshakeFrame(type: HandshakeType, content: object): Uint8Array {
-  checkArgument(shape.anyObject, "content", content);
   const payload = new TextEncoder().encode(JSON.stringify(content));
-  if (payload.length <= maxHandshakeBytes) return frameOf(type, payload);
+  if (payload.length <= maxHandshakeBytes) return encodeFrame(type, payload);
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     message: `The names of this cluster and its servers are too long: a ${type} takes ${payload.length} of ${maxHandshakeBytes} bytes.`,
@@ -36,7 +35,6 @@ export function handshakeFrame(type: HandshakeType, content: object): Uint8Array
 
 /** The frame that refuses; a detail that is too long for it is cut. */
 export function refusalFrame(refusal: Refusal): Uint8Array {
-  checkArgument(shape.object({ code: shape.text, detail: shape.string }), "refusal", refusal);
   return handshakeFrame("refusal", {
     ...refusal,
     detail: refusal.detail.slice(0, maxDetailLength),
@@ -53,7 +51,6 @@ export function readHandshake<Content>(
   payload: Uint8Array,
   fields: Parameters<typeof shape.object<Content>>[0],
 ): Content {
-  checkArgument(shape.anyObject, "fields", fields);
   const content = parse(payload);
   const mismatch = shape.object<Content>(fields)(content, "");
   if (mismatch === undefined) return content as Content; // Just validated.
@@ -80,7 +77,6 @@ export function readRefusal(payload: Uint8Array): Refusal {
 
 /** The highest version that both sides support, or undefined. */
 export function chooseVersion(versions: readonly number[]): number | undefined {
-  checkArgument(shape.listOf(shape.number), "versions", versions);
   return versions.includes(protocolVersion) ? protocolVersion : undefined;
 }
 

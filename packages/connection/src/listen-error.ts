@@ -1,19 +1,12 @@
 // Describes why a server cannot listen on an address, with a remedy.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 /** A host name or IP address, and a port. */
 export type Address = { readonly host: string; readonly port: number };
 
 /** `HOST:PORT`, with brackets around IPv6 addresses. */
-export function describeAddress(address: Address): string {
-  checkArgument(
-    shape.object<Address>({ host: shape.string, port: shape.number }),
-    "address",
-    address,
-  );
-  const { host, port } = address;
+export function describeAddress({ host, port }: Address): string {
   return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
 }
 

@@ -1,7 +1,6 @@
 // Closes a connection if its handshake or a frame takes too long, or if it is silent. Each connection has one timer.
 
 import type { Clock } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { FrameReader } from "./frame-reader.ts";
 
 /** How long the other end may take, in ms. */
@@ -34,15 +33,6 @@ type LivenessParts = {
   readonly onOverdue: (what: Overdue) => void;
 };
 
-const partsShape = shape.object<LivenessParts>({
-  clock: shape.port("a clock", "now", "schedule"),
-  timeouts: shape.anyObject,
-  reader: shape.anyObject,
-  isAligned: shape.optional(shape.flag),
-  onCheck: shape.callback,
-  onOverdue: shape.callback,
-});
-
 /** Watches one connection, from its beginning. */
 export class Liveness {
   readonly #parts: LivenessParts;
@@ -53,7 +43,6 @@ export class Liveness {
   #frame: { readonly number: number; readonly sinceMs: number } | undefined;
 
   constructor(parts: LivenessParts) {
-    checkArgument(partsShape, "parts", parts);
     const { clock, timeouts } = parts;
     this.#parts = parts;
     this.#cancel = clock.schedule(clock.now() + timeouts.handshakeMs, () =>
@@ -73,7 +62,7 @@ export class Liveness {
   }
 
   /** The reader has read a chunk. */
-  heard(): void {
+  onData(): void {
     const { isInsideFrame, framesRead } = this.#parts.reader;
     this.#heardMs = this.#parts.clock.now();
     if (!isInsideFrame) this.#frame = undefined;

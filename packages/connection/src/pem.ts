@@ -1,7 +1,6 @@
 // Reads PEM texts completely: skipping an unreadable part could silently omit a certificate.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 const blockPattern =
   /-----BEGIN (?<label>[A-Z0-9 ]+)-----[^-]*(?:-(?!----)[^-]*)*-----END \k<label>-----/g;
@@ -19,7 +18,6 @@ type Block = { readonly label: string; readonly pem: string };
  * @throws QuorateError `QUORATE_TLS_UNUSABLE` if the text has no certificate or a part of it cannot be read.
  */
 export function certificatesIn(text: string, source: string): readonly string[] {
-  checkArgument(shape.string, "text", text);
   const blocks = blocksIn(text, source);
   const certificates = blocks.filter(({ label }) => label === "CERTIFICATE");
   const unread = blocks.find(
@@ -38,7 +36,6 @@ export function certificatesIn(text: string, source: string): readonly string[] 
  * read.
  */
 export function privateKeyIn(text: string, source: string): string {
-  checkArgument(shape.string, "text", text);
   const key = blocksIn(text, source).find(({ label }) => keyPattern.test(label));
   if (key === undefined) throw unusable(source, "there is no private key in it");
   if (key.pem.includes("ENCRYPTED"))

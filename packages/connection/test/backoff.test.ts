@@ -1,6 +1,6 @@
 // Pauses before another attempt.
 
-import { Backoff } from "@quorate/connection";
+import { Backoff } from "@quorate/connection/internal";
 import { describe, expect, test } from "vitest";
 
 describe("backoff", () => {

@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type FrameLimits, frameOf, FrameReader, type FrameType } from "@quorate/connection";
+import { type FrameLimits, encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
 
 type Frame = { readonly type: FrameType; readonly payload: Uint8Array };
 
@@ -17,7 +17,7 @@ function read(chunks: readonly Uint8Array[]): readonly Frame[] {
 
 describe("a frame", () => {
   const payload = Uint8Array.of(1, 2, 3, 4, 5);
-  const bytes = frameOf("message", payload);
+  const bytes = encodeFrame("message", payload);
 
   test("has the recorded bytes", () => {
     expect(Buffer.from(bytes).toString("hex")).toBe(
@@ -42,7 +42,7 @@ describe("a frame", () => {
     const frames: Frame[] = [];
     const reader = new FrameReader(limits, (type, sent) => frames.push({ type, payload: sent }));
     for (let round = 0; round < 3; round += 1) {
-      const bytesOfRound = frameOf("message", new Uint8Array(50).fill(round));
+      const bytesOfRound = encodeFrame("message", new Uint8Array(50).fill(round));
       reader.push(Buffer.from(bytesOfRound.subarray(0, 30)));
       reader.push(Buffer.from(bytesOfRound.subarray(30)));
     }
@@ -64,7 +64,7 @@ describe("a header", () => {
     readonly offset: number;
     readonly bytes: readonly number[];
   }): Uint8Array {
-    const frame = frameOf("message", new Uint8Array(8));
+    const frame = encodeFrame("message", new Uint8Array(8));
     frame.set(changes.bytes, changes.offset);
     return frame.subarray(0, 20);
   }
@@ -126,7 +126,7 @@ describe("a stream", () => {
     const cuts = fc.array(fc.nat(20_000), { maxLength: 30 });
     fc.assert(
       fc.property(payloads, cuts, (sent, positions) => {
-        const stream = Buffer.concat(sent.map((payload) => frameOf("message", payload)));
+        const stream = Buffer.concat(sent.map((payload) => encodeFrame("message", payload)));
         const edges = [
           0,
           ...positions.map((at) => at % (stream.length + 1)).toSorted((a, b) => a - b),
@@ -142,7 +142,7 @@ describe("a stream", () => {
 
 test("large frames arrive intact from any mixture of large and small chunks", () => {
   const payload = Uint8Array.from({ length: 200_000 }, (_, at) => at % 251);
-  const stream = Buffer.concat([frameOf("message", payload), frameOf("message", payload)]);
+  const stream = Buffer.concat([encodeFrame("message", payload), encodeFrame("message", payload)]);
   const differences: number[] = [];
   const reader = new FrameReader({ message: payload.length }, (_type, got) =>
     differences.push(Buffer.compare(got, payload)),

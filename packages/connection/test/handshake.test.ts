@@ -6,7 +6,7 @@ import {
   readHandshake,
   readRefusal,
   refusalFrame,
-} from "@quorate/connection";
+} from "@quorate/connection/internal";
 import { shape } from "@quorate/contracts/adapter-kit";
 import { expect, test } from "vitest";
 

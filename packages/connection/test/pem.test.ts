@@ -1,7 +1,7 @@
 // Every part of a PEM text is read, or the error says which is not.
 
 import { Authority } from "@quorate/certificates";
-import { certificatesIn, privateKeyIn } from "@quorate/connection";
+import { certificatesIn, privateKeyIn } from "@quorate/connection/internal";
 import { describe, expect, test } from "vitest";
 
 const [older, newer] = [new Authority("Older").pem, new Authority("Newer").pem];

@@ -1,6 +1,6 @@
 // Parses, checks and formats addresses, without network access.
 
-import { describeAddress as formatHostPort } from "@quorate/connection";
+import { describeAddress as formatHostPort } from "@quorate/connection/internal";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 
 export { formatHostPort };

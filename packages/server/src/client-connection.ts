@@ -13,17 +13,14 @@ import {
   MessageWriter,
   readHello,
   welcomeFrame,
-} from "@quorate/client/protocol";
+} from "@quorate/client/internal";
+import { type FrameLimits, encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
 import {
   chooseVersion,
-  type FrameLimits,
-  frameOf,
-  FrameReader,
-  type FrameType,
   Liveness,
   maxHandshakeBytes,
   refusalFrame,
-} from "@quorate/connection";
+} from "@quorate/connection/internal";
 import { type Clock, codeOf, QuorateError } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
 import { encodeFailure } from "@quorate/state";
@@ -120,7 +117,7 @@ export class ClientConnection {
     if (this.#state === "ended") return;
     try {
       this.#reader.push(bytes);
-      this.#liveness.heard();
+      this.#liveness.onData();
     } catch (error) {
       this.#refuseError(error);
     }
@@ -192,7 +189,7 @@ export class ClientConnection {
     if (type === "hello") this.#onHello(payload);
     else if (type === "ping") {
       // Bounds the memory for a client that sends but never reads. The bytes that wait are a sign of life too.
-      if (this.unreadBytes() === 0) this.#channel.write(frameOf("alive"));
+      if (this.unreadBytes() === 0) this.#channel.write(encodeFrame("alive"));
     } else if (type === "requests" && this.#state === "open") {
       this.usedAtMs = this.#parts.clock.now();
       this.#unprocessed.push(new MessageReader(payload));

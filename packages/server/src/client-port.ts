@@ -1,7 +1,7 @@
 // The client port without its sockets: everything that the connections of one node share.
 
-import type { ByteChannel, ByteChannelEvents } from "@quorate/client/protocol";
-import { refusalFrame } from "@quorate/connection";
+import type { ByteChannel, ByteChannelEvents } from "@quorate/client/internal";
+import { refusalFrame } from "@quorate/connection/internal";
 import type { Remote } from "./access/access-control.ts";
 import { ClientConnection, type ConnectionParts } from "./client-connection.ts";
 import { type AddressOf, NodeAnswers, type ServedNode } from "./node-answers.ts";

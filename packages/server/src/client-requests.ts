@@ -6,8 +6,8 @@ import {
   decodeRequest,
   decodeStreamRequest,
   keyWindowHeader,
-} from "@quorate/client/protocol";
-import type { ClientRequest, StreamRequest } from "@quorate/client/protocol";
+} from "@quorate/client/internal";
+import type { ClientRequest, StreamRequest } from "@quorate/client/internal";
 import type { Clock } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
 import { encodeFailure } from "@quorate/state";

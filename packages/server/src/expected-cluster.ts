@@ -1,7 +1,7 @@
 // Refuses the requests of a caller that began with another cluster, before they have an effect.
 // Sessions, indexes and revisions of two clusters look alike: the caller would use those of others.
 
-import { clusterChanged, clusterIdHeader } from "@quorate/client/protocol";
+import { clusterChanged, clusterIdHeader } from "@quorate/client/internal";
 import { QuorateError } from "@quorate/contracts";
 import type { ServiceNode } from "./service-node.ts";
 

@@ -1,6 +1,6 @@
 // The limits of the client port.
 
-import { maxContentBytes, maxFrameBytes } from "@quorate/client/protocol";
+import { maxContentBytes, maxFrameBytes } from "@quorate/client/internal";
 import { shape } from "@quorate/contracts/adapter-kit";
 
 /** Limits of a client port. */

@@ -1,6 +1,6 @@
 // Answers the requests of clients with a node: one answer for each request, whatever happens, and any number for a watch.
 
-import type { ClientRequest } from "@quorate/client/protocol";
+import type { ClientRequest } from "@quorate/client/internal";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
 import {

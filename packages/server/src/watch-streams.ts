@@ -12,7 +12,7 @@ import {
   streamPiece,
   type StreamRequest,
   watchKind,
-} from "@quorate/client/protocol";
+} from "@quorate/client/internal";
 import type { Clock } from "@quorate/contracts";
 import { encodeFailure } from "@quorate/state";
 import { DataReader } from "@quorate/state/internal";

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { connect as connectSocket } from "node:net";
 import { Authority } from "@quorate/certificates";
 import { connect, type ConnectOptions } from "@quorate/client";
-import { fetchWith } from "@quorate/client/protocol";
+import { fetchWith } from "@quorate/client/internal";
 import { migratePath } from "@quorate/state/internal";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { AccessControl, type Caller } from "../src/access/access-control.ts";

@@ -3,14 +3,9 @@ import { once } from "node:events";
 import { connect as connectSocket, type TLSSocket } from "node:tls";
 import { Authority, type CertificateAndKey } from "@quorate/certificates";
 import { connect } from "@quorate/client";
-import { helloFrame } from "@quorate/client/protocol";
-import {
-  frameOf,
-  FrameReader,
-  type FrameType,
-  readRefusal,
-  type Refusal,
-} from "@quorate/connection";
+import { helloFrame } from "@quorate/client/internal";
+import { encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
+import { readRefusal, type Refusal } from "@quorate/connection/internal";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import type { StateNode } from "@quorate/node";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -149,7 +144,7 @@ describe("a server that asks for certificates", () => {
     expect(served.disconnected).toEqual([
       { client: expect.stringMatching(/^127\.0\.0\.1:\d+$/), ...refusal },
     ]);
-    staying.socket.write(frameOf("ping"));
+    staying.socket.write(encodeFrame("ping"));
     await staying.receives("alive");
   });
 
@@ -172,7 +167,7 @@ describe("a server that asks for certificates", () => {
     const indirect = new BareClient(served, { cert: cert + between.pem, key });
     await Promise.all([direct.receives("welcome"), indirect.receives("welcome")]);
     served.listener.setTls({ ...server, ca: older.pem + newer.pem });
-    for (const client of [direct, indirect]) client.socket.write(frameOf("ping"));
+    for (const client of [direct, indirect]) client.socket.write(encodeFrame("ping"));
     await Promise.all([direct.receives("alive"), indirect.receives("alive")]);
     expect(served.disconnected).toEqual([]);
   });
@@ -201,7 +196,7 @@ describe("a server that asks for certificates", () => {
     await ending.closed;
     expect(ending.refusal?.detail).toMatch(/: its certificate expired on /);
     expect(served.disconnected.map(({ detail }) => detail)).toEqual([ending.refusal?.detail]);
-    staying.socket.write(frameOf("ping"));
+    staying.socket.write(encodeFrame("ping"));
     await staying.receives("alive");
   });
 });

@@ -1,6 +1,6 @@
 // The limits of a client port: whatever clients send or do not read, the node goes on.
-import { maxFrameBytes } from "@quorate/client/protocol";
-import { frameOf } from "@quorate/connection";
+import { maxFrameBytes } from "@quorate/client/internal";
+import { encodeFrame } from "@quorate/connection";
 import { afterEach, expect, test, vi } from "vitest";
 import { Cluster } from "./support/cluster.ts";
 import { query, RawClient, watch } from "./support/raw-client.ts";
@@ -124,9 +124,9 @@ test("a client that sends pings and does not read gets no more than one answer",
   cluster = await Cluster.start();
   const client = await RawClient.open(cluster);
   client.far.isStalled = true;
-  for (let count = 0; count < 100; count += 1) client.near.channel.write(frameOf("ping"));
+  for (let count = 0; count < 100; count += 1) client.near.channel.write(encodeFrame("ping"));
   await cluster.clock.run(10);
-  expect(client.far.channel.bufferedBytes()).toBe(frameOf("alive").length);
+  expect(client.far.channel.bufferedBytes()).toBe(encodeFrame("alive").length);
 });
 
 test("a request that is too large is refused, and the connection goes on", async () => {
@@ -142,7 +142,7 @@ test("a frame that is too large, or is not complete in time, ends the connection
   cluster = await Cluster.start({ maxFrameBytes: 1000, frameMs: 2000 });
   const [large, slow] = [await RawClient.open(cluster), await RawClient.open(cluster)];
   large.send(...many(100));
-  slow.near.channel.write(frameOf("requests", new Uint8Array(9)).subarray(0, 25));
+  slow.near.channel.write(encodeFrame("requests", new Uint8Array(9)).subarray(0, 25));
   await cluster.clock.run(1000);
   expect(large.codes).toEqual(["QUORATE_DECODE_FAILED"]);
   expect([large.isClosed, slow.isClosed]).toEqual([true, false]);
@@ -160,17 +160,17 @@ test("a connection has a limited number of watches", async () => {
 });
 
 test.each([
-  ["a hello that is no JSON", false, frameOf("hello", new Uint8Array(3))],
+  ["a hello that is no JSON", false, encodeFrame("hello", new Uint8Array(3))],
   [
     "a frame of another protocol",
     true,
     new TextEncoder().encode("GET / HTTP/1.1\r\nHost: a\r\n\r\n"),
   ],
-  ["a message that is not complete", true, frameOf("requests", new Uint8Array(3))],
+  ["a message that is not complete", true, encodeFrame("requests", new Uint8Array(3))],
   [
     "a request of an unknown kind",
     true,
-    frameOf("requests", Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 0, 0, 0, 0, 0, 99)),
+    encodeFrame("requests", Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 0, 0, 0, 0, 0, 99)),
   ],
 ])("%s ends the connection with the reason", async (_, greets, bytes) => {
   cluster = await Cluster.start();

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { get } from "node:http";
 import { Authority } from "@quorate/certificates";
 import { connect } from "@quorate/client";
-import { clientPath, contentType } from "@quorate/client/protocol";
+import { clientPath, contentType } from "@quorate/client/internal";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode, type StateNode } from "@quorate/node";
 import { defineState } from "@quorate/state";

@@ -3,8 +3,8 @@ import { once } from "node:events";
 import { connect as connectSocket, createServer } from "node:net";
 import type { AddressInfo } from "node:net";
 import { connect } from "@quorate/client";
-import { encodeRequest, helloFrame, MessageWriter } from "@quorate/client/protocol";
-import { frameOf } from "@quorate/connection";
+import { encodeRequest, helloFrame, MessageWriter } from "@quorate/client/internal";
+import { encodeFrame } from "@quorate/connection";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 import type { StateNode } from "@quorate/node";
 import { encodeCall } from "@quorate/state";
@@ -118,7 +118,7 @@ test("where nothing listens, a call has certainly no effect, and the error names
 
 test("a frame that declares 2^32 - 1 bytes costs less than a mebibyte of memory", async () => {
   const { listener } = await serve();
-  const declaring = frameOf("requests");
+  const declaring = encodeFrame("requests");
   const header = new DataView(declaring.buffer);
   header.setUint32(8, 2 ** 32 - 1);
   header.setUint32(16, crc32(declaring.subarray(0, 16)));

@@ -6,7 +6,7 @@ import {
   contentType,
   encodeRequest,
   encodeStreamRequest,
-} from "@quorate/client/protocol";
+} from "@quorate/client/internal";
 import { encodeCall } from "@quorate/state";
 import { afterEach, describe, expect, test } from "vitest";
 import { hashToken } from "../src/index.ts";

@@ -1,17 +1,16 @@
 // An incoming connection: anonymous until the handshake, and closed at the first byte that violates the protocol.
 
 import type { Socket } from "node:net";
+import { encodeFrame, FrameReader } from "@quorate/connection";
 import {
   describeAddress,
-  frameOf,
-  FrameReader,
   handshakeFrame,
   Liveness,
   maxHandshakeBytes,
   type Overdue,
   protocolVersion,
   refusalFrame,
-} from "@quorate/connection";
+} from "@quorate/connection/internal";
 import type { Envelope } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { codes, type Failure, failureOf, type Hello, readHello } from "./handshake.ts";
@@ -19,7 +18,7 @@ import type { Listener } from "./listener.ts";
 import { maxBytesOn } from "./options.ts";
 import type { Context } from "./tcp-transport.ts";
 
-const aliveFrame = frameOf("alive");
+const aliveFrame = encodeFrame("alive");
 
 /** Receives from one server on one lane. */
 export class AcceptedConnection {
@@ -90,7 +89,7 @@ export class AcceptedConnection {
     } catch (error) {
       return this.#refuseGarbage(failureOf(error));
     }
-    this.#liveness.heard();
+    this.#liveness.onData();
     if (this.#hello !== undefined) this.#answerAlive();
   }
 

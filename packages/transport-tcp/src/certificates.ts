@@ -6,9 +6,8 @@ import {
   CertificateFiles,
   certificateIdentity,
   type Credentials,
-  identitiesOf,
-  PeerTrust,
 } from "@quorate/connection/certificates";
+import { identitiesOf, PeerTrust } from "@quorate/connection/certificates/internal";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { codes, type Failure } from "./handshake.ts";
@@ -40,7 +39,7 @@ export class Certificates {
       check: ({ identities }) => checkOwnName(identities, ownName),
       onLoaded: (credentials) => this.#use(credentials),
       onWarning: (warning) => owner.emit({ type: "transportWarning", ...warning }),
-      onLooked: () => this.#checkWatched(),
+      onFilesRead: () => this.#checkWatched(),
     });
   }
 

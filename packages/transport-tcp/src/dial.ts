@@ -1,10 +1,9 @@
 // One attempt to connect to a peer: connects, sends `hello` and checks the identity of the peer.
 
 import { connect, type Socket } from "node:net";
+import { encodeFrame, FrameReader } from "@quorate/connection";
 import {
   describeAddress,
-  frameOf,
-  FrameReader,
   handshakeFrame,
   Liveness,
   maxHandshakeBytes,
@@ -12,7 +11,7 @@ import {
   protocolVersion,
   readRefusal,
   type Refusal,
-} from "@quorate/connection";
+} from "@quorate/connection/internal";
 import { codeOf, type Lane } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { codes, type Failure, failureOf, readWelcome, type Welcome } from "./handshake.ts";
@@ -45,7 +44,7 @@ const socketProblems: readonly (readonly [RegExp, string])[] = [
   [/^(EHOSTUNREACH|ENETUNREACH)$/, ": the network has no way there"],
   [/^(ECONNRESET|EPIPE)$/, " broke the connection"],
 ];
-const pingFrame = frameOf("ping");
+const pingFrame = encodeFrame("ping");
 const notTlsCodes = ["EPROTO", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"];
 
 /** A connection that this server opened: messages go out, signs of life come back. */
@@ -164,7 +163,7 @@ export class DialledConnection {
     if (this.#untrusted !== undefined) return;
     try {
       this.#reader.push(chunk);
-      this.#liveness.heard();
+      this.#liveness.onData();
     } catch (error) {
       const { code, detail } = failureOf(error);
       this.#end({ code, detail: `${this.#attempt}, but the answer is not understood. ${detail}` });

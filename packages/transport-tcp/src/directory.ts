@@ -1,6 +1,6 @@
 // The address book for sending: initially from the options, later from `setPeers`.
 
-import { describeAddress } from "@quorate/connection";
+import { describeAddress } from "@quorate/connection/internal";
 import { type PeerDirectory, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { codes } from "./handshake.ts";

@@ -1,7 +1,7 @@
 // Finds servers whose node ids are not known: resolves names, and asks who listens at an address.
 
 import { isIP } from "node:net";
-import { describeAddress } from "@quorate/connection";
+import { describeAddress } from "@quorate/connection/internal";
 import { type Discovery, type FoundServer, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { DialledConnection } from "./dial.ts";

@@ -1,6 +1,6 @@
 // The hello and the welcome between servers, and the reasons for which a connection is refused or closed.
 
-import { readHandshake } from "@quorate/connection";
+import { readHandshake } from "@quorate/connection/internal";
 import { codeOf, type Lane, type PeerFailure, type TransportIdentity } from "@quorate/contracts";
 import { lanes, messageOf, printable, shape } from "@quorate/contracts/adapter-kit";
 

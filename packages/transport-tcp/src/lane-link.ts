@@ -1,6 +1,6 @@
 // The connection to one peer for one lane. Reconnects, queues messages, and sends them once per turn of the event loop.
 
-import { Backoff, frameHeader } from "@quorate/connection";
+import { Backoff, frameHeader } from "@quorate/connection/internal";
 import { QuorateError } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
 import { DialledConnection, type Route } from "./dial.ts";

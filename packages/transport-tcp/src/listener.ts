@@ -1,7 +1,7 @@
 // The listening port. Limits the number of accepted connections, decides which hellos are refused, and reports refusals.
 
 import { createServer, type Server, type Socket } from "node:net";
-import { chooseVersion, listenError, refusalFrame } from "@quorate/connection";
+import { chooseVersion, listenError, refusalFrame } from "@quorate/connection/internal";
 import { codeOf } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { AcceptedConnection, remoteOf } from "./accepted-connection.ts";

@@ -4,7 +4,7 @@
 import dns, { type LookupAddress } from "node:dns";
 import { isIP, type LookupFunction } from "node:net";
 import { callbackify } from "node:util";
-import { describeAddress } from "@quorate/connection";
+import { describeAddress } from "@quorate/connection/internal";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { codes } from "./handshake.ts";

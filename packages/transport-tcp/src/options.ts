@@ -2,7 +2,7 @@
 
 import { Resolver } from "node:dns";
 import { isIP } from "node:net";
-import { type Address, describeAddress } from "@quorate/connection";
+import { type Address, describeAddress } from "@quorate/connection/internal";
 import {
   type Clock,
   type Codec,

@@ -1,6 +1,6 @@
 // The TCP transport: one listener for incoming connections, and one link for each peer that it sends to.
 
-import { handshakeFrame } from "@quorate/connection";
+import { handshakeFrame } from "@quorate/connection/internal";
 import {
   type Discovery,
   type Envelope,

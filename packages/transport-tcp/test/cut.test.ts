@@ -5,7 +5,7 @@ import type { Lane } from "@quorate/contracts";
 import { lanes } from "@quorate/contracts/adapter-kit";
 import { plainCodec } from "@quorate/contracts/conformance";
 import { afterAll, describe, expect, test, vi } from "vitest";
-import { handshakeFrame, headerBytes, refusalFrame } from "@quorate/connection";
+import { handshakeFrame, headerBytes, refusalFrame } from "@quorate/connection/internal";
 import { Authority, Files } from "./authority.ts";
 import { type Cut, Cutter, type Scissors } from "./cutter.ts";
 import {

@@ -4,7 +4,7 @@ import { plainCodec } from "@quorate/contracts/conformance";
 import { expect, test } from "vitest";
 import { eventually } from "./eventually.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
-import { frameOf } from "@quorate/connection";
+import { encodeFrame } from "@quorate/connection";
 import { helloBytes, messageBytes, RawPeer, RawServer } from "./raw-peer.ts";
 
 test("servers of two clusters refuse each other, and both say so", async () => {
@@ -115,7 +115,7 @@ test.each([
   await using peer = await RawServer.listen("n2");
   const welcome = { clusterName: "c-1", nodeId: "n2", incarnation: "i", version: 1, ...changes };
   peer.answer = ({ socket }) =>
-    socket.write(frameOf("welcome", Buffer.from(JSON.stringify(welcome))));
+    socket.write(encodeFrame("welcome", Buffer.from(JSON.stringify(welcome))));
   const n1 = await stage.start("n1", { peers: { n2: peer.address } });
   await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
   expect(eventOf(n1, "peerUnreachable")).toMatchObject({

@@ -5,7 +5,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { crc32 } from "node:zlib";
 import { beforeAll, expect, test } from "vitest";
-import { frameOf } from "@quorate/connection";
+import { encodeFrame } from "@quorate/connection";
 import type { TcpAddress } from "../src/index.ts";
 import { eventually } from "./eventually.ts";
 import { helloBytes, messageBytes, RawPeer } from "./raw-peer.ts";
@@ -26,7 +26,7 @@ function header(facts: {
   readonly version?: number;
   readonly length: number;
 }): Buffer {
-  const bytes = Buffer.from(frameOf("message"));
+  const bytes = Buffer.from(encodeFrame("message"));
   bytes.writeUInt8(facts.version ?? 1, 4);
   bytes.writeUInt8(facts.type ?? 4, 5);
   bytes.writeUInt32BE(facts.length, 8);
@@ -48,7 +48,7 @@ const malformed = fc.oneof(
   fc.constantFrom(0, 2 ** 31, 2 ** 32 - 1, 8 * 2 ** 20 + 1).map((length) => header({ length })),
   fc.constantFrom(0, 2, 255).map((version) => header({ version, length: 0 })),
   fc.constantFrom(0, 1, 7, 255).map((type) => header({ type, length: 0 })),
-  fc.uint8Array({ maxLength: 300 }).map((payload) => frameOf("message", payload)),
+  fc.uint8Array({ maxLength: 300 }).map((payload) => encodeFrame("message", payload)),
   fc.constant(Buffer.from("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")),
 );
 
@@ -217,7 +217,7 @@ test("a dialler that never reads its answers does not make memory grow", async (
   const { n1, target } = await attackedServer(stage);
   const peer = await RawPeer.dial(target);
   peer.socket.pause();
-  const flood = Buffer.concat(Array.from({ length: 2000 }, () => frameOf("ping")));
+  const flood = Buffer.concat(Array.from({ length: 2000 }, () => encodeFrame("ping")));
   const before = usedBytes();
   peer.socket.write(Buffer.concat([helloBytes({ nodeId: "n3", incarnation: "n3-i" }), flood]));
   peer.socket.write(messageBytes(beat("n3", "n1"), { incarnation: "n3-i" }));

@@ -1,15 +1,15 @@
 // Connections that look open and are not: silence, slowness, and the difference from a pause of one's own.
 
 import { describe, expect, test } from "vitest";
-import { frameOf } from "@quorate/connection";
+import { encodeFrame } from "@quorate/connection";
 import { Cutter } from "./cutter.ts";
 import { eventually } from "./eventually.ts";
 import { ManualClock } from "./manual-clock.ts";
 import { helloBytes, messageBytes, RawPeer, RawServer } from "./raw-peer.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 
-const ping = frameOf("ping");
-const alive = frameOf("alive");
+const ping = encodeFrame("ping");
+const alive = encodeFrame("alive");
 
 /** A transport with a manual clock, connected to a peer that is driven by hand. */
 async function dialledPeer(stage: Stage, peer: RawServer) {

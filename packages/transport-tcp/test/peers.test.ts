@@ -1,7 +1,7 @@
 // The address book changes while servers run: its peers are dialled, and every server is let in.
 
 import { describe, expect, test } from "vitest";
-import { describeAddress } from "@quorate/connection";
+import { describeAddress } from "@quorate/connection/internal";
 import { parseAddress } from "../src/options.ts";
 import { eventually } from "./eventually.ts";
 import { RawServer } from "./raw-peer.ts";

@@ -4,7 +4,7 @@ import { createServer, connect, type Server, type Socket } from "node:net";
 import type { Lane } from "@quorate/contracts";
 import { plainCodec } from "@quorate/contracts/conformance";
 import type { TcpAddress } from "../src/index.ts";
-import { frameOf, FrameReader, type FrameType } from "@quorate/connection";
+import { encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
 import type { Message } from "./stage.ts";
 
 const everything = {
@@ -74,7 +74,7 @@ export function helloBytes(changes: Readonly<Record<string, unknown>> = {}): Uin
     codec: { name: "plain", version: 1 },
     ...changes,
   };
-  return frameOf("hello", Buffer.from(JSON.stringify(hello)));
+  return encodeFrame("hello", Buffer.from(JSON.stringify(hello)));
 }
 
 /** A frame around a message as n2 sends it. */
@@ -83,7 +83,7 @@ export function messageBytes(
   changes: Readonly<Record<string, unknown>> = {},
 ): Uint8Array {
   const envelope = { clusterName: "c-1", groupId: 0, incarnation: "n2-i", message, ...changes };
-  return frameOf("message", plainCodec().encode(envelope));
+  return encodeFrame("message", plainCodec().encode(envelope));
 }
 
 /** A server that plays a peer by hand: by default it welcomes every hello. */
@@ -96,7 +96,7 @@ export class RawServer {
   private constructor(nodeId: string) {
     const welcome = { clusterName: "c-1", nodeId, incarnation: `${nodeId}-i`, version: 1 };
     this.answer = (peer) =>
-      peer.socket.write(frameOf("welcome", Buffer.from(JSON.stringify(welcome))));
+      peer.socket.write(encodeFrame("welcome", Buffer.from(JSON.stringify(welcome))));
     this.#server = createServer((socket) => {
       const peer = new RawPeer(socket);
       this.connections.push(peer);

@@ -14,7 +14,6 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
     reason:
       "Only other packages of this workspace call them, for each message. They validate what arrives from the network.",
     names: [
-      "client/protocol",
       "core/message-fields",
       "contracts/adapter-kit isRaftMessage",
       "contracts/adapter-kit visitFields",
@@ -47,7 +46,6 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
     reason:
       "They create the error for another failure. An error about their arguments would hide that failure.",
     names: [
-      "connection listenError",
       "contracts QuorateError",
       "core InvariantViolation",
       "core RaftOptionsError",

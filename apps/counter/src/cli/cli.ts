@@ -1,7 +1,7 @@
 // One run of the command line. Every command gets its streams, its shared options and its credentials from here.
 
 import { readFileSync } from "node:fs";
-import { type FetchFunction, fetchWith, isUntrusted } from "@quorate/client/protocol";
+import { type FetchFunction, fetchWith, isUntrusted } from "@quorate/client/internal";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { Command } from "commander";
 import { exitCodes } from "../errors/catalogue.ts";

@@ -2,7 +2,7 @@
 // is repeated only if it has an idempotency key, and only while the nodes recognize that key.
 
 import { setTimeout as pause } from "node:timers/promises";
-import { clusterIdHeader, keyWindowIn, wasNotSent } from "@quorate/client/protocol";
+import { clusterIdHeader, keyWindowIn, wasNotSent } from "@quorate/client/internal";
 import { codeOf, type ErrorFacts, QuorateError } from "@quorate/contracts";
 import type { ServiceState } from "../service.ts";
 import { type Cli, systemCodeOf, UsageError } from "./cli.ts";

@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { Bundles } from "@quorate/connection";
+import { CertificateBundles } from "@quorate/connection/internal";
 import { QuorateError } from "@quorate/contracts";
 import forge from "node-forge";
 import { writeOutputFile } from "../output-file.ts";
@@ -116,7 +116,7 @@ export async function writePair(paths: Pair, pair: Pair): Promise<void> {
 /** Returns the best certificate of the key in a bundle; undefined if there is none. */
 export function certificateOfKey(pair: Pair): X509Certificate | undefined {
   try {
-    const { cert = "" } = new Bundles(pair).at(Date.now());
+    const { cert = "" } = new CertificateBundles(pair).at(Date.now());
     const first = new X509Certificate(cert);
     return first.checkPrivateKey(createPrivateKey(pair.key)) ? first : undefined;
   } catch {

@@ -3,7 +3,7 @@
 
 import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { identitiesOf, oneLine } from "@quorate/connection/certificates";
+import { identitiesOf, formatDistinguishedName } from "@quorate/connection/certificates/internal";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
 import { writeOutputFile } from "../output-file.ts";
 import {
@@ -48,9 +48,14 @@ export async function* rotationSteps(
   if (successor === undefined || old === undefined) throw noAuthority(caNext.cert);
   const next = { cert: String(successor), key: readFileSync(caNext.key, "utf8") };
   const rotation = { directory, next, old, validDays };
-  const [oldName, nextName] = [oneLine(old.subject), oneLine(successor.subject)];
+  const [oldName, nextName] = [
+    formatDistinguishedName(old.subject),
+    formatDistinguishedName(successor.subject),
+  ];
   const present = readCertificates(ca.cert);
-  const others = present.filter(({ subject }) => ![oldName, nextName].includes(oneLine(subject)));
+  const others = present.filter(
+    ({ subject }) => ![oldName, nextName].includes(formatDistinguishedName(subject)),
+  );
   // A repeated run must not make the nodes trust the old authority again.
   const before = present.filter(({ subject }) => subject === old.subject);
   const trust = (authorities: readonly (X509Certificate | string)[]): Promise<void> =>
@@ -109,7 +114,8 @@ async function reissue(
   const names = certificate.subjectAltName?.matchAll(/(?:DNS|IP Address):([^,]+)/g) ?? [];
   const facts = {
     // Node returns undefined for a missing subject, and for missing uses, which permits all.
-    subject: certificate.subject && oneLine(certificate.subject).replace(/^CN=/, ""),
+    subject:
+      certificate.subject && formatDistinguishedName(certificate.subject).replace(/^CN=/, ""),
     isServer: identity !== undefined || (certificate.keyUsage?.includes(serverAuth) ?? true),
     hosts: Array.from(names, ([, host = ""]) => host),
     identity,

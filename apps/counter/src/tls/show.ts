@@ -2,8 +2,13 @@
 
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { certificatesIn } from "@quorate/connection";
-import { chainsOf, firstToExpire, identitiesOf, oneLine } from "@quorate/connection/certificates";
+import { certificatesIn } from "@quorate/connection/internal";
+import {
+  buildChains,
+  firstToExpire,
+  identitiesOf,
+  formatDistinguishedName,
+} from "@quorate/connection/certificates/internal";
 
 type CertificateFacts = ReturnType<typeof inspectCertificates>[number];
 
@@ -20,12 +25,15 @@ export function inspectCertificates(file: string) {
     const others = all.filter((other) => other !== certificate);
     return {
       /** The nodes that it names, or its subject if it names none: an authority. */
-      name: identities.length === 0 ? oneLine(certificate.subject) : identities.join(", "),
-      signedBy: oneLine(certificate.issuer),
+      name:
+        identities.length === 0
+          ? formatDistinguishedName(certificate.subject)
+          : identities.join(", "),
+      signedBy: formatDistinguishedName(certificate.issuer),
       validUntil: new Date(certificate.validTo).toISOString(),
       /** The time when the first of this certificate and those above it in the file expires: no node accepts it afterwards. */
       usableUntil: new Date(
-        firstToExpire(chainsOf(certificate, others, []), Date.now()).validUntilMs,
+        firstToExpire(buildChains(certificate, others, []), Date.now()).validUntilMs,
       ).toISOString(),
       fingerprint: certificate.fingerprint256,
     };

@@ -5,7 +5,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Authority } from "@quorate/certificates";
-import { makeCredentials } from "@quorate/connection/certificates";
+import { createCredentials } from "@quorate/connection/certificates/internal";
 import forge from "node-forge";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { FakeService } from "../http/fake-node.ts";
@@ -42,7 +42,7 @@ function rotate(folders: readonly string[], ...flags: readonly string[]) {
     const service = new FakeService();
     service.monitor.certificates.set(
       "peer",
-      makeCredentials(texts, { sources: texts, uses: [] }).loaded,
+      createCredentials(texts, { sources: texts, uses: [] }).loaded,
     );
     return await service.handle(new Request(url, request));
   };

@@ -1,14 +1,10 @@
 // One connection to one node. Sends all requests of one turn of the event loop in one frame. Requests beyond the node's
 // limit wait here.
 
-import {
-  frameOf,
-  FrameReader,
-  Liveness,
-  maxHandshakeBytes,
-  readRefusal,
-} from "@quorate/connection";
-import type { FrameLimits, FrameType, Overdue } from "@quorate/connection";
+import { encodeFrame, FrameReader } from "@quorate/connection";
+import { Liveness, maxHandshakeBytes, readRefusal } from "@quorate/connection/internal";
+import type { FrameLimits, FrameType } from "@quorate/connection";
+import type { Overdue } from "@quorate/connection/internal";
 import { isQuorateError, type QuorateError } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/adapter-kit";
 import type { ConnectSettings } from "../options.ts";
@@ -105,7 +101,7 @@ export class Connection {
       clock: settings.clock,
       timeouts,
       reader: this.#reader,
-      onCheck: () => void this.#channel.write(frameOf("ping")),
+      onCheck: () => void this.#channel.write(encodeFrame("ping")),
       onOverdue: (what) => this.#destroy(overdue[what]),
     });
   }
@@ -193,7 +189,7 @@ export class Connection {
     if (this.#state === "ended") return;
     try {
       this.#reader.push(bytes);
-      this.#liveness.heard();
+      this.#liveness.onData();
     } catch (error) {
       this.#destroy(error instanceof Error ? error.message : String(error));
     }

@@ -1,7 +1,7 @@
 // Channels over TCP and TLS in Node, Deno and Bun. Nothing is imported from the platform until a connection is dialled, so
 // that this package loads in browsers, which have no sockets.
 
-import { type ArrangedBundles, Bundles } from "@quorate/connection";
+import { type ArrangedBundles, CertificateBundles } from "@quorate/connection/internal";
 import { QuorateError } from "@quorate/contracts";
 import { channelOf, type Dial } from "../protocol/channel.ts";
 import { describeFailure } from "./link.ts";
@@ -49,7 +49,7 @@ export function socketDial(tls: TlsOptions = {}): Dial {
  * certificate of a bundle expires or becomes valid. Throws `QUORATE_TLS_UNUSABLE`.
  */
 export function readCertificates(tls: TlsOptions): () => ArrangedBundles {
-  const bundles = new Bundles(tls);
+  const bundles = new CertificateBundles(tls);
   const trust = tls.ca !== undefined && { allowPartialTrustChain: true };
   return () => ({ ...bundles.at(Date.now()), ...trust });
 }

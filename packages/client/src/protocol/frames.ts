@@ -9,7 +9,7 @@ import {
   protocolVersion,
   readHandshake,
   writeHeader,
-} from "@quorate/connection";
+} from "@quorate/connection/internal";
 import type { FrameType } from "@quorate/connection";
 import { BytePool, shape } from "@quorate/contracts/adapter-kit";
 import { notUnderstood } from "./requests.ts";

@@ -3,7 +3,7 @@
 
 import type { X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
-import { checkArgument, messageOf, shape } from "@quorate/contracts/adapter-kit";
+import { messageOf } from "@quorate/contracts/adapter-kit";
 
 /** More links than any real chain has. */
 const maxChainLength = 8;
@@ -25,14 +25,11 @@ export type Chain = {
  *
  * Returns the chains that reach an authority. If none does, returns those that end earlier.
  */
-export function chainsOf(
+export function buildChains(
   own: X509Certificate,
   intermediates: readonly X509Certificate[],
   authorities: readonly X509Certificate[],
 ): readonly Chain[] {
-  checkArgument(shape.port("an X509Certificate", "checkIssued"), "own", own);
-  checkArgument(shape.listOf(shape.anyObject), "intermediates", intermediates);
-  checkArgument(shape.listOf(shape.anyObject), "authorities", authorities);
   const trusted: Chain[] = [];
   const untrusted: Chain[] = [];
   // If the search reaches its bound, it has tried the certificates that end last.
@@ -63,16 +60,9 @@ export function firstToExpire(
   chains: readonly Chain[],
   nowMs: number,
 ): { readonly subject: string; readonly validUntilMs: number } {
-  checkArgument(
-    shape.listOf(shape.object({ links: shape.listOf(shape.anyObject) })),
-    "chains",
-    chains,
-  );
-  checkArgument(shape.number, "nowMs", nowMs);
-  checkArgument(shape.anyObject, "chains[0]", chains[0]);
   const { links } = lastingChain(chains, nowMs);
   const first = links.reduce((found, next) => (endOf(next) < endOf(found) ? next : found));
-  return { subject: oneLine(first.subject), validUntilMs: endOf(first) };
+  return { subject: formatDistinguishedName(first.subject), validUntilMs: endOf(first) };
 }
 
 /** Returns the chain that ends last, of those that are reached from `nowMs` without a gap. */
@@ -96,8 +86,7 @@ function endOf({ validTo }: X509Certificate): number {
 }
 
 /** Returns a subject or issuer as one line. Node gives a line for each part, and undefined for an empty name, contrary to its types. */
-export function oneLine(name: string | undefined): string {
-  checkArgument(shape.optional(shape.string), "name", name);
+export function formatDistinguishedName(name: string | undefined): string {
   return name?.replaceAll("\n", ", ") ?? "without a subject";
 }
 
@@ -120,7 +109,6 @@ export class PeerTrust {
 
   /** `wallClock`: milliseconds since 1970. */
   constructor(wallClock: () => number) {
-    checkArgument(shape.callback, "wallClock", wallClock);
     this.#wallClock = wallClock;
   }
 
@@ -139,7 +127,7 @@ export class PeerTrust {
       const cause = invalid === undefined ? "" : ` (${invalid})`;
       return `its certificate is not accepted: ${reasonOf(socket)}${cause}`;
     }
-    const chains = this.#chainsOf(presented);
+    const chains = this.#buildChains(presented);
     const isUsable = ({ links, isTrusted }: Chain): boolean =>
       isTrusted && links.every((link) => whyInvalid(link, nowMs) === undefined);
     if (chains.some(isUsable)) return undefined;
@@ -147,7 +135,7 @@ export class PeerTrust {
       const reason = whyInvalid(link, nowMs);
       if (reason === undefined) continue;
       const isOwn = link.subject === presented.certificate.subject;
-      return `${isOwn ? "its certificate" : `the certificate ${oneLine(link.subject)}`} ${reason}`;
+      return `${isOwn ? "its certificate" : `the certificate ${formatDistinguishedName(link.subject)}`} ${reason}`;
     }
     return "its certificate is signed by an authority that is not trusted here";
   }
@@ -167,10 +155,10 @@ export class PeerTrust {
     return presented;
   }
 
-  #chainsOf(presented: Presented): readonly Chain[] {
+  #buildChains(presented: Presented): readonly Chain[] {
     const by = this.#authorities;
     if (presented.checked?.by !== by) {
-      const chains = chainsOf(presented.certificate, presented.intermediates, by);
+      const chains = buildChains(presented.certificate, presented.intermediates, by);
       presented.checked = { by, chains };
     }
     return presented.checked.chains;
@@ -186,7 +174,7 @@ export class PeerTrust {
     );
     const reasons = issuers.map((authority) => whyInvalid(authority, nowMs));
     if (issuers.length === 0 || reasons.includes(undefined)) return undefined;
-    return `the authority ${oneLine(issuers[0]?.subject)} ${reasons[0]}`;
+    return `the authority ${formatDistinguishedName(issuers[0]?.subject)} ${reasons[0]}`;
   }
 }
 

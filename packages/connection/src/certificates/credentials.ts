@@ -3,10 +3,9 @@
 import { constants, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
 import { codeOf, type LoadedCertificate } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
-import { Bundles } from "../bundles.ts";
+import { CertificateBundles } from "../bundles.ts";
 import { certificatesIn, unusable } from "../pem.ts";
-import { chainsOf, firstToExpire, oneLine } from "./chain.ts";
+import { buildChains, firstToExpire, formatDistinguishedName } from "./chain.ts";
 import { identitiesOf } from "./identity.ts";
 
 /** Three files or their texts, all PEM. Without `ca`, the other side need not present a certificate. */
@@ -60,7 +59,7 @@ const useIds: Readonly<Record<CertificateUse, string>> = {
  * @throws QuorateError `QUORATE_TLS_UNUSABLE` if a text cannot be read completely, if key and certificate do not fit
  * together, or if the certificate does not allow one of `uses`.
  */
-export function makeCredentials(
+export function createCredentials(
   texts: CertificateSet,
   facts: {
     readonly sources: CertificateSet;
@@ -68,16 +67,10 @@ export function makeCredentials(
     readonly nowMs?: number;
   },
 ): Credentials {
-  checkArgument(shape.object({ cert: shape.string, key: shape.string }), "texts", texts);
-  checkArgument(
-    shape.object({ sources: shape.anyObject, uses: shape.listOf(shape.text) }),
-    "facts",
-    facts,
-  );
   const { sources, uses, nowMs = Date.now() } = facts;
   const authorities = texts.ca === undefined ? [] : readAll(texts.ca, sources.ca ?? "ca");
   const chain = readAll(texts.cert, sources.cert);
-  const bundles = new Bundles(texts, sources);
+  const bundles = new CertificateBundles(texts, sources);
   const arranged = bundles.at(nowMs);
   const { ca, cert = "", key = "" } = arranged;
   const [own, ...intermediates] = readAll(cert, sources.cert);
@@ -94,7 +87,7 @@ export function makeCredentials(
     minVersion: "TLSv1.3",
   } as const;
   const renewals = chain.filter(({ publicKey }) => publicKey.equals(own.publicKey));
-  const chains = renewals.flatMap((each) => chainsOf(each, intermediates, authorities));
+  const chains = renewals.flatMap((each) => buildChains(each, intermediates, authorities));
   const first = firstToExpire(chains, nowMs);
   return {
     tlsOptions,
@@ -104,8 +97,8 @@ export function makeCredentials(
     loaded: {
       fingerprint: own.fingerprint256,
       validUntilMs: first.validUntilMs,
-      issuer: oneLine(own.issuer),
-      authorities: [...new Set(authorities.map(({ subject }) => oneLine(subject)))],
+      issuer: formatDistinguishedName(own.issuer),
+      authorities: [...new Set(authorities.map(({ subject }) => formatDistinguishedName(subject)))],
     },
     isOutdated: (laterMs) => bundles.at(laterMs) !== arranged,
     firstToExpire: first,

@@ -10,7 +10,7 @@ import {
   type CertificateSet,
   type CertificateUse,
   type Credentials,
-  makeCredentials,
+  createCredentials,
 } from "./credentials.ts";
 
 const dayMs = 24 * 60 * 60 * 1000;
@@ -44,7 +44,7 @@ export type CertificateFilesEvents = {
   /** A certificate expires soon or has expired, or changed files cannot be used; each is reported once. */
   onWarning(warning: CertificateWarning): void;
   /** The files were read, whether they have changed or not. */
-  onLooked?(): void;
+  onFilesRead?(): void;
 };
 
 /** One set of files, from `start` to `close`. */
@@ -115,7 +115,7 @@ export class CertificateFiles {
       if (this.#isClosed) return;
       this.#suspect(messageOf(error));
     }
-    this.#events.onLooked?.();
+    this.#events.onFilesRead?.();
     this.#warnOfExpiry();
     this.#lookAgainLater();
   }
@@ -133,7 +133,7 @@ export class CertificateFiles {
   }
 
   #use(texts: CertificateSet): void {
-    const credentials = makeCredentials(texts, {
+    const credentials = createCredentials(texts, {
       sources: this.#sources,
       uses: this.#options.uses,
       nowMs: this.#options.wallClock(),

@@ -27,7 +27,6 @@ export function certificateIdentity(server: {
 
 /** The servers that a certificate names, as URIs. */
 export function identitiesOf(certificate: X509Certificate): readonly string[] {
-  checkArgument(shape.port("an X509Certificate", "checkIssued"), "certificate", certificate);
   // Node writes a value that has a comma in it with an escape instead, so no value can look like two.
   const names = (certificate.subjectAltName ?? "").split(", ");
   return names

@@ -1,14 +1,10 @@
-// Certificates of servers and clients: loads and watches their files, reads identities, and checks the certificates of
-// peers.
+// Loads and watches certificate files, and names the member of a certificate. Needs Node.
 
-export { chainsOf, firstToExpire, oneLine, PeerTrust } from "./chain.ts";
-export type { Chain } from "./chain.ts";
-export { certificateIdentity, identitiesOf } from "./identity.ts";
+export type { CertificateSet, CertificateUse, Credentials, TlsFiles } from "./credentials.ts";
 export { CertificateFiles } from "./files.ts";
 export type {
   CertificateFilesEvents,
   CertificateFilesOptions,
   CertificateWarning,
 } from "./files.ts";
-export { makeCredentials } from "./credentials.ts";
-export type { CertificateSet, CertificateUse, Credentials, TlsFiles } from "./credentials.ts";
+export { certificateIdentity } from "./identity.ts";

@@ -3,7 +3,7 @@
 
 import type { Socket } from "node:net";
 import { type Server, type TlsOptions, TLSSocket } from "node:tls";
-import { makeCredentials, PeerTrust } from "@quorate/connection/certificates";
+import { createCredentials, PeerTrust } from "@quorate/connection/certificates/internal";
 import type { CertificateSet, Credentials } from "@quorate/connection/certificates";
 import { shape } from "@quorate/contracts/adapter-kit";
 import type { Remote } from "./access-control.ts";
@@ -118,7 +118,7 @@ export function addressOf(socket: Socket): string {
 }
 
 export function credentialsOf(tls: CertificateSet, nowMs: number = Date.now()): Credentials {
-  return makeCredentials(tls, {
+  return createCredentials(tls, {
     sources: { ca: "tls.ca", cert: "tls.cert", key: "tls.key" },
     uses: ["serverAuth"],
     nowMs,

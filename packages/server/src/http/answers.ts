@@ -1,6 +1,6 @@
 // The responses to calls: successes with their headers, and for failures a problem or the way to the leader.
 
-import { clusterIdHeader } from "@quorate/client/protocol";
+import { clusterIdHeader } from "@quorate/client/internal";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Consistency, LogPosition } from "@quorate/node";
 import type { Service } from "../service-node.ts";

@@ -1,6 +1,6 @@
 // The HTTP interface: which route does what, and the rules that hold for all of them.
 
-import { clientPath } from "@quorate/client/protocol";
+import { clientPath } from "@quorate/client/internal";
 import { codeOf } from "@quorate/contracts";
 import { pageResponse } from "@quorate/dashboard";
 import * as v from "valibot";

@@ -2,7 +2,7 @@
 // can give its own host name the address of a node (DNS rebinding): then the browser takes the node for a part of the site.
 
 import { isIP } from "node:net";
-import { clientPath, clusterIdHeader, keyWindowHeader } from "@quorate/client/protocol";
+import { clientPath, clusterIdHeader, keyWindowHeader } from "@quorate/client/internal";
 import type { Service } from "../service-node.ts";
 import { requestError } from "./problem.ts";
 

@@ -1,7 +1,7 @@
 // The routes of the membership: who belongs to the cluster, and changes of that, answered when they are committed.
 // Thesis chapter 4.
 
-import { keyWindowHeader } from "@quorate/client/protocol";
+import { keyWindowHeader } from "@quorate/client/internal";
 import { codeOf } from "@quorate/contracts";
 import { type Consistency, encodeAddress, type MembershipChange } from "@quorate/node";
 import { emptyQuery } from "@quorate/state";

@@ -1,7 +1,7 @@
 // Three members with a replicated state and their client ports and HTTP handlers, in one process and in virtual time.
 
 import { connect, type ConnectOptions, type StateClient } from "@quorate/client";
-import type { ByteChannelEvents } from "@quorate/client/protocol";
+import type { ByteChannelEvents } from "@quorate/client/internal";
 import { locks } from "@quorate/locks";
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import { readBeginning, startNode, type StateNode, writeNewCluster } from "@quorate/node";

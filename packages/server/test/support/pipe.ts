@@ -1,6 +1,6 @@
 // Connections without sockets: the bytes of one end arrive at the other one a turn of the event loop later.
 
-import type { ByteChannel, ByteChannelEvents } from "@quorate/client/protocol";
+import type { ByteChannel, ByteChannelEvents } from "@quorate/client/internal";
 
 /** One end of a connection. */
 export type End = {

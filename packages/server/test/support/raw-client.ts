@@ -7,8 +7,9 @@ import {
   helloFrame,
   MessageReader,
   MessageWriter,
-} from "@quorate/client/protocol";
-import { FrameReader, readRefusal } from "@quorate/connection";
+} from "@quorate/client/internal";
+import { FrameReader } from "@quorate/connection";
+import { readRefusal } from "@quorate/connection/internal";
 import { codeOf } from "@quorate/contracts";
 import { decodeResult, encodeCall } from "@quorate/state";
 import type { Cluster } from "./cluster.ts";

@@ -1,0 +1,32 @@
+// What Quorate's server and command line share with the client: the protocol, and HTTP requests
+// with credentials. These exports trust their types, and may change in any release.
+
+export { fetchWith } from "./links/credentials.ts";
+export { type FetchFunction, isUntrusted, wasNotSent } from "./links/http.ts";
+export { type ByteChannel, type ByteChannelEvents, channelOf } from "./protocol/channel.ts";
+export { clusterChanged } from "./protocol/cluster-changed.ts";
+export * from "./protocol/frames.ts";
+export {
+  clientPath,
+  clusterIdHeader,
+  contentType,
+  keyWindowHeader,
+  keyWindowIn,
+  maxSilenceMs,
+  streamPiece,
+} from "./protocol/http.ts";
+export { answerKind, decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
+export type {
+  ClientRequest,
+  Consistency,
+  EncodedRequest,
+  ReadConditions,
+} from "./protocol/requests.ts";
+export type { ServerStatus, Transferred } from "./protocol/status.ts";
+export {
+  decodeStreamRequest,
+  encodeStreamRequest,
+  encodeWatchPiece,
+  maxStreamWatches,
+} from "./protocol/watch-streams.ts";
+export type { StreamedWatch, StreamRequest } from "./protocol/watch-streams.ts";

@@ -1,0 +1,22 @@
+// What Quorate's client, server and TCP transport share. Browsers can load this entry point.
+// These exports trust their types, and may change in any release.
+
+export { Backoff, backoffMs } from "./backoff.ts";
+export type { PauseBounds } from "./backoff.ts";
+export { CertificateBundles } from "./bundles.ts";
+export type { ArrangedBundles } from "./bundles.ts";
+export { frameHeader, headerBytes, protocolVersion, writeHeader } from "./frame.ts";
+export {
+  chooseVersion,
+  handshakeFrame,
+  maxHandshakeBytes,
+  readHandshake,
+  readRefusal,
+  refusalFrame,
+} from "./handshake.ts";
+export type { Refusal } from "./handshake.ts";
+export { describeAddress, listenError } from "./listen-error.ts";
+export type { Address } from "./listen-error.ts";
+export { Liveness } from "./liveness.ts";
+export type { LivenessTimeouts, Overdue } from "./liveness.ts";
+export { certificatesIn, privateKeyIn } from "./pem.ts";
