@@ -1,10 +1,15 @@
 // Runs one Raft core against a storage, a transport, a state machine and a clock.
 
 export type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";
-export type { Advertised } from "./addresses.ts";
-export { AddressBook, decodeAddress, encodeAddress, type MemberAddress } from "./addresses.ts";
+export type { Advertised } from "./members/addresses.ts";
+export {
+  AddressBook,
+  decodeAddress,
+  encodeAddress,
+  type MemberAddress,
+} from "./members/addresses.ts";
 export type * from "./api.ts";
-export type { CloseHook, CloseOptions } from "./closing.ts";
+export type { CloseHook, CloseOptions } from "./state/closing.ts";
 export type { EphemeralNodeOptions } from "./ephemeral/options.ts";
 export { formingPermission, type Permission } from "./members/form-until.ts";
 export type { Leaving } from "./members/hello.ts";
@@ -15,17 +20,21 @@ export {
   encodeRestore,
   readBeginning,
   writeNewCluster,
-} from "./new-cluster.ts";
-export type { Beginning, Founder, SnapshotSource, Stores } from "./new-cluster.ts";
-export type { PeerCalls } from "./peer-calls.ts";
-export type { PeersOptions } from "./place.ts";
-export { RaftNode } from "./raft-node.ts";
-export { isInPlace } from "./readiness.ts";
-export type { ReplicatedState, StateSize } from "./replicated-state.ts";
+} from "./restore/new-cluster.ts";
+export type { Beginning, Founder, SnapshotSource, Stores } from "./restore/new-cluster.ts";
+export type { PeerCalls } from "./raft/peer-calls.ts";
+export type { PeersOptions } from "./members/place.ts";
+export { RaftNode } from "./raft/raft-node.ts";
+export { isInPlace } from "./members/readiness.ts";
+export type { ReplicatedState, StateSize } from "./state/replicated-state.ts";
 export { type NodeHost, type RaftSetup, startNode, type StartNodeOptions } from "./start-node.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";
-export type { StateRaft } from "./state-raft.ts";
-export { asStreaming, type StreamingStateMachine, withSnapshots } from "./streaming-machine.ts";
+export type { StateRaft } from "./state/state-raft.ts";
+export {
+  asStreaming,
+  type StreamingStateMachine,
+  withSnapshots,
+} from "./raft/snapshots/streaming-machine.ts";
 export type { AdapterModule, WorkerNodeOptions, WorkerOptions } from "./worker/options.ts";
 
 export type { ElectionCompleted } from "./monitor/elections.ts";

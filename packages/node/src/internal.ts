@@ -1,7 +1,7 @@
 // The parts that only Quorate's own packages use. They trust their arguments, and may change in any
 // release.
 
-export { CurrentWatches, type WatchPatience } from "./current-watches.ts";
-export { printProblem } from "./events.ts";
+export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
+export { printProblem } from "./raft/events.ts";
 export { optionNames } from "./option-names.ts";
-export { ReplicatedState } from "./replicated-state.ts";
+export { ReplicatedState } from "./state/replicated-state.ts";

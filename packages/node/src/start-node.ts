@@ -5,24 +5,29 @@ import { check } from "@quorate/contracts/adapter-kit";
 import type { Configuration, NodeId } from "@quorate/core";
 import type { Call, CommandFailure, State, StateLimits } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
-import { AddressBook, encodeAddress, type MemberAddress, peerAddressIn } from "./addresses.ts";
+import {
+  AddressBook,
+  encodeAddress,
+  type MemberAddress,
+  peerAddressIn,
+} from "./members/addresses.ts";
 import type { NodeEvent, NodeWarning, RaftNodeOptions } from "./api.ts";
 import { type TimeLimit, vmTimeLimit } from "./calls/time-limit.ts";
 import { warmUp } from "./calls/warm-up.ts";
-import { DEFAULT_CLOSE_TIMEOUT_MS } from "./closing.ts";
+import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
 import { startEphemeralNode } from "./ephemeral/ephemeral-node.ts";
 import { type EphemeralNodeOptions, isEphemeral } from "./ephemeral/options.ts";
-import { printCommandFailure, printProblem } from "./events.ts";
+import { printCommandFailure, printProblem } from "./raft/events.ts";
 import { secureRandom } from "./members/random-id.ts";
-import { logLimitsWithin, memoryOfProcess } from "./memory.ts";
+import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions, transportShape } from "./options.ts";
-import { checkPlace, listenAddress, noTransport, type PeersOptions } from "./place.ts";
-import { RaftNode } from "./raft-node.ts";
-import { ReplicatedState } from "./replicated-state.ts";
+import { checkPlace, listenAddress, noTransport, type PeersOptions } from "./members/place.ts";
+import { RaftNode } from "./raft/raft-node.ts";
+import { ReplicatedState } from "./state/replicated-state.ts";
 import { StateNode } from "./state-node.ts";
-import type { StateRaft } from "./state-raft.ts";
-import { withSnapshots } from "./streaming-machine.ts";
+import type { StateRaft } from "./state/state-raft.ts";
+import { withSnapshots } from "./raft/snapshots/streaming-machine.ts";
 import {
   checkWorkerOptions,
   DEFAULT_HANG_MS,

@@ -34,26 +34,26 @@ import {
   encodeBody,
   TABLES,
 } from "@quorate/state/internal";
-import type { AddressBook } from "./addresses.ts";
+import type { AddressBook } from "./members/addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
-import { type CloseHook, type CloseOptions, Closing } from "./closing.ts";
-import { LeaderChanges } from "./leader-changes.ts";
+import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
+import { LeaderChanges } from "./raft/leader-changes.ts";
 import { migrate } from "./migrations/migrate.ts";
 import { stepAsideIfOutdated } from "./migrations/outdated-member.ts";
 import { ownSteps } from "./migrations/releases.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
-import type { SnapshotSource } from "./new-cluster.ts";
+import type { SnapshotSource } from "./restore/new-cluster.ts";
 import { checkCommand, optionsOf } from "./options.ts";
-import { callTypes } from "./peer-calls.ts";
-import { untilInPlace } from "./readiness.ts";
-import type { ReplicatedState } from "./replicated-state.ts";
-import { chunksOf } from "./snapshot-bytes.ts";
-import { ChecksumReader } from "./snapshot-checksum.ts";
-import type { StateRaft } from "./state-raft.ts";
-import { DEFAULT_TIMEOUT_MS, repeat } from "./waiting.ts";
-import { queryWatcher } from "./watch.ts";
+import { callTypes } from "./raft/peer-calls.ts";
+import { untilInPlace } from "./members/readiness.ts";
+import type { ReplicatedState } from "./state/replicated-state.ts";
+import { chunksOf } from "./raft/snapshots/bytes.ts";
+import { ChecksumReader } from "./raft/snapshots/checksum.ts";
+import type { StateRaft } from "./state/state-raft.ts";
+import { DEFAULT_TIMEOUT_MS, repeat } from "./raft/waiting.ts";
+import { queryWatcher } from "./state/watch.ts";
 
 /** The parts of a node for replicated state, whatever its definitions are. */
 export type Member = Pick<

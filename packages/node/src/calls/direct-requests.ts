@@ -7,7 +7,7 @@ import { decodeOutcome, type Request, resultOf } from "@quorate/state/internal";
 import type { CallOptions, Proposed } from "../api.ts";
 import { busy, outcomeUnknown } from "../errors.ts";
 import type { Operation } from "../monitor/measurements.ts";
-import { Waiting } from "../waiting.ts";
+import { Waiting } from "../raft/waiting.ts";
 import { Alarms, type Sleeper } from "./alarms.ts";
 import type { CallLayer } from "./call-layer.ts";
 import { callsIn, type EncodedResult, type Submission } from "./submission.ts";

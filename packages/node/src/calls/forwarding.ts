@@ -9,7 +9,7 @@ import type { NodeId } from "@quorate/core";
 import { decodeResult, encodeFailure } from "@quorate/state";
 import { DataReader, DataWriter, decodeRequest, encodeRequest } from "@quorate/state/internal";
 import { failureOf, outcomeUnknown } from "../errors.ts";
-import { callTypes, type PeerCalls } from "../peer-calls.ts";
+import { callTypes, type PeerCalls } from "../raft/peer-calls.ts";
 import type { CallLayer } from "./call-layer.ts";
 import type { EncodedResult, Submission } from "./submission.ts";
 

@@ -14,7 +14,7 @@ import {
 import type { CallOptions } from "../api.ts";
 import { aborted, busy, failureOf, outcomeUnknown } from "../errors.ts";
 import type { Operation } from "../monitor/measurements.ts";
-import { DEFAULT_TIMEOUT_MS, pauseMsAfter } from "../waiting.ts";
+import { DEFAULT_TIMEOUT_MS, pauseMsAfter } from "../raft/waiting.ts";
 import { Alarms } from "./alarms.ts";
 import { OVERHEAD_BYTES } from "./answer-changes.ts";
 import type { CallLayer } from "./call-layer.ts";

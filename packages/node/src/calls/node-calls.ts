@@ -9,7 +9,7 @@ import type { CallOptions, Proposed } from "../api.ts";
 import { aborted, failureOf, notLeader, stopped } from "../errors.ts";
 import type { Operation } from "../monitor/measurements.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
-import type { StateRaft } from "../state-raft.ts";
+import type { StateRaft } from "../state/state-raft.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
 import { DirectRequests } from "./direct-requests.ts";
 import { answerForwarded, Forwarder, type MessageLimits, messageLimits } from "./forwarding.ts";

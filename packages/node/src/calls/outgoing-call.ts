@@ -5,7 +5,7 @@ import { type Outcome, QuorateError } from "@quorate/contracts";
 import type { CallResult } from "@quorate/state";
 import type { CallerSession, CallRequest, NumberedCall, Request } from "@quorate/state/internal";
 import { aborted, outcomeUnknown } from "../errors.ts";
-import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../waiting.ts";
+import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../raft/waiting.ts";
 import type { Sleeper } from "./alarms.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
 import type { EncodedResult } from "./submission.ts";

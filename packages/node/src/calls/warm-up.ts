@@ -8,7 +8,7 @@ import { QuorateError, systemClock } from "@quorate/contracts";
 import { answerOf, defineState, table } from "@quorate/state";
 import { CallerSession, encodeBody, resolveLimits, TABLES } from "@quorate/state/internal";
 import { Operation } from "../monitor/measurements.ts";
-import { ReplicatedState } from "../replicated-state.ts";
+import { ReplicatedState } from "../state/replicated-state.ts";
 import { DirectRequests } from "./direct-requests.ts";
 import type { Log } from "./log.ts";
 import type { TimeLimit } from "./time-limit.ts";

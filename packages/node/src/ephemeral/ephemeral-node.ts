@@ -4,7 +4,7 @@
 import { QuorateError, systemClock } from "@quorate/contracts";
 import type { Call, State, Watcher } from "@quorate/state";
 import type { CallOptions, NodeEvent, NodeStatus } from "../api.ts";
-import { Broadcast } from "../events.ts";
+import { Broadcast } from "../raft/events.ts";
 import type { StateNode } from "../state-node.ts";
 import { forwardEachTo, forwardTo } from "./forward.ts";
 import { Lives, type StartMember } from "./lives.ts";

@@ -3,7 +3,7 @@
 
 import { shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { decodeJson } from "../json.ts";
+import { decodeJson } from "../raft/json.ts";
 import { historyShape, stampOf, type StoreHistory, type StoreVersion } from "./store-history.ts";
 
 /**

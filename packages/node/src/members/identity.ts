@@ -5,7 +5,7 @@ import type { Random } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
 import { incarnationOf } from "@quorate/core/configuration";
 import type { MemberWarning } from "../api.ts";
-import type { Loop } from "../loop.ts";
+import type { Loop } from "../raft/loop.ts";
 import type { Contact, Contacts } from "./contacts.ts";
 import { permissionAt } from "./form-until.ts";
 import {

@@ -18,9 +18,9 @@
 
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
-import { peerAddressIn } from "../addresses.ts";
+import { peerAddressIn } from "./addresses.ts";
 import type { MemberWarning } from "../api.ts";
-import type { Loop } from "../loop.ts";
+import type { Loop } from "../raft/loop.ts";
 import { admissionOf, type Receiver } from "./admission.ts";
 import { AutomaticChanges } from "./automatic-changes.ts";
 import { Contacts } from "./contacts.ts";

@@ -5,8 +5,8 @@ import { maxNotesBytes, type StoredState } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { LostWrites, OlderCopy } from "../errors.ts";
-import { encodeJson } from "../json.ts";
-import type { Loop } from "../loop.ts";
+import { encodeJson } from "../raft/json.ts";
+import type { Loop } from "../raft/loop.ts";
 import { isSameList } from "./hello.ts";
 import type { StoreHistory, StoreVersion } from "./store-history.ts";
 

@@ -6,7 +6,7 @@ import type { PeerDirectory, TransportEvent } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { addressOf, membersOf } from "@quorate/core/configuration";
 import type { PeerAddress } from "../api.ts";
-import type { Loop } from "../loop.ts";
+import type { Loop } from "../raft/loop.ts";
 import { Question } from "./question.ts";
 import { Route } from "./route.ts";
 

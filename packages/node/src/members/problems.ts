@@ -3,7 +3,7 @@
 import type { NodeId } from "@quorate/core";
 import { votersOf } from "@quorate/core/configuration";
 import type { MemberWarning } from "../api.ts";
-import type { Loop } from "../loop.ts";
+import type { Loop } from "../raft/loop.ts";
 import type { AutomaticChanges } from "./automatic-changes.ts";
 import type { Contacts } from "./contacts.ts";
 import type { Duplicates } from "./duplicates.ts";

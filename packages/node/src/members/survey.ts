@@ -4,7 +4,7 @@
 import { type Clock, codeOf, type Discovery, type FoundServer } from "@quorate/contracts";
 import { messageOf } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { splitAddress } from "../addresses.ts";
+import { splitAddress } from "./addresses.ts";
 import type { PeerBook } from "./peer-book.ts";
 import { RETRY_MS } from "./question.ts";
 

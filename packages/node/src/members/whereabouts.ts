@@ -2,10 +2,10 @@
 
 import type { NodeId } from "@quorate/core";
 import { addressOf } from "@quorate/core/configuration";
-import { encodeOwnAddress } from "../addresses.ts";
+import { encodeOwnAddress } from "./addresses.ts";
 import type { RaftNodeOptions } from "../api.ts";
-import type { Loop } from "../loop.ts";
-import type { PeersOptions } from "../place.ts";
+import type { Loop } from "../raft/loop.ts";
+import type { PeersOptions } from "./place.ts";
 import type { Instances } from "./founders.ts";
 import type { PeerBook } from "./peer-book.ts";
 import { Survey } from "./survey.ts";

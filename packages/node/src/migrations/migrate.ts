@@ -6,9 +6,9 @@ import type { NodeId } from "@quorate/core";
 import { type Call, emptyQuery } from "@quorate/state";
 import { migratePath, type MigrationStatus } from "@quorate/state/internal";
 import type { CallOptions } from "../api.ts";
-import type { LeaderChanges } from "../leader-changes.ts";
+import type { LeaderChanges } from "../raft/leader-changes.ts";
 import type { Member } from "../state-node.ts";
-import { DEFAULT_TIMEOUT_MS } from "../waiting.ts";
+import { DEFAULT_TIMEOUT_MS } from "../raft/waiting.ts";
 import { stepsOf } from "./releases.ts";
 
 type Step = MigrationStatus["steps"][number];

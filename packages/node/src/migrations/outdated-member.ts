@@ -2,7 +2,7 @@
 // but as the leader it would refuse the writes of the whole cluster. So it gives leadership away.
 
 import type { NodeId } from "@quorate/core";
-import type { LeaderChanges } from "../leader-changes.ts";
+import type { LeaderChanges } from "../raft/leader-changes.ts";
 import type { Member } from "../state-node.ts";
 import { stepsOf } from "./releases.ts";
 

@@ -2,8 +2,8 @@
 
 import { shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { decodeJson, encodeJson } from "../json.ts";
-import { callTypes } from "../peer-calls.ts";
+import { decodeJson, encodeJson } from "../raft/json.ts";
+import { callTypes } from "../raft/peer-calls.ts";
 import type { Member } from "../state-node.ts";
 
 const TIMEOUT_MS = 1000;

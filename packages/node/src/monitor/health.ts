@@ -3,7 +3,7 @@
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { NodeStatus } from "../api.ts";
-import type { ReplicatedState } from "../replicated-state.ts";
+import type { ReplicatedState } from "../state/replicated-state.ts";
 import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError, NodeMonitor } from "./monitor.ts";
 import { slownessProblems } from "./slowness.ts";

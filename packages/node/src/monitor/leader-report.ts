@@ -1,8 +1,8 @@
 // Followers request two facts that only the leader has: the summary of its election, and why it refuses writes.
 
 import { shape } from "@quorate/contracts/adapter-kit";
-import { encodeJson } from "../json.ts";
-import { ask, callTypes } from "../peer-calls.ts";
+import { encodeJson } from "../raft/json.ts";
+import { ask, callTypes } from "../raft/peer-calls.ts";
 import type { Member } from "../state-node.ts";
 import { type ElectionCompleted, electionReasons } from "./elections.ts";
 import { healthOf } from "./health.ts";

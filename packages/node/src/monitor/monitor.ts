@@ -4,7 +4,7 @@ import { type Clock, type LoadedCertificate, type Message, systemClock } from "@
 import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
 import type { NodeId, Ready, TimingOptions } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
-import type { Input } from "../loop.ts";
+import type { Input } from "../raft/loop.ts";
 import { type ElectionCompleted, Elections } from "./elections.ts";
 import { EventHistory } from "./event-history.ts";
 import type { Notice } from "./event-kinds.ts";

@@ -9,7 +9,7 @@ import {
 } from "@quorate/contracts";
 import { check, messageOf, shape } from "@quorate/contracts/adapter-kit";
 import { snapshotStoreShape, storageShape, transportShape } from "../options.ts";
-import { noTransport } from "../place.ts";
+import { noTransport } from "../members/place.ts";
 import { type AdapterModule, isAdapterModule, isPlainObject } from "./options.ts";
 import type { Adapters } from "./raft-host.ts";
 

@@ -4,7 +4,7 @@
 import type { Clock, QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "../api.ts";
 import { stopped } from "../errors.ts";
-import { StatusFeed, withoutLeader } from "../status.ts";
+import { StatusFeed, withoutLeader } from "../raft/status.ts";
 import type { Report } from "./protocol.ts";
 
 type MirrorParts = {

@@ -12,7 +12,7 @@ import type { MembershipChange, NodeId } from "@quorate/core";
 import type * as api from "../api.ts";
 import type { Leaving } from "../members/hello.ts";
 import type { NodeMonitor, Observation } from "../monitor/monitor.ts";
-import type { PeersOptions } from "../place.ts";
+import type { PeersOptions } from "../members/place.ts";
 import type { StoreMethods } from "./remote-store.ts";
 import type { EncodedError } from "./thrown.ts";
 

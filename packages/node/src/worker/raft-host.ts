@@ -9,10 +9,10 @@ import {
   type SnapshotStore,
   type Transport,
 } from "@quorate/contracts";
-import { peerAddressIn } from "../addresses.ts";
+import { peerAddressIn } from "../members/addresses.ts";
 import type { QueryOptions } from "../api.ts";
 import { failureOf } from "../errors.ts";
-import { RaftNode } from "../raft-node.ts";
+import { RaftNode } from "../raft/raft-node.ts";
 import { Channel, type Message, type Port, withOwnBuffer } from "./channel.ts";
 import type * as protocol from "./protocol.ts";
 import { storeMethods } from "./remote-store.ts";

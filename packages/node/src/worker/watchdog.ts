@@ -3,8 +3,8 @@
 
 import type { Clock, Transport } from "@quorate/contracts";
 import type { NodeWarning } from "../api.ts";
-import type { RaftNode } from "../raft-node.ts";
-import { respondingVoters } from "../status.ts";
+import type { RaftNode } from "../raft/raft-node.ts";
+import { respondingVoters } from "../raft/status.ts";
 
 type WatchdogParts = {
   readonly raft: Pick<

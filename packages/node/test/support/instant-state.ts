@@ -4,7 +4,7 @@ import { QuorateError, systemClock } from "@quorate/contracts";
 import type { CallResult, State, StateLimits } from "@quorate/state";
 import { decodeOutcome, decodeRequest, resolveLimits, resultOf } from "@quorate/state/internal";
 import { encodeEntry } from "../../src/calls/entries.ts";
-import { ReplicatedState } from "../../src/replicated-state.ts";
+import { ReplicatedState } from "../../src/state/replicated-state.ts";
 
 /** The term of all entries. The first entry is the leader's barrier. */
 const TERM = 2;

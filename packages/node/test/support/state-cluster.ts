@@ -11,7 +11,7 @@ import {
   type StartNodeOptions,
   type StateNode,
 } from "../../src/index.ts";
-import { ReplicatedState } from "../../src/replicated-state.ts";
+import { ReplicatedState } from "../../src/state/replicated-state.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
 export const counters = defineState({

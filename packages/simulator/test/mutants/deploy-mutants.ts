@@ -79,7 +79,7 @@ const mistakes: readonly Mutant[] = [
   },
   {
     name: "is ready as a learner while a voter is missing",
-    edits: [inNode("readiness.ts", "if (status.isAwaitingVoters) return false;", "")],
+    edits: [inNode("members/readiness.ts", "if (status.isAwaitingVoters) return false;", "")],
     deploys: { steps: ["stopFirst", "restartAll"], voters: 3, ephemeral: false },
   },
 ];

@@ -39,7 +39,7 @@ export const leaseMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "vote-promise.ts",
+        file: "raft/vote-promise.ts",
         find: "if (earlierPromiseMs > promiseMs) {",
         replace: "if (false) {",
       },

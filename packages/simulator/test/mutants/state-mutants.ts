@@ -8,7 +8,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "snapshots.ts",
+        file: "raft/snapshots/snapshots.ts",
         find: "const configuration = raft.configurationAt(index);",
         replace: "const { configuration } = raft.options;",
       },
@@ -20,7 +20,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "reads.ts",
+        file: "raft/reads.ts",
         find: " || this.#replica.isBusy) return;",
         replace: ") return;",
       },
@@ -32,7 +32,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "replica.ts",
+        file: "raft/replica.ts",
         find: "if (entries.length === 0 || this.isBusy) return;",
         replace: "if (entries.length === 0) return;",
       },
@@ -74,7 +74,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "snapshots.ts",
+        file: "raft/snapshots/snapshots.ts",
         find: "const stored = await taken;",
         replace:
           "const { raft, replica, scheduleTurn } = this.#parts;\n      raft.compact(replica.last.index);\n      scheduleTurn();\n      const stored = await taken;",
@@ -86,7 +86,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "replica.ts",
+        file: "raft/replica.ts",
         find: "const results = commands.length === 0 ? [] : startBatch(this.machine, commands);",
         replace:
           "let results = []; try { if (commands.length > 0) results = startBatch(this.machine, commands); } catch {}",
@@ -99,7 +99,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "recovery.ts",
+        file: "raft/recovery.ts",
         find: "refuseGap(stored.log.base.index, 0);",
         replace: "",
       },

@@ -1,0 +1,129 @@
+// Brings a change of members or a transfer of leadership from any member to the leader. The request
+// is sent once: a repeated transfer would move the leadership again.
+
+import { QuorateError } from "@quorate/contracts";
+import { shape } from "@quorate/contracts/adapter-kit";
+import type { MembershipChange, NodeId, RaftStatus } from "@quorate/core";
+import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
+import { failureOf, notLeader, outcomeUnknown } from "../errors.ts";
+import { decodeJson, encodeJson } from "./json.ts";
+import { changesShape, configurationShape } from "../options.ts";
+import { callTypes, type PeerCalls } from "./peer-calls.ts";
+import { DEFAULT_TIMEOUT_MS } from "./waiting.ts";
+
+type Parts = {
+  readonly peers: Pick<PeerCalls, "call">;
+  readonly status: () => RaftStatus;
+  /** The operations of this node as the leader. */
+  readonly change: (
+    changes: readonly MembershipChange[],
+    options: ChangeOptions,
+  ) => Promise<Changed>;
+  readonly transfer: (to: NodeId | undefined, options: CallOptions) => Promise<Transferred>;
+};
+
+/** A change if it has `changes`, otherwise a transfer. */
+type Task = Omit<ChangeOptions, keyof CallOptions> & {
+  readonly changes?: readonly MembershipChange[];
+  readonly to?: NodeId | undefined;
+};
+type Request = Task & { readonly term: number; readonly timeoutMs: number };
+type Failure = Pick<
+  QuorateError,
+  "code" | "message" | "hint" | "retryable" | "outcome" | "details"
+>;
+type Response<Result> = { readonly result?: Result; readonly failure?: Failure };
+
+const { anyObject, count, duration, flag, object, oneOf, optional, text } = shape;
+const requestShape = object<Request>({
+  term: count,
+  timeoutMs: duration,
+  changes: optional(changesShape),
+  expectedIndex: optional(count),
+  force: optional(flag),
+  to: optional(text),
+});
+const failureShape = object<Failure>({
+  code: text,
+  message: text,
+  hint: text,
+  retryable: flag,
+  outcome: oneOf("none", "unknown"),
+  details: anyObject,
+});
+const changedShape = object<Changed>({
+  index: count,
+  term: count,
+  configuration: configurationShape,
+});
+const transferredShape = object<Transferred>({ leaderId: text, term: count });
+
+/** Both ends of the forwarding on one node. */
+export class ForwardedChanges {
+  readonly #parts: Parts;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  change(changes: readonly MembershipChange[], options: ChangeOptions): Promise<Changed> {
+    const { expectedIndex, force = false } = options;
+    const task = { changes, force, ...(expectedIndex !== undefined && { expectedIndex }) };
+    return this.#send(task, changedShape, options);
+  }
+
+  transfer(to: NodeId | undefined, options: CallOptions = {}): Promise<Transferred> {
+    return this.#send({ to }, transferredShape, options);
+  }
+
+  /** Runs the request of another member. Does not reject: errors are responses too. */
+  async answer(data: Uint8Array): Promise<Uint8Array> {
+    // The shape was checked.
+    const request = decodeJson(data.subarray(1), requestShape) as Request | undefined;
+    if (request === undefined) {
+      return new Uint8Array(0);
+    }
+    try {
+      return encodeJson({ result: await this.#run(request) });
+    } catch (error) {
+      const { code, message, hint, retryable, outcome, details } = failureOf(
+        error,
+        "QUORATE_CALL_FAILED",
+      );
+      return encodeJson({ failure: { code, message, hint, retryable, outcome, details } });
+    }
+  }
+
+  #run({ term, changes, to, ...options }: Request): Promise<Changed | Transferred> {
+    const status = this.#parts.status();
+    // A delayed request must not take effect when this node leads again.
+    if (status.term !== term) {
+      throw notLeader({ ...status, leaderId: undefined });
+    }
+    return changes === undefined
+      ? this.#parts.transfer(to, options)
+      : this.#parts.change(changes, options);
+  }
+
+  async #send<Result>(task: Task, expected: shape.Shape, options: CallOptions): Promise<Result> {
+    const status = this.#parts.status();
+    const { leaderId, term } = status;
+    if (leaderId === undefined) {
+      throw notLeader(status);
+    }
+    // JSON has no Infinity.
+    const timeoutMs = Math.min(options.timeoutMs ?? DEFAULT_TIMEOUT_MS, Number.MAX_SAFE_INTEGER);
+    const request = Uint8Array.of(callTypes.changes, ...encodeJson({ ...task, term, timeoutMs }));
+    const bytes = await this.#parts.peers.call(leaderId, request, options);
+    const responseShape = object({ result: optional(expected), failure: optional(failureShape) });
+    // The shape was checked.
+    const response = decodeJson(bytes, responseShape) as Response<Result> | undefined;
+    if (response?.failure !== undefined) {
+      throw new QuorateError(response.failure);
+    }
+    if (response?.result === undefined) {
+      throw outcomeUnknown(`${leaderId} has sent no readable response`);
+    }
+    return response.result;
+  }
+}

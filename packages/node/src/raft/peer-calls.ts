@@ -1,0 +1,126 @@
+// Calls between members: a follower sends to its leader what only the leader can do. They are messages like those of Raft,
+// so a call or its answer may be lost.
+
+import type { CallRequest, CallResponse, Clock, Random } from "@quorate/contracts";
+import { RecentMap, type shape } from "@quorate/contracts/adapter-kit";
+import type { NodeId } from "@quorate/core";
+import type { CallOptions } from "../api.ts";
+import { busy, outcomeUnknown, stopped } from "../errors.ts";
+import { decodeJson, encodeJson } from "./json.ts";
+import { Waiting } from "./waiting.ts";
+
+type PeerCallsParts = {
+  readonly nodeId: NodeId;
+  readonly send: (message: CallRequest | CallResponse) => void;
+  readonly clock: Clock;
+  readonly random: Random;
+  /** Answers the call of another member. Must not reject: errors are answers too. */
+  readonly onCall: (data: Uint8Array) => Promise<Uint8Array> | undefined;
+};
+
+type Question = {
+  readonly to: NodeId;
+  readonly type: number;
+  readonly about?: unknown;
+  readonly expected: shape.Shape;
+  readonly timeoutMs: number;
+};
+
+/** The first byte of each call. */
+export const callTypes = {
+  requests: 0x01,
+  leaderReport: 0x02,
+  migrationSteps: 0x03,
+  changes: 0x04,
+} as const;
+
+/** Calls that may wait for answers, and calls of other members that may be under way. */
+const MAX_CALLS = 10_000;
+/** So many recent calls of each member are recognised if they arrive twice. */
+const REMEMBERED_CALLS = 1024;
+
+/** The calls between one node and the other members of its cluster. */
+export class PeerCalls {
+  readonly #parts: PeerCallsParts;
+  readonly #waiting = new RecentMap<Waiting<Uint8Array>>();
+  /** For each member, the ids of its recent calls, each at its remainder. */
+  readonly #received = new Map<NodeId, Float64Array>();
+  #nextId: number;
+  #serving = 0;
+
+  constructor(parts: PeerCallsParts) {
+    this.#parts = parts;
+    // A restarted member must not take an answer to its predecessor for one of its own.
+    this.#nextId = Math.floor(parts.random() * 2 ** 40);
+  }
+
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "PeerCalls";
+  }
+
+  /** Sends a call to another member. Rejects with an unknown outcome if no answer arrives in time. */
+  call(to: NodeId, data: Uint8Array, options: CallOptions): Promise<Uint8Array> {
+    if (this.#waiting.size >= MAX_CALLS) return Promise.reject(busy("calls to other members"));
+    const { clock, nodeId, send } = this.#parts;
+    const requestId = this.#nextId++;
+    const caller = new Waiting<Uint8Array>(clock.now(), options, "unknown");
+    const cancel = clock.schedule(caller.deadlineMs, () => {
+      caller.reject(outcomeUnknown(`${to} did not answer a call within ${caller.timeoutMs} ms`));
+    });
+    this.#waiting.set(requestId, caller);
+    send({ type: "callRequest", from: nodeId, to, term: 0, requestId, data });
+    return caller.promise.finally(() => {
+      cancel();
+      this.#waiting.delete(requestId);
+    });
+  }
+
+  /** Called by the node. */
+  receive(message: CallRequest | CallResponse): void {
+    if (message.type === "callRequest") void this.#serve(message);
+    else this.#waiting.get(message.requestId)?.resolve(message.data);
+  }
+
+  /** Called by the node when it stops. */
+  rejectAll(): void {
+    const { nodeId } = this.#parts;
+    for (const caller of this.#waiting.values()) caller.reject(stopped(nodeId, "unknown"));
+  }
+
+  async #serve({ from, requestId, data: request }: CallRequest): Promise<void> {
+    const { nodeId, send, onCall } = this.#parts;
+    // Dropped like a message for which there is no room: the caller repeats it.
+    if (this.#serving >= MAX_CALLS) return;
+    if (this.#isDuplicate(from, requestId)) return;
+    this.#serving += 1;
+    const data = await onCall(request);
+    this.#serving -= 1;
+    if (data === undefined) return;
+    send({ type: "callResponse", from: nodeId, to: from, term: 0, requestId, data });
+  }
+
+  /** If one copy were refused and the other one ran, the caller could get the refusal alone. */
+  #isDuplicate(from: NodeId, requestId: number): boolean {
+    const ids = this.#received.get(from) ?? new Float64Array(REMEMBERED_CALLS).fill(Number.NaN);
+    this.#received.set(from, ids);
+    const place = requestId % REMEMBERED_CALLS;
+    const isKnown = ids[place] === requestId;
+    ids[place] = requestId;
+    return isKnown;
+  }
+}
+
+/**
+ * Sends a question: its type, and `about` as JSON. Resolves with the answer if it arrives in time
+ * and is JSON of the expected shape.
+ */
+export async function ask<Answer>(
+  peers: Pick<PeerCalls, "call">,
+  { to, type, about, expected, timeoutMs }: Question,
+): Promise<Answer | undefined> {
+  const question = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
+  const answer = await peers.call(to, question, { timeoutMs }).catch(() => undefined);
+  // The shape was checked.
+  return answer && (decodeJson(answer, expected) as Answer | undefined);
+}

@@ -1,0 +1,251 @@
+// Answers queries by their consistency level. A linearizable read waits until a majority has confirmed the leader, and then until
+// the state machine has applied the index that was committed at its arrival. Thesis 6.4.
+
+import { QuorateError } from "@quorate/contracts";
+import { LeaseClock, RecentMap } from "@quorate/contracts/adapter-kit";
+import type { Ready } from "@quorate/core";
+import type { Consistency, Queried, QueryOptions } from "../api.ts";
+import { busy, notLeader, tooOld } from "../errors.ts";
+import type { Loop } from "./loop.ts";
+import type { Replica } from "./replica.ts";
+import { Waiting } from "./waiting.ts";
+
+type PendingRead<Query, Answer> = {
+  readonly query: Query;
+  readonly consistency: Consistency;
+  /** The index that the caller requires to be applied; 0 by default. */
+  readonly minIndex: number;
+  readonly forward: boolean;
+  readonly caller: Waiting<Queried<Answer>>;
+};
+
+const rejections = {
+  leadershipLost: "lost its leadership before it could confirm the read",
+  leaderChanged: "follows another leader now than the one that it asked about the read",
+  unanswered: "asked its leader about the read and got no answer",
+};
+
+/** The reads of one node. */
+export class PendingReads<Query, Answer> {
+  readonly #loop: Loop;
+  readonly #replica: Replica<Query, Answer, unknown>;
+  readonly #leaseClock: LeaseClock;
+  readonly #unconfirmed = new RecentMap<PendingRead<Query, Answer>>();
+  /** These wait only for the state machine: until it has reached an index, and is not busy. */
+  #confirmed: { readonly index: number; readonly read: PendingRead<Query, Answer> }[] = [];
+
+  constructor(loop: Loop, replica: Replica<Query, Answer, unknown>) {
+    this.#loop = loop;
+    this.#replica = replica;
+    this.#leaseClock = new LeaseClock(loop.clock, loop.raft.options);
+  }
+
+  get size(): number {
+    return this.#unconfirmed.size + this.#confirmed.length;
+  }
+
+  /** Answers, or waits until it can. Throws or rejects with the error that the caller gets. */
+  run(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
+    if (options.consistency === "stale") return this.#stale(query, options);
+    if (options.consistency !== "lease") return this.#linearizable(query, options);
+    const underLease = this.#replica.isBusy
+      ? this.#leasedLater(query, options)
+      : this.#underLease(query, options);
+    return underLease ?? this.#linearizable(query, options);
+  }
+
+  /** Handles the reads that the core has confirmed or rejected, and answers those whose index is applied. */
+  perform({ confirmedReads, rejectedReads }: Ready): void {
+    for (const { readId, index } of confirmedReads) {
+      const read = this.#unconfirmed.get(readId);
+      this.#unconfirmed.delete(readId);
+      if (read !== undefined) this.#confirmed.push({ index: Math.max(index, read.minIndex), read });
+    }
+    for (const { readId, reason } of rejectedReads) {
+      const message = `${this.#loop.raft.options.id} ${rejections[reason]}`;
+      const hint = "retry with backoff: another server may be on its way to be elected";
+      this.#unconfirmed
+        .get(readId)
+        ?.caller.reject(new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }));
+      this.#unconfirmed.delete(readId);
+    }
+    this.answerWaiting();
+  }
+
+  /** Answers the reads whose index is applied, unless the state machine is busy. */
+  answerWaiting(): void {
+    if (this.#confirmed.length === 0 || this.#replica.isBusy) return;
+    const lastApplied = this.#replica.last.index;
+    const due = this.#confirmed.filter(({ index }) => index <= lastApplied);
+    this.#confirmed = this.#confirmed.filter(({ index }) => index > lastApplied);
+    for (const { read } of due) this.#answer(read);
+  }
+
+  /** Rejects reads whose time is over, and forgets aborted ones. */
+  expire(nowMs: number): void {
+    for (const [readId, { caller }] of this.#unconfirmed.entries()) {
+      if (nowMs >= caller.deadlineMs) caller.reject(this.#timeout(caller.timeoutMs));
+      if (caller.isSettled) this.#unconfirmed.delete(readId);
+    }
+    for (const { read } of this.#confirmed) {
+      const { caller, minIndex } = read;
+      if (nowMs >= caller.deadlineMs) caller.reject(this.#timeout(caller.timeoutMs, minIndex));
+    }
+    this.#confirmed = this.#confirmed.filter(({ read }) => !read.caller.isSettled);
+  }
+
+  rejectAll(error: () => Error): void {
+    for (const { caller } of this.#unconfirmed.values()) caller.reject(error());
+    for (const { read } of this.#confirmed) read.caller.reject(error());
+    this.#unconfirmed.clear();
+    this.#confirmed = [];
+  }
+
+  #linearizable(query: Query, options: QueryOptions): Promise<Queried<Answer>> {
+    this.#refuseBeyondLimit();
+    const readId = this.#requestConfirmation(options);
+    const read = this.#pending(query, "linearizable", options);
+    this.#unconfirmed.set(readId, read);
+    return read.caller.promise;
+  }
+
+  /** Asks the core to confirm the leader with a majority. Returns the id of that read. */
+  #requestConfirmation({ forward }: Pick<QueryOptions, "forward">): number {
+    const { raft } = this.#loop;
+    const result = raft.readIndex({ forward: forward === true });
+    if (result.accepted) return result.readId;
+    throw result.reason === "busy" ? busy("reads") : notLeader(raft.status());
+  }
+
+  /** Returns undefined if no lease covers the read from its beginning to its end: this machine may be stopped at any point. */
+  #underLease(query: Query, { minIndex = 0 }: QueryOptions): Queried<Answer> | undefined {
+    const { raft } = this.#loop;
+    const index = raft.leaseReadIndex(this.#leaseClock.now());
+    if (index === undefined || this.#replica.last.index < Math.max(index, minIndex))
+      return undefined;
+    const answer = this.#replica.answer(query, "lease");
+    return raft.leaseReadIndex(this.#leaseClock.now()) === undefined ? undefined : answer;
+  }
+
+  /** Answers after the running `apply`, if the lease lasts. Returns undefined without a lease. */
+  #leasedLater(query: Query, options: QueryOptions): Promise<Queried<Answer>> | undefined {
+    const index = this.#loop.raft.leaseReadIndex(this.#leaseClock.now());
+    if (index === undefined) return undefined;
+    return this.#waitFor(index, query, options);
+  }
+
+  #stale(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
+    const { minIndex = 0, maxAgeMs } = options;
+    const { last, isBusy } = this.#replica;
+    // The core knows only the age of its commit index, and a slow machine may be far behind that.
+    const index = maxAgeMs === undefined ? 0 : this.#loop.raft.status().commitIndex;
+    if (last.index >= minIndex) {
+      if (maxAgeMs !== undefined && this.#needsHeartbeat(maxAgeMs))
+        return this.#afterHeartbeat(query, options);
+      this.#refuseIfOlder(maxAgeMs);
+      if (!isBusy && last.index >= index) return this.#replica.answer(query, "stale");
+    }
+    return this.#waitFor(index, query, options).then((answered) => {
+      this.#refuseIfOlder(maxAgeMs);
+      return answered;
+    });
+  }
+
+  /** Answers when the state machine has applied `index` and the caller's `minIndex`. */
+  #waitFor(index: number, query: Query, options: QueryOptions): Promise<Queried<Answer>> {
+    this.#refuseBeyondLimit();
+    const read = this.#pending(query, options.consistency ?? "stale", options);
+    this.#confirmed.push({ index: Math.max(index, read.minIndex), read });
+    return read.caller.promise;
+  }
+
+  /** True if the state counts as too old only because the leader has slowed its heartbeats. */
+  #needsHeartbeat(maxAgeMs: number): boolean {
+    const { raft, clock } = this.#loop;
+    const { stateAgeMs = Number.POSITIVE_INFINITY, contactTimeoutMs } = raft.status(clock.now());
+    const isSlowed = contactTimeoutMs > raft.options.timing.electionTimeoutMs[1];
+    return isSlowed && stateAgeMs > maxAgeMs && stateAgeMs < contactTimeoutMs;
+  }
+
+  /** Answers a stale read after the leader has confirmed the state. Waits at most an election timeout for that. */
+  async #afterHeartbeat(query: Query, options: QueryOptions): Promise<Queried<Answer>> {
+    const [, maxTimeoutMs] = this.#loop.raft.options.timing.electionTimeoutMs;
+    const timeoutMs = Math.min(maxTimeoutMs, options.timeoutMs ?? maxTimeoutMs);
+    try {
+      return {
+        ...(await this.#linearizable(query, { ...options, forward: true, timeoutMs })),
+        consistency: "stale",
+      };
+    } catch (error) {
+      if (options.signal?.aborted !== true) this.#refuseIfOlder(options.maxAgeMs);
+      throw error;
+    }
+  }
+
+  #pending(
+    query: Query,
+    consistency: Consistency,
+    options: QueryOptions,
+  ): PendingRead<Query, Answer> {
+    const { minIndex = 0, forward = false } = options;
+    this.#loop.scheduleTurn();
+    return {
+      query,
+      consistency,
+      minIndex,
+      forward,
+      caller: new Waiting(this.#loop.clock.now(), options, "none"),
+    };
+  }
+
+  /** If the state machine throws on a query, only that query is rejected. */
+  #answer(read: PendingRead<Query, Answer>): void {
+    const { query, consistency, caller } = read;
+    if (caller.isSettled) return;
+    try {
+      const answer = this.#replica.answer(query, consistency);
+      if (consistency === "lease" && !this.#hasLease()) this.#confirmInstead(read);
+      else caller.resolve(answer);
+    } catch (error) {
+      caller.reject(error);
+    }
+  }
+
+  #hasLease(): boolean {
+    return this.#loop.raft.leaseReadIndex(this.#leaseClock.now()) !== undefined;
+  }
+
+  /** Makes a read linearizable whose lease has ended while it waited for the state machine. */
+  #confirmInstead(read: PendingRead<Query, Answer>): void {
+    const readId = this.#requestConfirmation(read);
+    this.#unconfirmed.set(readId, { ...read, consistency: "linearizable" });
+    this.#loop.scheduleTurn();
+  }
+
+  #refuseIfOlder(maxAgeMs: number | undefined): void {
+    if (maxAgeMs === undefined) return;
+    const { id, stateAgeMs = Number.POSITIVE_INFINITY } = this.#loop.raft.status(
+      this.#loop.clock.now(),
+    );
+    if (stateAgeMs > maxAgeMs) throw tooOld(id, { ageMs: stateAgeMs, maxAgeMs });
+  }
+
+  #timeout(timeoutMs: number, minIndex = 0): QuorateError {
+    const lastApplied = this.#replica.last.index;
+    if (minIndex <= lastApplied) {
+      const message = `the read was not confirmed and applied within ${timeoutMs} ms`;
+      return new QuorateError({ code: "QUORATE_READ_TIMEOUT", message });
+    }
+    const message = `${this.#loop.raft.options.id} has applied up to index ${lastApplied}; index ${minIndex} was not reached within ${timeoutMs} ms`;
+    return new QuorateError({
+      code: "QUORATE_INDEX_NOT_REACHED",
+      message,
+      details: { minIndex, lastApplied },
+    });
+  }
+
+  /** The core bounds the reads that wait for confirmation; this bounds those that wait for the state machine too. */
+  #refuseBeyondLimit(): void {
+    if (this.size >= this.#loop.raft.options.limits.maxPendingReads) throw busy("reads");
+  }
+}

@@ -1,0 +1,151 @@
+// The state machine of a node, and the last entry that it has applied. The machine does one thing
+// at a time: while it applies a batch or installs a snapshot asynchronously, other work waits here.
+
+import type { DurableStateMachine, StoredSnapshot } from "@quorate/contracts";
+import { startBatch } from "@quorate/contracts/adapter-kit";
+import type { Entry, EntryId } from "@quorate/core";
+import type { Consistency, Queried } from "../api.ts";
+import { failureOf } from "../errors.ts";
+
+/** The node, as its replica uses it. */
+type Host<Result> = {
+  /** Runs `work` as an input, unless the node has stopped. An exception stops the node. */
+  readonly resume: (work: () => void) => void;
+  /** Called for each applied entry, with the result if it is a command. */
+  onEntry(entry: Entry, result: Result | undefined): void;
+  readonly onBatch: (entries: readonly Entry[]) => void;
+  readonly onInstalled: (index: number) => void;
+  /** Called after asynchronous work, before the next begins. The machine can answer queries. */
+  readonly onIdle: () => void;
+};
+
+/** Work that waits for the machine. */
+type Task = { readonly run: () => void; readonly onStop?: (error: Error) => void };
+
+/** Applies committed entries, installs snapshots, and answers from the state. */
+export class Replica<Query, Answer, Result> {
+  readonly machine: DurableStateMachine<Query, Answer, Result>;
+  /** The last entry that is in the state. During an install, the core is ahead of it. */
+  last: EntryId;
+  /** True while `apply` or `install` is in progress. The machine must not be called then. */
+  isBusy = false;
+  readonly #host: Host<Result>;
+  /** The next batch. The core hands over no other until this one is applied. */
+  #committed: readonly Entry[] = [];
+  /** At most one install, and after it at most one `persist`. */
+  #tasks: Task[] = [];
+  #applying: Promise<void> | undefined;
+  #stopError: Error | undefined;
+
+  constructor(
+    machine: DurableStateMachine<Query, Answer, Result>,
+    last: EntryId,
+    host: Host<Result>,
+  ) {
+    this.machine = machine;
+    this.last = last;
+    this.#host = host;
+  }
+
+  /** Keeps committed entries for {@link apply}. */
+  enqueue(entries: readonly Entry[]): void {
+    if (entries.length > 0 && this.#stopError === undefined) this.#committed = entries;
+  }
+
+  /** Applies the waiting entries or begins to, unless the machine is busy. */
+  apply(): void {
+    const entries = this.#committed;
+    if (entries.length === 0 || this.isBusy) return;
+    this.#committed = [];
+    const commands = entries.filter(({ kind }) => kind === "command");
+    const results = commands.length === 0 ? [] : startBatch(this.machine, commands);
+    if (results instanceof Promise) {
+      this.#applying = this.#stayBusy(results, (settled) => this.#finishBatch(entries, settled));
+      return;
+    }
+    this.#finishBatch(entries, results);
+  }
+
+  /** Replaces the state with a snapshot that the core has adopted, after a batch in progress. */
+  install(snapshot: StoredSnapshot, onDone: () => void): void {
+    // The snapshot contains every entry that the core has handed over so far.
+    this.#committed = [];
+    const finish = (): void => {
+      this.last = { index: snapshot.index, term: snapshot.term };
+      this.#host.onInstalled(snapshot.index);
+      onDone();
+    };
+    // It goes before a waiting `persist`, whose position is no longer in the log.
+    this.#tasks.unshift({ run: () => void this.#stayBusy(this.#install(snapshot), finish) });
+    this.#runTasks();
+  }
+
+  /** Calls `work` as soon as the machine is not busy, if possible at once. */
+  whenIdle<Value>(work: () => Promise<Value>): Promise<Value> {
+    if (this.#stopError !== undefined) return Promise.reject(this.#stopError);
+    if (!this.isBusy && this.#tasks.length === 0) return work();
+    return new Promise((resolve, reject) => {
+      this.#tasks.push({ run: () => resolve(work()), onStop: reject });
+    });
+  }
+
+  /** An answer from the state of this moment. Throws what the state machine throws. */
+  answer(query: Query, consistency: Consistency): Queried<Answer> {
+    const { index, term } = this.last;
+    return { answer: this.machine.query(query), index, term, consistency };
+  }
+
+  /** Begins no more work, and rejects the work that waits. */
+  stop(error: Error): void {
+    this.#stopError = error;
+    this.#committed = [];
+    for (const task of this.#tasks.splice(0)) task.onStop?.(error);
+  }
+
+  /** Waits for a batch in progress, which may use the files of the store, and closes the store. */
+  async close(): Promise<void> {
+    if (this.isBusy) await this.#applying;
+    await this.machine.snapshots?.close();
+  }
+
+  #finishBatch(entries: readonly Entry[], results: readonly Result[]): void {
+    let position = 0;
+    for (const entry of entries) {
+      this.#host.onEntry(entry, entry.kind === "command" ? results[position++] : undefined);
+    }
+    this.last = entries.at(-1) ?? this.last;
+    this.#host.onBatch(entries);
+  }
+
+  async #install(snapshot: StoredSnapshot): Promise<void> {
+    try {
+      await this.machine.install(snapshot);
+    } catch (error) {
+      throw failureOf(error, "QUORATE_SNAPSHOT_FAILED");
+    }
+  }
+
+  /** Keeps other work from the machine until `work` has ended. If it fails, the node stops. */
+  #stayBusy<Value>(work: Promise<Value>, finish: (value: Value) => void): Promise<void> {
+    const { resume, onIdle } = this.#host;
+    this.isBusy = true;
+    const onDone = (value: Value): void => {
+      this.isBusy = false;
+      finish(value);
+      // Reads go first. Otherwise they would never find the machine idle under constant load.
+      onIdle();
+      this.#runTasks();
+    };
+    return work.then(
+      (value) => resume(() => onDone(value)),
+      (error: unknown) =>
+        resume(() => {
+          throw error;
+        }),
+    );
+  }
+
+  #runTasks(): void {
+    while (!this.isBusy && this.#tasks.length > 0) this.#tasks.shift()?.run();
+  }
+}

@@ -1,0 +1,97 @@
+// Computes the checksum of a snapshot while its chunks are read, so that a store need not know the
+// checksum before a transfer.
+
+import {
+  type ChecksummedSnapshot,
+  type Clock,
+  QuorateError,
+  type SnapshotReader,
+} from "@quorate/contracts";
+import { crc32 as portableCrc32 } from "@quorate/contracts/adapter-kit";
+import type { ByteRange } from "./window.ts";
+
+type Platform = { getBuiltinModule?(name: "node:zlib"): { crc32: typeof portableCrc32 } };
+// This package also runs in browsers, so it is compiled without the types of Node.
+const platform = (globalThis as { process?: Platform }).process;
+/** Node's own checksum is many times faster than the portable one. */
+const crc32 = platform?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
+
+/** Bytes that are read at once only for the checksum. */
+const SKIP_BYTES = 256 * 1024;
+
+/** Only the last chunk has a checksum: the CRC-32 of the whole snapshot. */
+export type ChunkContent = { readonly data: Uint8Array; readonly checksum?: number };
+
+/** Reads the chunks of one snapshot, one at a time and in any order. */
+export class ChecksumReader {
+  readonly #reader: SnapshotReader;
+  readonly #clock: Clock;
+  /** The checksum of the first `#checkedBytes` bytes. */
+  #checksum = 0;
+  #checkedBytes = 0;
+
+  constructor(reader: SnapshotReader, clock: Clock) {
+    this.#reader = reader;
+    this.#clock = clock;
+  }
+
+  /**
+   * Reads a chunk. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if bytes are missing, or if the store
+   * has another checksum. The peer would accept such damage, because it matches the sent checksum.
+   */
+  async read(range: ByteRange): Promise<ChunkContent> {
+    // If a read returned wrong bytes once, the repeated transfer must not keep their checksum.
+    if (range.offsetBytes === 0) {
+      this.#checksum = 0;
+      this.#checkedBytes = 0;
+    }
+    await this.#skipTo(range.offsetBytes);
+    const data = await this.#readAndCheck(range);
+    const { sizeBytes, checksum: stored } = this.#reader.snapshot;
+    if (range.endBytes < sizeBytes) return { data };
+    const checksum = this.#checksum;
+    if (stored !== undefined && stored !== checksum) {
+      throw this.#corrupt(`its checksum is ${checksum} instead of ${stored}`);
+    }
+    return { data, checksum };
+  }
+
+  /** Returns the snapshot with its checksum. Reads everything if the store does not know it. */
+  async describe(): Promise<ChecksummedSnapshot> {
+    const { snapshot } = this.#reader;
+    if (snapshot.checksum === undefined) await this.#skipTo(snapshot.sizeBytes);
+    return { ...snapshot, checksum: snapshot.checksum ?? this.#checksum };
+  }
+
+  /** A resumed transfer does not send the bytes that the peer has, but the checksum covers them. */
+  async #skipTo(targetBytes: number): Promise<void> {
+    while (this.#checkedBytes < targetBytes) {
+      const offsetBytes = this.#checkedBytes;
+      const endBytes = Math.min(offsetBytes + SKIP_BYTES, targetBytes);
+      await this.#readAndCheck({ offsetBytes, endBytes });
+      // Reads from memory never yield to the event loop, and would delay heartbeats.
+      await new Promise<void>((resolve) => this.#clock.defer(resolve));
+    }
+  }
+
+  async #readAndCheck({ offsetBytes, endBytes }: ByteRange): Promise<Uint8Array> {
+    const data = await this.#reader.read(offsetBytes, endBytes - offsetBytes);
+    if (offsetBytes + data.byteLength !== endBytes) {
+      throw this.#corrupt(`it ends after ${offsetBytes + data.byteLength} bytes`);
+    }
+    if (endBytes > this.#checkedBytes) {
+      this.#checksum = crc32(data.subarray(this.#checkedBytes - offsetBytes), this.#checksum);
+      this.#checkedBytes = endBytes;
+    }
+    return data;
+  }
+
+  #corrupt(problem: string): QuorateError {
+    const { index, sizeBytes } = this.#reader.snapshot;
+    return new QuorateError({
+      code: "QUORATE_SNAPSHOT_CORRUPT",
+      message: `the snapshot at index ${index}, of ${sizeBytes} bytes, is damaged: ${problem}`,
+      hint: "check the disk, and start this member with an empty directory: it copies the state",
+    });
+  }
+}

@@ -1,0 +1,124 @@
+// Calls that wait for an answer until a deadline or an abort, and their repetition after temporary failures.
+
+import { type Clock, isQuorateError, type Outcome } from "@quorate/contracts";
+import type { CallOptions } from "../api.ts";
+import { aborted, outcomeUnknown } from "../errors.ts";
+import type { LeaderChanges } from "./leader-changes.ts";
+import type { Operation } from "../monitor/measurements.ts";
+
+/** Default timeout of calls. */
+export const DEFAULT_TIMEOUT_MS = 5_000;
+
+/** One waiting call. */
+export class Waiting<T> {
+  readonly promise: Promise<T>;
+  readonly timeoutMs: number;
+  /** Milliseconds of the node's clock. */
+  deadlineMs: number;
+  isSettled = false;
+  /** Records how the call ends. */
+  operation: Operation | undefined;
+  /** How many calls it counts as there. */
+  calls = 1;
+  readonly #startMs: number;
+  readonly #resolve: (value: T) => void;
+  readonly #reject: (error: unknown) => void;
+  readonly #signal: AbortSignal | undefined;
+  readonly #onAbort: (() => void) | undefined;
+
+  constructor(nowMs: number, options: CallOptions | undefined, outcomeIfAborted: Outcome) {
+    const { promise, resolve, reject } = Promise.withResolvers<T>();
+    this.promise = promise;
+    this.#startMs = nowMs;
+    this.#resolve = resolve;
+    this.#reject = reject;
+    this.timeoutMs = options?.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+    this.deadlineMs = nowMs + this.timeoutMs;
+    const signal = options?.signal;
+    if (signal === undefined) return;
+    this.#signal = signal;
+    this.#onAbort = () => this.reject(aborted(signal.reason, outcomeIfAborted));
+    signal.addEventListener("abort", this.#onAbort, { once: true });
+  }
+
+  resolve(value: T): void {
+    if (!this.#settle()) return;
+    this.operation?.succeeded(this.#startMs, this.calls);
+    this.#resolve(value);
+  }
+
+  reject(error: unknown): void {
+    if (!this.#settle()) return;
+    this.operation?.failed(error, this.calls);
+    this.#reject(error);
+  }
+
+  #settle(): boolean {
+    if (this.isSettled) return false;
+    this.isSettled = true;
+    if (this.#onAbort !== undefined) this.#signal?.removeEventListener("abort", this.#onAbort);
+    return true;
+  }
+}
+
+/** How long the first attempt may take. The time doubles after each attempt that has used it up. */
+export const FIRST_ATTEMPT_MS = 500;
+/** A lost message delays a call by the time of one attempt, so that time needs a limit. */
+export const MAX_ATTEMPT_MS = 8_000;
+const FIRST_PAUSE_MS = 10;
+const MAX_PAUSE_MS = 200;
+
+/** Returns the pause before the next attempt, after this many earlier pauses. */
+export function pauseMsAfter(pauses: number): number {
+  return Math.min(FIRST_PAUSE_MS * 2 ** pauses, MAX_PAUSE_MS);
+}
+
+/** Where and how long to repeat. `isOpen` returns false when further attempts are useless. */
+type RepeatOptions = CallOptions & {
+  readonly clock: Clock;
+  readonly isOpen: () => boolean;
+  readonly leaderChanges: LeaderChanges;
+};
+
+/**
+ * Repeats an attempt until it succeeds, fails with an error that is not retryable, or the time is over. Rejects with the last
+ * error; if an earlier attempt may have taken effect, its outcome is unknown.
+ */
+export async function repeat<T>(
+  { clock, isOpen, leaderChanges, timeoutMs = DEFAULT_TIMEOUT_MS, signal }: RepeatOptions,
+  attempt: (options: CallOptions) => Promise<T>,
+): Promise<T> {
+  const deadlineMs = clock.now() + timeoutMs;
+  let mayHaveEffect = false;
+  let attemptMs = FIRST_ATTEMPT_MS;
+  for (let tries = 0; ; tries += 1) {
+    if (isAborted(signal)) {
+      throw aborted(signal?.reason, mayHaveEffect ? "unknown" : "none");
+    }
+    const startMs = clock.now();
+    // The deadline may have passed while the process was stalled.
+    const leftMs = Math.min(Math.max(0, deadlineMs - startMs), attemptMs);
+    const leadersBefore = leaderChanges.count;
+    try {
+      return await attempt({ timeoutMs: leftMs, ...(signal !== undefined && { signal }) });
+    } catch (error) {
+      if (!isQuorateError(error)) throw error;
+      mayHaveEffect ||= error.outcome === "unknown";
+      if (clock.now() >= startMs + attemptMs) {
+        attemptMs = Math.min(2 * attemptMs, MAX_ATTEMPT_MS);
+      }
+      // The first refusal may name the leader, which can be asked at once.
+      const hasNewLeader = tries === 0 || leaderChanges.count !== leadersBefore;
+      const pauseMs = hasNewLeader ? 0 : pauseMsAfter(tries);
+      const isLast =
+        !error.retryable || !isOpen() || isAborted(signal) || clock.now() + pauseMs >= deadlineMs;
+      if (isLast)
+        throw mayHaveEffect && error.outcome === "none" ? outcomeUnknown(error.message) : error;
+      await leaderChanges.pause(clock, pauseMs, signal);
+    }
+  }
+}
+
+function isAborted(signal: AbortSignal | undefined): boolean {
+  return signal?.aborted === true;
+}

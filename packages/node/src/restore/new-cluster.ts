@@ -1,0 +1,292 @@
+// Creates a new cluster from the data of one server of a lost cluster, or from a saved snapshot. This cannot be safe: entries
+// that a majority had committed and this server never received are lost. So a node never does it, only a tool that an
+// operator starts explicitly. It writes a new store with another cluster id and does not change the old one.
+// `copyStores` is safe: it keeps the member, its votes and its cluster, and changes only the adapters.
+//
+// Both write the identity last. No node starts from data without an identity, so a store that was
+// written in part is refused. With the identity first, it could start without its entries or vote.
+
+import { QuorateError, type Random } from "@quorate/contracts";
+import type {
+  LogStorage,
+  SnapshotStore,
+  StoredSnapshot,
+  StoredState,
+  StoreIdentity,
+} from "@quorate/contracts";
+import { alreadyInitialised, checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
+import type { Configuration, Entry, EntryId, NodeId } from "@quorate/core";
+import { encodeEntry } from "../calls/entries.ts";
+import type { Notes } from "../members/notes.ts";
+import { randomId, secureRandom } from "../members/random-id.ts";
+import { withNewRun } from "../members/store-history.ts";
+import { configurationShape, storesShape } from "../options.ts";
+import { clusterIdOf, isBlank, logBehind, refuseGap, termAt } from "../raft/recovery.ts";
+import { chunksOf } from "../raft/snapshots/bytes.ts";
+
+/** Log and snapshots of one server. The caller opens and closes both. */
+export type Stores = { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
+
+/** A snapshot and its bytes, from a store or a file. */
+export type SnapshotSource<Snapshot extends StoredSnapshot = StoredSnapshot> = {
+  readonly snapshot: Snapshot;
+  readonly chunks: () => AsyncIterable<Uint8Array>;
+};
+
+/** The initial contents of a new cluster. */
+export type Beginning = {
+  /** The id of the cluster that the data comes from. */
+  readonly clusterId: string;
+  /** Whose it was; undefined for a snapshot alone. */
+  readonly identity: StoreIdentity | undefined;
+  /** Latest term of it. */
+  readonly term: number;
+  /** Just before the first entry. */
+  readonly base: EntryId;
+  readonly last: EntryId;
+  /** The members that it names last. */
+  readonly configuration: Configuration;
+  readonly entries: () => AsyncIterable<readonly Entry[]>;
+  readonly source: SnapshotSource | undefined;
+};
+
+/** Who the only member of a new cluster is. */
+export type Founder = {
+  /** May be the name of the old cluster. The new cluster has a new id in any case. */
+  readonly clusterName: string;
+  readonly nodeId: NodeId;
+  /** Where it is reached, as the log keeps it. */
+  readonly address?: string;
+  /** The first commands of the new cluster. Default: the entry that runs `onRestore` of a state. Pass `[]` for another state machine. */
+  readonly commands?: readonly Uint8Array[];
+  /** The source of the new cluster id. Default: `crypto`. */
+  readonly random?: Random;
+};
+
+const BATCH_BYTES = 1024 * 1024;
+
+/** Returns the first entry of a restored state. `restoredAt` counts ms since 1970. */
+export function encodeRestore(restoredAt: number): Uint8Array {
+  checkArgument(shape.number, "restoredAt", restoredAt);
+  return encodeEntry({ type: "restore", restoredAt: Math.max(0, Math.floor(restoredAt)) });
+}
+
+/**
+ * Reads what a server that does not run has. `stores` are freshly made and not loaded. Opening them may repair what a crash
+ * left: give a copy if the original must stay as it is. Rejects with `QUORATE_LOG_CORRUPT` if the
+ * store is damaged, with `QUORATE_ARGUMENT_INVALID` if it is empty, and with
+ * `QUORATE_CLUSTER_MISMATCH` if its snapshot is of another cluster than its log.
+ */
+export async function readBeginning(stores: Stores): Promise<Beginning> {
+  checkArgument(storesShape, "stores", stores);
+  const { storage, snapshots } = stores;
+  const stored = await storage.load();
+  const snapshot = await snapshots.load();
+  const { identity, hardState, configurations } = stored;
+  if (identity === undefined) throw unusedStore();
+  const clusterId = clusterIdOf(stored, snapshot);
+  refuseGap(stored.log.base.index, snapshot?.index ?? 0);
+  const log = snapshot === undefined ? stored.log : logBehind(snapshot, stored.log);
+  const { base, lastIndex } = log;
+  const latest = log === stored.log ? configurations.at(-1) : undefined;
+  const configuration =
+    latest === undefined ? snapshot?.configuration : decodeConfiguration(latest);
+  // The first entry of every cluster is a configuration.
+  if (clusterId === undefined || configuration === undefined) throw emptyStore(identity);
+  return {
+    clusterId,
+    identity,
+    term: hardState.term,
+    base,
+    last: { index: lastIndex, term: termAt(log, lastIndex) ?? base.term },
+    configuration,
+    entries: () => entriesOf(storage, base.index + 1, lastIndex),
+    source: snapshot && sourceOf(snapshot, snapshots),
+  };
+}
+
+/** A new cluster from a snapshot alone. */
+export function beginFromSnapshot(source: SnapshotSource): Beginning {
+  const snapshotShape = shape.object({ clusterId: shape.text, configuration: configurationShape });
+  checkArgument(
+    shape.object({ snapshot: snapshotShape, chunks: shape.callback }),
+    "source",
+    source,
+  );
+  const { clusterId, index, term, configuration } = source.snapshot;
+  const base = { index, term };
+  return {
+    clusterId,
+    identity: undefined,
+    term,
+    base,
+    last: base,
+    configuration,
+    entries: noEntries,
+    source,
+  };
+}
+
+/**
+ * Writes the fresh stores of the only member of a new cluster: everything of the beginning, and behind it a configuration of
+ * that member alone and `commands`. Entries that were never committed count as committed from then on. Resolves when it is
+ * durable, with the new cluster id and the place of the new configuration. Rejects with
+ * `QUORATE_ALREADY_INITIALISED` if the stores are not fresh. After a failure, delete the stores.
+ */
+export async function writeNewCluster(
+  beginning: Beginning,
+  founder: Founder,
+  stores: Stores,
+): Promise<EntryId & { readonly clusterId: string }> {
+  checkArgument(shape.object({ entries: shape.callback }), "beginning", beginning);
+  checkArgument(founderShape(), "founder", founder);
+  checkArgument(storesShape, "stores", stores);
+  const { storage } = stores;
+  const {
+    clusterName,
+    nodeId,
+    address,
+    commands = [encodeRestore(Date.now())],
+    random = secureRandom,
+  } = founder;
+  const incarnation = randomId(random);
+  const record = { id: nodeId, incarnation, ...(address !== undefined && { address }) };
+  const configuration: Configuration = { voters: [nodeId], learners: [], records: [record] };
+  const history = withNewRun(undefined, random);
+  const clusterId = randomId(random);
+  const notes: Notes = { clusterId, incarnation, history, peers: [] };
+  await loadFresh(stores);
+  if (beginning.source !== undefined) {
+    await writeSnapshot(stores.snapshots, beginning.source, clusterId);
+  }
+  if (beginning.base.index > 0) await storage.compact(beginning.base);
+  // Use a new term, in which no leader was elected, so that no entry of the old cluster can be mistaken for this one.
+  const term = Math.max(beginning.term, beginning.last.term) + 1;
+  const hardState = { term, votedFor: undefined };
+  for await (const entries of beginning.entries()) await storage.write({ hardState, entries });
+  const index = beginning.last.index + 1;
+  const founding: Entry = {
+    index,
+    term,
+    kind: "configuration",
+    data: encodeConfiguration(configuration),
+  };
+  const first = commands.map(
+    (data, at): Entry => ({ index: index + 1 + at, term, kind: "command", data }),
+  );
+  await storage.write({ hardState, entries: [founding, ...first] });
+  await storage.writeNotes(JSON.stringify(notes));
+  await storage.initialise({ clusterName, nodeId, incarnation });
+  return { clusterId, index, term };
+}
+
+/**
+ * Copies everything that a stopped server has stored, so that the same member can continue with other adapters. `stored` is the
+ * result of `from.storage.load()`; the other stores are not loaded yet. Resolves when the copy is durable.
+ *
+ * Never start a server from the original afterwards: its votes would be outdated.
+ * Rejects with `QUORATE_ALREADY_INITIALISED` if `to` is not empty, and with
+ * `QUORATE_CLUSTER_MISMATCH` if the snapshot is of another cluster than the log. After a failure,
+ * delete the copy.
+ */
+export async function copyStores(stores: {
+  readonly from: Stores & { readonly stored: StoredState };
+  readonly to: Stores;
+}): Promise<void> {
+  checkArgument(shape.object({ from: storesShape, to: storesShape }), "stores", stores);
+  const { from, to } = stores;
+  checkArgument(shape.anyObject, "stores.from.stored", from.stored);
+  const { identity, hardState, log, notes } = from.stored;
+  const snapshot = await from.snapshots.load();
+  if (identity === undefined) throw unusedStore();
+  const clusterId = clusterIdOf(from.stored, snapshot);
+  await loadFresh(to);
+  if (snapshot !== undefined && clusterId !== undefined) {
+    await writeSnapshot(to.snapshots, sourceOf(snapshot, from.snapshots), clusterId);
+  }
+  await to.storage.write({ hardState, entries: [] });
+  if (log.base.index > 0) await to.storage.compact(log.base);
+  for await (const entries of entriesOf(from.storage, log.base.index + 1, log.lastIndex)) {
+    await to.storage.write({ entries });
+  }
+  if (notes !== undefined) await to.storage.writeNotes(notes);
+  await to.storage.initialise(identity);
+}
+
+/** Throws unless the stores are empty: the new data would be mixed with the old. */
+async function loadFresh({ storage, snapshots }: Stores): Promise<void> {
+  const stored = await storage.load();
+  const snapshot = await snapshots.load();
+  if (stored.identity !== undefined) throw alreadyInitialised(stored.identity);
+  if (isBlank(stored, snapshot)) return;
+  throw new QuorateError({
+    code: "QUORATE_ALREADY_INITIALISED",
+    message: "the target has no identity, but it has data: an earlier attempt may have failed",
+    hint: "use an empty log and an empty snapshot store",
+  });
+}
+
+async function writeSnapshot(
+  snapshots: SnapshotStore,
+  source: SnapshotSource,
+  clusterId: string,
+): Promise<void> {
+  const { index, term, configuration, sizeBytes, checksum } = source.snapshot;
+  const writer = await snapshots.create({ clusterId, index, term, configuration });
+  try {
+    for await (const chunk of source.chunks()) await writer.write(chunk);
+    await writer.commit(checksum === undefined ? undefined : { sizeBytes, checksum });
+  } catch (error) {
+    await writer.abort();
+    throw error;
+  }
+}
+
+function sourceOf(latest: StoredSnapshot, snapshots: SnapshotStore): SnapshotSource {
+  async function* chunks(): AsyncIterable<Uint8Array> {
+    const reader = await snapshots.openLatest();
+    if (reader !== undefined) yield* chunksOf(reader);
+  }
+  return { snapshot: latest, chunks };
+}
+
+async function* entriesOf(
+  storage: LogStorage,
+  firstIndex: number,
+  lastIndex: number,
+): AsyncIterable<readonly Entry[]> {
+  for (let next = firstIndex; next <= lastIndex; ) {
+    const entries = await storage.read({ firstIndex: next, lastIndex, maxBytes: BATCH_BYTES });
+    yield entries;
+    next += entries.length;
+  }
+}
+
+function unusedStore(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message: "the store has no identity: no node has ever started from it",
+    hint: "name the data directory of a member",
+  });
+}
+
+function emptyStore({ nodeId }: StoreIdentity): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message: `the store of ${nodeId} is empty: it has never received the data of a cluster`,
+    hint: "name the data directory of another member",
+  });
+}
+
+async function* noEntries(): AsyncIterable<readonly Entry[]> {}
+
+function founderShape(): shape.Shape {
+  const { bytes, callback, listOf, object, optional, text } = shape;
+  const rest = {
+    address: optional(text),
+    commands: optional(listOf(bytes)),
+    random: optional(callback),
+  };
+  return object<Founder>({ clusterName: text, nodeId: text, ...rest });
+}

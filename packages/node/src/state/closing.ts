@@ -1,0 +1,166 @@
+// The end of a member, in three steps:
+//
+// 1. The hooks of the application run. Meanwhile, the node hands over its leadership and its vote.
+// 2. The node is removed from the cluster. Its calls no longer work then.
+// 3. The node stops.
+//
+// One time limit covers all steps, because a supervisor kills a slow process.
+
+import type { Clock } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts/adapter-kit";
+import type { NodeWarning } from "../api.ts";
+import type { StateRaft } from "./state-raft.ts";
+
+/** Work that must end before the node stops. The signal aborts when the time is over. */
+export type CloseHook = (signal: AbortSignal) => Promise<void>;
+
+/** Options of `close`. */
+export type CloseOptions = {
+  /**
+   * The longest wait for hooks and for the hand-over, in milliseconds. With 0, the node stops at
+   * once and runs no hook. Default: the option `closeTimeoutMs` of `startNode`.
+   */
+  readonly timeoutMs?: number;
+};
+
+export const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
+/** The hooks get this share of the time. A hook that hangs must not prevent the last step. */
+const SHARE_OF_HOOKS = 0.9;
+/** A hook whose signal has aborted may still need a call, for example to release a lock. */
+const SHARE_WITH_CLEAN_UP = 0.95;
+
+type Parts = {
+  readonly raft: Pick<StateRaft, "close" | "leave">;
+  readonly clock: Clock;
+  /** Aborted when the node is closed or has failed. */
+  readonly ending: AbortController;
+  readonly onWarning: (warning: NodeWarning) => void;
+};
+
+/** Closes one member. */
+export class Closing {
+  readonly #parts: Parts;
+  readonly #hooks = new Set<{ readonly run: CloseHook }>();
+  readonly #hookTime = new AbortController();
+  readonly #cleanUpTime = Promise.withResolvers<void>();
+  readonly #cancelTimers: (() => void)[] = [];
+  readonly #closed = Promise.withResolvers<void>();
+  #hasBegun = false;
+  #hasStopped = false;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    parts.ending.signal.addEventListener("abort", () => {
+      this.#hookTime.abort();
+      this.#cleanUpTime.resolve();
+    });
+  }
+
+  addHook(run: CloseHook): () => void {
+    const hook = { run };
+    this.#hooks.add(hook);
+    return () => void this.#hooks.delete(hook);
+  }
+
+  /** Hands over the leadership and the vote, and waits for that for at most `timeoutMs`. */
+  async handOver(timeoutMs: number): Promise<void> {
+    if (timeoutMs === 0 || this.#parts.ending.signal.aborted) {
+      return;
+    }
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const cancelTimer = this.#after(timeoutMs, resolve);
+    await Promise.race([this.#parts.raft.leave("duties"), promise]);
+    cancelTimer();
+  }
+
+  /** A later call can shorten the time, but cannot extend it. */
+  close(timeoutMs: number): Promise<void> {
+    if (timeoutMs === 0 || this.#parts.ending.signal.aborted) {
+      this.#stop();
+      return this.#closed.promise;
+    }
+    this.#cancelTimers.push(
+      this.#after(SHARE_OF_HOOKS * timeoutMs, () => this.#hookTime.abort()),
+      this.#after(SHARE_WITH_CLEAN_UP * timeoutMs, this.#cleanUpTime.resolve),
+      this.#after(timeoutMs, () => this.#stop()),
+    );
+    if (!this.#hasBegun) {
+      this.#hasBegun = true;
+      void this.#runSteps();
+    }
+    return this.#closed.promise;
+  }
+
+  /**
+   * Settles like the wait. If closing has ended the wait, it rejects only after `close()` has
+   * resolved. Otherwise a program that awaits it at its start crashes before it can exit in order.
+   */
+  async rejectLast(wait: Promise<void>): Promise<void> {
+    try {
+      await wait;
+    } catch (error) {
+      if (this.#hasStopped) {
+        await Promise.allSettled([this.#closed.promise]);
+      }
+      throw error;
+    }
+  }
+
+  async #runSteps(): Promise<void> {
+    const { raft } = this.#parts;
+    if (this.#hooks.size > 0) {
+      // If the process is killed during a long hook, the cluster already works without it.
+      void raft.leave("duties");
+      await this.#runHooks();
+    }
+    await raft.leave("cluster");
+    this.#stop();
+  }
+
+  async #runHooks(): Promise<void> {
+    const { signal } = this.#hookTime;
+    // A hook may start work that adds another hook.
+    while (this.#hooks.size > 0 && !signal.aborted) {
+      const hooks = [...this.#hooks];
+      this.#hooks.clear();
+      const running = hooks.map(({ run }) => this.#runHook(run));
+      await Promise.race([Promise.all(running), this.#cleanUpTime.promise]);
+    }
+  }
+
+  async #runHook(run: CloseHook): Promise<void> {
+    try {
+      await run(this.#hookTime.signal);
+    } catch (error) {
+      if (!this.#hookTime.signal.aborted) {
+        this.#parts.onWarning(hookFailed(error));
+      }
+    }
+  }
+
+  #after(ms: number, callback: () => void): () => void {
+    const { clock } = this.#parts;
+    return Number.isFinite(ms) ? clock.schedule(clock.now() + ms, callback) : () => {};
+  }
+
+  #stop(): void {
+    if (this.#hasStopped) {
+      return;
+    }
+    this.#hasStopped = true;
+    for (const cancel of this.#cancelTimers) {
+      cancel();
+    }
+    this.#parts.ending.abort();
+    this.#closed.resolve(this.#parts.raft.close());
+  }
+}
+
+function hookFailed(error: unknown): NodeWarning {
+  return {
+    type: "nodeWarning",
+    code: "QUORATE_CLOSE_HOOK_FAILED",
+    detail: `a hook of beforeClose has failed: ${messageOf(error)}`,
+    hint: "handle this error in the hook. The node closes anyway",
+  };
+}

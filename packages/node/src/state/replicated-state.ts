@@ -1,0 +1,202 @@
+// A state as one member holds it: the engine for tables under the layer for calls, with its
+// watches. The Raft node drives it as its state machine.
+
+import {
+  type Clock,
+  type CommittedCommand,
+  QuorateError,
+  type Random,
+  type StoredSnapshot,
+} from "@quorate/contracts";
+import type { Call, CommandFailure, State, StateLimits, Watcher } from "@quorate/state";
+import {
+  ChangePages,
+  changesPath,
+  releaseOutdated,
+  TableEngine,
+  Watches,
+} from "@quorate/state/internal";
+import { CallLayer } from "../calls/call-layer.ts";
+import type { AnswersSize } from "../calls/kept-answers.ts";
+import type { TimeLimit } from "../calls/time-limit.ts";
+import type { StreamingStateMachine } from "../raft/snapshots/streaming-machine.ts";
+
+export type ReplicatedStateParts = {
+  readonly limits: StateLimits;
+  readonly clock: Clock;
+  readonly wallClock: () => number;
+  readonly random: Random;
+  readonly timeLimit: TimeLimit;
+  readonly isEphemeral?: boolean;
+  /** Wraps all code of the user. */
+  readonly around?: (<T>(run: () => T) => T) | undefined;
+  readonly onCommandFailed: (failure: CommandFailure) => void;
+  readonly onWarning: (warning: QuorateError) => void;
+};
+
+/** How much a state holds. */
+export type StateSize = AnswersSize & {
+  /** Of all tables. */
+  readonly keys: number;
+  /** The memory of all records, which `maxStateBytes` limits. */
+  readonly bytes: number;
+};
+
+/** The runs of one command on this member, and the size of their writes and answers. */
+export type CommandEffects = { runs: number; sizeBytes: number };
+
+/** The state as one member holds it: its records, sessions, limits and watches. */
+export class ReplicatedState implements StreamingStateMachine<Call, unknown, undefined> {
+  /** The limits of this member, which apply while it leads. */
+  readonly limits: StateLimits;
+  readonly tables: TableEngine;
+  readonly layer: CallLayer;
+  /** Returns the id for cursors. The node sets it, before the first watch. */
+  clusterId = (): string | undefined => undefined;
+  readonly #effects = new Map<string, CommandEffects>();
+  readonly #watches: Watches;
+  #isRestoring = false;
+  #isInUserCode = false;
+
+  constructor(state: State, parts: ReplicatedStateParts) {
+    const { limits, clock, around = (run) => run(), onCommandFailed, onWarning } = parts;
+    this.limits = limits;
+    this.tables = new TableEngine(state, {
+      limits,
+      onCommandFailed,
+      onAlarm: onWarning,
+      onRun: (path, effectBytes) => this.#countRun(path, effectBytes),
+      around: (run) => this.#runUserCode(around, run),
+    });
+    this.layer = new CallLayer({ ...parts, engines: [this.tables] });
+    const pages = new ChangePages(state, this.tables);
+    this.#watches = new Watches({
+      clock,
+      query: (call, observer) =>
+        call.path === changesPath
+          ? pages.read(call.input, { clusterId: this.#knownClusterId(), observer })
+          : this.tables.read(call, this.layer.queryContext(), observer),
+      lastApplied: () => this.layer.lastIndex,
+      canRead: () => !this.#isRestoring,
+    });
+    this.tables.subscribe({
+      onWrite: (table, key) => {
+        this.#watches.written(table, key);
+        this.#watches.written(changesPath, table);
+      },
+      onReplaced: () => this.#watches.replaced(),
+    });
+  }
+
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "ReplicatedState";
+  }
+
+  /** The reason for which this member refuses all writes as the leader, if there is one. */
+  get refusal(): QuorateError | undefined {
+    return this.layer.refusal;
+  }
+
+  /** `QUORATE_STATE_DIVERGED` as long as the records differ from those of the leader. */
+  get divergence(): QuorateError | undefined {
+    return this.tables.divergence;
+  }
+
+  /** `QUORATE_RELEASE_OUTDATED` if this release lacks a breaking migration that has begun. */
+  get outdated(): QuorateError | undefined {
+    const { missing } = this.tables.migrations;
+    return missing.length === 0 ? undefined : releaseOutdated(missing);
+  }
+
+  /** By command, since the start. Only the leader runs commands. */
+  get effects(): ReadonlyMap<string, Readonly<CommandEffects>> {
+    return this.#effects;
+  }
+
+  /** The results are empty: the layer answers the callers itself. */
+  apply(entries: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
+    if (this.#isInUserCode) return this.#applyLater(entries);
+    const results = entries.map(() => undefined);
+    const applying = this.layer.apply(entries);
+    return applying ? applying.then(() => results) : results;
+  }
+
+  /** Answers a query. Throws `QUORATE_QUERY_UNKNOWN`, `QUORATE_DATA_INVALID`, or its own error. */
+  query(call: Call): unknown {
+    return this.tables.read(call, this.layer.queryContext());
+  }
+
+  snapshot(): Iterable<Uint8Array> {
+    return this.layer.snapshot();
+  }
+
+  async restore(chunks: AsyncIterable<Uint8Array>, snapshot: StoredSnapshot): Promise<void> {
+    this.#isRestoring = true;
+    await this.layer.restore(chunks, snapshot);
+    this.#isRestoring = false;
+    this.#watches.replaced();
+  }
+
+  /** Answers a query now and whenever its answer changes. Returns the function that ends that. */
+  watch(call: Call, watcher: Watcher): () => void {
+    return this.#watches.add(call, watcher);
+  }
+
+  /** 16 hexadecimal digits that are equal on members with equal records. */
+  stateHash(): string {
+    return this.tables.hash;
+  }
+
+  size(): StateSize {
+    return { ...this.tables.size, ...this.layer.size };
+  }
+
+  /** Returns the limit that makes this member refuse writes while it leads, if any. */
+  reachedLimit(): "maxStateBytes" | "maxAnswerBytes" | undefined {
+    if (this.tables.isFull) return "maxStateBytes";
+    return this.layer.size.answerBytes >= this.limits.maxAnswerBytes ? "maxAnswerBytes" : undefined;
+  }
+
+  /** Ends the timers of the watches. */
+  close(): void {
+    this.#watches.close();
+  }
+
+  #runUserCode<T>(around: (run: () => T) => T, run: () => T): T {
+    const wasInUserCode = this.#isInUserCode;
+    this.#isInUserCode = true;
+    try {
+      return around(run);
+    } finally {
+      this.#isInUserCode = wasInUserCode;
+    }
+  }
+
+  /**
+   * A command or query has used its node, whose methods first apply the committed entries. The
+   * records must not change under it: its scans would skip keys, or read memory that was freed.
+   */
+  async #applyLater(entries: readonly CommittedCommand[]): Promise<undefined[]> {
+    await Promise.resolve();
+    // A time limit ends a command without running `finally`.
+    this.#isInUserCode = false;
+    return this.apply(entries);
+  }
+
+  /** A member has the id in its store a moment after its first contact with the leader. */
+  #knownClusterId(): string {
+    const clusterId = this.clusterId();
+    if (clusterId !== undefined) return clusterId;
+    const message = "this member has not stored the id of its cluster yet";
+    throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
+  }
+
+  /** Callers cannot make the map grow: an unknown command does not run. */
+  #countRun(path: string, effectBytes: number): void {
+    const effects = this.#effects.get(path) ?? { runs: 0, sizeBytes: 0 };
+    if (effects.runs === 0) this.#effects.set(path, effects);
+    effects.runs += 1;
+    effects.sizeBytes += effectBytes;
+  }
+}

@@ -1,0 +1,77 @@
+// A watch on a query as an async iterable. A slow reader misses answers, but never the latest one.
+
+import { isQuorateError } from "@quorate/contracts";
+import type { Call, WatchOptions } from "@quorate/state";
+import { CurrentWatches, type CurrentWatchesParts } from "./current-watches.ts";
+import { DEFAULT_TIMEOUT_MS } from "../raft/waiting.ts";
+
+type WatchParts = CurrentWatchesParts & {
+  /** Ends all watches. If its reason is a `QuorateError`, they throw it. */
+  readonly closing: AbortSignal;
+};
+
+type Shared = {
+  readonly watches: CurrentWatches;
+  readonly closing: AbortSignal;
+  /** The functions that end the open iterators. */
+  readonly open: Set<() => void>;
+};
+
+/**
+ * Returns the function that watches a query: it yields the present answer, and every later one that
+ * differs. It throws the errors of `CurrentWatches.add`, and the reason of its signal if that is a
+ * `QuorateError`.
+ */
+export function queryWatcher(
+  parts: WatchParts,
+): (call: Call, options: WatchOptions) => AsyncGenerator {
+  const { closing } = parts;
+  const watches = new CurrentWatches(parts);
+  // Not `AbortSignal.any`: Node keeps its listeners, and so the whole node, until it aborts. A
+  // simulated crash never aborts it.
+  const open = new Set<() => void>();
+  closing.addEventListener("abort", () => open.forEach((onAbort) => onAbort()), { once: true });
+  return (call, options) => watchQuery({ watches, closing, open }, call, options);
+}
+
+async function* watchQuery(
+  { watches, closing, open }: Shared,
+  call: Call,
+  { signal, timeoutMs }: WatchOptions,
+): AsyncGenerator {
+  let latest: unknown;
+  let ending: { readonly error: unknown } | "aborted" | undefined;
+  let news = Promise.withResolvers<void>();
+  const onAnswer = (answer: unknown): void => {
+    latest = answer;
+    news.resolve();
+  };
+  // Releases everything at once, because the reader may never ask for the next answer.
+  const end = (how: NonNullable<typeof ending>): void => {
+    ending ??= how;
+    stop();
+    open.delete(onAbort);
+    signal?.removeEventListener("abort", onAbort);
+    news.resolve();
+  };
+  const onAbort = (): void => {
+    const reason: unknown = closing.aborted ? closing.reason : signal?.reason;
+    end(isQuorateError(reason) ? { error: reason } : "aborted");
+  };
+  const patience = { startMs: timeoutMs ?? DEFAULT_TIMEOUT_MS, outageMs: timeoutMs };
+  const stop = watches.add(call, { onAnswer, onError: (error) => end({ error }) }, patience);
+  open.add(onAbort);
+  signal?.addEventListener("abort", onAbort);
+  if (closing.aborted || signal?.aborted === true) onAbort();
+  try {
+    for (;;) {
+      await news.promise;
+      news = Promise.withResolvers();
+      if (ending === "aborted") return;
+      if (ending !== undefined) throw ending.error;
+      yield latest;
+    }
+  } finally {
+    end("aborted");
+  }
+}

@@ -1,0 +1,164 @@
+// However a node ends, it must not look like a leader: programs decide by its status whether to do a leader's work.
+import { afterEach, describe, expect, test, vi } from "vitest";
+import type { NodeEvent, NodeStatus } from "../../src/index.ts";
+import { rejectionOf, TestCluster, type TestNode, WordList, word } from "../support/cluster.ts";
+
+let cluster: TestCluster;
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await cluster.close();
+});
+
+/** A state machine that fails at the word "bad". */
+function fragile(): WordList {
+  const machine = new WordList();
+  const apply = machine.apply.bind(machine);
+  machine.apply = (batch) => {
+    if (batch.some(({ data }) => new TextDecoder().decode(data) === "bad"))
+      throw new Error("cannot read bad");
+    return apply(batch);
+  };
+  return machine;
+}
+
+/** Everything that a loop over the status sees until it ends by itself. */
+async function watch(node: TestNode): Promise<readonly NodeStatus[]> {
+  const seen: NodeStatus[] = [];
+  for await (const status of node.status()) seen.push(status);
+  return seen;
+}
+
+const noLeader = { role: "follower", leaderId: undefined, peers: [] };
+
+test("a leader that is closed reports at once that it does not lead, and its status ends with that", async () => {
+  cluster = await TestCluster.started(3);
+  const node = cluster.node(await cluster.elect());
+  const seen = watch(node);
+  const closing = node.close();
+  expect(node.currentStatus()).toMatchObject({ state: "closed", ...noLeader });
+  expect(node.explain()).toBe(`${node.currentStatus().id} was closed`);
+  await closing;
+  expect((await seen).at(-1)).toMatchObject({ state: "closed", ...noLeader });
+  expect(await watch(node), "a loop that begins later").toMatchObject([
+    { state: "closed", ...noLeader },
+  ]);
+});
+
+test("a leader that fails reports that it does not lead, and its status ends without a close", async () => {
+  cluster = new TestCluster(1);
+  const node = await cluster.start("n1", { stateMachine: fragile() });
+  await cluster.elect();
+  const seen = watch(node);
+  const failed = rejectionOf(node.propose(word("bad")));
+  await cluster.clock.run(5);
+  await failed;
+  expect(node.currentStatus()).toMatchObject({ state: "failed", ...noLeader });
+  expect((await seen).at(-1)).toMatchObject({ state: "failed", ...noLeader });
+});
+
+test("a leader whose process did not run for longer than an election takes does not report that it leads", async () => {
+  cluster = await TestCluster.started(3);
+  const node = cluster.node(await cluster.elect());
+  expect(node.currentStatus().role).toBe("leader");
+  cluster.clock.leap(1_000);
+  expect(node.currentStatus(), "before the node has had a turn").toMatchObject({
+    state: "running",
+    ...noLeader,
+  });
+});
+
+test("a sole voter leads on after a pause: nobody else can have been elected", async () => {
+  cluster = await TestCluster.started(1);
+  const node = cluster.node(await cluster.elect());
+  cluster.clock.leap(1_000);
+  expect(node.currentStatus().role).toBe("leader");
+});
+
+test("a command at which the state machine fails stops every server, again after a restart, until the machine handles it", async () => {
+  cluster = new TestCluster(3);
+  const failures = new Map<string, NodeEvent>();
+  const listener = (id: string) => (event: NodeEvent) => {
+    if (event.type === "failed") failures.set(id, event);
+  };
+  for (const id of cluster.ids)
+    await cluster.start(id, { stateMachine: fragile(), onEvent: listener(id) });
+  const leader = cluster.node(await cluster.elect());
+  const failed = rejectionOf(leader.propose(word("bad")));
+  await cluster.clock.run(2_000);
+  expect(await failed).toMatchObject({ code: "QUORATE_APPLY_FAILED", outcome: "unknown" });
+  // The followers learn that the command is committed from the next leader, which then fails as well; the last one has no majority.
+  expect(failures.size).toBeGreaterThan(1);
+  for (const failure of failures.values()) {
+    expect(failure).toMatchObject({
+      code: "QUORATE_APPLY_FAILED",
+      detail: expect.stringContaining(
+        'cannot read bad; the batch was the command at index 2 ("bad")',
+      ),
+      hint: expect.stringContaining(
+        "deploy a state machine to all servers that returns a result for this command",
+      ),
+      details: { firstIndex: 2, lastIndex: 2 },
+      stack: expect.stringContaining("endings.test.ts"),
+    });
+  }
+  for (const id of cluster.ids) await cluster.node(id).close();
+  const mended = cluster.ids.map(() => new WordList());
+  for (const [at, id] of cluster.ids.entries())
+    await cluster.start(id, { stateMachine: mended[at] ?? new WordList() });
+  await cluster.elect();
+  await cluster.clock.run(100);
+  expect(mended.map(({ words }) => words)).toEqual([["bad"], ["bad"], ["bad"]]);
+});
+
+describe("a node without a listener prints what must not go unnoticed", () => {
+  test("a durable log that nothing shortens", async () => {
+    const warn = vi.spyOn(console, "warn").mockReturnValue();
+    cluster = new TestCluster(1);
+    await cluster.start("n1", {
+      storage: Object.assign(cluster.storage("n1"), { supports: { durable: true } }),
+    });
+    expect(warn.mock.calls).toEqual([
+      [expect.stringMatching(/^QUORATE_NO_SNAPSHOTS: n1 keeps its whole log.*snapshots/)],
+    ]);
+  });
+
+  test("a failure, with the place where it was thrown", async () => {
+    const error = vi.spyOn(console, "error").mockReturnValue();
+    cluster = new TestCluster(1);
+    const node = await cluster.start("n1", { stateMachine: fragile() });
+    await cluster.elect();
+    const failed = rejectionOf(node.propose(word("bad")));
+    await cluster.clock.run(5);
+    await failed;
+    expect(error.mock.calls).toEqual([
+      [expect.stringMatching(/^QUORATE_APPLY_FAILED: .*cannot read bad[^]*endings\.test\.ts/)],
+    ]);
+  });
+});
+
+describe("a start that fails", () => {
+  test("is rejected with its cause, also if closing fails afterwards", async () => {
+    cluster = new TestCluster(1);
+    const storage = cluster.storage("n1");
+    const [cause, other] = [new Error("the disk is not there"), new Error("not open")];
+    const broken = Object.assign(storage, {
+      load: () => Promise.reject(cause),
+      close: () => {
+        throw other;
+      },
+    });
+    const error = await rejectionOf(cluster.start("n1", { storage: broken }));
+    expect(error).toBe(cause);
+    expect(error).toMatchObject({ suppressed: [other] });
+  });
+
+  test("with the transport of another node, is refused", async () => {
+    cluster = new TestCluster(2);
+    await expect(
+      cluster.start("n1", { transport: cluster.network.transport("n2") }),
+    ).rejects.toMatchObject({
+      code: "QUORATE_NODE_MISMATCH",
+      message: 'the transport was made for node "n2", but node "n1" starts it',
+    });
+  });
+});

@@ -1,0 +1,350 @@
+// A node continues to work while its state machine applies or installs asynchronously, and never
+// shows a state that is changed only in part.
+
+import type { CommittedCommand, StoredSnapshot } from "@quorate/contracts";
+import { memorySnapshotStore } from "@quorate/memory";
+import { afterEach, describe, expect, test } from "vitest";
+import { asStreaming, withSnapshots } from "../../src/index.ts";
+import { rejectionOf, TestCluster, type TestOptions, WordList, word } from "../support/cluster.ts";
+
+let cluster: TestCluster;
+const machines = new Map<string, SlowWords>();
+
+afterEach(async () => {
+  for (const machine of machines.values()) machine.resume();
+  await cluster.close();
+  const overlaps = [...machines.values()].flatMap((machine) => machine.overlaps);
+  machines.clear();
+  if (overlaps.length > 0) throw new Error(`the node called ${overlaps.join(", ")}`);
+});
+
+/** A list of words whose `apply` and `restore` end only when the test allows it. */
+class SlowWords {
+  readonly list = new WordList();
+  /** The calls that arrived during another call. */
+  readonly overlaps: string[] = [];
+  running: string | undefined;
+  /** The end of the next call. */
+  wait = (): Promise<void> => Promise.resolve();
+  resume = (): void => {};
+  readonly #inner = asStreaming(this.list);
+
+  hold(): void {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.wait = () => promise;
+    this.resume = resolve;
+  }
+
+  apply(batch: readonly CommittedCommand[]): Promise<readonly number[]> {
+    return this.#slowly("apply", async () => this.#inner.apply(batch));
+  }
+
+  restore(chunks: AsyncIterable<Uint8Array>, snapshot: StoredSnapshot): Promise<void> {
+    return this.#slowly("restore", () => this.#inner.restore(chunks, snapshot));
+  }
+
+  query(): readonly string[] {
+    this.#note("query");
+    return this.list.query();
+  }
+
+  snapshot(): Uint8Array {
+    this.#note("snapshot");
+    return this.list.snapshot();
+  }
+
+  async #slowly<Value>(call: string, work: () => Promise<Value>): Promise<Value> {
+    this.#note(call);
+    this.running = call;
+    const value = await work();
+    await this.wait();
+    this.running = undefined;
+    return value;
+  }
+
+  #note(call: string): void {
+    if (this.running !== undefined) this.overlaps.push(`${call} during ${this.running}`);
+  }
+}
+
+async function start(id: string, options: TestOptions = {}) {
+  const machine = new SlowWords();
+  machines.set(id, machine);
+  const store = memorySnapshotStore(cluster.disks.get(id));
+  const node = await cluster.start(id, {
+    stateMachine: undefined,
+    durableStateMachine: withSnapshots(machine, { store, clock: cluster.clock }),
+    snapshots: { retainEntries: 0 },
+    onEvent: () => {},
+    ...options,
+  });
+  return { id, node, machine };
+}
+
+/** Starts three nodes, and returns the leader first. */
+async function startThree(options: TestOptions = {}) {
+  cluster = new TestCluster(3);
+  const members = [];
+  for (const id of cluster.ids) members.push(await start(id, options));
+  const leaderId = await cluster.elect();
+  await cluster.clock.run(100);
+  const leader = members.find(({ id }) => id === leaderId);
+  const [follower, other] = members.filter(({ id }) => id !== leaderId);
+  if (!leader || !follower || !other) throw new Error("a member is missing");
+  return { leader, follower, other };
+}
+
+async function after<Value>(ms: number, promise: Promise<Value>): Promise<Value> {
+  const [value] = await Promise.all([promise, cluster.clock.run(ms)]);
+  return value;
+}
+
+describe("while a batch is applied", () => {
+  test("the leader stays, commits further entries, and answers when the batch ends", async () => {
+    const { leader, follower } = await startThree();
+    const { term, lastApplied } = leader.node.currentStatus();
+    leader.machine.hold();
+    const first = leader.node.propose(word("a"));
+    await cluster.clock.run(20);
+    const second = leader.node.propose(word("b"));
+    await cluster.clock.run(2_000);
+    expect(leader.node.currentStatus()).toMatchObject({ role: "leader", term, lastApplied });
+    expect(follower.machine.list.words).toEqual(["a", "b"]);
+    leader.machine.resume();
+    expect(await after(10, Promise.all([first, second]))).toMatchObject([
+      { result: 1 },
+      { result: 2 },
+    ]);
+  });
+
+  test.each(["stale", "lease", "linearizable"] as const)(
+    "a %s read waits, but not for ever under constant load",
+    async (consistency) => {
+      const { leader } = await startThree({ raft: { leaseReads: true } });
+      const { clock } = cluster;
+      leader.machine.wait = () => new Promise((end) => void clock.schedule(clock.now() + 5, end));
+      const answers: unknown[] = [];
+      for (let ms = 0; ms < 40; ms += 1) {
+        leader.node.propose(word("a")).catch(() => {});
+        if (ms === 12) void leader.node.query("all", { consistency }).then((a) => answers.push(a));
+        await clock.run(1);
+      }
+      expect(answers).toMatchObject([{ consistency }]);
+      await clock.run(20);
+    },
+  );
+
+  test("a read whose lease ends meanwhile needs a majority", async () => {
+    const { leader } = await startThree({ raft: { leaseReads: true, checkQuorum: false } });
+    leader.machine.hold();
+    leader.node.propose(word("a")).catch(() => {});
+    await cluster.clock.run(20);
+    const read = rejectionOf(leader.node.query("all", { consistency: "lease", timeoutMs: 900 }));
+    cluster.isolate(leader.id);
+    await cluster.clock.run(500);
+    leader.machine.resume();
+    expect(await after(500, read)).toMatchObject({ outcome: "none" });
+  });
+
+  test("a read with a maximum age waits for the backlog, even between two batches", async () => {
+    const { leader, follower } = await startThree();
+    follower.machine.hold();
+    await after(100, leader.node.propose(word("a")));
+    await after(500, leader.node.propose(word("b")));
+    const first = follower.node.query("all", { consistency: "stale" });
+    const second = first.then(() =>
+      follower.node.query("all", { consistency: "stale", maxAgeMs: 400 }),
+    );
+    follower.machine.resume();
+    expect((await first).answer).toEqual(["a"]);
+    expect((await after(20, second)).answer).toEqual(["a", "b"]);
+  });
+
+  test("waiting reads are limited, and time out", async () => {
+    const { leader } = await startThree({ limits: { maxPendingReads: 1 } });
+    leader.machine.hold();
+    leader.node.propose(word("a")).catch(() => {});
+    await cluster.clock.run(20);
+    const read = () =>
+      rejectionOf(leader.node.query("all", { consistency: "stale", timeoutMs: 50 }));
+    expect(await after(100, Promise.all([read(), read()]))).toMatchObject([
+      { code: "QUORATE_READ_TIMEOUT" },
+      { code: "QUORATE_BUSY" },
+    ]);
+  });
+
+  test("the leader refuses proposals when too many wait, and accepts them afterwards", async () => {
+    const { leader } = await startThree({
+      limits: { maxUncommittedBytes: 2_000, maxCommandBytes: 1_000 },
+    });
+    const propose = () => leader.node.propose(new Uint8Array(1_000));
+    leader.machine.hold();
+    for (let count = 0; count < 5; count += 1) {
+      propose().catch(() => {});
+      await cluster.clock.run(10);
+    }
+    expect(await rejectionOf(propose())).toMatchObject({ code: "QUORATE_BUSY" });
+    leader.machine.resume();
+    await cluster.clock.run(10);
+    expect(await after(10, propose())).toMatchObject({ result: 6 });
+  });
+
+  test("a snapshot waits for the batch, and contains it", async () => {
+    const { leader } = await startThree();
+    leader.machine.hold();
+    const proposed = leader.node.propose(word("a"));
+    await cluster.clock.run(20);
+    const taken = leader.node.takeSnapshot();
+    leader.machine.resume();
+    expect((await after(20, taken))?.index).toBe((await proposed).index);
+  });
+
+  test("close rejects what waits, and closes the stores only after the batch", async () => {
+    const { leader } = await startThree();
+    leader.machine.hold();
+    const proposed = rejectionOf(leader.node.propose(word("a")));
+    await cluster.clock.run(20);
+    const taken = rejectionOf(leader.node.takeSnapshot());
+    const closed = leader.node.close().then(() => leader.machine.running);
+    expect(await proposed).toMatchObject({ code: "QUORATE_CLOSED", outcome: "unknown" });
+    expect(await taken).toMatchObject({ code: "QUORATE_CLOSED" });
+    await cluster.clock.run(20);
+    leader.machine.resume();
+    expect(await closed).toBeUndefined();
+  });
+
+  test("a rejection stops the node, and names the commands", async () => {
+    const { leader } = await startThree();
+    leader.machine.wait = () => Promise.reject(new Error("no space"));
+    expect(await after(20, rejectionOf(leader.node.propose(word("a"))))).toMatchObject({
+      code: "QUORATE_APPLY_FAILED",
+      message: expect.stringMatching(/threw: no space.*"a"/),
+    });
+  });
+});
+
+/** Cuts a member off until the others have compacted the word "a" away. */
+async function leaveBehind(id: string) {
+  cluster.isolate(id);
+  await cluster.clock.run(1_000);
+  const leader = cluster.node(await cluster.elect());
+  await after(20, leader.propose(word("a")));
+  const position = await after(20, leader.takeSnapshot());
+  return { leader, index: position?.index };
+}
+
+/** Returns a follower whose install of the word "a" has begun, and does not end. */
+async function installing() {
+  const { follower } = await startThree();
+  const { lastApplied } = follower.node.currentStatus();
+  const { leader, index } = await leaveBehind(follower.id);
+  follower.machine.hold();
+  cluster.network.heal();
+  await cluster.clock.run(1_000);
+  expect(follower.machine.running).toBe("restore");
+  return { ...follower, leader, index, lastApplied };
+}
+
+describe("while a snapshot is installed", () => {
+  test("the status shows the old state, and entries and reads wait", async () => {
+    const { node, machine, leader, index, lastApplied } = await installing();
+    const { index: commitIndex } = await after(100, leader.propose(word("b")));
+    const incomingSnapshot = { index };
+    expect(node.currentStatus()).toMatchObject({ lastApplied, commitIndex, incomingSnapshot });
+    const read = node.query("all", { consistency: "stale" });
+    machine.resume();
+    expect(await after(20, read)).toMatchObject({ index, answer: ["a"] });
+    expect(node.currentStatus()).toMatchObject({
+      lastApplied: commitIndex,
+      incomingSnapshot: undefined,
+    });
+  });
+
+  test("a newer snapshot is installed afterwards", async () => {
+    const { id, node, machine } = await installing();
+    const { index } = await leaveBehind(id);
+    cluster.network.heal();
+    await cluster.clock.run(1_000);
+    machine.resume();
+    await cluster.clock.run(1_500);
+    expect(node.currentStatus().lastApplied).toBe(index);
+    expect(machine.list.words).toEqual(["a", "a"]);
+  });
+
+  test("the node can become the leader, and answers after the install", async () => {
+    const { id, node, machine, leader } = await installing();
+    await after(100, leader.transferLeadership(id));
+    const proposed = node.propose(word("b"));
+    const read = node.query("all");
+    await cluster.clock.run(500);
+    machine.resume();
+    expect(await after(20, proposed)).toMatchObject({ result: 2 });
+    expect((await read).answer).toContain("a");
+  });
+
+  test("a node that is closed starts from that snapshot", async () => {
+    const { id, node } = await installing();
+    await node.close();
+    expect((await start(id)).machine.list.words).toEqual(["a"]);
+  });
+
+  test("a failure stops the node", async () => {
+    const { follower } = await startThree();
+    await leaveBehind(follower.id);
+    follower.machine.wait = () => Promise.reject(new Error("unknown format"));
+    cluster.network.heal();
+    await cluster.clock.run(1_000);
+    expect(await rejectionOf(follower.node.query("all"))).toMatchObject({
+      code: "QUORATE_SNAPSHOT_FAILED",
+    });
+  });
+
+  test("a running batch ends first, and proposals inside the snapshot end unknown", async () => {
+    const { leader: old } = await startThree();
+    const options = { timeoutMs: 60_000 };
+    old.machine.hold();
+    const first = old.node.propose(word("x"), options).catch(() => {});
+    await cluster.clock.run(20);
+    const second = rejectionOf(old.node.propose(word("y"), options));
+    await cluster.clock.run(20);
+    await leaveBehind(old.id);
+    cluster.network.heal();
+    await cluster.clock.run(1_000);
+    expect(old.machine.running).toBe("apply");
+    old.machine.resume();
+    await after(20, first);
+    expect(await second).toMatchObject({ outcome: "unknown" });
+    expect(old.machine.list.words).toEqual(["x", "y", "a"]);
+  });
+});
+
+test("a durable log keeps more entries behind a large snapshot", async () => {
+  cluster = new TestCluster(1);
+  const storage = cluster.storage("n1");
+  const supports = { ...storage.supports, durable: true };
+  const { node, machine } = await start("n1", { storage: { ...storage, supports }, snapshots: {} });
+  await cluster.elect();
+  machine.list.snapshot = () => new Uint8Array(10_100 * 1024);
+  await after(50, Promise.all(Array.from({ length: 10_200 }, () => node.propose(word("a")))));
+  await after(50, node.takeSnapshot());
+  const { firstIndex, lastIndex } = node.currentStatus();
+  expect(lastIndex - firstIndex + 1).toBe(10_100);
+});
+
+test.each<[string, (durable: TestOptions) => TestOptions]>([
+  ["neither stateMachine nor durableStateMachine", () => ({ stateMachine: undefined })],
+  ["both stateMachine and durableStateMachine", (durable) => durable],
+  [
+    "snapshots.store must be absent",
+    (durable) => ({
+      ...durable,
+      stateMachine: undefined,
+      snapshots: { store: memorySnapshotStore() },
+    }),
+  ],
+])("a start is refused: %s", async (message, optionsOf) => {
+  cluster = new TestCluster(1);
+  const parts = { store: undefined, clock: cluster.clock };
+  const options = optionsOf({ durableStateMachine: withSnapshots(new SlowWords(), parts) });
+  await expect(cluster.start("n1", options)).rejects.toThrow(message);
+});

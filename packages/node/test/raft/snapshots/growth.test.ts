@@ -1,0 +1,105 @@
+// A snapshot is due when the log has grown enough, in comparison with the latest snapshot.
+import type { CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
+import { memorySnapshotStore } from "@quorate/memory";
+import { afterEach, expect, test } from "vitest";
+import { hasOutgrown } from "../../../src/raft/snapshots/snapshots.ts";
+import { TestCluster, type TestNode } from "../../support/cluster.ts";
+
+const MiB = 2 ** 20;
+const command = new Uint8Array(MiB);
+
+let cluster: TestCluster;
+afterEach(() => cluster?.close());
+
+/** A state whose size the test sets, whatever is applied. */
+class SizedState implements StateMachine<"all", readonly string[], number> {
+  sizeMiB: number;
+
+  constructor(sizeMiB: number) {
+    this.sizeMiB = sizeMiB;
+  }
+
+  apply(batch: readonly CommittedCommand[]): readonly number[] {
+    return batch.map(({ index }) => index);
+  }
+
+  query(): readonly string[] {
+    return [];
+  }
+
+  snapshot(): SnapshotContent {
+    return Array.from({ length: this.sizeMiB }, () => command);
+  }
+
+  restore(): void {}
+}
+
+async function start(stateMachine: SizedState): Promise<TestNode> {
+  const store = memorySnapshotStore(cluster.disks.get("n1"));
+  // A large snapshot is installed over many turns of the clock.
+  const started = cluster.start("n1", { stateMachine, snapshots: { store } });
+  await Promise.all([started, cluster.clock.run(100)]);
+  return cluster.node(await cluster.elect());
+}
+
+async function startNew(stateMachine: SizedState): Promise<TestNode> {
+  cluster = new TestCluster(1);
+  return start(stateMachine);
+}
+
+/** Writes commands of 1 MiB, one at a time, and returns after how many of them each snapshot was taken. */
+async function write(leader: TestNode, count: number): Promise<readonly number[]> {
+  const latestIndex = () => cluster.disks.get("n1")?.snapshot?.stored.index ?? 0;
+  const taken: number[] = [];
+  for (let written = 1; written <= count; written += 1) {
+    const before = latestIndex();
+    const proposed = leader.propose(command);
+    await cluster.clock.run(5);
+    await proposed;
+    if (latestIndex() > before) taken.push(written);
+  }
+  return taken;
+}
+
+test("a small state is stored once for each 16 MiB of the log", async () => {
+  const leader = await startNew(new SizedState(1));
+  expect(await write(leader, 50)).toEqual([16, 32, 48]);
+});
+
+test("a larger state is stored when the log has four times its size", async () => {
+  const leader = await startNew(new SizedState(6));
+  expect(await write(leader, 70)).toEqual([16, 16 + 24, 16 + 24 + 24]);
+});
+
+test("a restart changes nothing about when the next snapshot is due", async () => {
+  const leader = await startNew(new SizedState(6));
+  expect(await write(leader, 16 + 10)).toEqual([16]);
+  await leader.close();
+  const again = await start(new SizedState(6));
+  expect(await write(again, 20)).toEqual([24 - 10]);
+});
+
+test("a state that has shrunk is stored more often after its next snapshot", async () => {
+  const state = new SizedState(6);
+  const leader = await startNew(state);
+  expect(await write(leader, 16)).toEqual([16]);
+  state.sizeMiB = 1;
+  expect(await write(leader, 60)).toEqual([24, 24 + 16, 24 + 16 + 16]);
+});
+
+test.each([
+  {
+    what: "1 GiB of the log, however large the state is",
+    sizeBytes: 2 ** 40,
+    entries: 1024,
+    entryBytes: MiB,
+  },
+  { what: "twice the size of a large state", sizeBytes: 100 * MiB, entries: 200, entryBytes: MiB },
+  { what: "64 MiB at a state of 20 MiB", sizeBytes: 20 * MiB, entries: 64, entryBytes: MiB },
+  { what: "262 144 empty entries", sizeBytes: 0, entries: 2 ** 18, entryBytes: 0 },
+])("a snapshot is due after $what", ({ sizeBytes, entries, entryBytes }) => {
+  const isDueAfter = (count: number) =>
+    hasOutgrown({ entries: count, bytes: count * entryBytes }, sizeBytes);
+  expect(isDueAfter(Math.floor(entries * 0.99))).toBe(false);
+  expect(isDueAfter(entries)).toBe(true);
+});

@@ -1,0 +1,191 @@
+// Every part of a store belongs to one cluster, and no node starts from a store written in part.
+
+import {
+  memoryDisk,
+  type MemoryDisk,
+  memoryLogStorage,
+  memorySnapshotStore,
+} from "@quorate/memory";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { copyStores, readBeginning, type Stores, writeNewCluster } from "../../src/index.ts";
+import { rejectionOf, TestCluster, word } from "../support/cluster.ts";
+
+type Disk = MemoryDisk | undefined;
+
+const founder = { clusterName: "words", nodeId: "n1", commands: [] };
+
+function storesOn(log: Disk, snapshots = log): Stores {
+  return { storage: memoryLogStorage(log), snapshots: memorySnapshotStore(snapshots) };
+}
+
+function newCluster(size: number): TestCluster {
+  const cluster = new TestCluster(size);
+  onTestFinished(() => cluster.close());
+  return cluster;
+}
+
+function start(cluster: TestCluster, { storage, snapshots }: Stores, id = "n1") {
+  const options = { store: snapshots, everyEntries: 10, retainEntries: 2 };
+  return cluster.start(id, { storage, snapshots: options });
+}
+
+async function write(cluster: TestCluster, count: number): Promise<void> {
+  const leader = cluster.node(await cluster.elect());
+  for (let at = 0; at < count; at += 1) {
+    const written = leader.propose(word(`word ${at}`));
+    await cluster.clock.run(20);
+    await written;
+  }
+}
+
+/** Runs a new cluster of one node, always with the same name, and returns what it leaves. */
+async function stoppedNode(cluster: TestCluster, words: number) {
+  const disk = memoryDisk();
+  const node = await start(cluster, storesOn(disk));
+  await write(cluster, words);
+  const { clusterId } = node.currentStatus();
+  await node.close();
+  return { disk, clusterId };
+}
+
+async function copy(from: Stores, to: Stores): Promise<void> {
+  await copyStores({ from: { ...from, stored: await from.storage.load() }, to });
+}
+
+async function restore(from: Stores, to: Stores) {
+  return writeNewCluster(await readBeginning(from), founder, to);
+}
+
+describe("the snapshot of a namesake", () => {
+  const uses = {
+    "a start": start,
+    readBeginning: (_: TestCluster, stores: Stores) => readBeginning(stores),
+    copyStores: (_: TestCluster, stores: Stores) => copy(stores, storesOn(memoryDisk())),
+  };
+
+  describe.each([
+    { log: "a log that has its index and term", words: 12 },
+    { log: "a shorter log", words: 2 },
+    { log: "a log that begins after it", words: 35 },
+  ])("beside $log", ({ words }) => {
+    test.each(Object.entries(uses))("is refused by %s", async (_, use) => {
+      const cluster = newCluster(1);
+      const own = await stoppedNode(cluster, words);
+      const other = await stoppedNode(cluster, 12);
+      const before = structuredClone(own.disk);
+      expect(await rejectionOf(use(cluster, storesOn(own.disk, other.disk)))).toMatchObject({
+        code: "QUORATE_CLUSTER_MISMATCH",
+        message: expect.stringMatching(`${other.clusterId}.*${own.clusterId}`),
+        hint: expect.stringContaining("empty data directory"),
+      });
+      expect(own.disk).toEqual(before);
+    });
+  });
+
+  test.each(Object.entries(uses))("is refused by %s even with its own notes", async (_, use) => {
+    const cluster = newCluster(1);
+    const own = await stoppedNode(cluster, 12);
+    const other = await stoppedNode(cluster, 12);
+    const { notes = "" } = await memoryLogStorage(structuredClone(other.disk)).load();
+    const storage = memoryLogStorage(own.disk);
+    await storage.load();
+    await storage.writeNotes(notes);
+    await storage.close();
+    expect(await rejectionOf(use(cluster, storesOn(own.disk, other.disk)))).toMatchObject({
+      code: "QUORATE_LOG_CORRUPT",
+      message: expect.stringContaining("another store"),
+    });
+  });
+
+  test.each(Object.entries(uses))("beside an empty log is refused by %s", async (_, use) => {
+    const cluster = newCluster(1);
+    const other = await stoppedNode(cluster, 12);
+    const disk = memoryDisk();
+    const configuration = { voters: ["n1", "n2"], learners: [] };
+    await (await cluster.start("n1", { storage: memoryLogStorage(disk), configuration })).close();
+    const refusal = await rejectionOf(use(cluster, storesOn(disk, other.disk)));
+    expect(refusal).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
+  });
+});
+
+test("an empty node stores a received snapshot with the id that it has adopted", async () => {
+  const cluster = newCluster(3);
+  for (const id of cluster.ids) await start(cluster, storesOn(cluster.disks.get(id)), id);
+  await write(cluster, 1);
+  await cluster.node("n3").close();
+  await write(cluster, 12);
+  const disk = memoryDisk();
+  await start(cluster, storesOn(disk), "n3");
+  await cluster.clock.run(2000);
+  await cluster.node("n3").close();
+  const { clusterId } = cluster.node("n1").currentStatus();
+  expect(await storesOn(disk).snapshots.load()).toMatchObject({ clusterId });
+  expect((await start(cluster, storesOn(disk), "n3")).currentStatus()).toMatchObject({ clusterId });
+});
+
+test("a new cluster has its new id in the snapshot too", async () => {
+  const cluster = newCluster(1);
+  const old = await stoppedNode(cluster, 12);
+  const disk = memoryDisk();
+  const beginning = await readBeginning(storesOn(old.disk));
+  const { clusterId } = await writeNewCluster(beginning, founder, storesOn(disk));
+  expect(beginning.clusterId).toBe(old.clusterId);
+  expect(clusterId).not.toBe(old.clusterId);
+  expect(await storesOn(disk).snapshots.load()).toMatchObject({ clusterId });
+  expect((await start(cluster, storesOn(disk))).currentStatus()).toMatchObject({ clusterId });
+});
+
+test("no cluster begins from the store of a node that has received nothing", async () => {
+  const disk = memoryDisk();
+  await (await start(newCluster(3), storesOn(disk))).close();
+  expect(await rejectionOf(readBeginning(storesOn(disk)))).toMatchObject({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message: expect.stringContaining("is empty"),
+  });
+});
+
+/** Returns stores on this disk, and collects a copy of the disk before each change of the log. */
+function recordedStores(disk: MemoryDisk, copies: MemoryDisk[]): Stores {
+  const { storage, snapshots } = storesOn(disk);
+  const recorded =
+    <Argument>(change: (argument: Argument) => Promise<void>) =>
+    (argument: Argument) => {
+      copies.push(structuredClone(disk));
+      return change(argument);
+    };
+  const changes = {
+    initialise: recorded(storage.initialise.bind(storage)),
+    write: recorded(storage.write.bind(storage)),
+    compact: recorded(storage.compact.bind(storage)),
+    writeNotes: recorded(storage.writeNotes.bind(storage)),
+  };
+  return { storage: { ...storage, ...changes }, snapshots };
+}
+
+describe.each([
+  { name: "writeNewCluster", fill: restore },
+  { name: "copyStores", fill: copy },
+])("$name", ({ fill }) => {
+  test.each([2, 12])("of %i words leaves no store that starts, wherever it ends", async (words) => {
+    const cluster = newCluster(1);
+    const { disk } = await stoppedNode(cluster, words);
+    const copies: MemoryDisk[] = [];
+    await fill(storesOn(disk), recordedStores(memoryDisk(), copies));
+    // Before the first change of the log, the target may still be untouched.
+    for (const partial of copies.slice(1)) {
+      const refusal = await rejectionOf(start(cluster, storesOn(partial)));
+      expect(refusal).toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
+      const repeated = await rejectionOf(fill(storesOn(disk), storesOn(partial)));
+      expect(repeated).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
+    }
+    expect(copies.length).toBeGreaterThan(3);
+  });
+
+  test("refuses a target that has a snapshot", async () => {
+    const cluster = newCluster(1);
+    const { disk } = await stoppedNode(cluster, 2);
+    const other = await stoppedNode(cluster, 12);
+    const refusal = await rejectionOf(fill(storesOn(disk), storesOn(memoryDisk(), other.disk)));
+    expect(refusal).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
+  });
+});

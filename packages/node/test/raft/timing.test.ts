@@ -1,0 +1,71 @@
+// The default timing of nodes: the first election, and calls in an idle cluster.
+import { expect, test } from "vitest";
+import { rejectionOf, TestCluster } from "../support/cluster.ts";
+
+/** A cluster that n1 leads, 200 ms after a heartbeat. */
+async function idleCluster(): Promise<TestCluster> {
+  const cluster = await TestCluster.started(3);
+  await cluster.clock.run(970);
+  expect(cluster.node("n2").currentStatus().stateAgeMs).toBeGreaterThan(200);
+  return cluster;
+}
+
+test.each([1, 3, 5])("a new cluster of %i elects its leader at once", async (size) => {
+  const cluster = await TestCluster.started(size);
+  await cluster.clock.run(5);
+  expect(cluster.node("n1").currentStatus()).toMatchObject({
+    role: "leader",
+    term: 1,
+    commitIndex: 1,
+  });
+});
+
+test("explicit timeouts are fixed", async () => {
+  const cluster = new TestCluster(3);
+  for (const id of cluster.ids)
+    await cluster.start(id, { raft: { electionTimeoutMs: [150, 300] } });
+  await cluster.clock.run(1500);
+  expect(cluster.node("n2").currentStatus()).toMatchObject({
+    commitIndex: 1,
+    contactTimeoutMs: 300,
+  });
+});
+
+test("an idle leader reports its role, and has a whole timeout for a transfer", async () => {
+  const cluster = await idleCluster();
+  expect((await idleCluster()).node("n1").currentStatus().role).toBe("leader");
+  const transfer = cluster.node("n1").transferLeadership("n3");
+  await cluster.clock.run(5);
+  expect(await transfer).toEqual({ leaderId: "n3", term: 2 });
+});
+
+test.each(["n1", "n2"])(
+  "%s answers a read of limited age between two idle heartbeats",
+  async (id) => {
+    const cluster = await idleCluster();
+    const read = cluster.node(id).query("all", { consistency: "stale", maxAgeMs: 100 });
+    await cluster.clock.run(5);
+    expect(await read).toMatchObject({ answer: [], consistency: "stale" });
+  },
+);
+
+test("a follower that cannot reach its idle leader refuses a read of limited age", async () => {
+  const cluster = await idleCluster();
+  cluster.isolate("n2");
+  const refusal = rejectionOf(
+    cluster.node("n2").query("all", { consistency: "stale", maxAgeMs: 100 }),
+  );
+  await cluster.clock.run(330);
+  expect(await refusal).toMatchObject({ code: "QUORATE_STALE_TOO_OLD" });
+});
+
+test("an idle leader that was paused reports its role again when a majority has responded", async () => {
+  const cluster = await idleCluster();
+  cluster.clock.leap(600);
+  const statuses = cluster.node("n1").status();
+  await cluster.clock.run(5);
+  await cluster.close();
+  const roles: string[] = [];
+  for await (const { role, term } of statuses) roles.push(`${role} ${term}`);
+  expect(roles.join(", ")).toMatch(/^(follower 1, )+leader 1, follower 1$/);
+});
