@@ -1,6 +1,6 @@
 // One running node of the service, independent of how it was configured: counters and registers over given adapters.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import {
   type EphemeralNodeOptions,
   type StartNodeOptions,

@@ -3,8 +3,7 @@
 
 import { once } from "node:events";
 import { constants } from "node:os";
-import { codeOf, QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { runInteractive } from "./interactive.ts";
 import { type DemoOptions, parseOptions, usage } from "./options.ts";
 import { type OpenPage, openPage } from "./page.ts";

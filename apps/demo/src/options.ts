@@ -1,8 +1,7 @@
 // The demo's command line.
 
 import { parseArgs } from "node:util";
-import { QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { messageOf, QuorateError } from "@quorate/contracts";
 import { networkQualities, type NetworkQuality } from "./network.ts";
 
 export type DemoOptions = {

@@ -2,7 +2,7 @@
 // in which nodes are asked, and one timer.
 
 import { type Clock, QuorateError, type Random } from "@quorate/contracts";
-import { RecentMap } from "@quorate/contracts/adapter-kit";
+import { RecentMap } from "@quorate/contracts/internal";
 import type { CallResult } from "@quorate/state";
 import { Connection } from "./links/connection.ts";
 import { post } from "./links/http.ts";

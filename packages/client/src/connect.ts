@@ -1,6 +1,6 @@
 // The client of a replicated state: typed calls, queries and watches from outside the cluster.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { answerOf, batchCaller, emptyQuery, encodeCall } from "@quorate/state";
 import {
   Bundler,

@@ -1,7 +1,7 @@
 // The options of `connect`, and those of calls and queries. They are checked before anything is sent.
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import type { ChangesOptions, WatchOptions } from "@quorate/state";
 import { keyShape } from "@quorate/state/internal";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";

@@ -1,6 +1,6 @@
 // Writes MessagePack values one after the other.
 
-import { BytePool } from "@quorate/contracts/adapter-kit";
+import { BytePool } from "@quorate/contracts/internal";
 
 /** First bytes by size: values below `shortEnd` are part of the first byte, others follow it in one, two or four bytes. */
 type Heads = {

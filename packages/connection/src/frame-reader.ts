@@ -1,7 +1,7 @@
 // Splits a byte stream into frames. Frames within one chunk are not copied. Others are collected in a buffer that grows with
 // the received bytes, not with the length that a header declares.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import {
   checkPayload,
   type FrameHeader,

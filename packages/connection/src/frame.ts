@@ -6,12 +6,8 @@
 //   6  zero, 2 bytes
 
 import { QuorateError } from "@quorate/contracts";
-import {
-  BytePool,
-  checkArgument,
-  crc32 as portableCrc32,
-  shape,
-} from "@quorate/contracts/adapter-kit";
+import { crc32 as portableCrc32 } from "@quorate/contracts/adapter-kit";
+import { BytePool, checkArgument, shape } from "@quorate/contracts/internal";
 
 /** The content of a frame: messages flow between servers, requests and answers between clients and servers. */
 export type FrameType = (typeof frameTypes)[number];

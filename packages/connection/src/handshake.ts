@@ -3,7 +3,8 @@
 // refusal and the end of the connection. Each protocol adds its own fields to hello and welcome.
 
 import { QuorateError } from "@quorate/contracts";
-import { printable, shape } from "@quorate/contracts/adapter-kit";
+import { printable } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import { encodeFrame, protocolVersion } from "./frame.ts";
 
 /** Largest payload of a frame of the handshake. */

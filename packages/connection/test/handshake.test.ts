@@ -7,7 +7,7 @@ import {
   readRefusal,
   refusalFrame,
 } from "@quorate/connection/internal";
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import { expect, test } from "vitest";
 
 const node = { clusterName: "orders", nodeId: "n1" };

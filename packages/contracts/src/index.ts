@@ -20,6 +20,7 @@ export * from "./error-catalogue.ts";
 export {
   codeOf,
   isQuorateError,
+  messageOf,
   QuorateError,
   rootCauseOf,
   type ErrorFacts,

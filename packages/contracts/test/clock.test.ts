@@ -3,7 +3,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { clockConformance } from "../src/conformance/index.ts";
 import { type Clock, systemClock } from "../src/index.ts";
-import { brokenLaws, collectLaws } from "./suite-runner.ts";
+import { brokenLaws, collectLaws } from "./conformance/suite-runner.ts";
 
 clockConformance({ describe, test }, { name: "the system's clock", clock: systemClock });
 

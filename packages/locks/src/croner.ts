@@ -1,6 +1,6 @@
 // A guard for jobs of `croner`. It reads the due times and the options from the job.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { nextSecond } from "./due-times.ts";
 import type { Locks } from "./locks.ts";
 import { quietOnClose } from "./quiet-close.ts";

@@ -1,7 +1,7 @@
 // The inputs of the commands with their bounds. The API checks them before it sends a call, and the
 // leader before it runs the command.
 
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import type { StandardSchema } from "@quorate/state";
 
 /** Identifies a claim on a lock. The id is random, so no other caller uses it by accident. */

@@ -1,6 +1,6 @@
 // Jobs without a scheduler. The due time is the start of the current period.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import * as inputs from "./inputs.ts";
 import type { Locks } from "./locks.ts";
 import { quietOnClose } from "./quiet-close.ts";

@@ -1,7 +1,7 @@
 // The API of locks, leadership and jobs. It is the same on a member of the cluster and on a client.
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { Activity, activityOf, DRAIN_MS } from "./activity.ts";
 import * as inputs from "./inputs.ts";
 import { oncePer, type PeriodOptions } from "./interval.ts";

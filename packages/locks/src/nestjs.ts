@@ -2,7 +2,7 @@
 // to a method, so the guard reads the schedule from the metadata of these decorators.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { CronTime } from "cron";
 import { lastDueAt, type NextDueAt, nextSecond } from "./due-times.ts";
 import * as inputs from "./inputs.ts";

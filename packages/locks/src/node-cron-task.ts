@@ -3,7 +3,7 @@
 
 import { createRequire } from "node:module";
 import { QuorateError } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import { getTasks, type ScheduledTask } from "node-cron";
 
 /** The function `getTasks` of node-cron. */

@@ -1,7 +1,7 @@
 // The run coordinator of `node-cron`. Its keys consist of the name of a task, a colon, and the due
 // time in ISO 8601. node-cron calls the task itself, so the work of a run waits for its events.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { TaskContext } from "node-cron";
 import { lastDueAt } from "./due-times.ts";
 import type { Locks } from "./locks.ts";

@@ -2,7 +2,7 @@
 // repeats the interrupted runs of other instances. jobs.ts contains the rules of the cluster.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import * as inputs from "./inputs.ts";
 import {
   type Blocked,

@@ -1,6 +1,6 @@
 // Locks and jobs as a replicated state. queue.ts, tokens.ts and jobs.ts contain the rules.
 
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import { checked, defineState } from "@quorate/state";
 import {
   claim,

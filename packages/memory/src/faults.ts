@@ -10,7 +10,7 @@ import type {
   Transport,
   TransportReceiver,
 } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import { noAnswer } from "./discovery.ts";
 import { queueFull } from "./transport.ts";
 

@@ -10,14 +10,12 @@ import type {
 import { QuorateError } from "@quorate/contracts";
 import {
   changeLog,
-  check,
   createSnapshotStore,
   emptyLog,
   readLog,
-  shape,
-  snapshotBytes,
   storedStateOf,
 } from "@quorate/contracts/adapter-kit";
+import { check, shape, snapshotBytes } from "@quorate/contracts/internal";
 import type { LogContent, SnapshotDraft } from "@quorate/contracts/adapter-kit";
 
 /** The content of a log storage and a snapshot store. Pass the same object to new ones to simulate a restart. */

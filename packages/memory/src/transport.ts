@@ -10,7 +10,8 @@ import type {
   TransportReceiver,
 } from "@quorate/contracts";
 import { QuorateError } from "@quorate/contracts";
-import { check, laneOf, shape } from "@quorate/contracts/adapter-kit";
+import { laneOf } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import { memoryDiscovery, type MemoryDnsRecord } from "./discovery.ts";
 
 /** How a network in memory delivers. */

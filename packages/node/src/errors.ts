@@ -5,11 +5,11 @@ import {
   codeOf,
   errorCatalogue,
   isQuorateError,
+  messageOf,
   type Outcome,
   QuorateError,
   rootCauseOf,
 } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
 import type { NodeId, RaftStatus } from "@quorate/core";
 import type { NodeFailed } from "./api.ts";
 

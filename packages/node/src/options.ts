@@ -2,7 +2,7 @@
 // values are rejected before they have any effect, with an error that names them.
 
 import { QuorateError, type StoreIdentity } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import {
   type Configuration,
   defaultLimits,

@@ -1,7 +1,7 @@
 // Starts a member of a cluster with a replicated state.
 
 import { QuorateError, systemClock, type Transport } from "@quorate/contracts";
-import { check } from "@quorate/contracts/adapter-kit";
+import { check } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import type { Call, CommandFailure, State, StateLimits } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";

@@ -7,7 +7,7 @@ import {
   type SnapshotStore,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import {
   answerOf,

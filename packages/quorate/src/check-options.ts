@@ -1,7 +1,7 @@
 // Rejects wrong and contradictory options of `start`, before it creates a file or opens a port.
 
 import { QuorateError } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import { optionNames } from "@quorate/node/internal";
 import type { OwnOptions } from "./options.ts";
 import { addressesOf, isLoopback } from "./place.ts";

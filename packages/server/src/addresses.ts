@@ -1,7 +1,7 @@
 // Parses, checks and formats addresses, without network access.
 
 import { describeAddress as formatHostPort } from "@quorate/connection/internal";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 
 export { formatHostPort };
 

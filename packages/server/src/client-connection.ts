@@ -21,8 +21,7 @@ import {
   maxHandshakeBytes,
   refusalFrame,
 } from "@quorate/connection/internal";
-import { type Clock, codeOf, QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { type Clock, codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { encodeFailure } from "@quorate/state";
 import { isBundleRequest } from "@quorate/state/internal";
 import type { AccessControl, Caller, ClientRefusal, Remote } from "./access/access-control.ts";

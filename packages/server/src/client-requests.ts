@@ -8,8 +8,7 @@ import {
   keyWindowHeader,
 } from "@quorate/client/internal";
 import type { ClientRequest, StreamRequest } from "@quorate/client/internal";
-import type { Clock } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { type Clock, messageOf } from "@quorate/contracts";
 import { encodeFailure } from "@quorate/state";
 import { whileAccepted } from "./access/http-access.ts";
 import { permitted } from "./access/permitted-requests.ts";

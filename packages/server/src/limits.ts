@@ -1,7 +1,7 @@
 // The limits of the client port.
 
 import { maxContentBytes, maxFrameBytes } from "@quorate/client/internal";
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 
 /** Limits of a client port. */
 export type ClientLimits = {

@@ -1,7 +1,7 @@
 // Makes a running node a service that can be operated: its ports from the first request to the last.
 
 import type { CertificateSet } from "@quorate/connection/certificates";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { AccessControl, type AccessOptions } from "./access/access-control.ts";

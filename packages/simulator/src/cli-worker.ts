@@ -1,8 +1,7 @@
 // A worker thread of `quorate-simulate`: runs each seed that it receives, and sends back its totals.
 
 import { parentPort, workerData } from "node:worker_threads";
-import { codeOf } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { codeOf, messageOf } from "@quorate/contracts";
 import type { Build } from "./builds/build.ts";
 import { type CliTotals, emptyTotals } from "./cli-totals.ts";
 import { simulateDeploys } from "./deploys/simulate-deploys.ts";

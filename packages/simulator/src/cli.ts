@@ -8,7 +8,7 @@ import process from "node:process";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { messageOf } from "@quorate/contracts";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { addTotals, describeTotals, emptyTotals, missedGoals } from "./cli-totals.ts";
 import { type CliTask, loadBuilds, type SeedReport } from "./cli-worker.ts";

@@ -2,7 +2,7 @@
 
 import type { RaftTuning } from "@quorate/node";
 import type { StateMachine } from "@quorate/contracts";
-import { check } from "@quorate/contracts/adapter-kit";
+import { check } from "@quorate/contracts/internal";
 import type { Build } from "./builds/build.ts";
 import type { TimedAction } from "./faults/action.ts";
 import {

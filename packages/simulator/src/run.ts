@@ -1,7 +1,7 @@
 // One run: starts a cluster, injects faults, ends them, and checks that the cluster serves all clients again and that all
 // replicas are equal.
 
-import { snapshotBytes } from "@quorate/contracts/adapter-kit";
+import { snapshotBytes } from "@quorate/contracts/internal";
 import { isSameBytes } from "./checkers/checker.ts";
 import { isCurrent, isMember } from "./checkers/configurations.ts";
 import type { Cluster } from "./cluster.ts";

@@ -1,6 +1,6 @@
 // `simulate`: runs a cluster from one seed and checks all properties.
 
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import { asStreaming } from "@quorate/node";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { Cluster } from "./cluster.ts";

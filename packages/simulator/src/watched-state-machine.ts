@@ -3,7 +3,7 @@
 // to the size that a run requires.
 
 import type { CommittedCommand, SnapshotContent, StoredSnapshot } from "@quorate/contracts";
-import { snapshotBytes, snapshotPieces, startBatch } from "@quorate/contracts/adapter-kit";
+import { snapshotBytes, snapshotPieces, startBatch } from "@quorate/contracts/internal";
 import type { StreamingStateMachine } from "@quorate/node";
 
 /** Bytes of the index in front of ballast and state. */

@@ -1,6 +1,6 @@
 // Clients that repeat a command until it is answered, through sessions: it takes effect once, whatever leader, snapshot or restart
 // comes in between.
-import { snapshotBytes } from "@quorate/contracts/adapter-kit";
+import { snapshotBytes } from "@quorate/contracts/internal";
 import { checkHistory, counter } from "@quorate/linearizability";
 import { describe, expect, test } from "vitest";
 import { simulate, SimulationFailure } from "../src/index.ts";

@@ -2,7 +2,7 @@
 // one value of bytes, the outcomes in order. So it is kept, repeated and sent like any answer.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Batch, PlannedCalls } from "./definition.ts";
 import { DataReader } from "./encoding.ts";
 import { type Call, maxBatchCalls } from "./call.ts";

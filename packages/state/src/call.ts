@@ -3,7 +3,7 @@
 //   0 · definition.command · input
 //   the number of calls in a batch · command and input of each
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { type Data, maxDataBytes, transientData } from "./data.ts";
 import { bytesOf, DataReader, type DataWriter } from "./encoding.ts";
 

@@ -1,7 +1,7 @@
 // The caller's half of "each call takes effect once": numbers the calls of a session, and
 // acknowledges their answers. Thesis 6.3.
 
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import type { NumberedCall, Request, SessionName } from "./request.ts";
 
 /** The leader's answer to the request `openSession`. */

@@ -1,7 +1,7 @@
 // Creates the functions for callers from the names of a state: `call.counters.add(input)`. The caller provides `invoke`,
 // which sends the call.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Calls, PlannedCalls, Reads, State, Watches, WatchOptions } from "./definition.ts";
 import { definitionShape } from "./definition.ts";
 import type { Call } from "./call.ts";

@@ -1,6 +1,6 @@
 // Checks the input of a command with a schema of any library that follows Standard Schema.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Answer, Context } from "./definition.ts";
 import { checkSynchronous, Rejected, shortened } from "./engine/failures.ts";
 

@@ -1,7 +1,7 @@
 // A part of a replicated state: tables, commands that change them and queries that read them, all
 // plain functions. The types here carry what callers need: names, inputs and answers.
 
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import type { StandardSchema } from "./checked.ts";
 import type { Call } from "./call.ts";
 import type { QueryOptionName } from "./query-arguments.ts";

@@ -2,7 +2,7 @@
 // own because the log depends on it: the bound on depth, the treatment of text and the order of members are part of it.
 
 import { QuorateError } from "@quorate/contracts";
-import { BytePool, checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { BytePool, checkArgument, shape } from "@quorate/contracts/internal";
 import { type Data, heapBytes, maxDataDepth, setMember } from "./data.ts";
 import { readUtf8, writeUtf8 } from "./utf8.ts";
 

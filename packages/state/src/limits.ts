@@ -1,7 +1,7 @@
 // The limits of a replicated state. The leader checks them when it runs a call, so members may have
 // different limits.
 
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 
 /** Limits of a replicated state. Those of the leader apply. */
 export type StateLimits = {

@@ -2,7 +2,7 @@
 // is the engine of a member, with a log that commits at once.
 
 import { codeOf, type EngineContext } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { batchCaller } from "./batch.ts";
 import { type Call, copyCall, encodeBody } from "./call.ts";
 import { commandCallers, commandPlanners, queryCallers } from "./callers.ts";

@@ -2,7 +2,7 @@
 // facts are part of a command's type.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 
 // A registered symbol: a definition may come from a package with its own copy of this one.
 const mark: unique symbol = Symbol.for("quorate.refusal") as never;

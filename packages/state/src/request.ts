@@ -3,7 +3,7 @@
 //   kind and flags of a call · engine · [session · secret · sequence · acknowledged] · [key] · body
 //   kind of a session request · [session · secret] · [acknowledged]
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { decodeBundle } from "./bundle.ts";
 import { type Call, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
 import { bytesOf, DataReader, type DataWriter } from "./encoding.ts";

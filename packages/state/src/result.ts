@@ -1,7 +1,7 @@
 // The result of a call, and its bytes on the way to a caller.
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { transientData } from "./data.ts";
 import { bytesOf, DataReader } from "./encoding.ts";
 import { type CallOutcome, errorOf, readOutcome, writeOutcome } from "./outcome.ts";

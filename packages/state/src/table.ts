@@ -1,6 +1,6 @@
 // Tables as a definition declares them and as its functions see them: by name, with the type of their values.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Data } from "./data.ts";
 
 declare const valueType: unique symbol;

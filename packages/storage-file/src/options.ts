@@ -1,7 +1,7 @@
 // The options of the log storage and their bounds.
 
 import { resolve } from "node:path";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 
 /** An event for the server's log. */
 export type FileLogEvent =

@@ -15,16 +15,15 @@ import type {
 } from "@quorate/contracts";
 import {
   alreadyInitialised,
-  check,
   checkBase,
   checkRange,
   checkWrite,
   queueFull,
   refuseOtherLogStorage,
-  shape,
   StoreLifecycle,
   writeTooLarge,
 } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import { logDatabase } from "./formats.ts";
 import type { LogEngine } from "./log-engine.ts";
 import { LogOutline } from "./log-outline.ts";

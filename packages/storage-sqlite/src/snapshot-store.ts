@@ -5,12 +5,8 @@ import { randomUUID } from "node:crypto";
 import { join, resolve } from "node:path";
 import { crc32 } from "node:zlib";
 import type { SnapshotStore } from "@quorate/contracts";
-import {
-  check,
-  createSnapshotStore,
-  shape,
-  type SnapshotDisk,
-} from "@quorate/contracts/adapter-kit";
+import { createSnapshotStore, type SnapshotDisk } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import { blockBytes, snapshotDatabase } from "./formats.ts";
 import type { InstalledSnapshot, SnapshotEngine } from "./snapshot-engine.ts";
 import { WorkerLink } from "./worker-link.ts";

@@ -1,8 +1,14 @@
 // Authenticates the sender of a message. The broker has checked who may publish on a subject; this file compares the
 // sender in the envelope with the one in the subject.
 
-import { type Codec, codeOf, type Envelope, type TransportIdentity } from "@quorate/contracts";
-import { messageOf, printable } from "@quorate/contracts/adapter-kit";
+import {
+  type Codec,
+  codeOf,
+  type Envelope,
+  messageOf,
+  type TransportIdentity,
+} from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
 import type { Failure } from "./failure.ts";
 import { tokenOf } from "./subjects.ts";
 

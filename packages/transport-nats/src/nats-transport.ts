@@ -11,7 +11,7 @@ import {
   type TransportEvent,
   type TransportReceiver,
 } from "@quorate/contracts";
-import { laneOf, notStartable, printable, Reports } from "@quorate/contracts/adapter-kit";
+import { laneOf, alreadyStarted, printable, ReportThrottle } from "@quorate/contracts/adapter-kit";
 import { BrokerLink } from "./broker-link.ts";
 import type { Failure } from "./failure.ts";
 import { readArrival } from "./inbox.ts";
@@ -58,9 +58,9 @@ type Parts = {
 class RunningTransport implements NatsTransport {
   readonly maxMessageBytes: number;
   readonly #settings: Settings;
-  readonly #reports = new Reports(systemClock);
+  readonly #reports = new ReportThrottle(systemClock);
   /** Separate, because unknown senders can fill it and would then suppress the other reports. */
-  readonly #garbageReports = new Reports(systemClock);
+  readonly #garbageReports = new ReportThrottle(systemClock);
   /** Subjects by peer; a name that cannot be part of one is remembered as undefined. */
   readonly #outboxes: Map<string, string | undefined> = new Map();
   /** The servers to which messages are sent. Before the first `setPeers`, all servers. */
@@ -84,7 +84,7 @@ class RunningTransport implements NatsTransport {
 
   async start(receiver: TransportReceiver): Promise<void> {
     if (this.#parts !== undefined || this.#closing !== undefined)
-      throw notStartable("natsTransport");
+      throw alreadyStarted("natsTransport");
     const { clusterName, nodeId } = receiver.identity;
     const settings = this.#settings;
     const subjects = new Subjects({ prefix: settings.subjectPrefix, clusterName, nodeId });
@@ -112,7 +112,7 @@ class RunningTransport implements NatsTransport {
       await this.close();
       throw error;
     }
-    if (this.#closing !== undefined) throw notStartable("natsTransport");
+    if (this.#closing !== undefined) throw alreadyStarted("natsTransport");
   }
 
   setPeers(peers: PeerDirectory): void {

@@ -7,7 +7,7 @@ import type {
   TlsOptions,
 } from "@nats-io/transport-node";
 import { type Codec, QuorateError } from "@quorate/contracts";
-import { check, shape, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
+import { check, shape, wholeNumbersOf } from "@quorate/contracts/internal";
 
 /** Bounds of what the transport holds and sends. */
 export type NatsLimits = {

@@ -2,7 +2,7 @@
 // add a token, be a wildcard, or be read as another name, because brokers grant permissions by subject.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 
 /** Brokers read a protocol line of at most 4 KiB; a subject must leave room for the rest of it. */
 const maxSubjectBytes = 1024;

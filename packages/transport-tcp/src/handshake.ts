@@ -1,8 +1,15 @@
 // The hello and the welcome between servers, and the reasons for which a connection is refused or closed.
 
 import { readHandshake } from "@quorate/connection/internal";
-import { codeOf, type Lane, type PeerFailure, type TransportIdentity } from "@quorate/contracts";
-import { lanes, messageOf, printable, shape } from "@quorate/contracts/adapter-kit";
+import {
+  codeOf,
+  type Lane,
+  messageOf,
+  type PeerFailure,
+  type TransportIdentity,
+} from "@quorate/contracts";
+import { lanes, printable } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 
 /** The upper bound of the option `maxMessageBytes`. */
 export const LARGEST_MESSAGE_BYTES: number = 64 * 1024 * 1024;

@@ -1,8 +1,7 @@
 // The connection to one peer for one lane. Reconnects, queues messages, and sends them once per turn of the event loop.
 
 import { Backoff, frameHeader } from "@quorate/connection/internal";
-import { QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { messageOf, QuorateError } from "@quorate/contracts";
 import { DialledConnection, type Route } from "./dial.ts";
 import { codes, type Failure } from "./handshake.ts";
 import type { Context } from "./tcp-transport.ts";

@@ -11,7 +11,8 @@ import {
   type Random,
   systemClock,
 } from "@quorate/contracts";
-import { check, lanes, shape, wholeNumbersOf } from "@quorate/contracts/adapter-kit";
+import { lanes } from "@quorate/contracts/adapter-kit";
+import { check, shape, wholeNumbersOf } from "@quorate/contracts/internal";
 import type { TlsFiles } from "@quorate/connection/certificates";
 import { codes, LARGEST_MESSAGE_BYTES } from "./handshake.ts";
 import { Secret, type TcpSecret } from "./secret.ts";

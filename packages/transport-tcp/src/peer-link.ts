@@ -1,7 +1,7 @@
 // All lanes to one peer. The peer is connected when all lanes are.
 
 import { codeOf, type DropReason, type Lane, type Message } from "@quorate/contracts";
-import { laneOf, lanes, Reports } from "@quorate/contracts/adapter-kit";
+import { laneOf, lanes, ReportThrottle } from "@quorate/contracts/adapter-kit";
 import type { Failure } from "./handshake.ts";
 import { LaneLink } from "./lane-link.ts";
 import { maxBytesOn } from "./options.ts";
@@ -15,7 +15,7 @@ export class PeerLink {
   readonly #context: Context;
   readonly #peer: string;
   readonly #lanes: Readonly<Record<Lane, LaneLink>>;
-  readonly #drops: Reports;
+  readonly #drops: ReportThrottle;
   readonly #openLanes = new Set<Lane>();
   readonly #reportedFailures = new Map<Lane, string>();
   /** Lanes that are still closing, after `peerDisconnected` was emitted. */
@@ -25,7 +25,7 @@ export class PeerLink {
   constructor(context: Context, peer: string) {
     this.#context = context;
     this.#peer = peer;
-    this.#drops = new Reports(context.settings.clock);
+    this.#drops = new ReportThrottle(context.settings.clock);
     this.#lanes = {
       control: this.#link("control"),
       append: this.#link("append"),

@@ -13,7 +13,8 @@ import {
   type TransportIdentity,
   type TransportReceiver,
 } from "@quorate/contracts";
-import { checkArgument, notStartable, printable, shape } from "@quorate/contracts/adapter-kit";
+import { alreadyStarted, printable } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { Certificates } from "./certificates.ts";
 import { Directory } from "./directory.ts";
 import { TcpDiscovery } from "./discovery.ts";
@@ -140,7 +141,7 @@ class RunningTransport implements TcpTransport {
 
   async start(receiver: TransportReceiver): Promise<void> {
     if (this.#context !== undefined || this.#closing !== undefined)
-      throw notStartable("tcpTransport");
+      throw alreadyStarted("tcpTransport");
     const { identity } = receiver;
     // Encode the longest `hello` now, to report names that are too long at the start and not at the first connection.
     const longest = { lane: "snapshot", versions: [1], codec: this.#settings.codec };
@@ -150,7 +151,7 @@ class RunningTransport implements TcpTransport {
     this.#listener = new Listener(context);
     this.#listening = this.#listen(context, this.#listener);
     const bound = await this.#listening;
-    if (this.#closing !== undefined) throw notStartable("tcpTransport");
+    if (this.#closing !== undefined) throw alreadyStarted("tcpTransport");
     this.#address = { host: this.#settings.listen.host, port: bound.port };
     this.#discovery.start({ context, bound });
     this.#dialStanding();
@@ -231,7 +232,7 @@ class RunningTransport implements TcpTransport {
       context.emit({ type: "transportWarning", code: "QUORATE_PLAIN_TEXT", detail });
     }
     await context.certificates?.files.start();
-    if (this.#closing !== undefined) throw notStartable("tcpTransport");
+    if (this.#closing !== undefined) throw alreadyStarted("tcpTransport");
     return listener.listen();
   }
 

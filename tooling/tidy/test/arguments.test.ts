@@ -15,7 +15,6 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
       "Only other packages of this workspace call them, for each message. They validate what arrives from the network.",
     names: [
       "core/message-fields",
-      "contracts/adapter-kit isRaftMessage",
       "contracts/adapter-kit visitFields",
     ],
   },
@@ -37,12 +36,6 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
     ],
   },
   {
-    reason: "They are the checks of all others, and run for each call.",
-    names: ["check", "checkArgument", "wholeNumbersOf"].map(
-      (name) => `contracts/adapter-kit ${name}`,
-    ),
-  },
-  {
     reason:
       "They create the error for another failure. An error about their arguments would hide that failure.",
     names: [
@@ -52,7 +45,7 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
       "linearizability HistoryError",
       "server/http requestError",
       "simulator SimulationFailure",
-      ...`alreadyInitialised asStorageFailure creationFailed dataLocked decodeFailed formatUnsupported logCorrupt notStartable
+      ...`alreadyInitialised asStorageFailure creationFailed dataLocked decodeFailed formatUnsupported logCorrupt alreadyStarted
         queueFull snapshotCorrupt storageFailed storeClosed writeRefused writeTooLarge`
         .split(/\s+/)
         .map((name) => `contracts/adapter-kit ${name}`),
@@ -65,7 +58,7 @@ const acceptingAnything = [
   "contracts codeOf",
   "contracts isQuorateError",
   "contracts rootCauseOf",
-  "contracts/adapter-kit messageOf",
+  "contracts messageOf",
   "node decodeAddress",
   "server/http accessMistake",
   "state encodeFailure",

@@ -4,7 +4,7 @@
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { messageOf } from "@quorate/contracts";
 import { type Build, registers, simulate } from "@quorate/simulator";
 import * as parts from "./parts.ts";
 

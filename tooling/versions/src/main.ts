@@ -2,7 +2,7 @@
 // tree and back.
 
 import { join } from "node:path";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { messageOf } from "@quorate/contracts";
 import { run } from "../../checks/src/run.ts";
 import { root } from "../../checks/src/workspace.ts";
 import { temporaryFolder } from "../../programs/src/clean-up.ts";

@@ -1,7 +1,6 @@
 // quorate counter get|add|delete|list|watch and quorate register get|ttl|set|cas|delete|list|watch
 
-import { codeOf, QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { checkName, describeInexact, findInexactInteger } from "@quorate/server/http";
 import { isSameData, maxPageEntries, type Page } from "@quorate/state";
 import { type Command, InvalidArgumentError, Option } from "commander";

@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync } from "node:fs";
 import { certificateIdentity } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { nameHint, namePattern } from "../config/option.ts";
 import {
   createAuthority,

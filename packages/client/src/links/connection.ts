@@ -6,7 +6,7 @@ import { Liveness, maxHandshakeBytes, readRefusal } from "@quorate/connection/in
 import type { FrameLimits, FrameType } from "@quorate/connection";
 import type { Overdue } from "@quorate/connection/internal";
 import { isQuorateError, type QuorateError } from "@quorate/contracts";
-import { RecentMap } from "@quorate/contracts/adapter-kit";
+import { RecentMap } from "@quorate/contracts/internal";
 import type { ConnectSettings } from "../options.ts";
 import type { ByteChannel } from "../protocol/channel.ts";
 import {

@@ -1,8 +1,7 @@
 // Sends requests over HTTP with `fetch`: for browsers, and for networks that allow only HTTP.
 
-import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
-import { joined } from "@quorate/contracts/adapter-kit";
+import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import { concatBytes } from "@quorate/contracts/internal";
 import type { ConnectSettings } from "../options.ts";
 import { maxFrameBytes } from "../protocol/frames.ts";
 import {
@@ -110,7 +109,7 @@ function initOf({ kind, content }: EncodedRequest, clusterId: string | undefined
   return {
     method: "POST",
     headers: { "content-type": contentType, ...(clusterId && { [clusterIdHeader]: clusterId }) },
-    body: joined([Uint8Array.of(kind), content]),
+    body: concatBytes([Uint8Array.of(kind), content]),
     cache: "no-store",
     redirect: "error",
   };

@@ -11,7 +11,7 @@ import {
   writeHeader,
 } from "@quorate/connection/internal";
 import type { FrameType } from "@quorate/connection";
-import { BytePool, shape } from "@quorate/contracts/adapter-kit";
+import { BytePool, shape } from "@quorate/contracts/internal";
 import { notUnderstood } from "./requests.ts";
 
 /** The client's first frame. */

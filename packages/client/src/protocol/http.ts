@@ -2,7 +2,7 @@
 // content. The body of the response is the answer. Watches share a stream of pieces, each after its
 // length (4 bytes): see `watch-streams.ts`. Empty pieces show that the node works.
 
-import { joined } from "@quorate/contracts/adapter-kit";
+import { concatBytes } from "@quorate/contracts/internal";
 import { notUnderstood } from "./requests.ts";
 
 /** The path for requests of clients. */
@@ -51,7 +51,7 @@ export class StreamReader {
     this.#missingBytes -= bytes.length;
     if (this.#missingBytes > 0) return [];
     const answers: Uint8Array[] = [];
-    for (let rest = joined(this.#parts); ; ) {
+    for (let rest = concatBytes(this.#parts); ; ) {
       const answerBytes =
         rest.length < lengthBytes ? 0 : new DataView(rest.buffer, rest.byteOffset).getUint32(0);
       if (answerBytes > this.#maxBytes) throw notUnderstood(`an answer of ${answerBytes} bytes`);

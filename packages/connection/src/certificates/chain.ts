@@ -3,7 +3,7 @@
 
 import type { X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { messageOf } from "@quorate/contracts";
 
 /** More links than any real chain has. */
 const maxChainLength = 8;

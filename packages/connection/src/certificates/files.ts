@@ -3,8 +3,8 @@
 
 import { readFile } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
-import { type Clock, codeOf, systemClock } from "@quorate/contracts";
-import { checkArgument, messageOf, shape } from "@quorate/contracts/adapter-kit";
+import { type Clock, codeOf, messageOf, systemClock } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { unusable } from "../pem.ts";
 import {
   type CertificateSet,

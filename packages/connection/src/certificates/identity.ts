@@ -3,7 +3,7 @@
 
 import type { X509Certificate } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 
 const scheme = "quorate://";
 

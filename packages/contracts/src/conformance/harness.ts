@@ -2,7 +2,7 @@
 // They are implemented here because this package has no dependencies.
 
 import { codeOf, messageOf } from "../errors.ts";
-import { checkArgument, object, port, text } from "../shape.ts";
+import { checkArgument, object, port, text } from "../internal/shape.ts";
 
 /** Declares a test, which fails if its body throws or rejects. */
 type TestFunction = (title: string, body: () => Promise<void> | void) => unknown;

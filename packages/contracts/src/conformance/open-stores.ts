@@ -1,7 +1,7 @@
 // Closes every store that a test has opened, however the test ends. After a failed law, an open
 // store would keep its lock or its thread, so that later laws fail or the test runner hangs.
 
-import { checkArgument, port } from "../shape.ts";
+import { checkArgument, port } from "../internal/shape.ts";
 import { failureOf, withDeadline } from "./harness.ts";
 import type { StoreHazards } from "./stores.ts";
 

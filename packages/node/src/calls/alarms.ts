@@ -2,7 +2,7 @@
 // than running its command.
 
 import type { Clock } from "@quorate/contracts";
-import { RecentMap } from "@quorate/contracts/adapter-kit";
+import { RecentMap } from "@quorate/contracts/internal";
 
 export type Sleeper = {
   /** Milliseconds of the clock; Infinity for never. */

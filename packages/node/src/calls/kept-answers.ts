@@ -1,7 +1,7 @@
 // The servers' half of "each call takes effect once": the committed answers, by session and number
 // and by idempotency key. Thesis 6.3.
 
-import { RecentMap } from "@quorate/contracts/adapter-kit";
+import { RecentMap } from "@quorate/contracts/internal";
 import type { Place } from "@quorate/state";
 import type { OpenedSession } from "@quorate/state/internal";
 import { type AnswerChanges, type KeptAnswer, type SessionUse, sizeOf } from "./answer-changes.ts";

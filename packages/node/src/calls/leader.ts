@@ -1,8 +1,7 @@
 // The layer for calls during one term of leadership. In each turn it runs the waiting requests,
 // seals their effects as one batch, and proposes it.
 
-import { type Clock, QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { type Clock, messageOf, QuorateError } from "@quorate/contracts";
 import { busy, failureOf } from "../errors.ts";
 import type { Batch } from "./batch.ts";
 import { type BatchName, encodeEntry, isSameName } from "./entries.ts";

@@ -1,6 +1,6 @@
 // Splits a batch into entries, and joins them again.
 
-import { snapshotBytes } from "@quorate/contracts/adapter-kit";
+import { snapshotBytes } from "@quorate/contracts/internal";
 import { type BatchName, isSameName, type Part } from "./entries.ts";
 
 export function split(name: BatchName, bytes: Uint8Array, partBytes: number): Part[] {

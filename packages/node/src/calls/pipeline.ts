@@ -1,8 +1,7 @@
 // The pending batches of a leader. Requests run into the open batch, on top of the sealed batches
 // that are in flight. An undo discards the whole pipeline, and the leader begins a new one.
 
-import type { Engine, EngineContext, Random } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { type Engine, type EngineContext, messageOf, type Random } from "@quorate/contracts";
 import type { StateLimits } from "@quorate/state";
 import {
   type CallOutcome,

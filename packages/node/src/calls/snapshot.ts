@@ -1,8 +1,7 @@
 // The snapshot of a committed state: first the state of the layer, then that of each engine. Equal
 // states give equal bytes.
 
-import { codeOf } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { codeOf, messageOf } from "@quorate/contracts";
 import { DataReader, DataWriter } from "@quorate/state/internal";
 import {
   type KeptAnswer,

@@ -7,7 +7,7 @@
 // A single voter always has a leader. It is replaced when most of its peers are in another cluster.
 
 import { QuorateError, systemClock, type Clock, type Transport } from "@quorate/contracts";
-import { checkArgument } from "@quorate/contracts/adapter-kit";
+import { checkArgument } from "@quorate/contracts/internal";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import type { State } from "@quorate/state";
 import type { NodeEvent } from "../api.ts";

@@ -1,6 +1,6 @@
 // The options of a node that keeps nothing on a disk.
 
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import type { Transport } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { SnapshotTuning } from "../api.ts";

@@ -1,6 +1,6 @@
 // The addresses of the members: from the log, where each member's are one text, or else from the options of this node.
 
-import { check, checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { check, checkArgument, shape } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 
 /** The addresses of one member. */

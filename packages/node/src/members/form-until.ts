@@ -2,7 +2,7 @@
 // so that fact must come from the operator. A flag for it would stay set, and a command would be
 // automated. A date expires by itself, so it may stay in the configuration for ever.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 
 /** The permission holds only for this long before its end, so that a distant date grants none. */
 const PERMISSION_MS = 24 * 60 * 60 * 1000;

@@ -1,7 +1,7 @@
 // The content of a hello: everything that a node needs to know of another process before it accepts
 // messages from that process.
 
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { decodeJson } from "../raft/json.ts";
 import { historyShape, stampOf, type StoreHistory, type StoreVersion } from "./store-history.ts";

@@ -2,7 +2,7 @@
 // latest reports of its peers' stores.
 
 import { maxNotesBytes, type StoredState } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { LostWrites, OlderCopy } from "../errors.ts";
 import { encodeJson } from "../raft/json.ts";

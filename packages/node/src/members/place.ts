@@ -2,7 +2,7 @@
 // `members`, `peers` with random ids, and one member alone.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import { type Advertised, advertisedAt, addressShape, splitAddress } from "./addresses.ts";
 
 /** The options of a node that has a random id. They exclude named members. */

@@ -2,7 +2,7 @@
 // this one is ready. If this member's vote does not count yet, the cluster loses its majority then.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../api.ts";
 import { stopped } from "../errors.ts";
 import { Waiting } from "../raft/waiting.ts";

@@ -13,7 +13,7 @@
 // of a data directory" in apps/counter/MEMBERSHIP.md lists these cases.
 
 import type { Random } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 
 /** One start of a node: all generations from `firstGeneration` until the next run begins. */
 type StoreRun = { readonly firstGeneration: number; readonly id: number };

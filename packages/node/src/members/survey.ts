@@ -1,8 +1,13 @@
 // Finds the instances behind the option `peers`: resolves its names, and asks each address for its
 // node id. From there on, a node knows its peers only by id, so a reused address inherits nothing.
 
-import { type Clock, codeOf, type Discovery, type FoundServer } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import {
+  type Clock,
+  codeOf,
+  type Discovery,
+  type FoundServer,
+  messageOf,
+} from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { splitAddress } from "./addresses.ts";
 import type { PeerBook } from "./peer-book.ts";

@@ -1,6 +1,6 @@
 // Members ask each other which steps of migrations their releases have.
 
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { decodeJson, encodeJson } from "../raft/json.ts";
 import { callTypes } from "../raft/peer-calls.ts";

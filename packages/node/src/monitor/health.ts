@@ -1,6 +1,6 @@
 // The current problems of a node, and the state of each member as this node sees it.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { NodeStatus } from "../api.ts";
 import type { ReplicatedState } from "../state/replicated-state.ts";

@@ -1,6 +1,6 @@
 // Followers request two facts that only the leader has: the summary of its election, and why it refuses writes.
 
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import { encodeJson } from "../raft/json.ts";
 import { ask, callTypes } from "../raft/peer-calls.ts";
 import type { Member } from "../state-node.ts";

@@ -1,6 +1,6 @@
 // The metrics of a node: their names, their meaning, and how they are read when a registry collects them.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../api.ts";
 import { DAY_MS, healthOf, type MonitoredNode, nodeShape } from "./health.ts";
 import { Histogram } from "./measurements.ts";

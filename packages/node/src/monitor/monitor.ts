@@ -1,7 +1,7 @@
 // Observes one node for operators. The node calls it for each event, message and disk write. It has no timers.
 
 import { type Clock, type LoadedCertificate, type Message, systemClock } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeId, Ready, TimingOptions } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
 import type { Input } from "../raft/loop.ts";

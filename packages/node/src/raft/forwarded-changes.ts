@@ -2,7 +2,7 @@
 // is sent once: a repeated transfer would move the leadership again.
 
 import { QuorateError } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId, RaftStatus } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
 import { failureOf, notLeader, outcomeUnknown } from "../errors.ts";

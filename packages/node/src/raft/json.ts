@@ -1,6 +1,6 @@
 // JSON in the messages between members. A reader checks the shape, because any bytes may arrive.
 
-import type { shape } from "@quorate/contracts/adapter-kit";
+import type { shape } from "@quorate/contracts/internal";
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();

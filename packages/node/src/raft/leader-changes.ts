@@ -1,7 +1,7 @@
 // Ends the pauses between the attempts of reads when a new leader is known.
 
 import type { Clock } from "@quorate/contracts";
-import { RecentMap } from "@quorate/contracts/adapter-kit";
+import { RecentMap } from "@quorate/contracts/internal";
 
 /** The pauses of one node that end when another leader is elected. */
 export class LeaderChanges {

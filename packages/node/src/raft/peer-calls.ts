@@ -2,7 +2,7 @@
 // so a call or its answer may be lost.
 
 import type { CallRequest, CallResponse, Clock, Random } from "@quorate/contracts";
-import { RecentMap, type shape } from "@quorate/contracts/adapter-kit";
+import { RecentMap, type shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "../api.ts";
 import { busy, outcomeUnknown, stopped } from "../errors.ts";

@@ -2,7 +2,7 @@
 // why unknown outcomes cannot be avoided.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
-import { BytePool, RecentMap } from "@quorate/contracts/adapter-kit";
+import { BytePool, RecentMap } from "@quorate/contracts/internal";
 import type { Entry, Raft } from "@quorate/core";
 import type { Proposed } from "../api.ts";
 import { busy, notLeader, outcomeUnknown, transferring } from "../errors.ts";

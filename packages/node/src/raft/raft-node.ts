@@ -9,7 +9,7 @@ import {
   type StoreIdentity,
   systemClock,
 } from "@quorate/contracts";
-import { checkArgument, isRaftMessage, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, isRaftMessage, shape } from "@quorate/contracts/internal";
 import {
   type Entry,
   type EntryId,

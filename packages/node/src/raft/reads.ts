@@ -2,7 +2,7 @@
 // the state machine has applied the index that was committed at its arrival. Thesis 6.4.
 
 import { QuorateError } from "@quorate/contracts";
-import { LeaseClock, RecentMap } from "@quorate/contracts/adapter-kit";
+import { LeaseClock, RecentMap } from "@quorate/contracts/internal";
 import type { Ready } from "@quorate/core";
 import type { Consistency, Queried, QueryOptions } from "../api.ts";
 import { busy, notLeader, tooOld } from "../errors.ts";

@@ -2,7 +2,7 @@
 // at a time: while it applies a batch or installs a snapshot asynchronously, other work waits here.
 
 import type { DurableStateMachine, StoredSnapshot } from "@quorate/contracts";
-import { startBatch } from "@quorate/contracts/adapter-kit";
+import { startBatch } from "@quorate/contracts/internal";
 import type { Entry, EntryId } from "@quorate/core";
 import type { Consistency, Queried } from "../api.ts";
 import { failureOf } from "../errors.ts";

@@ -14,7 +14,8 @@ import type {
   StoredState,
   StoreIdentity,
 } from "@quorate/contracts";
-import { alreadyInitialised, checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { alreadyInitialised } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
 import type { Configuration, Entry, EntryId, NodeId } from "@quorate/core";
 import { encodeEntry } from "../calls/entries.ts";

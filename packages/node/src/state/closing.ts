@@ -6,8 +6,7 @@
 //
 // One time limit covers all steps, because a supervisor kills a slow process.
 
-import type { Clock } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { type Clock, messageOf } from "@quorate/contracts";
 import type { NodeWarning } from "../api.ts";
 import type { StateRaft } from "./state-raft.ts";
 

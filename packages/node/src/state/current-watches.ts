@@ -5,8 +5,7 @@
 // So one check covers a member that is cut off, removed, failed, or stuck behind its leader.
 // The status would not do: a follower that cannot finish a snapshot still receives heartbeats.
 
-import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { type Clock, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { type Call, emptyQuery, type Watcher } from "@quorate/state";
 import type { RaftNode } from "../raft/raft-node.ts";
 import type { ReplicatedState } from "./replicated-state.ts";

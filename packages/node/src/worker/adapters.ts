@@ -3,11 +3,12 @@
 import {
   isQuorateError,
   type LogStorage,
+  messageOf,
   QuorateError,
   type SnapshotStore,
   type Transport,
 } from "@quorate/contracts";
-import { check, messageOf, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import { snapshotStoreShape, storageShape, transportShape } from "../options.ts";
 import { noTransport } from "../members/place.ts";
 import { type AdapterModule, isAdapterModule, isPlainObject } from "./options.ts";

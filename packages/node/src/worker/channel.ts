@@ -2,7 +2,7 @@
 // handles them in the order in which they were sent.
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
-import { RecentMap } from "@quorate/contracts/adapter-kit";
+import { RecentMap } from "@quorate/contracts/internal";
 import { Waiting } from "../raft/waiting.ts";
 import { decodeError, type EncodedError, encodeError } from "./thrown.ts";
 

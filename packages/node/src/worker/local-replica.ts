@@ -7,7 +7,7 @@ import type {
   DurableStateMachine,
   StoredSnapshot,
 } from "@quorate/contracts";
-import { RecentMap, startBatch } from "@quorate/contracts/adapter-kit";
+import { RecentMap, startBatch } from "@quorate/contracts/internal";
 import type { LogPosition, Queried, QueryOptions } from "../api.ts";
 import { tooOld } from "../errors.ts";
 import { type Channel, scalarsOf } from "./channel.ts";

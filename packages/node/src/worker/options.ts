@@ -1,7 +1,7 @@
 // The options of a node whose Raft runs in a worker thread. Objects cannot move between threads, so
 // adapters are named by their modules, and the worker makes them.
 
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { SnapshotTuning } from "../api.ts";
 import { startFields, tuningFields } from "../options.ts";

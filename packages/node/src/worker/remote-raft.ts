@@ -2,7 +2,7 @@
 // documented at `RaftNode`.
 
 import { type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type { Call } from "@quorate/state";
 import type * as api from "../api.ts";

@@ -1,8 +1,7 @@
 // Starts the worker thread. Node's modules are requested at run time, because an import would break
 // the bundles for browsers.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import type { AdapterModules } from "./adapters.ts";
 import { isPlainObject } from "./options.ts";
 import type { Thread } from "./remote-raft.ts";

@@ -1,8 +1,7 @@
 // Errors as plain data. A port copies only the message and the stack of an error, but callers
 // decide by its code and outcome whether to repeat a call.
 
-import { QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { messageOf, QuorateError } from "@quorate/contracts";
 
 export type EncodedError = {
   readonly isQuorateError: boolean;

@@ -2,7 +2,7 @@
 
 import { hash } from "node:crypto";
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import { type Call, emptyQuery } from "@quorate/state";
 import { changesPath } from "@quorate/state/internal";
 import { countInput } from "../waiting-inputs.ts";

@@ -1,7 +1,6 @@
 // Applies the option `authorize` to the requests of `@quorate/client`, on both ports.
 
-import { QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { messageOf, QuorateError } from "@quorate/contracts";
 import { decodeCall, decodeCalls, encodeFailure } from "@quorate/state";
 import { decodeRequest, encodeRequest, TABLES } from "@quorate/state/internal";
 import type { NodeAnswers, SingleRequest, Watcher, WatchRequest } from "../node-answers.ts";

@@ -5,7 +5,7 @@ import type { Socket } from "node:net";
 import { type Server, type TlsOptions, TLSSocket } from "node:tls";
 import { createCredentials, PeerTrust } from "@quorate/connection/certificates/internal";
 import type { CertificateSet, Credentials } from "@quorate/connection/certificates";
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import type { Remote } from "./access-control.ts";
 
 const { object, optional, text } = shape;

@@ -2,7 +2,7 @@
 
 import { hash, randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { isLoopback } from "../addresses.ts";
 
 /** All roles, the weakest first. */

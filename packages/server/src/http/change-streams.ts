@@ -1,7 +1,6 @@
 // The change feed as server-sent events. An event is one item, and its id is the item's cursor.
 
-import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { type Clock, codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import type { Call, Change, Data } from "@quorate/state";
 import { followChanges } from "@quorate/state/internal";
 import type { OpenWatches } from "../watches.ts";

@@ -1,6 +1,6 @@
 // Conditional requests: the headers If-Match and If-None-Match. RFC 9110, sections 13.1 and 13.2.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import * as v from "valibot";
 import { checkHeaders, optional } from "./operation.ts";
 import { requestError } from "./problem.ts";

@@ -1,6 +1,6 @@
 // Finds integers that change when JavaScript reads them. Owners of locks are often 64-bit numbers: rounded, two of them look alike.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { requestError } from "./problem.ts";
 
 /** An integer, where it begins (in UTF-16 code units, from 0), and the number that it would become. */

@@ -1,7 +1,7 @@
 // Where a text stops being JSON. JavaScript's own messages name the place only sometimes, and their wording changes
 // between versions. Only called for texts that JSON.parse has refused.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 
 const numberOrWord = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y;
 const stringPart = /[^"\\\p{Cc}]+|[\u007f-\u009f]+|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4}/uy;

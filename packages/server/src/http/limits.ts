@@ -1,6 +1,6 @@
 // The bounds of the HTTP interface.
 
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 
 /** Bounds of requests, answers and connections. */
 export type HttpLimits = {

@@ -7,7 +7,7 @@ import { listenError } from "@quorate/connection/internal";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { getRequestListener } from "@hono/node-server";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { addressOf, PortTls } from "../access/port-tls.ts";
 import type { HostPort } from "../addresses.ts";
 import { describeProblem } from "./problem-catalogue.ts";

@@ -1,6 +1,6 @@
 // Names of things in the replicated state, out of a path that is not trusted.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { pathOf, requestError } from "./problem.ts";
 
 export const maxNameBytes = 256;

@@ -1,6 +1,6 @@
 // The declaration of a route's input. The same schemas check each request and generate the OpenAPI document.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { StandardSchema } from "@quorate/state";
 import * as v from "valibot";
 import type { Role } from "../access/rules.ts";

@@ -1,7 +1,7 @@
 // The HTTP status of every error, with the titles and remedies of those that only HTTP has.
 
 import { errorCatalogue } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 
 /** How an error is described to people, whatever caused it. */
 export type ProblemDescription = {

@@ -1,7 +1,7 @@
 // Errors as HTTP answers: problem details (RFC 9457) with the members that every Quorate error has.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { clusterHeaderOf } from "../expected-cluster.ts";
 import { responseOf, type ResponseParts } from "./deferred-response.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";

@@ -1,6 +1,6 @@
 // The schemas of the responses that every service has, for the OpenAPI document. Later versions may add members.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import * as v from "valibot";
 
 const text = v.string();

@@ -1,7 +1,7 @@
 // How routes are declared: those of applications, with the commands and queries of their state, and those of every service.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { type Calls, commandCallers, queryCallers, type Reads, type State } from "@quorate/state";
 import type { Role } from "../access/rules.ts";
 import type { Service } from "../service-node.ts";

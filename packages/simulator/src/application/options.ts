@@ -1,7 +1,7 @@
 // The options of `simulateApplication`, and the values that a program receives.
 
 import type { Clock, Random } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import type { NodeLimits, StateNode } from "@quorate/node";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import { checkOption, invalidOption } from "../invalid-option.ts";

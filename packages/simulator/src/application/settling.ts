@@ -1,7 +1,7 @@
 // The end of an application's run, after the last fault: every member must serve calls again. With
 // `settle`, the members then run one release, the programs return, and the user's check runs.
 
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { messageOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { Machine } from "../machine.ts";
 import { membersOf, type RunUntil } from "../run.ts";

@@ -1,7 +1,7 @@
 // The fault classes that clusters must survive, each with the counters that prove its injection. A seed run is complete when
 // every counter is above 0.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { ReachedCounters } from "../reached.ts";
 import type { FaultKind } from "./fault-options.ts";
 

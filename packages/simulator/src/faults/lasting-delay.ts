@@ -2,7 +2,7 @@
 // is required, which hides a cluster that works only on fast hardware. Here the leader crashes, and
 // a successor must commit an entry while the delay lasts.
 
-import { shape } from "@quorate/contracts/adapter-kit";
+import { shape } from "@quorate/contracts/internal";
 import { isQuorum } from "../checkers/configurations.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Machine } from "../machine.ts";

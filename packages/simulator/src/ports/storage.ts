@@ -14,10 +14,10 @@ import {
   crc32,
   logCorrupt,
   readLog,
-  snapshotBytes,
   storeClosed,
   storedStateOf,
 } from "@quorate/contracts/adapter-kit";
+import { snapshotBytes } from "@quorate/contracts/internal";
 import type { Disk } from "./disk.ts";
 import type { DiskOperation, SnapshotImage } from "./log-image.ts";
 import type { Process } from "./process.ts";

@@ -1,6 +1,6 @@
 // The history of all clients in the order of events, in the format of history checkers.
 
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Json } from "./operation.ts";
 
 /** One event of a history. `info`: the outcome is unknown, the operation may take effect at any later time or never. */

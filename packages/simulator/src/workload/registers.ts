@@ -1,7 +1,7 @@
 // A small key-value state machine and its clients, for simulations of Raft itself.
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Json, Recorded, Workload } from "./operation.ts";
 
 type RegisterCommand =

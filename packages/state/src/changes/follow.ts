@@ -1,6 +1,6 @@
 // The reader's side of the change feed: turns one watch after the other into a stream of items.
 
-import { checkArgument, joined, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, concatBytes, shape } from "@quorate/contracts/internal";
 import type { Call } from "../call.ts";
 import type { Data } from "../data.ts";
 import type { Change, Changes, ChangesOptions, State, WatchOptions } from "../definition.ts";
@@ -67,7 +67,7 @@ async function nextPage(position: Position, ask: Ask): Promise<Page | undefined>
   for (let slice = await ask(position); slice !== undefined; ) {
     const { page, offset, bytes, isLast } = slice;
     received = offset === 0 ? [bytes] : [...received, bytes];
-    if (isLast) return decodePage(joined(received));
+    if (isLast) return decodePage(concatBytes(received));
     slice = await ask({ ...position, page, offset: offset + bytes.length });
   }
   return undefined;

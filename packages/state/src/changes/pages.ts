@@ -1,6 +1,6 @@
 // The member's side of the change feed: answers the built-in query for the next page.
 
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "../definition.ts";
 import { releaseOutdated, unknownName } from "../engine/failures.ts";
 import type { TableEngine } from "../engine/table-engine.ts";

@@ -1,8 +1,8 @@
 // Runs the calls of a request on the leader. A call has all of its writes or none, and every way in
 // which it can end is an outcome.
 
-import { codeOf, type EngineContext, type EngineRun } from "@quorate/contracts";
-import { checkArgument, messageOf, shape } from "@quorate/contracts/adapter-kit";
+import { codeOf, type EngineContext, type EngineRun, messageOf } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { decodeBody, type PlainCall } from "../call.ts";
 import { checkInput } from "../checked.ts";
 import { transientData } from "../data.ts";

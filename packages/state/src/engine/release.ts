@@ -1,7 +1,7 @@
 // The functions of this member's release, by their paths. Other members may run another release.
 
 import { QuorateError } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/adapter-kit";
+import { check, shape } from "@quorate/contracts/internal";
 import type { Data } from "../data.ts";
 import {
   type Context,

@@ -4,8 +4,7 @@
 //   feed …      the header of a chunk of the change feed. The next piece is its items, uncopied.
 //   end         summary of the feed · checksum of all records
 
-import { codeOf, QuorateError } from "@quorate/contracts";
-import { messageOf } from "@quorate/contracts/adapter-kit";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { DataReader, DataWriter } from "../encoding.ts";
 import { isSameChecksum } from "../store/checksum.ts";
 import type { Chunk, ChunkHeader } from "./change-feed.ts";

@@ -1,7 +1,7 @@
 // The tables that the functions of a user get. Each run has its own, and they end with it.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { type Data, isWellFormed, transientData } from "../data.ts";
 import { DataReader, decodeValue } from "../encoding.ts";
 import { maxKeyLength, maxPageEntries } from "../table.ts";

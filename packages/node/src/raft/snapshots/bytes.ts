@@ -2,11 +2,12 @@
 
 import {
   isQuorateError,
+  messageOf,
   QuorateError,
   type SnapshotContent,
   type SnapshotReader,
 } from "@quorate/contracts";
-import { messageOf, snapshotBytes, snapshotPieces } from "@quorate/contracts/adapter-kit";
+import { snapshotBytes, snapshotPieces } from "@quorate/contracts/internal";
 
 /** Bytes of the state that are produced in one turn of the event loop. */
 export const SLICE_BYTES: number = 64 * 1024;

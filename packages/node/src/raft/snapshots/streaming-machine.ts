@@ -14,7 +14,7 @@ import {
   type StoredSnapshot,
   systemClock,
 } from "@quorate/contracts";
-import { applyBatch, checkArgument, shape } from "@quorate/contracts/adapter-kit";
+import { applyBatch, checkArgument, shape } from "@quorate/contracts/internal";
 import type { RaftNodeOptions } from "../../api.ts";
 import { clockShape, snapshotStoreShape, stateMachineShape } from "../../options.ts";
 import { chunksOf, restoreFailed, SLICE_BYTES, SnapshotSlices } from "./bytes.ts";

@@ -1,0 +1,263 @@
+// Makes a snapshot store from a disk that stores blocks. Order of calls, validation, checksums and failures are the same for
+// every adapter.
+
+import { crc32 } from "./crc32.ts";
+import { codeOf, QuorateError } from "../errors.ts";
+import * as shape from "../internal/shape.ts";
+import type {
+  SnapshotPosition,
+  SnapshotReader,
+  SnapshotStore,
+  SnapshotWriter,
+  ChecksummedSnapshot,
+} from "../snapshot-store.ts";
+import { outOfRange, snapshotCorrupt, storeClosed, writeRefused } from "./store-errors.ts";
+import { StoreLifecycle } from "./store-lifecycle.ts";
+import { isCount } from "../internal/whole-number.ts";
+
+/**
+ * The loaded disk behind a snapshot store. Every error ends the store, with two exceptions: `QUORATE_STORAGE_FULL` discards
+ * one draft, and `QUORATE_SNAPSHOT_CORRUPT` rejects one read. Calls of `begin`, `open` and `install` never overlap.
+ */
+export type SnapshotDisk = {
+  /** The latest snapshot at the time of loading, verified. */
+  readonly found: ChecksummedSnapshot | undefined;
+  /** The size of every block except the last. Default: each written chunk is a block. */
+  readonly blockBytes?: number;
+  /** A faster implementation of `crc32`, such as that of `node:zlib`. */
+  readonly crc32?: typeof crc32;
+  begin(position: SnapshotPosition): Promise<SnapshotDraft>;
+  /** Opens the latest snapshot. `read` receives only ranges that are inside the content and not empty. */
+  open(): Promise<SnapshotReader | undefined>;
+  /** Releases everything. All drafts and readers have ended before. */
+  close?(): Promise<void>;
+};
+
+/** An unfinished snapshot. It ends with `install` or with `discard`. */
+export type SnapshotDraft = {
+  /** Stores the next block, and may keep its buffer. Blocks are numbered from 0. */
+  append(block: Uint8Array, blockNumber: number): Promise<void>;
+  /** Does slow work before `install`, such as a sync, while other calls go on. */
+  finish?(stored: ChecksummedSnapshot): Promise<void>;
+  /** Makes the draft the latest snapshot, atomically and durably. */
+  install(stored: ChecksummedSnapshot): Promise<void>;
+  /** Deletes the blocks. Errors are ignored: loading the disk must delete unfinished snapshots too. */
+  discard(): Promise<void>;
+};
+
+/** Makes a store that keeps the contract of `SnapshotStore` if the disk keeps that of `SnapshotDisk`. `path` names it in errors. */
+export function createSnapshotStore(
+  path: string,
+  load: () => Promise<SnapshotDisk>,
+): SnapshotStore {
+  shape.checkArgument(shape.string, "path", path);
+  shape.checkArgument(shape.callback, "load", load);
+  return new DiskSnapshotStore(path, load);
+}
+
+const maxConfigurationBytes = 1_000_000;
+const maxIdLength = 256;
+
+class DiskSnapshotStore implements SnapshotStore {
+  readonly #path: string;
+  readonly #load: () => Promise<SnapshotDisk>;
+  readonly #lifecycle: StoreLifecycle<SnapshotDisk>;
+  readonly #inTurn = serialQueue();
+  /** Ends each open writer and reader. */
+  readonly #closers = new Set<() => Promise<void>>();
+  #latestIndex = 0;
+
+  constructor(path: string, load: () => Promise<SnapshotDisk>) {
+    this.#path = path;
+    this.#load = load;
+    this.#lifecycle = new StoreLifecycle(path);
+  }
+
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "DiskSnapshotStore";
+  }
+
+  async load(): Promise<ChecksummedSnapshot | undefined> {
+    const { found } = await this.#lifecycle.load(this.#load);
+    this.#latestIndex = found?.index ?? 0;
+    return found;
+  }
+
+  create(position: SnapshotPosition): Promise<SnapshotWriter> {
+    return this.#inTurn(async () => {
+      const disk = this.#lifecycle.use();
+      const { clusterId, index, term, configuration } = position;
+      if (typeof clusterId !== "string" || clusterId === "" || clusterId.length > maxIdLength) {
+        throw writeRefused(`a snapshot without a cluster id of 1 to ${maxIdLength} characters`);
+      }
+      if (!Number.isSafeInteger(index) || !isCount(term))
+        throw writeRefused(`a snapshot at index ${index} of term ${term}`);
+      if (new TextEncoder().encode(JSON.stringify(configuration)).length > maxConfigurationBytes) {
+        throw writeRefused(`a configuration of more than ${maxConfigurationBytes} bytes`);
+      }
+      this.#refuseStale(index);
+      const draft = await this.#orFail(disk.begin(position));
+      return this.#writer(position, draft, new Blocks(disk, draft));
+    });
+  }
+
+  openLatest(): Promise<SnapshotReader | undefined> {
+    return this.#inTurn(async () => {
+      const source = await this.#orFail(this.#lifecycle.use().open());
+      return source && this.#reader(source);
+    });
+  }
+
+  close(): Promise<void> {
+    return this.#lifecycle.close(async (disk) => {
+      await this.#inTurn(async () => undefined);
+      // Aborting a writer waits for a commit that has begun.
+      await Promise.all([...this.#closers].map((close) => close()));
+      await disk.close?.();
+    });
+  }
+
+  #writer(position: SnapshotPosition, draft: SnapshotDraft, blocks: Blocks): SnapshotWriter {
+    const inTurn = serialQueue();
+    const abort = (): Promise<void> => inTurn(discard);
+    const discard = async (): Promise<void> => {
+      if (this.#closers.has(abort)) await draft.discard().catch(() => undefined);
+      this.#closers.delete(abort);
+    };
+    const step = <Result>(work: () => Promise<Result>): Promise<Result> =>
+      inTurn(async () => {
+        this.#lifecycle.use();
+        if (!this.#closers.has(abort)) throw storeClosed(this.#path);
+        return work().catch(async (error: unknown) => {
+          await discard();
+          throw error;
+        });
+      });
+    const commit: SnapshotWriter["commit"] = async (expected) => {
+      const stored = { ...position, sizeBytes: blocks.sizeBytes, checksum: blocks.checksum };
+      if (expected !== undefined && describe(expected) !== describe(stored)) {
+        const file = `The snapshot at index ${position.index} for ${this.#path}`;
+        throw snapshotCorrupt({ file, expected: describe(expected), found: describe(stored) });
+      }
+      await this.#orFail(blocks.flush().then(() => draft.finish?.(stored)));
+      await this.#inTurn(async () => {
+        if (this.#lifecycle.failure !== undefined) throw this.#lifecycle.failure;
+        this.#refuseStale(stored.index);
+        // A failed install may have taken effect, so its blocks must stay.
+        await this.#orFail(draft.install(stored)).finally(() => this.#closers.delete(abort));
+        this.#latestIndex = stored.index;
+      });
+      return stored;
+    };
+    this.#closers.add(abort);
+    return {
+      get sizeBytes() {
+        return blocks.sizeBytes;
+      },
+      write: (chunk) => step(() => this.#orFail(blocks.add(chunk))),
+      commit: (expected) => step(() => commit(expected)),
+      abort,
+    };
+  }
+
+  #reader(source: SnapshotReader): SnapshotReader {
+    const { snapshot } = source;
+    const reads = new Set<Promise<unknown>>();
+    let closing: Promise<void> | undefined;
+    const release = async (): Promise<void> => {
+      await Promise.allSettled(reads);
+      await source.close().catch(() => undefined);
+      this.#closers.delete(close);
+    };
+    const close = (): Promise<void> => (closing ??= release());
+    const read: SnapshotReader["read"] = async (offsetBytes, lengthBytes) => {
+      this.#lifecycle.use();
+      if (closing !== undefined) throw storeClosed(this.#path);
+      if (!isCount(offsetBytes) || !isCount(lengthBytes))
+        throw outOfRange(`${lengthBytes} bytes from ${offsetBytes} on of a snapshot`);
+      const inside = Math.min(lengthBytes, snapshot.sizeBytes - offsetBytes);
+      if (inside <= 0) return new Uint8Array(0);
+      // Damage affects only this snapshot, and a new one replaces it.
+      const reading = this.#orFail(source.read(offsetBytes, inside), "QUORATE_SNAPSHOT_CORRUPT");
+      reads.add(reading);
+      return reading.finally(() => reads.delete(reading));
+    };
+    this.#closers.add(close);
+    return { snapshot, read, close };
+  }
+
+  #orFail<Result>(work: Promise<Result>, toleratedCode = "QUORATE_STORAGE_FULL"): Promise<Result> {
+    return work.catch((error: unknown) => {
+      throw codeOf(error) === toleratedCode ? error : this.#lifecycle.fail(error);
+    });
+  }
+
+  #refuseStale(index: number): void {
+    const latestIndex = this.#latestIndex;
+    if (index > latestIndex) return;
+    const message = `The latest snapshot, at index ${latestIndex}, already includes index ${index}.`;
+    throw new QuorateError({
+      code: "QUORATE_SNAPSHOT_STALE",
+      message,
+      details: { index, latestIndex },
+    });
+  }
+}
+
+/** Cuts chunks of any size into the blocks of a draft. */
+class Blocks {
+  sizeBytes = 0;
+  checksum = 0;
+  readonly #disk: SnapshotDisk;
+  readonly #draft: SnapshotDraft;
+  #block: Uint8Array | undefined;
+  #filledBytes = 0;
+  #count = 0;
+
+  constructor(disk: SnapshotDisk, draft: SnapshotDraft) {
+    this.#disk = disk;
+    this.#draft = draft;
+  }
+
+  async add(chunk: Uint8Array): Promise<void> {
+    const { blockBytes, crc32: checksumOf = crc32 } = this.#disk;
+    if (chunk.length === 0) return;
+    this.checksum = checksumOf(chunk, this.checksum);
+    this.sizeBytes += chunk.length;
+    const isWholeBlock = this.#filledBytes === 0 && chunk.length === blockBytes;
+    if (blockBytes === undefined || isWholeBlock) return this.#draft.append(chunk, this.#count++);
+    for (let at = 0; at < chunk.length; ) {
+      const taken = chunk.subarray(at, at + blockBytes - this.#filledBytes);
+      this.#block ??= new Uint8Array(blockBytes);
+      this.#block.set(taken, this.#filledBytes);
+      this.#filledBytes += taken.length;
+      at += taken.length;
+      if (this.#filledBytes === blockBytes) await this.flush();
+    }
+  }
+
+  async flush(): Promise<void> {
+    const block = this.#block?.subarray(0, this.#filledBytes);
+    this.#block = undefined;
+    this.#filledBytes = 0;
+    if (block !== undefined) await this.#draft.append(block, this.#count++);
+  }
+}
+
+/** Returns a function that runs calls one after the other. */
+function serialQueue(): <Result>(call: () => Promise<Result>) => Promise<Result> {
+  let last: Promise<unknown> = Promise.resolve();
+  return (call) => {
+    const result = last.then(call);
+    last = result.catch(() => undefined);
+    return result;
+  };
+}
+
+function describe({
+  sizeBytes,
+  checksum,
+}: Pick<ChecksummedSnapshot, "sizeBytes" | "checksum">): string {
+  return `${sizeBytes} bytes with checksum ${checksum}`;
+}

@@ -1,0 +1,39 @@
+// Helpers for everything that implements or drives a port: adapters, nodes and simulators.
+
+// Codecs
+export { createCodec, decodeFailed, type CodecOptions, type Format } from "./create-codec.ts";
+export { entryKinds, visitFields, voteRefusals } from "@quorate/core/message-fields";
+export type { Choice, FieldKind, Fields, Malformed } from "@quorate/core/message-fields";
+export { envelopeFields, headerFields, messageFields } from "../message.ts";
+
+// Storages
+export { createLogStorage, type LogDisk } from "./create-log-storage.ts";
+export {
+  createSnapshotStore,
+  type SnapshotDisk,
+  type SnapshotDraft,
+} from "./create-snapshot-store.ts";
+export { StoreLifecycle } from "./store-lifecycle.ts";
+export {
+  alreadyInitialised,
+  asStorageFailure,
+  creationFailed,
+  type DamageFacts,
+  dataLocked,
+  type FailureFacts,
+  formatUnsupported,
+  logCorrupt,
+  queueFull,
+  snapshotCorrupt,
+  storageFailed,
+  storeClosed,
+  writeRefused,
+  writeTooLarge,
+} from "./store-errors.ts";
+export * from "./log-content.ts";
+export { logStorageFiles, refuseOtherLogStorage } from "./other-storage.ts";
+export { crc32 } from "./crc32.ts";
+
+// Transports
+export { laneOf, lanes } from "../transport.ts";
+export { alreadyStarted, printable, ReportThrottle } from "./transport-reports.ts";

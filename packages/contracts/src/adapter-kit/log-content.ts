@@ -1,0 +1,174 @@
+// The rules of a log. Every log storage validates its calls with the checks; one that keeps the log in memory too can leave
+// all changes of that content to this file.
+
+import type { Entry, EntryId, HardState } from "@quorate/core";
+import type { LogRange, LogWrite, StoredState, StoreIdentity } from "../log-storage.ts";
+import * as shape from "../internal/shape.ts";
+import { alreadyInitialised, outOfRange, writeRefused } from "./store-errors.ts";
+import { isCount } from "../internal/whole-number.ts";
+
+const contentShape = shape.object({ base: shape.anyObject, entries: shape.anyObject });
+
+/** Everything that a log storage stores. */
+export type LogContent = {
+  identity: StoreIdentity | undefined;
+  hardState: HardState;
+  /** The position before the first entry. */
+  base: EntryId;
+  readonly entries: Entry[];
+  notes: string | undefined;
+};
+
+/** A call that changes the content, by the name of its method. */
+export type LogChange =
+  | { readonly initialise: StoreIdentity }
+  | { readonly write: LogWrite }
+  | { readonly writeNotes: string }
+  | { readonly compact: EntryId };
+
+/** Returns the content of a new store. */
+export function emptyLog(): LogContent {
+  const hardState = { term: 0, votedFor: undefined };
+  return {
+    identity: undefined,
+    hardState,
+    base: { index: 0, term: 0 },
+    entries: [],
+    notes: undefined,
+  };
+}
+
+/**
+ * Changes the content as the port requires.
+ *
+ * @throws QuorateError `QUORATE_WRITE_REFUSED` or `QUORATE_ALREADY_INITIALISED`. The content is unchanged then.
+ */
+export function changeLog(content: LogContent, change: LogChange): void {
+  shape.checkArgument(contentShape, "content", content);
+  shape.checkArgument(shape.anyObject, "change", change);
+  if ("write" in change) applyWrite(content, change.write);
+  else if ("compact" in change) applyCompaction(content, change.compact);
+  else if ("writeNotes" in change) content.notes = change.writeNotes;
+  else if (content.identity === undefined) content.identity = change.initialise;
+  else throw alreadyInitialised(content.identity);
+}
+
+/**
+ * Returns the entries of a range, as `read` of the port.
+ *
+ * @throws QuorateError `QUORATE_OUT_OF_RANGE`
+ */
+export function readLog(content: LogContent, range: LogRange): readonly Entry[] {
+  shape.checkArgument(contentShape, "content", content);
+  shape.checkArgument(shape.anyObject, "range", range);
+  const { base, entries } = content;
+  const { firstIndex, lastIndex, maxBytes } = range;
+  checkRange(boundsOf(content), range);
+  const found: Entry[] = [];
+  let bytes = 0;
+  for (const entry of entries.slice(firstIndex - base.index - 1, lastIndex - base.index)) {
+    bytes += entry.data.length;
+    if (found.length > 0 && bytes > maxBytes) break;
+    found.push(entry);
+  }
+  return found;
+}
+
+/** Returns the result of `load`. */
+export function storedStateOf(content: LogContent): StoredState {
+  shape.checkArgument(contentShape, "content", content);
+  const { identity, hardState, base, entries, notes } = content;
+  const termRuns = entries
+    .filter((entry, position) => entry.term !== entries[position - 1]?.term)
+    .map((entry) => ({ firstIndex: entry.index, term: entry.term }));
+  const configurations = entries.filter((entry) => entry.kind === "configuration");
+  const log = { base, lastIndex: base.index + entries.length, termRuns };
+  return { identity, hardState, log, configurations, notes };
+}
+
+/** The maximum length of `votedFor` in UTF-8. */
+export const MAX_VOTED_FOR_BYTES = 512;
+
+/** The log after all preceding calls. `termAt` receives indexes from the base to the last one, inclusive. */
+export type LogBounds = {
+  readonly base: EntryId;
+  readonly lastIndex: number;
+  termAt(index: number): number | undefined;
+};
+
+const boundsShape = shape.port("the bounds of a log", "termAt");
+
+/** Throws `QUORATE_WRITE_REFUSED` unless the write continues the log. */
+export function checkWrite(log: LogBounds, write: LogWrite): void {
+  shape.checkArgument(boundsShape, "log", log);
+  shape.checkArgument(shape.anyObject, "write", write);
+  const { hardState, entries, truncateFrom = log.lastIndex + 1 } = write;
+  if (
+    !isCount(truncateFrom) ||
+    truncateFrom <= log.base.index ||
+    truncateFrom > log.lastIndex + 1
+  ) {
+    throw writeRefused(`a truncation from ${truncateFrom} in ${describe(log)}`);
+  }
+  let last: EntryId = {
+    index: truncateFrom - 1,
+    term: log.termAt(truncateFrom - 1) ?? log.base.term,
+  };
+  for (const entry of entries) {
+    const { index, term } = entry;
+    if (index !== last.index + 1) throw writeRefused(`entry ${index} after entry ${last.index}`);
+    if (!isCount(term) || term < last.term)
+      throw writeRefused(`entry ${index} of term ${term} after one of term ${last.term}`);
+    last = entry;
+  }
+  if (hardState === undefined) return;
+  if (!isCount(hardState.term)) throw writeRefused(`term ${hardState.term}`);
+  const { length } = new TextEncoder().encode(hardState.votedFor ?? "");
+  if (length > MAX_VOTED_FOR_BYTES) throw writeRefused(`a vote for a name of ${length} bytes`);
+}
+
+/** Throws `QUORATE_WRITE_REFUSED` unless the base of a compaction is a position of a log. */
+export function checkBase(base: EntryId): void {
+  shape.checkArgument(shape.anyObject, "base", base);
+  const { index, term } = base;
+  if (!isCount(index) || !isCount(term))
+    throw writeRefused(`a base of index ${index} and term ${term}`);
+}
+
+/** Throws `QUORATE_OUT_OF_RANGE` unless the log has all entries of the range. */
+export function checkRange(log: LogBounds, range: LogRange): void {
+  shape.checkArgument(boundsShape, "log", log);
+  shape.checkArgument(shape.anyObject, "range", range);
+  const { firstIndex, lastIndex } = range;
+  const isInside =
+    firstIndex > log.base.index && firstIndex <= lastIndex && lastIndex <= log.lastIndex;
+  if (isInside && isCount(firstIndex) && isCount(lastIndex)) return;
+  throw outOfRange(`entries ${firstIndex} to ${lastIndex} of ${describe(log)}`);
+}
+
+function describe({ base, lastIndex }: LogBounds): string {
+  return `a log of ${base.index + 1} to ${lastIndex}`;
+}
+
+function applyWrite(content: LogContent, change: LogWrite): void {
+  const { base, entries } = content;
+  checkWrite(boundsOf(content), change);
+  if (change.truncateFrom !== undefined) entries.length = change.truncateFrom - base.index - 1;
+  for (const entry of change.entries) entries.push(entry);
+  content.hardState = change.hardState ?? content.hardState;
+}
+
+function applyCompaction(content: LogContent, base: EntryId): void {
+  const { base: before, entries } = content;
+  checkBase(base);
+  if (base.index <= before.index) return;
+  const position = base.index - before.index - 1;
+  const isInLog = entries[position]?.term === base.term;
+  entries.splice(0, isInLog ? position + 1 : entries.length);
+  content.base = base;
+}
+
+function boundsOf({ base, entries }: LogContent): LogBounds {
+  const termAt = (index: number): number => (entries[index - base.index - 1] ?? base).term;
+  return { base, lastIndex: base.index + entries.length, termAt };
+}

@@ -1,0 +1,75 @@
+// The states of every store: new, loaded, failed and closed. A failure is final: the store rejects all calls until it is opened
+// again, because it cannot know which writes have reached the disk.
+
+import { isQuorateError, QuorateError } from "../errors.ts";
+import * as shape from "../internal/shape.ts";
+import { asStorageFailure, storageFailed, storeClosed } from "./store-errors.ts";
+
+/** Tracks whether a store may be used. `Loaded` is its state after `load`. */
+export class StoreLifecycle<Loaded> {
+  readonly #path: string;
+  #loading: Promise<Loaded> | undefined;
+  #loaded: Loaded | undefined;
+  #failure: QuorateError | undefined;
+  #closing: Promise<void> | undefined;
+
+  /** @param path Names the store in errors. */
+  constructor(path: string) {
+    shape.checkArgument(shape.string, "path", path);
+    this.#path = path;
+  }
+
+  /** The result of `load`, also after a failure and after `close`. */
+  get loaded(): Loaded | undefined {
+    return this.#loaded;
+  }
+
+  /** The error that ended the store. */
+  get failure(): QuorateError | undefined {
+    return this.#failure;
+  }
+
+  /** Whether `close` was called. */
+  get isClosed(): boolean {
+    return this.#closing !== undefined;
+  }
+
+  /** Runs `load` once. Errors without a `QUORATE_…` code become `QUORATE_STORAGE_FAILED`. */
+  async load(load: () => Promise<Loaded>): Promise<Loaded> {
+    if (this.isClosed) throw storeClosed(this.#path);
+    if (this.#loading !== undefined) throw this.#notLoaded();
+    this.#loading = load().catch((error: unknown) => {
+      throw asStorageFailure(error, { action: "open", path: this.#path });
+    });
+    this.#loaded = await this.#loading;
+    return this.#loaded;
+  }
+
+  /** Returns the result of `load`. Throws `QUORATE_CLOSED`, `QUORATE_STORAGE_FAILED` or `QUORATE_NOT_LOADED`. */
+  use(): Loaded {
+    if (this.isClosed) throw storeClosed(this.#path);
+    if (this.#failure !== undefined) throw this.#failure;
+    if (this.#loaded === undefined) throw this.#notLoaded();
+    return this.#loaded;
+  }
+
+  /** Ends the store: all later calls reject with the returned error. */
+  fail(error: unknown): QuorateError {
+    if (isQuorateError(error) && error.code === "QUORATE_STORAGE_FAILED") this.#failure ??= error;
+    // The code of the system error selects the remedy.
+    const cause = isQuorateError(error) ? (error.cause ?? error) : error;
+    this.#failure ??= storageFailed({ action: "use", path: this.#path, cause });
+    return this.#failure;
+  }
+
+  /** Waits for `load`, and runs `release` if it has succeeded. Idempotent. */
+  close(release: (loaded: Loaded) => Promise<void>): Promise<void> {
+    this.#closing ??= this.#loading?.then(release, () => undefined) ?? Promise.resolve();
+    return this.#closing;
+  }
+
+  #notLoaded(): QuorateError {
+    const message = `The store on ${this.#path} was used before load had resolved, or load was called twice.`;
+    return new QuorateError({ code: "QUORATE_NOT_LOADED", message });
+  }
+}

@@ -1,0 +1,102 @@
+// The vocabulary of the log storage suite: calls as data, and short functions that create calls and entries.
+
+import type { Entry, EntryId, EntryKind } from "@quorate/core";
+import type { LogStorage, LogWrite, StoreIdentity } from "../../log-storage.ts";
+import { checkArgument, object, port, text } from "../../internal/shape.ts";
+import { range } from "../harness.ts";
+
+/** A call that changes the stored data. */
+export type StorageCall =
+  | { readonly type: "write"; readonly write: LogWrite }
+  | { readonly type: "compact"; readonly base: EntryId }
+  | { readonly type: "initialise"; readonly identity: StoreIdentity };
+
+/** Makes the call. */
+export function callStorage(store: LogStorage, call: StorageCall): Promise<void> {
+  checkArgument(port("a log storage", "write"), "store", store);
+  checkArgument(object({ type: text }), "call", call);
+  if (call.type === "write") return store.write(call.write);
+  return call.type === "compact" ? store.compact(call.base) : store.initialise(call.identity);
+}
+
+/** Describes the call briefly, for failure messages. */
+export function describeCall(call: StorageCall): string {
+  if (call.type === "initialise") return "initialise";
+  if (call.type === "compact")
+    return `compact to index ${call.base.index} of term ${call.base.term}`;
+  const { hardState, truncateFrom, entries: appended } = call.write;
+  const first = appended[0];
+  const parts = [
+    hardState &&
+      `term ${hardState.term} with ${hardState.votedFor === undefined ? "no vote" : "a vote"}`,
+    truncateFrom === undefined ? undefined : `truncation from ${truncateFrom}`,
+    first && `entries ${first.index} to ${appended.at(-1)?.index} of term ${first.term}`,
+  ].filter((part) => part !== undefined);
+  return `write ${parts.join(", ") || "nothing"}`;
+}
+
+/** The first and the last index, both inclusive. */
+export type Span = readonly [number, number];
+
+/** Creates an entry whose data is this text; without text, an entry of kind `empty`. */
+export function entry(index: number, term: number, content = "", kind?: EntryKind): Entry {
+  return {
+    index,
+    term,
+    kind: kind ?? (content === "" ? "empty" : "command"),
+    data: new TextEncoder().encode(content),
+  };
+}
+
+/** Creates entries of one term, with distinct data. */
+export function entries(span: Span, term: number): readonly Entry[] {
+  return range(...span).map((index) => entry(index, term, `t${term}-i${index}`));
+}
+
+/** A write that appends these entries, with the other parts of a write if they are given. */
+export function append(
+  appended: readonly Entry[],
+  parts: Omit<LogWrite, "entries"> = {},
+): StorageCall {
+  return { type: "write", write: { ...parts, entries: appended } };
+}
+
+/** A write that truncates the log, and appends entries if they are given. */
+export function truncate(truncateFrom: number, appended: readonly Entry[] = []): StorageCall {
+  return append(appended, { truncateFrom });
+}
+
+/** A write of term and vote that appends entries if they are given. */
+export function vote(
+  term: number,
+  votedFor: string | undefined,
+  appended: readonly Entry[] = [],
+): StorageCall {
+  return append(appended, { hardState: { term, votedFor } });
+}
+
+export function compact(index: number, term: number): StorageCall {
+  return { type: "compact", base: { index, term } };
+}
+
+export const someIdentity: StoreIdentity = {
+  clusterName: "cluster-1",
+  nodeId: "n1",
+  incarnation: "incarnation-1",
+};
+
+export const initialise: StorageCall = { type: "initialise", identity: someIdentity };
+
+/** Writes of every kind. */
+export const scriptedWrites: readonly StorageCall[] = [
+  vote(1, "n1"),
+  append([entry(1, 1), entry(2, 1, "n1,n2,n3", "configuration")]),
+  vote(2, undefined, [entry(3, 2, "three")]),
+  append(entries([4, 9], 2)),
+  truncate(7),
+  append([entry(6, 4, "six")], { hardState: { term: 4, votedFor: "n3" }, truncateFrom: 6 }),
+  truncate(2, [entry(2, 4, "n1", "configuration"), entry(3, 4, "three")]),
+  append([]),
+  truncate(1),
+  append([entry(1, 6, "one")]),
+];

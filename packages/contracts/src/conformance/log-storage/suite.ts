@@ -1,0 +1,279 @@
+// The conformance suite for log storages: the guarantees that Raft's safety depends on. This file has the tests of the
+// lifetime and of reads; `storage-calls.ts` and `storage-model.ts` define the words that all tests use.
+
+import {
+  assertEqual,
+  assertRejects,
+  type Check,
+  declareSuite,
+  inFlight,
+  range,
+  type TestFramework,
+} from "../harness.ts";
+import { trackStores } from "../open-stores.ts";
+import { declareHazardLaws } from "./hazards.ts";
+import { declareHistoryLaws } from "./history.ts";
+import {
+  append,
+  entries,
+  entry,
+  initialise,
+  someIdentity,
+  truncate,
+  vote,
+  type Span,
+} from "./calls.ts";
+import { assertOutOfRange, begin, compare, read, restart, run, withLog } from "./model.ts";
+import type { LogSession, LogSuite, StorageConformance } from "./model.ts";
+import { declareCompactLaws, declareWriteLaws } from "./writes.ts";
+import { declareCloseLaws, inTime } from "../stores.ts";
+
+/**
+ * Declares the tests that every `LogStorage` must pass. If the setup provides faults, they include crashes, damaged files and
+ * full disks.
+ *
+ * @example
+ * storageConformance({ describe, test }, {
+ *   name: "my storage",
+ *   newLocation: () => mkdtemp(join(tmpdir(), "my-storage-")),
+ *   open: (directory) => myLogStorage({ directory }),
+ *   supports: { durable: true },
+ * });
+ */
+export function storageConformance<Location>(
+  framework: TestFramework,
+  setup: StorageConformance<Location>,
+): void {
+  const { options, cleanUp } = trackStores(setup);
+  const inSession = async (check: Check<LogSession>, title: string) =>
+    withLog(options, await options.newLocation(), inTime(check, title));
+  const contract = { port: "log storage", options, inSession, cleanUp };
+  declareSuite(framework, contract, (suite: LogSuite) => {
+    framework.describe("identity and lifetime", () => declareLifetimeLaws(suite));
+    framework.describe("writes", () => declareWriteLaws(suite));
+    framework.describe("reads", () => declareReadLaws(suite));
+    framework.describe("compaction", () => declareCompactLaws(suite));
+    framework.describe("hazards", () => declareHazardLaws(suite));
+    framework.describe("histories", () => declareHistoryLaws(suite));
+  });
+}
+
+function declareLifetimeLaws(suite: LogSuite): void {
+  const { law, options } = suite;
+  const emptyLog = { base: { index: 0, term: 0 }, lastIndex: 0, termRuns: [] };
+  const emptyState = {
+    hardState: { term: 0, votedFor: undefined },
+    log: emptyLog,
+    configurations: [],
+  };
+
+  law("reports the expected guarantees", ({ store }) =>
+    assertEqual(store.supports, options.supports, "supports"),
+  );
+
+  law("a fresh store has no identity, no term, no vote and no entries", ({ loaded }) => {
+    assertEqual(loaded, emptyState, "state of a fresh store");
+  });
+
+  law("a store that was opened but never written to is still fresh", async (session) => {
+    assertEqual(await session.reopen(), emptyState, "state of a fresh store");
+  });
+
+  law("an identity is found again, with everything else still empty", async (session) => {
+    await run(session, initialise);
+    assertEqual(
+      await session.reopen(),
+      { ...emptyState, identity: someIdentity },
+      "state after initialise",
+    );
+  });
+
+  law("a second identity is refused", async ({ store }) => {
+    await store.initialise(someIdentity);
+    const second = store.initialise({ ...someIdentity, nodeId: "n2" });
+    await assertRejects(second, "QUORATE_ALREADY_INITIALISED", "a second initialise");
+  });
+
+  law(
+    "a second identity is refused after a restart too, and the first one stays",
+    async (session) => {
+      await run(session, initialise, restart);
+      const second = session.store.initialise({ ...someIdentity, incarnation: "incarnation-2" });
+      await assertRejects(second, "QUORATE_ALREADY_INITIALISED", "initialise after a restart");
+      await restart(session);
+    },
+  );
+
+  law("an identity may come after the first write", async (session) => {
+    await run(session, append([entry(1, 1)]), initialise, restart);
+  });
+
+  law(
+    "notes are found again, the latest alone, and leave log, term and vote as they are",
+    async (session) => {
+      await run(session, vote(3, "n2", [entry(1, 3)]));
+      await session.store.writeNotes("an older note");
+      await Promise.all([
+        session.store.writeNotes("a long note".repeat(300)),
+        session.store.writeNotes("schön: 中"),
+      ]);
+      await restart(session);
+      assertEqual(session.loaded.notes, "schön: 中", "notes");
+      await run(session, append([entry(2, 3)]), restart);
+      assertEqual(session.loaded.notes, "schön: 中", "notes after another write");
+    },
+  );
+
+  declareCloseLaws(suite);
+
+  law("every call after close is rejected", async ({ store }) => {
+    await store.write({ entries: entries([1, 2], 1) });
+    await store.close();
+    await assertRejects(
+      store.write({ entries: [entry(3, 1)] }),
+      "QUORATE_CLOSED",
+      "write after close",
+    );
+    await assertRejects(read(store, [1, 1], 100), "QUORATE_CLOSED", "read after close");
+    await assertRejects(
+      store.compact({ index: 1, term: 1 }),
+      "QUORATE_CLOSED",
+      "compact after close",
+    );
+    await assertRejects(store.initialise(someIdentity), "QUORATE_CLOSED", "initialise after close");
+    await assertRejects(store.writeNotes("a note"), "QUORATE_CLOSED", "writeNotes after close");
+    await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
+  });
+
+  law("close waits for the writes that were called before it", async (session) => {
+    let settled = 0;
+    const writes = entries([1, 20], 1).map((one) =>
+      begin(session, append([one])).then(() => (settled += 1)),
+    );
+    const closed = session.store.close().then(() => settled);
+    await Promise.all(writes);
+    assertEqual(await closed, 20, "writes that were settled when close was");
+    await restart(session);
+  });
+
+  // A node that stops on an older copy of its store notes that, and closes the store at once.
+  law("close waits for the notes that were written before it", async (session) => {
+    let isSettled = false;
+    void inFlight(session.store.writeNotes("the last note").then(() => (isSettled = true)));
+    assertEqual(
+      await session.store.close().then(() => isSettled),
+      true,
+      "whether the notes were settled when close was",
+    );
+    await restart(session);
+    assertEqual(session.loaded.notes, "the last note", "notes");
+  });
+}
+
+function declareReadLaws({ law }: LogSuite): void {
+  const log = entries([1, 12], 1);
+
+  law("every range of the log can be read, both ends inclusive", async (session) => {
+    await run(session, append(log));
+    await session.reopen();
+    for (const first of range(1, 12)) {
+      for (const last of range(first, 12)) {
+        const found = await read(session.store, [first, last]);
+        assertEqual(found, log.slice(first - 1, last), `entries ${first} to ${last}`);
+      }
+    }
+  });
+
+  law("a read stops before it passes maxBytes of data", async ({ store }) => {
+    await store.write({
+      entries: ["aa", "bbb", "c", "dddd"].map((text, offset) => entry(offset + 1, 1, text)),
+    });
+    const countWithin = async (maxBytes: number) => (await read(store, [1, 4], maxBytes)).length;
+    assertEqual(await countWithin(10), 4, "entries within 10 bytes");
+    assertEqual(await countWithin(9), 3, "entries within 9 bytes");
+    assertEqual(await countWithin(6), 3, "entries within 6 bytes");
+    assertEqual(await countWithin(5), 2, "entries within 5 bytes");
+    assertEqual(await countWithin(2), 1, "entries within 2 bytes");
+  });
+
+  law("a read returns one entry even if that one alone passes maxBytes", async ({ store }) => {
+    await store.write({
+      entries: [entry(1, 1, "a"), entry(2, 1, "much too long"), entry(3, 1, "c")],
+    });
+    assertEqual(
+      await read(store, [2, 3], 0),
+      [entry(2, 1, "much too long")],
+      "entries within 0 bytes",
+    );
+  });
+
+  law("entries without data cost no bytes", async ({ store }) => {
+    const empty = [entry(1, 1), entry(2, 1), entry(3, 1)];
+    await store.write({ entries: empty });
+    assertEqual(await read(store, [1, 3], 1), empty, "empty entries");
+  });
+
+  law(
+    "a read sees the writes that were called before it and are still in flight",
+    async (session) => {
+      const writes = [
+        begin(session, append(log)),
+        begin(session, truncate(6, [entry(6, 2, "new")])),
+      ];
+      assertEqual(
+        await read(session.store, [4, 6]),
+        [...log.slice(3, 5), entry(6, 2, "new")],
+        "entries 4 to 6",
+      );
+      await Promise.all(writes);
+    },
+  );
+
+  law(
+    "a read that began before a truncation gives what the log was when it was called",
+    async (session) => {
+      await run(session, append(log));
+      const [found] = await Promise.all([
+        read(session.store, [1, 12]),
+        begin(session, truncate(2, [entry(2, 5, "other")])),
+      ]);
+      assertEqual(found, log, "entries 1 to 12");
+      await compare(session);
+    },
+  );
+
+  const outside: Record<string, Span> = {
+    "behind the last entry": [13, 13],
+    "that ends behind the last entry": [10, 13],
+    "that begins before the first entry": [0, 2],
+    "that ends before it begins": [5, 4],
+  };
+  for (const [what, span] of Object.entries(outside)) {
+    law(`a range ${what} is out of range`, async (session) => {
+      await run(session, append(log), ({ store }) => assertOutOfRange(store, span), compare);
+    });
+  }
+
+  law("the first entry of an empty log is out of range", ({ store }) =>
+    assertOutOfRange(store, [1, 1]),
+  );
+
+  law("a truncated entry is out of range at once", async (session) => {
+    await run(session, append(log));
+    await Promise.all([begin(session, truncate(8)), assertOutOfRange(session.store, [7, 8])]);
+  });
+
+  law("bytes that were read stay as they are while the store goes on", async (session) => {
+    const readAll = () => read(session.store, [1, 12]);
+    await run(session, append(log));
+    const readFirst = await readAll();
+    const [, readInFlight] = await Promise.all([
+      begin(session, truncate(1, entries([1, 12], 9))),
+      readAll(),
+    ]);
+    for (const term of range(10, 19))
+      await run(session, truncate(1, entries([1, 12], term)), readAll);
+    assertEqual(readFirst, log, "entries that were read first");
+    assertEqual(readInFlight, entries([1, 12], 9), "entries that were read in flight");
+  });
+}

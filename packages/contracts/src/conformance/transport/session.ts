@@ -1,0 +1,156 @@
+// Starts servers with transports on one network, records the messages that they receive, and sends until a message arrives.
+
+import type { Message } from "../../message.ts";
+import type { Transport, TransportEvent, TransportIdentity } from "../../transport.ts";
+import { assertThat, type Check, eventually } from "../harness.ts";
+import { closeAll } from "../open-stores.ts";
+
+/** A network in which transports find each other by node id. */
+export type TransportNetwork = {
+  /**
+   * Creates a transport without starting it. May be called again for the same node id, even while
+   * the previous transport runs. Messages to that id must then reach the new transport.
+   */
+  transport(nodeId: string): Transport;
+  /** Called after each test, when all its transports are closed. */
+  close?(): Promise<void>;
+};
+
+export type TransportConformance = {
+  /** Shown in the titles of the tests. */
+  readonly name: string;
+  /** Creates a network for one test. The suite uses the node ids n1 to n3, and n9, which never starts. */
+  newNetwork(): TransportNetwork | Promise<TransportNetwork>;
+  /** Bytes of entry data that always fit into one message. Default: `maxMessageBytes` less 4 KiB, at most 8 MiB. */
+  readonly largestDataBytes?: number;
+  /** Set, with the reason, if the size of messages is not limited. The tests of the limit are then skipped. */
+  readonly hasNoSizeLimit?: string;
+  /** Set, with the reason, if there are no connections to peers, and so no `peerConnected`. */
+  readonly hasNoPeerLinks?: string;
+  /** Sends arbitrary bytes to the address at which a started server listens. */
+  readonly sendNoise?: (server: TestServer, bytes: Uint8Array) => Promise<void>;
+  /** Returns the address (`host:port`) of a started server. Required with `discovery`. */
+  readonly addressOf?: (server: TestServer) => string;
+  /** Counts the open handles of transports, for example sockets. */
+  readonly openHandles?: () => number;
+};
+
+/** Heartbeats from this round on are markers: they only show that a connection works. Tests use the rounds below it. */
+const firstMarker = 1_000_000;
+let nextMarker = firstMarker;
+
+/** A server with its transport, and all messages and events that it received. */
+export class TestServer {
+  readonly nodeId: string;
+  readonly transport: Transport;
+  readonly messages: Message[] = [];
+  /** The sender's incarnation of each message. */
+  readonly incarnations: string[] = [];
+  readonly events: TransportEvent[] = [];
+  /** Called during each delivery; set by tests. */
+  onMessage: (message: Message) => void = () => {};
+
+  constructor(nodeId: string, transport: Transport) {
+    this.nodeId = nodeId;
+    this.transport = transport;
+  }
+
+  async start(identity: Partial<TransportIdentity> = {}): Promise<this> {
+    await this.transport.start({
+      identity: {
+        clusterName: "c-1",
+        nodeId: this.nodeId,
+        incarnation: `${this.nodeId}-i`,
+        ...identity,
+      },
+      onMessage: (message, incarnation) => {
+        this.messages.push(message);
+        this.incarnations.push(incarnation);
+        this.onMessage(message);
+      },
+      onEvent: (event) => this.events.push(event),
+    });
+    return this;
+  }
+
+  /** Rounds of the heartbeats received, in order of arrival. */
+  rounds(): readonly number[] {
+    return this.messages.flatMap((message) =>
+      message.type === "heartbeatRequest" ? [message.round] : [],
+    );
+  }
+
+  /** The received messages without the markers. */
+  payload(): readonly Message[] {
+    return this.messages.filter(
+      (message) => message.type !== "heartbeatRequest" || message.round < firstMarker,
+    );
+  }
+
+  setPeers(nodeIds: readonly string[]): void {
+    this.transport.setPeers(new Map(nodeIds.map((nodeId) => [nodeId, undefined])));
+  }
+
+  /** Sends a message on the control lane for each round. */
+  sendHeartbeats(to: string, ...rounds: readonly number[]): void {
+    for (const round of rounds) this.transport.send(heartbeat({ from: this.nodeId, to, round }));
+  }
+
+  /** Sends markers until one arrives. The connection is then open, and messages sent earlier have arrived or are lost. */
+  async reach(peer: TestServer): Promise<void> {
+    const first = nextMarker;
+    await eventually(() => {
+      this.sendHeartbeats(peer.nodeId, nextMarker++);
+      return peer.rounds().some((round) => round >= first);
+    }, `a message from ${this.nodeId} to ${peer.nodeId}`);
+  }
+}
+
+/** Creates the servers of one test. */
+export type TransportSession = {
+  /** Adds a server without starting its transport. */
+  readonly add: (nodeId: string) => TestServer;
+  readonly start: (nodeId: string, identity?: Partial<TransportIdentity>) => Promise<TestServer>;
+  /** Starts n1 and n2, and waits until n1 reaches n2. */
+  readonly connect: () => Promise<readonly [TestServer, TestServer]>;
+};
+
+/** Runs the check on a new network, and closes everything afterwards. */
+export async function withNetwork(
+  options: TransportConformance,
+  check: Check<TransportSession>,
+): Promise<void> {
+  const network = await options.newNetwork();
+  const servers: TestServer[] = [];
+  const add = (nodeId: string): TestServer => {
+    const server = new TestServer(nodeId, network.transport(nodeId));
+    servers.push(server);
+    return server;
+  };
+  const start: TransportSession["start"] = (nodeId, identity) => add(nodeId).start(identity);
+  const connect: TransportSession["connect"] = async () => {
+    const [n1, n2] = [await start("n1"), await start("n2")];
+    await n1.reach(n2);
+    return [n1, n2];
+  };
+  try {
+    await check({ add, start, connect });
+  } finally {
+    await closeAll(servers.map((server) => server.transport));
+    await network.close?.();
+  }
+}
+
+/** Creates a message for the control lane. */
+export function heartbeat(facts: {
+  readonly from: string;
+  readonly to: string;
+  readonly round: number;
+}): Message {
+  return { type: "heartbeatRequest", term: 3, commitIndex: 5, ...facts };
+}
+
+/** Fails if a server received any message but markers. */
+export function assertOnlyMarkers(server: TestServer, expectation: string): void {
+  assertThat(server.payload().length === 0, expectation);
+}

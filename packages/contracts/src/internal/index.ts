@@ -1,0 +1,18 @@
+// Code that only Quorate's own packages share. It trusts its types and may change in any release.
+
+// Validation of options and arguments
+export { check, checkArgument } from "./shape.ts";
+export * as shape from "./shape.ts";
+export { wholeNumbersOf } from "./whole-number.ts";
+
+// Driving a state machine
+export { applyBatch, startBatch } from "./apply-batch.ts";
+export { concatBytes, snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
+
+// Driving the core
+export { isRaftMessage } from "../message.ts";
+export { LeaseClock } from "./lease-clock.ts";
+
+// Containers that reduce garbage collection under load
+export { BytePool } from "./byte-pool.ts";
+export { RecentMap } from "./recent-map.ts";

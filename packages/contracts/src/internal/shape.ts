@@ -1,0 +1,206 @@
+// Declares the valid arguments of public functions as data shapes, so that every package reports the same mistake in the same
+// words. Types do not protect callers that use no type checker.
+
+import { QuorateError } from "../errors.ts";
+
+/** The part of a value that does not match its shape. */
+export type Mismatch = {
+  readonly path: string;
+  readonly expected: string;
+  readonly value: unknown;
+  /** Set if the value is the name of a property of the object at `path`. */
+  readonly isName?: true;
+};
+
+/** Returns the first part of the value that does not match, or undefined if the value is valid. */
+export type Shape = (value: unknown, path: string) => Mismatch | undefined;
+
+/** The value to check, and the parts of the error message. */
+export type Checked = {
+  /** The argument's name in the public API. Empty for an options object, whose property names are sufficient. */
+  readonly name: string;
+  readonly value: unknown;
+  /** The remedy, for example where the option is documented or which value to pass instead. */
+  readonly hint: string;
+  /** Default `QUORATE_OPTIONS_INVALID`. */
+  readonly code?: string;
+};
+
+/** @throws QuorateError `QUORATE_OPTIONS_INVALID`, or the given code, if the value does not have the shape. */
+export function check(
+  shape: Shape,
+  { name, value, hint, code = "QUORATE_OPTIONS_INVALID" }: Checked,
+): void {
+  const mismatch = shape(value, name);
+  if (mismatch === undefined) return;
+  const { path, expected } = mismatch;
+  const part = path || "the argument with the options";
+  const subject = mismatch.isName ? `a property of ${part}` : part;
+  throw new QuorateError({
+    code,
+    message: `${subject} must be ${expected}, not ${describeValue(mismatch.value)}.`,
+    hint,
+    details: { option: path, expected },
+  });
+}
+
+/**
+ * Checks an argument of a public function. It allocates nothing for a valid value of a shape that `is` created.
+ * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the value does not have the shape.
+ */
+export function checkArgument(shape: Shape, name: string, value: unknown): void {
+  if (shape(value, name) === undefined) return;
+  check(shape, {
+    name,
+    value,
+    hint: "correct the call; it had no effect",
+    code: "QUORATE_ARGUMENT_INVALID",
+  });
+}
+
+/** Creates a shape from a predicate, for example `is("an even number", (value) => value % 2 === 0)`. */
+export function is(expected: string, accepts: (value: unknown) => boolean): Shape {
+  return (value, path) => (accepts(value) ? undefined : { path, expected, value });
+}
+
+export const text: Shape = is(
+  "a string that is not empty",
+  (value) => typeof value === "string" && value !== "",
+);
+
+export const string: Shape = is("a string", (value) => typeof value === "string");
+
+export const number: Shape = is("a number", (value) => typeof value === "number");
+
+/** An object or an array, with any contents. */
+export const anyObject: Shape = is("an object", isObject);
+
+export const flag: Shape = is("true or false", (value) => typeof value === "boolean");
+
+export const callback: Shape = is("a function", (value) => typeof value === "function");
+
+/** Bytes, including those of another realm, for which `instanceof` is false. Some test frameworks use several realms. */
+export const bytes: Shape = is(
+  "a Uint8Array",
+  (value) =>
+    value instanceof Uint8Array ||
+    (ArrayBuffer.isView(value) && Reflect.get(value, Symbol.toStringTag) === "Uint8Array"),
+);
+
+/** Milliseconds to wait: 0 or more, fractions and Infinity included. */
+export const duration: Shape = is(
+  "a number of milliseconds, 0 or more",
+  (value) => typeof value === "number" && value >= 0,
+);
+
+/** An `AbortSignal`. */
+export const signal: Shape = is(
+  "an AbortSignal",
+  (value) =>
+    hasMethods(value, ["addEventListener"]) &&
+    "aborted" in value &&
+    typeof value.aborted === "boolean",
+);
+
+/** A whole number within bounds, both inclusive. */
+export function wholeNumber({ from, to }: { readonly from: number; readonly to?: number }): Shape {
+  const bounds = to === undefined ? `of at least ${from}` : `from ${from} to ${to}`;
+  return is(
+    `a whole number ${bounds}`,
+    (value) =>
+      Number.isSafeInteger(value) &&
+      Number(value) >= from &&
+      Number(value) <= (to ?? Number.MAX_SAFE_INTEGER),
+  );
+}
+
+export const count: Shape = wholeNumber({ from: 0 });
+
+export function oneOf(...allowed: readonly string[]): Shape {
+  const names = allowed.map((name) => JSON.stringify(name)).join(" or ");
+  return is(names, (value) => typeof value === "string" && allowed.includes(value));
+}
+
+/** An object that implements a port, recognised by its methods. */
+export function port(name: string, ...methods: readonly string[]): Shape {
+  return is(`${name} with the methods ${methods.join(", ")}`, (value) =>
+    hasMethods(value, methods),
+  );
+}
+
+/** Accepts undefined and every value that the shape accepts. */
+export function optional(shape: Shape): Shape {
+  return (value, path) => (value === undefined ? undefined : shape(value, path));
+}
+
+export function listOf(shape: Shape): Shape {
+  return (value, path) => {
+    if (!Array.isArray(value)) return { path, expected: "an array", value };
+    for (const [position, element] of value.entries()) {
+      const mismatch = shape(element, `${path}[${position}]`);
+      if (mismatch !== undefined) return mismatch;
+    }
+    return undefined;
+  };
+}
+
+/** An object with any keys, whose values all have the shape. */
+export function recordOf(shape: Shape): Shape {
+  return (value, path) => {
+    const keys = isObject(value) ? Object.keys(value) : [];
+    return object(Object.fromEntries(keys.map((key) => [key, shape])))(value, path);
+  };
+}
+
+/** An object with these properties. Each property of `T` must be listed; the object may have others. */
+export function object<T>(properties: { readonly [Key in keyof Required<T>]: Shape }): Shape {
+  const entries = Object.entries<Shape>(properties);
+  return (value, path) => {
+    if (!isObject(value) || Array.isArray(value)) return { path, expected: "an object", value };
+    for (const [key, shape] of entries) {
+      const mismatch = shape(Reflect.get(value, key), key);
+      if (mismatch !== undefined)
+        return path === "" ? mismatch : { ...mismatch, path: `${path}.${mismatch.path}` };
+    }
+    return undefined;
+  };
+}
+
+/** Like `object`, but refuses other properties: a misspelled option would be ignored. */
+export function exactObject<T>(properties: { readonly [Key in keyof Required<T>]: Shape }): Shape {
+  const values = object<T>(properties);
+  const names = new Set(Object.keys(properties));
+  const known = oneOf(...names);
+  return (value, path) => {
+    const mismatch = values(value, path);
+    if (mismatch !== undefined || !isObject(value)) return mismatch;
+    // Every call checks its options, and `Object.keys` would allocate an array.
+    for (const key in value) {
+      if (names.has(key) || !Object.hasOwn(value, key)) continue;
+      const unknown = known(key, path);
+      return unknown && { ...unknown, isName: true };
+    }
+    return undefined;
+  };
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === "object" && value !== null;
+}
+
+function hasMethods(value: unknown, methods: readonly string[]): value is object {
+  return (
+    isObject(value) && methods.every((method) => typeof Reflect.get(value, method) === "function")
+  );
+}
+
+/** Describes a value briefly. Omits the contents of objects, which may be large or secret. */
+function describeValue(value: unknown): string {
+  if (typeof value === "string")
+    return value.length > 40 ? `a string of ${value.length} characters` : JSON.stringify(value);
+  if (typeof value === "function") return "a function";
+  if (!isObject(value)) return String(value);
+  if (Array.isArray(value)) return `an array of ${value.length}`;
+  const name: unknown = value.constructor?.name;
+  return typeof name === "string" && name !== "Object" ? `an object of type ${name}` : "an object";
+}
