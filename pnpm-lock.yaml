@@ -183,6 +183,34 @@ importers:
 
   apps/counter:
     dependencies:
+      '@quorate/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../../packages/contracts
+      '@quorate/locks':
+        specifier: workspace:^
+        version: link:../../packages/locks
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../../packages/server
+      '@quorate/state':
+        specifier: workspace:^
+        version: link:../../packages/state
+      commander:
+        specifier: 'catalog:'
+        version: 15.1.0
+      node-forge:
+        specifier: 'catalog:'
+        version: 1.4.3
+      valibot:
+        specifier: 'catalog:'
+        version: 1.5.0(typescript@7.0.2)
+    devDependencies:
+      '@quorate/certificates':
+        specifier: workspace:^
+        version: link:../../tooling/certificates
       '@quorate/client':
         specifier: workspace:^
         version: link:../../packages/client
@@ -192,24 +220,18 @@ importers:
       '@quorate/connection':
         specifier: workspace:^
         version: link:../../packages/connection
-      '@quorate/contracts':
+      '@quorate/dns':
         specifier: workspace:^
-        version: link:../../packages/contracts
-      '@quorate/locks':
+        version: link:../../tooling/dns
+      '@quorate/memory':
         specifier: workspace:^
-        version: link:../../packages/locks
+        version: link:../../packages/memory
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
-      '@quorate/server':
+      '@quorate/programs':
         specifier: workspace:^
-        version: link:../../packages/server
-      '@quorate/state':
-        specifier: workspace:^
-        version: link:../../packages/state
-      '@quorate/storage-file':
-        specifier: workspace:^
-        version: link:../../packages/storage-file
+        version: link:../../tooling/programs
       '@quorate/storage-sqlite':
         specifier: workspace:^
         version: link:../../packages/storage-sqlite
@@ -219,43 +241,12 @@ importers:
       '@quorate/transport-tcp':
         specifier: workspace:^
         version: link:../../packages/transport-tcp
-      close-with-grace:
-        specifier: 'catalog:'
-        version: 2.5.0
-      commander:
-        specifier: 'catalog:'
-        version: 15.1.0
-      node-forge:
-        specifier: 'catalog:'
-        version: 1.4.3
-      pino:
-        specifier: 'catalog:'
-        version: 10.4.0
-      valibot:
-        specifier: 'catalog:'
-        version: 1.5.0(typescript@7.0.2)
-    devDependencies:
-      '@quorate/certificates':
-        specifier: workspace:^
-        version: link:../../tooling/certificates
-      '@quorate/dns':
-        specifier: workspace:^
-        version: link:../../tooling/dns
-      '@quorate/memory':
-        specifier: workspace:^
-        version: link:../../packages/memory
-      '@quorate/programs':
-        specifier: workspace:^
-        version: link:../../tooling/programs
       '@seriousme/openapi-schema-validator':
         specifier: 'catalog:'
         version: 2.11.0
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
-      '@types/node-forge':
-        specifier: 'catalog:'
-        version: 1.3.14
       ajv:
         specifier: 'catalog:'
         version: 8.20.0
@@ -271,6 +262,9 @@ importers:
 
   apps/demo:
     dependencies:
+      '@quorate/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
       '@quorate/client':
         specifier: workspace:^
         version: link:../../packages/client
@@ -393,6 +387,73 @@ importers:
       rolldown:
         specifier: 'catalog:'
         version: 1.2.19
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
+
+  packages/cli:
+    dependencies:
+      '@quorate/client':
+        specifier: workspace:^
+        version: link:../client
+      '@quorate/codec-msgpack':
+        specifier: workspace:^
+        version: link:../codec-msgpack
+      '@quorate/connection':
+        specifier: workspace:^
+        version: link:../connection
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../contracts
+      '@quorate/locks':
+        specifier: workspace:^
+        version: link:../locks
+      '@quorate/node':
+        specifier: workspace:^
+        version: link:../node
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../server
+      '@quorate/state':
+        specifier: workspace:^
+        version: link:../state
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../storage-file
+      '@quorate/storage-sqlite':
+        specifier: workspace:^
+        version: link:../storage-sqlite
+      '@quorate/transport-nats':
+        specifier: workspace:^
+        version: link:../transport-nats
+      '@quorate/transport-tcp':
+        specifier: workspace:^
+        version: link:../transport-tcp
+      close-with-grace:
+        specifier: 'catalog:'
+        version: 2.5.0
+      commander:
+        specifier: 'catalog:'
+        version: 15.1.0
+      node-forge:
+        specifier: 'catalog:'
+        version: 1.4.3
+      pino:
+        specifier: 'catalog:'
+        version: 10.4.0
+    devDependencies:
+      '@quorate/certificates':
+        specifier: workspace:^
+        version: link:../../tooling/certificates
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      '@types/node-forge':
+        specifier: 'catalog:'
+        version: 1.3.14
+      ajv:
+        specifier: 'catalog:'
+        version: 8.20.0
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(yaml@2.9.1))
@@ -869,6 +930,9 @@ importers:
 
   tooling/bench:
     devDependencies:
+      '@quorate/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
       '@quorate/client':
         specifier: workspace:^
         version: link:../../packages/client

@@ -46,7 +46,7 @@ const chunkName = "bin-[name].cjs";
 
 const bundles: readonly RolldownOptions[] = [
   {
-    input: { process: "src/cli/process.ts" },
+    input: { process: "src/process.ts" },
     // Large, and only `quorate tls` loads it.
     external: ["node-forge"],
     plugins: [cleanUp],
@@ -69,7 +69,7 @@ const bundles: readonly RolldownOptions[] = [
       {
         name: "bundle",
         resolveId: (id) =>
-          id === "./cli/process.ts" ? { id: "./bin-process.cjs", external: true } : undefined,
+          id === "./process.ts" ? { id: "./bin-process.cjs", external: true } : undefined,
       },
     ],
     output: { dir: "dist", comments: false },

@@ -3,7 +3,7 @@
 
 import modules from "node:module";
 import { isAbsolute, join } from "node:path";
-import { inheritedDescriptors } from "./cli/lock/descriptors.ts";
+import { inheritedDescriptors } from "@quorate/cli/descriptors";
 
 // Later, they would be mixed with the descriptors that this process opens.
 const descriptors = process.argv.includes("lock") ? inheritedDescriptors() : [];
@@ -15,5 +15,5 @@ if (import.meta.url.endsWith(".js") && isAbsolute(caches) && "enableCompileCache
 }
 
 // Static imports would be compiled before the cache is enabled.
-const { runProcess } = await import("./cli/process.ts");
+const { runProcess } = await import("./process.ts");
 await runProcess((transport) => transport, descriptors);

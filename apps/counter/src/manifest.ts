@@ -10,14 +10,3 @@ export function manifest(): { readonly version: string; readonly node: string } 
   const { version, engines }: Manifest = createRequire(import.meta.url)("../package.json");
   return { version, node: engines.node };
 }
-
-/** Returns why a version of Node is too old, or undefined: a node would start and fail later. `wanted` may begin with `>=`. */
-export function nodeVersionProblem(
-  found: string,
-  wanted: string = manifest().node,
-): string | undefined {
-  const [foundMajor = 0, foundMinor = 0] = found.split(".").map(Number);
-  const [major = 0, minor = 0] = wanted.replace(/^\D+/, "").split(".").map(Number);
-  if (foundMajor > major || (foundMajor === major && foundMinor >= minor)) return undefined;
-  return `a cluster node requires Node ${wanted}, but this is Node ${found}`;
-}

@@ -5,11 +5,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createToken } from "@quorate/server";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { runCli } from "../src/cli/program.ts";
-import { checkConfig } from "../src/config/check.ts";
-import { loadConfig } from "../src/config/load.ts";
-import { setDamageAside } from "../src/rebuild.ts";
-import { startServer } from "../src/server.ts";
+import { program } from "../src/program.ts";
+import { runCommand } from "@quorate/cli/src/program/program.ts";
+import { checkConfig } from "@quorate/cli/src/config/check.ts";
+import { loadConfig } from "@quorate/cli/src/config/load.ts";
+import { setDamageAside } from "@quorate/cli/src/service/rebuild.ts";
+import { startServer } from "@quorate/cli/src/service/server.ts";
+import { definition } from "../src/service.ts";
 import { run } from "./cli/run.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-access-"));
@@ -85,10 +87,10 @@ async function quorate(line: string, env: Readonly<Record<string, string>> = {})
   let output = "";
   const write = (text: string): void => void (output += text);
   const argv = line.split(" ").map((word) => word.replace("~", directory));
-  const exitCode = await runCli(
+  const exitCode = await runCommand(
     argv,
     { stdout: write, stderr: write, env, isTerminal: false, startNode: () => Promise.resolve(0) },
-    "0",
+    program,
   );
   return `${output}exit ${exitCode}`;
 }
@@ -121,7 +123,7 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   expect(statSync(join(directory, "first")).mode & 0o777).toBe(0o600);
   await quorate("token create app --role write --config ~/n1.json --save ~/app");
   let log = "";
-  await using server = await startServer(loadConfig(file, {}, {}), {
+  await using server = await startServer(definition, loadConfig(file, {}, {}), {
     write: (line) => void (log += line),
   });
   const env = { QUORATE_ENDPOINTS: server.url, QUORATE_CA_FILE: tls.ca };

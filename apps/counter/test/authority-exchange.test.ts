@@ -7,7 +7,7 @@ import { connect } from "@quorate/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test } from "vitest";
-import { type InitResult, initTls } from "../src/tls/init.ts";
+import { type InitResult, initTls } from "@quorate/cli/src/tls/init.ts";
 import type { ServiceState } from "../src/index.ts";
 import { eventually } from "./support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";

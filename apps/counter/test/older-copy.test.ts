@@ -4,10 +4,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { type StorageType, storesIn } from "../src/compose.ts";
-import { checkConfig } from "../src/config/check.ts";
-import { recoverInto } from "../src/offline/new-cluster.ts";
-import { startServer } from "../src/server.ts";
+import { type StorageType, storesIn } from "@quorate/cli/src/service/compose.ts";
+import { checkConfig } from "@quorate/cli/src/config/check.ts";
+import { recoverInto } from "@quorate/cli/src/offline/new-cluster.ts";
+import { startServer } from "@quorate/cli/src/service/server.ts";
+import { definition } from "../src/service.ts";
 import { eventually } from "./support/eventually.ts";
 
 /** Starts a cluster of one and closes it again. */
@@ -15,7 +16,7 @@ async function startOn(data: string, storage: object, cluster = "demo"): Promise
   const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
   const listen = { peer: "127.0.0.1:0", http: "127.0.0.1:0" };
   const config = checkConfig({ cluster, id: "n1", data, members, listen, storage }, "test");
-  await using server = await startServer(config, { write: () => {} });
+  await using server = await startServer(definition, config, { write: () => {} });
   // A node that closes before its first entry leaves an empty store.
   await eventually(
     "n1 is ready",

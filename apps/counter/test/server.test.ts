@@ -17,10 +17,11 @@ import { Authority } from "@quorate/certificates";
 import { connect } from "@quorate/client";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { ServiceState } from "../src/index.ts";
-import { checkConfig } from "../src/config/check.ts";
-import type { Unchecked } from "../src/config/flags.ts";
-import { type RunningServer, startServer } from "../src/server.ts";
-import { initTls } from "../src/tls/init.ts";
+import { checkConfig } from "@quorate/cli/src/config/check.ts";
+import type { Unchecked } from "@quorate/cli/src/config/flags.ts";
+import { type RunningServer, startServer } from "@quorate/cli/src/service/server.ts";
+import { definition } from "../src/service.ts";
+import { initTls } from "@quorate/cli/src/tls/init.ts";
 import { replyOf } from "./http/fake-node.ts";
 import { eventually } from "./support/eventually.ts";
 
@@ -47,7 +48,7 @@ function start(overrides: Unchecked = {}): Promise<RunningServer> {
     raft: { electionTimeoutMs: [30, 60], heartbeatMs: 10 },
     ...overrides,
   };
-  return startServer(checkConfig(raw, "test"), {
+  return startServer(definition, checkConfig(raw, "test"), {
     write: (line) => void lines.push(JSON.parse(line)),
   });
 }

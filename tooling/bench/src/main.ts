@@ -1,7 +1,7 @@
 // The program behind `pnpm bench`. Exit codes: 0 measured, 1 failed, 2 usage.
 import assert from "node:assert";
 import { parseArgs } from "node:util";
-import { writeOutputFile } from "@quorate/counter/output-file";
+import { writeOutputFile } from "@quorate/cli/src/files/output-file.ts";
 import { CannotCompare, compareAgainst } from "./against.ts";
 import { loadBenchmarks } from "./all-benchmarks.ts";
 import { foreignVersions, withoutMissingPrograms } from "./foreign-programs.ts";

@@ -4,7 +4,7 @@
 /** For each test file, the files and folders that it reads. Paths are relative to the root. */
 export const readers: Readonly<Record<string, readonly string[]>> = {
   "apps/counter/test/cli/restore-steps.test.ts": ["deploy/BACKUP.md"],
-  "apps/counter/test/config/documents.test.ts": [
+  "packages/cli/test/config/documents.test.ts": [
     "apps/counter/LIMITS.md",
     "apps/counter/README.md",
     "packages/node/README.md",

@@ -45,6 +45,24 @@ const table: Readonly<Record<string, Arrows>> = {
     testsMayImport: ["certificates", "locks", "memory", "programs"],
     outsideLibraries: 5,
   },
+  "packages/cli": {
+    mayImport: [
+      "client",
+      "codec-msgpack",
+      "connection",
+      "contracts",
+      "locks",
+      "node",
+      "server",
+      "state",
+      "storage-file",
+      "storage-sqlite",
+      "transport-nats",
+      "transport-tcp",
+    ],
+    testsMayImport: ["certificates", "memory"],
+    outsideLibraries: 5,
+  },
   "packages/quorate": {
     mayImport: [
       "client",
@@ -72,7 +90,7 @@ const table: Readonly<Record<string, Arrows>> = {
     outsideLibraries: Infinity,
   },
   "apps/demo": {
-    mayImport: ["contracts", "client", "counter", "dashboard", "memory", "transport-nats"],
+    mayImport: ["contracts", "cli", "client", "counter", "dashboard", "memory", "transport-nats"],
     testsMayImport: ["programs"],
     outsideLibraries: Infinity,
   },

@@ -7,7 +7,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { errorCatalogue, QuorateError } from "@quorate/contracts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { afterAll, describe, expect, test } from "vitest";
-import type { CliIo } from "../../src/cli/cli.ts";
+import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { startService } from "../../src/service.ts";
 import { run } from "./run.ts";
 

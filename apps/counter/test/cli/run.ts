@@ -1,7 +1,8 @@
 // Runs the command line without a process: arguments in, exit code and both outputs out.
 
-import { runCli } from "../../src/cli/program.ts";
-import type { CliIo } from "../../src/cli/cli.ts";
+import { program } from "../../src/program.ts";
+import { runCommand } from "@quorate/cli/src/program/program.ts";
+import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { FakeService } from "../http/fake-node.ts";
 
 /** How a command ended. */
@@ -18,7 +19,7 @@ export async function run(
 ): Promise<Run> {
   let stdout = "";
   let stderr = "";
-  const exitCode = await runCli(
+  const exitCode = await runCommand(
     argv,
     {
       stdout: (text) => {
@@ -38,7 +39,7 @@ export async function run(
       startNode: () => Promise.resolve(0),
       ...overrides,
     },
-    "9.9.9",
+    { ...program, version: "9.9.9" },
   );
   return { exitCode, stdout, stderr };
 }

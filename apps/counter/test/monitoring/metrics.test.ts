@@ -8,7 +8,7 @@ import { metricsOf } from "@quorate/node";
 import { provideProgram } from "@quorate/programs/src/debian-package.ts";
 import { programs } from "@quorate/programs/src/programs.ts";
 import { expect, onTestFinished, test, type TestContext } from "vitest";
-import { LogOutput } from "../../src/log-output.ts";
+import { LogOutput } from "@quorate/cli/src/service/log-output.ts";
 import { brokerDown, dropped, epochMs, ids, VirtualCluster } from "./virtual-cluster.ts";
 
 const folder = join(import.meta.dirname, "../../../../deploy/monitoring");

@@ -9,11 +9,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { onTestFinished, vi } from "vitest";
-import type { CliIo } from "../../src/cli/cli.ts";
-import { runCli } from "../../src/cli/program.ts";
-import { loadConfig } from "../../src/config/load.ts";
-import type { CheckedConfig } from "../../src/config/types.ts";
-import { startServer } from "../../src/server.ts";
+import type { CliIo } from "@quorate/cli/src/program/cli.ts";
+import { program } from "../../src/program.ts";
+import { runCommand } from "@quorate/cli/src/program/program.ts";
+import { loadConfig } from "@quorate/cli/src/config/load.ts";
+import type { CheckedConfig } from "@quorate/cli/src/config/types.ts";
+import { startServer } from "@quorate/cli/src/service/server.ts";
+import { definition } from "../../src/service.ts";
 
 type Stop = (signal: NodeJS.Signals) => Promise<unknown>;
 
@@ -90,7 +92,7 @@ export class Site {
     let output = "";
     const write = (text: string): void => void (output += text);
     const io = { stdout: write, stderr: write, env: this.env, isTerminal: false, startNode };
-    const exitCode = await runCli(["--timeout-ms", "60000", ...words], io, "0");
+    const exitCode = await runCommand(["--timeout-ms", "60000", ...words], io, program);
     if (exitCode === 0 || expected?.test(output) === true) return output;
     throw new Error(`quorate ${line}: ${output}`);
   }
@@ -114,7 +116,7 @@ export class Site {
       isReady ||= text.includes('"msg":"ready"');
     };
     if (process.env["CI"] !== "true") {
-      const server = await startServer(checked, { write });
+      const server = await startServer(definition, checked, { write });
       return void this.#running.set(id, () => server.close());
     }
     const child = spawn(process.execPath, ["--conditions=quorate-source", bin, ...words]);

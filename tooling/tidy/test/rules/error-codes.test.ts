@@ -4,7 +4,7 @@ import { errorCodes } from "../../src/rules/code.ts";
 import { findingsIn } from "../fixtures.ts";
 
 const library = "packages/contracts/src/error-catalogue.ts";
-const service = "apps/counter/src/errors/catalogue.ts";
+const service = "packages/cli/src/program/exit-codes.ts";
 
 function check(own: string, thrown: string) {
   return findingsIn(errorCodes, {

@@ -1,0 +1,68 @@
+// quorate jobs list|show|reset
+
+import type { IncompleteRun, ListedJob, Locks } from "@quorate/locks";
+import type { Cli } from "../program/cli.ts";
+import { openLocks } from "../lock/session.ts";
+import { addClusterOptions } from "../program/options.ts";
+import { listAll } from "../cluster/requests.ts";
+import { tableText } from "../program/table.ts";
+import { nameText } from "../program/terminal.ts";
+
+export function addJobCommands(cli: Cli): void {
+  const group = cli.program.command("jobs").description("inspect and reset scheduled jobs");
+  addClusterOptions(group.command("list [prefix]"))
+    .description("print the jobs that have ever started")
+    .action(async (prefix: string = "") => {
+      const jobs = await listAll<ListedJob>(cli, { collection: "jobs", prefix });
+      const head = ["JOB", "STATE", "LATEST DUE TIME", "RUNS ON", "INCOMPLETE"];
+      cli.report({ jobs }, tableText(head, jobs.map(rowOf)));
+    });
+
+  addClusterOptions(group.command("show <name>"))
+    .description("print the latest due time of a job, and its running and incomplete runs")
+    .action(async (name: string) => {
+      await using session = await openLocks(cli);
+      const job = await session.locks.inspectJob(name);
+      cli.report({ job: job ?? null }, describeJob(job));
+    });
+
+  addClusterOptions(group.command("reset <name>"))
+    .description("let a job continue whose latest due time a wrong clock has put in the future")
+    .action(async (name: string) => {
+      await using session = await openLocks(cli);
+      cli.isWriting = true;
+      const wasBlocked = await session.locks.resetJob(name);
+      cli.report({ name, wasBlocked }, wasBlocked ? "reset\n" : "not blocked\n");
+    });
+}
+
+function rowOf({ name, state, latestDueAt, running, incomplete }: ListedJob) {
+  const owners = running.map(({ owner }) => owner).join(", ");
+  return [name, state, dateText(latestDueAt), owners || undefined, incomplete.length];
+}
+
+function describeJob(job: Awaited<ReturnType<Locks["inspectJob"]>>): string {
+  if (job === undefined) return "never started\n";
+  const lines = [
+    `latest       ${dateText(job.latestDueAt)}`,
+    ...job.running.map(({ dueAt, owner }) => `running      ${dateText(dueAt)} ${nameText(owner)}`),
+    ...job.incomplete.map(describeIncomplete),
+  ];
+  if (job.blockedForMs !== undefined) {
+    lines.push(
+      "blocked      The latest due time is in the future, so no earlier due time starts.",
+      "             Correct the clocks, and then run quorate jobs reset.",
+    );
+  }
+  return `${lines.join("\n")}\n`;
+}
+
+function describeIncomplete(run: IncompleteRun): string {
+  return run.reason === "missed"
+    ? `missed       after ${dateText(run.after)} until ${dateText(run.dueAt)}`
+    : `interrupted  ${dateText(run.dueAt)} ${nameText(run.owner)}`;
+}
+
+function dateText(timeMs: number): string {
+  return new Date(timeMs).toISOString();
+}

@@ -1,0 +1,78 @@
+// quorate leader show|transfer
+
+import { QuorateError } from "@quorate/contracts";
+import { type Cli, UsageError } from "../program/cli.ts";
+import { collectReports, type NodeReport } from "../cluster/health.ts";
+import { addClusterOptions } from "../program/options.ts";
+import { askCluster } from "../cluster/requests.ts";
+
+type Leadership = {
+  readonly leader: { readonly id: string; readonly http: string };
+  readonly term: number;
+};
+
+export function addLeaderCommands(cli: Cli): void {
+  const group = cli.program
+    .command("leader")
+    .description("show the leader, and transfer leadership");
+  const print = (facts: Leadership): void =>
+    cli.report(facts, `${facts.leader.id} leads in term ${facts.term} at ${facts.leader.http}\n`);
+
+  addClusterOptions(group.command("show"))
+    .description("print the leader, its term, and its address")
+    .action(async () => {
+      const reports = await collectReports(cli, cli.endpoints(), { confirm: false });
+      const claims = reports.flatMap(({ endpoint, status }) =>
+        status?.leader
+          ? {
+              leader: status.leader,
+              term: status.term,
+              endpoint,
+              confirmed: status.role === "leader",
+            }
+          : [],
+      );
+      // The latest term counts; of equals, the leader's own report.
+      const [latest] = claims.toSorted(
+        (a, b) => b.term - a.term || Number(b.confirmed) - Number(a.confirmed),
+      );
+      if (latest === undefined) throw noLeader(reports);
+      print(latest);
+      if (latest.confirmed) return;
+      cli.io.stderr(
+        `${latest.endpoint} reports this leader; the leader itself did not confirm it\n`,
+      );
+    });
+
+  addClusterOptions(group.command("transfer [id]"))
+    .description("transfer leadership to the node ID, or to the voter with the most complete log")
+    .action(async (to: string | undefined) => {
+      if (to === "")
+        throw new UsageError("the id of the node is empty", "quorate leader transfer [ID]");
+      const unknownOutcomeHint =
+        "Check the current leader with quorate leader show before you repeat it.";
+      const path = "/v1/cluster/leader-transfer";
+      const { body } = await askCluster(cli, {
+        method: "POST",
+        path,
+        body: { to },
+        unknownOutcomeHint,
+      });
+      print(body as Leadership); // the body of this route
+    });
+}
+
+function noLeader(reports: readonly NodeReport[]): QuorateError {
+  const describe = ({ endpoint, id = endpoint, status, error }: NodeReport): string =>
+    `${id}: ${status === undefined ? error?.message : `${status.role} in term ${status.term}`}`;
+  const nodes = reports.map(describe).join("; ");
+  if (reports.every(({ status }) => status === undefined)) {
+    const message = `No node responds. ${nodes}`;
+    const hint = "Check that the nodes are running and that the endpoints are correct.";
+    return new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, retryable: true });
+  }
+  const message = `No node knows a leader. ${nodes}`;
+  const hint =
+    "Try again in a moment. If the error persists, check that a majority of the nodes is running.";
+  return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, retryable: true });
+}

@@ -1,0 +1,53 @@
+// quorate locks list|show|release
+
+import type { LockInfo } from "@quorate/locks";
+import type { Cli } from "../program/cli.ts";
+import { openLocks } from "../lock/session.ts";
+import { addClusterOptions } from "../program/options.ts";
+import { listAll } from "../cluster/requests.ts";
+import { durationText, tableText } from "../program/table.ts";
+import { nameText } from "../program/terminal.ts";
+
+export function addLockCommands(cli: Cli): void {
+  const group = cli.program.command("locks").description("inspect and release locks");
+  addClusterOptions(group.command("list [prefix]"))
+    .description("print the locks that are held")
+    .action(async (prefix: string = "") => {
+      const locks = await listAll<LockInfo>(cli, { collection: "locks", prefix });
+      const head = ["LOCK", "OWNER", "TOKEN", "REMAINING", "WAITING"];
+      cli.report({ locks }, tableText(head, locks.map(rowOf)));
+    });
+
+  addClusterOptions(group.command("show <name>"))
+    .description("print the owner, token and remaining time of a lock, and the waiting owners")
+    .action(async (name: string) => {
+      await using session = await openLocks(cli);
+      const lock = await session.locks.inspect(name);
+      cli.report({ lock: lock ?? null }, describeLock(lock));
+    });
+
+  addClusterOptions(group.command("release <name>"))
+    .description(
+      "take a lock from its holder; it passes on when the holder has stopped or its time is over",
+    )
+    .option("--immediately", "pass it on at once, although the holder may still work")
+    .action(async (name: string, { immediately }: { readonly immediately?: boolean }) => {
+      await using session = await openLocks(cli);
+      cli.isWriting = true;
+      const wasHeld = await session.locks.revoke(name, { immediately });
+      cli.report({ name, wasHeld }, wasHeld ? "revoked\n" : "free\n");
+    });
+}
+
+function rowOf({ name, owner, token, remainingMs, isRevoked, waiting }: LockInfo) {
+  const remaining = `${durationText(remainingMs)}${isRevoked ? ", revoked" : ""}`;
+  return [name, owner, token, remaining, waiting.length];
+}
+
+function describeLock(lock: LockInfo | undefined): string {
+  if (lock === undefined) return "free\n";
+  const { owner, token = "not issued yet", remainingMs, isRevoked, waiting } = lock;
+  const remaining = `${remainingMs} ms${isRevoked ? ", revoked" : ""}`;
+  const others = waiting.map(nameText).join(", ") || "-";
+  return `owner      ${nameText(owner)}\ntoken      ${token}\nremaining  ${remaining}\nwaiting    ${others}\n`;
+}

@@ -1,0 +1,143 @@
+// quorate snapshot restore and quorate recover: create a new cluster from a backup, or after the loss of a majority.
+
+import { randomBytes } from "node:crypto";
+import type { Founder } from "@quorate/node";
+import { parseHostPort, parseHttpAddress, urlOf } from "@quorate/server/http";
+import { type Command, Option } from "commander";
+import { exitCodes } from "../program/exit-codes.ts";
+import type { NewCluster } from "../offline/new-cluster.ts";
+import { type Cli, UsageError } from "../program/cli.ts";
+import { addAddresses, addOutputOption, type Addresses, requireName } from "../program/options.ts";
+
+type Flags = Addresses & { readonly id?: string; readonly data: string; readonly cluster?: string };
+type RestoreFlags = Flags & { readonly storageType: "file" | "sqlite" };
+type RecoverFlags = Flags & { readonly into: string; readonly yes?: true };
+
+export function addOfflineCommands(cli: Cli, snapshot: Command): void {
+  const storageType = new Option("--storage-type <type>", "storage of the new node").choices([
+    "file",
+    "sqlite",
+  ]);
+
+  addFounder(snapshot.command("restore <file>"))
+    .description("create the first node of a new cluster from a saved snapshot")
+    .requiredOption("--data <directory>", "directory to create; it must not exist yet")
+    .addOption(storageType.default("file"))
+    .action(async (file: string, flags: RestoreFlags) => {
+      const node = await firstNodeOf(flags);
+      const { clusterNameIn, restoreInto } = await import("../offline/new-cluster.ts");
+      const clusterName = flags.cluster ?? (await clusterNameIn(file));
+      const founder = { ...node, clusterName, type: flags.storageType };
+      report(cli, await restoreInto(flags.data, file, founder), {
+        ...founder,
+        isNamed: flags.id !== undefined,
+      });
+    });
+
+  addFounder(cli.program.command("recover"))
+    .description(
+      "create a new cluster from the data of one stopped node, if a majority is lost for good",
+    )
+    .requiredOption("--data <directory>", "data directory of the stopped node; it is not changed")
+    .requiredOption("--into <directory>", "directory to create; it must not exist yet")
+    .option(
+      "--yes",
+      "create the new cluster; without this flag, the command only prints the consequences",
+    )
+    .action(async (flags: RecoverFlags) => {
+      const node = await firstNodeOf(flags);
+      const { lookAt, recoverInto } = await import("../offline/new-cluster.ts");
+      const from = await lookAt(flags.data);
+      const founder = { ...node, clusterName: flags.cluster ?? from.cluster };
+      cli.io.stderr(warning(from, founder));
+      if (flags.yes)
+        return report(cli, await recoverInto(flags.into, flags.data, founder), {
+          ...founder,
+          isNamed: flags.id !== undefined,
+        });
+      cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
+      cli.exitCode = exitCodes.usage;
+    });
+}
+
+function addFounder(command: Command): Command {
+  command
+    .option("--id <id>", 'id of the first node in "members" (default: a random id, for "peers")')
+    .option("--cluster <name>", "name of the new cluster (default: that of the old cluster)");
+  return addOutputOption(addAddresses(command));
+}
+
+async function firstNodeOf(flags: Flags): Promise<Pick<Founder, "nodeId" | "address">> {
+  const { id = randomBytes(8).toString("hex"), cluster, peer, http, client } = flags;
+  requireName(id);
+  if (cluster !== undefined) requireName(cluster);
+  if (http === undefined) {
+    if (peer === undefined && client === undefined) return { nodeId: id };
+    const hint =
+      "Add all addresses of the node, or none: then it uses those in its configuration file.";
+    throw new UsageError("--http is missing", hint);
+  }
+  const base = parseHttpAddress(http);
+  if (base === undefined)
+    throw new UsageError(
+      `--http "${http}" is not an address`,
+      "Write it as HOST:PORT or https://HOST:PORT.",
+    );
+  const others = { ...(peer !== undefined && { peer }), ...(client !== undefined && { client }) };
+  for (const [flag, address] of Object.entries(others)) {
+    if (parseHostPort(address, 1) === undefined)
+      throw new UsageError(`--${flag} "${address}" is not an address`, "Write it as HOST:PORT.");
+  }
+  const { encodeAddress } = await import("@quorate/node");
+  return { nodeId: id, address: encodeAddress({ ...others, http: urlOf(base) }) };
+}
+
+function warning(from: NewCluster["from"], { clusterName, nodeId }: Founder): string {
+  const others = from.members.filter((member) => member !== from.node);
+  return [
+    `DANGER: this creates a new cluster ${clusterName} with ${nodeId} as its only member, ` +
+      `from the data of ${from.node} of cluster ${from.cluster}.`,
+    `  The data ends at index ${from.index}, term ${from.term}.`,
+    `  It belongs to the cluster with the id ${from.clusterId}. The new cluster gets another id.`,
+    "  Writes that the old cluster acknowledged and this node never received ARE LOST. They cannot be identified.",
+    "  Writes that this node received and the old cluster never acknowledged TAKE EFFECT.",
+    `  If a majority of ${from.members.join(", ")} can still be started, start it instead: no data is lost then.`,
+    `  ${others.length === 0 ? "It has no other members." : `Use the member with the highest term, then the highest index. Never start ${others.join(", ")} with their old directories again:`}`,
+    ...(others.length === 0
+      ? []
+      : ["  they belong to the old cluster, and the new cluster refuses them."]),
+    "",
+  ].join("\n");
+}
+
+/** Prints the result, and the remaining steps of deploy/BACKUP.md. */
+function report(cli: Cli, made: NewCluster, founder: Founder & { isNamed: boolean }): void {
+  const { clusterName: cluster, nodeId: id, isNamed } = founder;
+  const { directory, from } = made;
+  const renaming = [
+    `The name has changed: set "cluster": "${cluster}" in the configuration before step 3.`,
+    "Certificates contain the name. With TLS, repeat your quorate tls init with --renew.",
+  ];
+  const withMembers = [
+    `  3. Start all nodes: ${id} with this directory, the others with empty directories.`,
+    `     Each configuration must list all of them in "members", also that of ${id}.`,
+    "  4. For each of the others: quorate members add ID --peer … --http … --client … --wait",
+  ];
+  const withPeers = [
+    '  3. Start one instance with this directory and with "peers".',
+    "  4. Start the others with empty directories. They join by themselves.",
+    '     If you use "members" instead of "peers", repeat this command with --id.',
+  ];
+  const lines = [
+    `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
+    `It contains the data of ${from.node} of cluster ${from.cluster}, up to index ${from.index}.`,
+    `The cluster id was ${from.clusterId}, and is now ${made.clusterId}.`,
+    "Next steps:",
+    "  1. Stop all nodes of the old cluster, and move their data directories away.",
+    "  2. If you use locks, wait for their longest time to live, or stop all their holders.",
+    "     Until then, a holder from the old cluster may work at the same time as a new one.",
+    ...(isNamed ? withMembers : withPeers),
+    ...(cluster === from.cluster ? [] : renaming),
+  ];
+  cli.report({ cluster, id, ...made }, `${lines.join("\n")}\n`);
+}

@@ -1,0 +1,115 @@
+// quorate snapshot take|save|backup: snapshots of running nodes.
+
+import { QuorateError } from "@quorate/contracts";
+import type { TakenSnapshot } from "@quorate/server/http";
+import type { Command } from "commander";
+import type { Backup, Retention } from "../files/backups.ts";
+import { isStandardOutput, writeOutputFile } from "../files/output-file.ts";
+import type { Cli } from "../program/cli.ts";
+import { addClusterOptions, wholeNumber } from "../program/options.ts";
+import { openResponse } from "../cluster/requests.ts";
+
+const route = "/v1/cluster/snapshot";
+/** Long enough for a large state. */
+const defaultTimeoutMs = 600_000;
+/** Every node would reject the same credentials. */
+const credentialCodes = /UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|CERTIFICATE_REFUSED/;
+
+export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
+  addClusterOptions(snapshot.command("take"))
+    .description("take a snapshot on every node in --endpoints and shorten its log")
+    .action(async () => {
+      const timeoutMs = cli.timeoutMs(defaultTimeoutMs);
+      // One after the other: each takes disk and time from its node.
+      for (const endpoint of cli.endpoints()) {
+        const response = await openResponse(
+          cli,
+          { method: "POST", endpoint, path: route, timeoutMs },
+          "raft-index",
+        );
+        const taken = (await response.json()) as TakenSnapshot; // the body of this route
+        const { node, index, sizeBytes, firstIndex } = taken;
+        const text = `${node}: the state after entry ${index}, ${sizeBytes} bytes; its log begins at entry ${firstIndex}\n`;
+        cli.report(taken, text);
+      }
+    });
+
+  addClusterOptions(snapshot.command("save <file>"))
+    .description("save the whole state to a file, with every acknowledged write")
+    .action(async (file: string) => {
+      const saved = await save(cli, file);
+      const text = `${describeSaved({ file, ...saved })}, from ${saved.from}\n`;
+      cli.report({ file, ...saved }, text, isStandardOutput(file) ? "stderr" : "stdout");
+    });
+
+  addClusterOptions(snapshot.command("backup <directory>"))
+    .description(
+      "save the state to a new file in the directory, verify it, then delete expired backups",
+    )
+    .option("--keep <count>", "latest backups to keep", wholeNumber(1), 24)
+    .option(
+      "--keep-daily <days>",
+      "also keep the last backup of so many days (UTC)",
+      wholeNumber(0),
+      14,
+    )
+    .action(async (directory: string, retention: Retention) => {
+      const { backUp } = await import("../files/backups.ts");
+      const made = await backUp(directory, retention, (file) => save(cli, file));
+      const deleted = made.deleted.map((file) => `deleted ${file}\n`).join("");
+      cli.report(made, `${describeSaved(made)}\n${deleted}`);
+      for (const file of made.namesakes) {
+        cli.io.stderr(
+          `Warning: ${file} is of another cluster with this name, whose backups never expire. ` +
+            "If you did not replace that cluster, its data was lost: restore this file.\n",
+        );
+      }
+    });
+}
+
+function describeSaved({ file, clusterId, index }: Pick<Backup, "file" | "clusterId" | "index">) {
+  return `${file} holds the state after entry ${index} of cluster ${clusterId}`;
+}
+
+/** Writes the snapshot of the first node that returns one. */
+async function save(
+  cli: Cli,
+  file: string,
+): Promise<{ clusterId: string; index: number; from: string }> {
+  // With `forward`, a follower responds too, which spares the leader.
+  const request = { path: `${route}?forward=true`, timeoutMs: cli.timeoutMs(defaultTimeoutMs) };
+  const problems: QuorateError[] = [];
+  for (const endpoint of cli.endpoints()) {
+    const response = await openResponse(cli, { ...request, endpoint }, "raft-index").catch(
+      (error: unknown) => {
+        if (!(error instanceof QuorateError) || credentialCodes.test(error.code)) throw error;
+        problems.push(error);
+      },
+    );
+    if (response === undefined) continue;
+    await writeOutputFile(file, completeBody(response), 0o600);
+    const { headers } = response;
+    const clusterId = headers.get("raft-cluster-id") ?? "unknown";
+    return { clusterId, index: Number(headers.get("raft-index")), from: endpoint };
+  }
+  const reasons = problems.map(({ code, message }) => `${code}: ${message}`);
+  const message = `No node returned a snapshot. ${reasons.join(" ")}`;
+  // The answer of a node, such as "no leader", says more than an endpoint that is down.
+  const answer = problems.find(({ code }) => code !== "QUORATE_UNREACHABLE");
+  const hint = "Check that the nodes are running and that there is a leader.";
+  throw new QuorateError({ code: answer?.code ?? "QUORATE_UNREACHABLE", message, hint });
+}
+
+/** Yields the body, and throws at its end if bytes are missing. */
+async function* completeBody({ body, headers }: Response): AsyncIterable<Uint8Array> {
+  const expectedBytes = Number(headers.get("content-length"));
+  let bytes = 0;
+  for await (const chunk of body ?? []) {
+    bytes += chunk.length;
+    yield chunk;
+  }
+  if (bytes === expectedBytes) return;
+  const message = `The snapshot ended after ${bytes} of ${expectedBytes} bytes.`;
+  const hint = "Try again: the node may have stopped during the transfer.";
+  throw new QuorateError({ code: "QUORATE_ANSWER_INVALID", message, hint, retryable: true });
+}

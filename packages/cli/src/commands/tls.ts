@@ -1,0 +1,224 @@
+// quorate tls init|rotate|show. Each loads its part of ../tls when it runs: no other command needs it.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { statSync } from "node:fs";
+import { setTimeout as pause } from "node:timers/promises";
+import { QuorateError } from "@quorate/contracts";
+import { type ListedMember, type NodeStatus, parseHttpAddress } from "@quorate/server/http";
+import { type Command, Option } from "commander";
+import { loadRaw } from "../config/load.ts";
+import { isObject } from "../config/option.ts";
+import { valueAt } from "../config/read.ts";
+import type { InitOptions, InitResult } from "../tls/init.ts";
+import type { RotationStep } from "../tls/rotate.ts";
+import { type Cli, UsageError } from "../program/cli.ts";
+import { askMembers } from "./members.ts";
+import { addClusterOptions, addOutputOption } from "../program/options.ts";
+import { askNode } from "../cluster/requests.ts";
+
+type Flags = { readonly directory: string; readonly days: string };
+type NameFlags = Readonly<{
+  config?: string;
+  cluster?: string;
+  nodes?: string;
+  hosts?: string;
+  clients?: string;
+}>;
+
+const DEFAULT_DAYS = "365";
+/** Kubernetes needs up to two minutes to update the files of a secret. */
+const STEP_TIMEOUT_MS = 300_000;
+const POLL_MS = 200;
+
+export function addTlsCommands(cli: Cli): void {
+  const tls = cli.program
+    .command("tls")
+    .description("create, replace and show certificates for nodes and clients");
+  addInitCommand(cli, tls);
+  addRotateCommand(cli, tls);
+  addShowCommand(cli, tls);
+}
+
+function addInitCommand(cli: Cli, tls: Command): void {
+  addOutputOption(tls.command("init"))
+    .description(
+      "create a certificate authority and a certificate per node, if missing; for development",
+    )
+    .option("--directory <folder>", "folder of the files", "tls")
+    .option("--config <file>", "configuration file with the names of the cluster and its nodes")
+    .option("--cluster <name>", "name of the cluster")
+    .option("--nodes <id,id>", "ids of the nodes")
+    .option(
+      "--hosts <host,host>",
+      "host names and IP addresses for HTTPS, besides those in the configuration",
+    )
+    .option("--clients <name,name>", "also create certificates for these clients")
+    .option(
+      "--days <n>",
+      "days for which the nodes' certificates are valid, 1 to 3650",
+      DEFAULT_DAYS,
+    )
+    .option("--renew", "replace existing certificates too")
+    .action(
+      async ({
+        directory,
+        days,
+        renew = false,
+        ...names
+      }: Flags & NameFlags & { renew?: boolean }) => {
+        const { initTls } = await import("../tls/init.ts");
+        const made = await initTls({
+          directory,
+          ...namesOf(names),
+          validDays: daysOf(days),
+          renew,
+        });
+        cli.report(made, describeMade(made));
+      },
+    );
+}
+
+function addRotateCommand(cli: Cli, tls: Command): void {
+  addClusterOptions(tls.command("rotate"))
+    .description(
+      "replace the authority and all certificates of a running cluster; waits up to 5 minutes at each step",
+    )
+    .option("--directory <folder>", "folder of quorate tls init", "tls")
+    .option(
+      "--copy <command>",
+      "shell command that copies the files to nodes and clients; runs at each step",
+    )
+    .addOption(
+      new Option("--until <step>", "stop after this step, to update clients").choices(["1", "2"]),
+    )
+    .option("--days <n>", "days for which the new certificates are valid, 1 to 3650", DEFAULT_DAYS)
+    .action(async ({ directory, days, copy, until }: Flags & { copy?: string; until?: string }) => {
+      const validDays = daysOf(days);
+      // Without endpoints, no file may change.
+      cli.endpoints();
+      const { rotationSteps } = await import("../tls/rotate.ts");
+      let steps = 0;
+      for await (const step of rotationSteps(directory, validDays)) {
+        await step.write();
+        if (copy !== undefined) await runCopy(copy);
+        await waitUntilLoaded(cli, step);
+        steps += 1;
+        cli.io.stderr(`Step ${steps} of 3: every member ${step.result}.\n`);
+        if (String(steps) === until) break;
+      }
+      const text =
+        steps === 3
+          ? "The authority is replaced."
+          : "Update the clients, then run this command again.";
+      cli.report({ steps }, `${text}\n`);
+    });
+}
+
+function addShowCommand(cli: Cli, tls: Command): void {
+  addOutputOption(tls.command("show <file>"))
+    .description("print the node names in a certificate file, and when the certificates expire")
+    .action(async (file: string) => {
+      if (statSync(file, { throwIfNoEntry: false })?.isDirectory() !== false) {
+        throw new UsageError(`${file} is not a file`, "Name a PEM file with certificates.");
+      }
+      const { describeCertificate, inspectCertificates } = await import("../tls/show.ts");
+      const certificates = inspectCertificates(file);
+      cli.report({ certificates }, certificates.map(describeCertificate).join(""));
+    });
+}
+
+/** Takes each name from its flag, or else from the configuration, which need not be complete. */
+function namesOf(flags: NameFlags): Pick<InitOptions, "cluster" | "nodes" | "hostsOf" | "clients"> {
+  const { members, peers, cluster: configured } = loadRaw(flags.config);
+  const cluster = flags.cluster ?? configured;
+  // Instances with random ids share one certificate for their clients.
+  const shared = peers === undefined ? undefined : ["server"];
+  const nodes = flags.nodes?.split(",") ?? (isObject(members) ? Object.keys(members) : shared);
+  if (typeof cluster !== "string" || nodes === undefined) {
+    const hint = "Add --config FILE, or --cluster NAME and --nodes n1,n2,n3.";
+    throw new UsageError("The names of the cluster and its nodes are missing.", hint);
+  }
+  const hostsOf = (id: string): readonly string[] => {
+    const addresses = ["http", "client"].map((port) => valueAt(members, [id, port]));
+    const own = addresses
+      .filter((one) => typeof one === "string")
+      .flatMap((one) => parseHttpAddress(one)?.host ?? []);
+    return [...own, ...(flags.hosts?.split(",") ?? [])];
+  };
+  return { cluster, nodes, hostsOf, clients: flags.clients?.split(",") ?? [] };
+}
+
+function daysOf(text: string): number {
+  const days = Number(text);
+  if (Number.isInteger(days) && days >= 1 && days <= 3650) return days;
+  const message = `--days must be a whole number from 1 to 3650, not "${text}".`;
+  throw new UsageError(message, `The default is ${DEFAULT_DAYS}.`);
+}
+
+function describeMade({ ca, caKey, isNewAuthority, nodes, clients }: InitResult): string {
+  const line = (id: string, isNew: boolean, text: string) =>
+    `${id}  ${isNew ? "created" : "kept"}  ${text}\n`;
+  return [
+    line(
+      "ca",
+      isNewAuthority,
+      `${ca}; do not copy ${caKey} to any node: it can sign certificates for new members`,
+    ),
+    ...nodes.map(({ id, isNew, cert, key }) =>
+      line(id, isNew, `"transport": ${JSON.stringify({ type: "tcp", tls: { ca, cert, key } })}`),
+    ),
+    ...clients.map(({ id, isNew, cert, key }) =>
+      line(id, isNew, `--cert-file ${cert} --key-file ${key}`),
+    ),
+  ].join("");
+}
+
+async function runCopy(command: string): Promise<void> {
+  // Its output goes to standard error, so that standard output stays valid JSON.
+  const [code, signal] = await once(
+    spawn(command, { shell: true, stdio: ["inherit", 2, 2] }),
+    "exit",
+  );
+  if (code === 0) return;
+  const message = `the command of --copy ended with ${signal ?? code}`;
+  const hint = "Correct it, and run this command again.";
+  throw new QuorateError<string>({ code: "QUORATE_COPY_FAILED", message, hint });
+}
+
+/** Resolves when all members have loaded the files of a step. Rejects with `QUORATE_MEMBER_BEHIND`. */
+async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
+  const timeoutMs = cli.timeoutMs(STEP_TIMEOUT_MS);
+  const deadlineMs = performance.now() + timeoutMs;
+  for (let printed = ""; ; await pause(POLL_MS)) {
+    const { members } = await askMembers(cli);
+    const obstacles = (await Promise.all(members.map((member) => obstaclesOf(cli, member, step))))
+      .flat()
+      .join(" ");
+    if (obstacles === "") return;
+    if (performance.now() >= deadlineMs) {
+      throw new QuorateError({
+        code: "QUORATE_MEMBER_BEHIND",
+        message: `Not every member ${step.result} after ${timeoutMs} ms. ${obstacles}`,
+        hint: "The cluster keeps working. Check that each node runs and gets the files of the folder, then run this command again.",
+      });
+    }
+    if (cli.io.isTerminal && obstacles !== printed) cli.io.stderr(`waiting: ${obstacles}\n`);
+    printed = obstacles;
+  }
+}
+
+async function obstaclesOf(
+  cli: Cli,
+  { id, http }: ListedMember,
+  step: RotationStep,
+): Promise<readonly string[]> {
+  try {
+    const status = await askNode(cli, { endpoint: http ?? "", path: "/v1/status" });
+    const { certificates = {} } = status as NodeStatus; // the body of every node's status
+    return step.isLoadedBy(Object.values(certificates)) ? [] : [`${id} has not loaded the files.`];
+  } catch (error) {
+    if (error instanceof QuorateError) return [`${id}: ${error.message}`];
+    throw error;
+  }
+}

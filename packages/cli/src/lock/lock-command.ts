@@ -1,0 +1,111 @@
+// quorate lock NAME -- COMMAND…: waits for a lock, runs a program and releases the lock. It is a
+// replacement for flock(1), and LOCK.md lists the differences.
+
+import { once } from "node:events";
+import { constants } from "node:os";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import type { Lock, Locks } from "@quorate/locks";
+import { type Cli, UsageError } from "../program/cli.ts";
+import { checkBytes } from "./bytes.ts";
+import { addLockOptions, type LockFlags, waitMsOf } from "./flags.ts";
+import { runLocked } from "./run-locked.ts";
+import { openLocks } from "./session.ts";
+import { SignalCatcher } from "./signals.ts";
+
+type Request = LockFlags & { readonly name: string; readonly argv: readonly string[] };
+
+/** A short `--wait` also limits the search for a leader, but leaves time for a failover. */
+const MIN_TIMEOUT_MS = 2000;
+
+export function addLockCommand(cli: Cli): void {
+  addLockOptions(cli.program.command("lock <name> [command...]"))
+    .usage("[options] <name> -- <command...>")
+    .description("run a program while holding a lock, and stop it if the lock is lost")
+    .action(async (name: string, words: string[], flags: LockFlags) => {
+      const argv = programOf(cli, words, flags);
+      checkBytes([name, ...argv], cli.io.env);
+      using signals = new SignalCatcher();
+      try {
+        await lockAndRun(cli, { ...flags, name, argv }, signals);
+      } catch (error) {
+        if (signals.fatal === undefined) throw error;
+      }
+      if (signals.fatal === undefined) return;
+      cli.exitCode = 128 + constants.signals[signals.fatal];
+      cli.io.process?.endBy(signals.fatal);
+    });
+}
+
+function programOf(cli: Cli, words: readonly string[], { command }: LockFlags): readonly string[] {
+  if (command === undefined && words.length > 0) return words;
+  if (command !== undefined && words.length === 0) {
+    return [cli.io.env["SHELL"] || "/bin/sh", "-c", command];
+  }
+  throw new UsageError(
+    command === undefined ? "the program is missing" : "-c takes exactly one argument",
+    "Write quorate lock NAME -- COMMAND…, or quorate lock NAME -c 'COMMAND LINE'. " +
+      "A descriptor cannot be locked, because a process must renew the lock. " +
+      "`quorate locks list` prints the locks that are held.",
+  );
+}
+
+async function lockAndRun(cli: Cli, request: Request, signals: SignalCatcher): Promise<void> {
+  const { name, argv, ttlMs, conflictExitCode } = request;
+  const waitMs = waitMsOf(request);
+  const deadlineMs = performance.now() + waitMs;
+  if (typeof request.wait === "number") {
+    const defaultMs = Math.min(Math.max(waitMs, MIN_TIMEOUT_MS), 10_000);
+    cli.program.setOptionValue("timeoutMs", cli.timeoutMs(defaultMs));
+  }
+  const { interrupted } = signals;
+  await using session = await Promise.race([openLocks(cli, request), rejectionOf(interrupted)]);
+  cli.isWriting = true;
+  const lock = await acquire(cli, session.locks, { name, ttlMs, deadlineMs, signal: interrupted });
+  if (lock === undefined) {
+    if (conflictExitCode === undefined) throw heldError(name, waitMs);
+    cli.exitCode = conflictExitCode;
+    return;
+  }
+  try {
+    cli.exitCode = await runLocked(cli.io, argv, { lock, ttlMs, signals });
+  } finally {
+    // A revoked lock passes on only after its release. The session waits for it, within a limit.
+    void lock.release();
+  }
+}
+
+type Bounds = {
+  readonly name: string;
+  readonly ttlMs: number;
+  readonly deadlineMs: number;
+  readonly signal: AbortSignal;
+};
+
+/** Resolves with undefined if the lock is still held at the deadline. */
+async function acquire(cli: Cli, locks: Locks, bounds: Bounds): Promise<Lock | undefined> {
+  const { name, ttlMs, deadlineMs, signal } = bounds;
+  // Unlike waiting, this fails if the cluster has no leader.
+  const lock = await locks.tryAcquire(name, { ttlMs, signal });
+  const leftMs = Math.ceil(deadlineMs - performance.now());
+  if (lock !== undefined || leftMs <= 0) return lock;
+  cli.io.stderr(`waiting for the lock "${name}"\n`);
+  try {
+    return await locks.acquire(name, { ttlMs, signal, waitMs: leftMs });
+  } catch (error) {
+    if (codeOf(error) !== "QUORATE_WAIT_TIMEOUT") throw error;
+    return undefined;
+  }
+}
+
+async function rejectionOf(signal: AbortSignal): Promise<never> {
+  await once(signal, "abort");
+  throw signal.reason;
+}
+
+function heldError(name: string, waitMs: number): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_PRECONDITION",
+    message: `the lock "${name}" is ${waitMs === 0 ? "held" : `still held after ${waitMs} ms`}`,
+    hint: "`quorate locks show NAME` prints its owner. Without -n and -w, the command waits.",
+  });
+}

@@ -1,0 +1,158 @@
+// Writes the data directory of a new cluster's only member: from a stopped node's directory, or from a saved snapshot. The
+// source is only read. The new directory appears whole or not at all.
+
+import { cp, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import {
+  type Beginning,
+  beginFromSnapshot,
+  type Founder,
+  readBeginning,
+  writeNewCluster,
+} from "@quorate/node";
+import { openSnapshotFile } from "@quorate/server/snapshot-file";
+import { inspectFileLog, type StorageType, storeFiles, storesIn } from "../service/compose.ts";
+import { renameDurably } from "../files/output-file.ts";
+
+export type NewCluster = {
+  readonly directory: string;
+  /** The origin of the state, and its last entry. */
+  readonly from: Readonly<{
+    cluster: string;
+    clusterId: string;
+    node: string;
+    members: readonly string[];
+    index: number;
+    term: number;
+  }>;
+  readonly clusterId: string;
+  /** Log index of the new cluster's configuration. */
+  readonly index: number;
+  readonly term: number;
+};
+
+/** Describes the data of a stopped node without changing it. Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
+export async function lookAt(data: string): Promise<NewCluster["from"]> {
+  await using scratch = await temporary(`${resolve(data)}.reading-`);
+  await using copy = await openCopy(data, scratch.path);
+  return factsOf(await readBeginning(copy));
+}
+
+/** Creates the directory `into` from the directory of a stopped node. */
+export function recoverInto(into: string, data: string, founder: Founder): Promise<NewCluster> {
+  return build(into, async (scratch) => {
+    await using copy = await openCopy(data, scratch);
+    return await write(scratch, await readBeginning(copy), { ...founder, type: copy.type });
+  });
+}
+
+/** Returns the name of the cluster that a saved snapshot comes from. */
+export async function clusterNameIn(file: string): Promise<string> {
+  const { saved } = await openSnapshotFile(file);
+  return saved.cluster;
+}
+
+/** Creates the directory `into` from a saved snapshot. */
+export function restoreInto(
+  into: string,
+  file: string,
+  founder: Founder & { type: StorageType },
+): Promise<NewCluster> {
+  return build(into, async (scratch) => {
+    const source = await openSnapshotFile(file);
+    const built = await write(scratch, beginFromSnapshot(source), founder);
+    return {
+      ...built,
+      from: { ...built.from, cluster: source.saved.cluster, node: source.saved.node },
+    };
+  });
+}
+
+type Built = Omit<NewCluster, "directory">;
+
+/** Works next to the target, and moves the result there in one step. */
+async function build(into: string, work: (scratch: string) => Promise<Built>): Promise<NewCluster> {
+  const directory = resolve(into);
+  await refuseUsed(directory);
+  await mkdir(dirname(directory), { recursive: true, mode: 0o700 });
+  await using scratch = await temporary(`${directory}.partial-`);
+  const built = await work(scratch.path);
+  await renameDurably(join(scratch.path, "new"), directory);
+  return { directory, ...built };
+}
+
+async function write(
+  scratch: string,
+  beginning: Beginning,
+  founder: Founder & { type: StorageType },
+): Promise<Built> {
+  const target = join(scratch, "new");
+  await mkdir(target, { recursive: true, mode: 0o700 });
+  await using stores = storesIn(founder.type, target);
+  return { from: factsOf(beginning), ...(await writeNewCluster(beginning, founder, stores)) };
+}
+
+async function temporary(prefix: string): Promise<AsyncDisposable & { readonly path: string }> {
+  const path = await mkdtemp(prefix);
+  return { path, [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }) };
+}
+
+/** Opening a store may repair what a crash left, so a copy is opened. */
+async function openCopy(data: string, scratch: string) {
+  const type = storeFiles.typeOf(await storeFilesIn(data));
+  await refuseRunning(data, type);
+  const names = await storeFilesIn(data);
+  const copy = join(scratch, "old");
+  await mkdir(copy);
+  for (const name of names) await cp(join(data, name), join(copy, name));
+  return { ...storesIn(type, copy), type };
+}
+
+async function storeFilesIn(data: string): Promise<readonly string[]> {
+  const names = await readdir(data).catch((cause: unknown) => Promise.reject(noStore(data, cause)));
+  if (names.some((name) => storeFiles.identities.includes(name)))
+    return names.filter(storeFiles.isOne);
+  throw noStore(data);
+}
+
+/** Rejects if a running node has locked the directory. */
+async function refuseRunning(data: string, type: StorageType): Promise<unknown> {
+  if (type === "file") return inspectFileLog({ directory: data });
+  // Only opening the database shows it. SQLite may then recover from a crash, as at every start; the content stays the same.
+  await using stores = storesIn(type, data);
+  return await stores.storage.load();
+}
+
+function factsOf({ clusterId, identity, configuration, last }: Beginning): NewCluster["from"] {
+  const { voters, learners, outgoing = [] } = configuration;
+  return {
+    cluster: identity?.clusterName ?? "unknown",
+    clusterId,
+    node: identity?.nodeId ?? "unknown",
+    members: [...new Set([...voters, ...outgoing, ...learners])],
+    ...last,
+  };
+}
+
+async function refuseUsed(directory: string): Promise<void> {
+  const names = await readdir(directory).catch((error: unknown) => {
+    if (codeOf(error) === "ENOENT") return [];
+    // It is a file.
+    if (codeOf(error) === "ENOTDIR") return [directory];
+    throw error;
+  });
+  if (names.length === 0) return;
+  const hint = "Use a directory that does not exist yet: existing files are never overwritten.";
+  throw new QuorateError<string>({
+    code: "QUORATE_CONFIG_INVALID",
+    message: `${directory} is not empty, or not a directory`,
+    hint,
+  });
+}
+
+function noStore(data: string, cause?: unknown): QuorateError {
+  const message = `${data} contains no data of a node`;
+  const hint = "Use the data directory of a node: the value of `data` in its configuration.";
+  return new QuorateError({ code: "QUORATE_CONFIG_INVALID", message, hint, cause });
+}

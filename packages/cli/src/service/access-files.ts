@@ -1,0 +1,105 @@
+// Reloads the certificates of both ports, and `access` of the configuration file, while a node runs.
+
+import { statSync } from "node:fs";
+import { isDeepStrictEqual } from "node:util";
+import { CertificateFiles, type CertificateSet } from "@quorate/connection/certificates";
+import type { Access, RunningService } from "@quorate/server";
+import type { Logger } from "pino";
+import type { CheckedConfig } from "../config/types.ts";
+
+type Port = "http" | "client";
+type Service = Pick<RunningService, "setAccess" | "setHttpTls" | "setClientTls">;
+
+const reloadMs = 2000;
+
+/** The files that control access to one node. */
+export class AccessFiles {
+  /** The certificates that were loaded last, as an option of each port. */
+  readonly ports: Record<Port, { tls?: CertificateSet }> = { http: {}, client: {} };
+  readonly #checked: CheckedConfig;
+  readonly #logger: Pick<Logger, "info" | "warn">;
+  readonly #certificates: CertificateFiles[] = [];
+  #service: Service | undefined;
+  #access: Access | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  /** Identifies the version of the configuration file that was loaded last. */
+  #version: string | undefined;
+  #problem: string | undefined;
+
+  constructor(checked: CheckedConfig, logger: Pick<Logger, "info" | "warn">) {
+    this.#checked = checked;
+    this.#access = checked.config.access;
+    this.#logger = logger;
+  }
+
+  /** Loads the certificates. Rejects with `QUORATE_TLS_UNUSABLE`. */
+  async load(): Promise<void> {
+    const { config } = this.#checked;
+    for (const port of ["http", "client"] as const) {
+      const files = config[port].tls;
+      if (files === undefined || config.listen[port] === undefined) continue;
+      const certificate = new CertificateFiles(
+        { files, name: `${port}.tls`, uses: ["serverAuth"] },
+        {
+          onLoaded: ({ loaded }, tls) => {
+            this.ports[port].tls = tls;
+            this.#applyTls();
+            const text = `the ${port} certificate expires ${new Date(loaded.validUntilMs).toJSON()}`;
+            this.#logger.info({ ...loaded, text }, `${port}CertificateLoaded`);
+          },
+          onWarning: (warning) => this.#logger.warn(warning, `${port}CertificateWarning`),
+        },
+      );
+      this.#certificates.push(certificate);
+      await certificate.start();
+    }
+  }
+
+  /** Applies all later changes to the service. */
+  follow(service: Service): void {
+    this.#service = service;
+    // The files may have changed while the node started.
+    this.#applyTls();
+    const { source } = this.#checked;
+    if (source !== undefined)
+      this.#timer = setInterval(() => this.#reload(source, service), reloadMs);
+  }
+
+  /** Idempotent. */
+  close(): void {
+    clearInterval(this.#timer);
+    for (const certificate of this.#certificates) certificate.close();
+  }
+
+  #applyTls(): void {
+    const { http, client } = this.ports;
+    if (http.tls !== undefined) this.#service?.setHttpTls(http.tls);
+    if (client.tls !== undefined) this.#service?.setClientTls(client.tls);
+  }
+
+  #reload({ file, load }: NonNullable<CheckedConfig["source"]>, service: Service): void {
+    try {
+      const stats = statSync(file);
+      const version = [stats.ino, stats.size, stats.ctimeMs].join();
+      // A pipe cannot be read again.
+      if (!stats.isFile() || version === this.#version) return;
+      const { access } = load().config;
+      if (!isDeepStrictEqual(access, this.#access)) {
+        service.setAccess(access);
+        this.#access = access;
+        this.#logger.info({ clients: describeClients(access) }, "accessReloaded");
+      }
+      this.#version = version;
+      this.#problem = undefined;
+    } catch (error) {
+      const detail = `the previous rules stay in force: ${error instanceof Error ? error.message : String(error)}`;
+      if (detail !== this.#problem) this.#logger.warn({ detail }, "accessNotReloaded");
+      this.#problem = detail;
+    }
+  }
+}
+
+function describeClients(access: Access | undefined): readonly string[] {
+  const { tokens = [], certificates = [] } = typeof access === "object" ? access : {};
+  return [...tokens, ...certificates].map(({ name, role }) => `${name}: ${role}`);
+}

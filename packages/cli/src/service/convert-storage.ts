@@ -1,0 +1,78 @@
+// Converts the data directory of a node to another storage, in place: the directory may be a mounted volume.
+// The copy is written to a folder inside it, and takes effect when its identity file moves up. Both identities are there from then
+// until the last old file is deleted, so no storage opens the directory, and the next start completes the conversion.
+
+import { existsSync } from "node:fs";
+import { mkdir, readdir, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { copyStores } from "@quorate/node";
+import { filesOfStorage, type StorageType, storesIn } from "./compose.ts";
+import type { Config } from "../config/types.ts";
+import { renameDurably, syncDirectory } from "../files/output-file.ts";
+
+type Conversion = { readonly from: StorageType; readonly to: StorageType };
+
+const conversions: readonly Conversion[] = [
+  { from: "file", to: "sqlite" },
+  { from: "sqlite", to: "file" },
+];
+
+/**
+ * Completes an interrupted conversion. Then, with `storage.convert`, converts the data of another storage to `storage.type`.
+ * Rejects with the errors of the storages, such as `QUORATE_DATA_LOCKED`; no data is lost then.
+ */
+export async function convertStorage(
+  { data, storage }: Pick<Config, "storage"> & { readonly data: string },
+  onStart: (conversion: Conversion) => void,
+): Promise<void> {
+  const has = (type: StorageType): boolean => existsSync(join(data, filesOfStorage[type].identity));
+  const interrupted = conversions.find(
+    ({ from, to }) => has(from) && has(to) && existsSync(folderOf(data, to)),
+  );
+  if (interrupted !== undefined) await replaceFiles(data, interrupted);
+  const wanted = conversions.find(({ from, to }) => to === storage.type && has(from) && !has(to));
+  if (!storage.convert || wanted === undefined) return;
+  onStart(wanted);
+  await writeCopy(data, wanted);
+  await replaceFiles(data, wanted);
+}
+
+function folderOf(data: string, to: StorageType): string {
+  return join(data, `converting-to-${to}`);
+}
+
+async function writeCopy(data: string, { from, to }: Conversion): Promise<void> {
+  const folder = folderOf(data, to);
+  const removeFolders = () =>
+    Promise.all(
+      [from, to].map((type) => rm(folderOf(data, type), { recursive: true, force: true })),
+    );
+  await using original = storesIn(from, data);
+  // Loading locks the directory. No other process can change the original, or write the copy, until the copy has taken effect.
+  const stored = await original.storage.load();
+  await removeFolders();
+  await mkdir(folder, { mode: 0o700 });
+  try {
+    await using copy = storesIn(to, folder);
+    await copyStores({ from: { ...original, stored }, to: copy });
+  } catch (error) {
+    await removeFolders();
+    throw error;
+  }
+  [folder, data].forEach(syncDirectory);
+  const { identity } = filesOfStorage[to];
+  await renameDurably(join(folder, identity), join(data, identity));
+}
+
+async function replaceFiles(data: string, { from, to }: Conversion): Promise<void> {
+  const folder = folderOf(data, to);
+  for (const name of await readdir(folder))
+    await renameDurably(join(folder, name), join(data, name));
+  const { identity, names } = filesOfStorage[from];
+  for (const name of await readdir(data))
+    if (names.test(name) && name !== identity) await rm(join(data, name));
+  syncDirectory(data);
+  await rm(join(data, identity));
+  syncDirectory(data);
+  await rm(folder, { recursive: true });
+}

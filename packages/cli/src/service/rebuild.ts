@@ -1,0 +1,168 @@
+// A node with damaged files must not vote or acknowledge entries. It stops with advice or, if configured, sets the files
+// aside and starts with an empty store. The other nodes then readmit it as a learner, and as a voter when it has caught up.
+
+import { mkdir, readdir, readFile, rename } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { fetchWith } from "@quorate/client/internal";
+import type { CertificateSet } from "@quorate/connection/certificates";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { urlOf } from "@quorate/server/http";
+import type { Logger } from "pino";
+import { storeFiles } from "./compose.ts";
+import type { Config } from "../config/types.ts";
+import { syncDirectory } from "../files/output-file.ts";
+
+type Context = {
+  readonly config: Config;
+  /** How long to wait for a leader among the others, who may be starting too. Default 30,000 ms. */
+  readonly leaderWithinMs?: number;
+};
+
+/**
+ * Only a member that fails its own checks rebuilds. `QUORATE_STATE_DIVERGED` is absent, because the
+ * damaged state may be the leader's: the intact members would then replace their data with it.
+ */
+const damageCodes: readonly string[] = [
+  "QUORATE_LOG_CORRUPT",
+  "QUORATE_SNAPSHOT_CORRUPT",
+  "QUORATE_STORE_OUTDATED",
+  "QUORATE_STATE_CORRUPT",
+];
+const defaultLeaderWithinMs = 30_000;
+const askEveryMs = 250;
+const answerWithinMs = 2000;
+
+/**
+ * Starts a node. If its files are damaged, rejects with advice, or moves them into a folder of the data directory and starts
+ * again, depending on the configuration.
+ *
+ * Rejects with `QUORATE_REBUILD_IMPOSSIBLE`, and touches nothing, if the other members have no leader: only a leader can
+ * readmit this node.
+ */
+export async function startOrRebuild<Service>(
+  context: Context & { readonly logger: Logger },
+  start: () => Promise<Service>,
+): Promise<Service> {
+  try {
+    return await start();
+  } catch (error) {
+    const { config, logger } = context;
+    if (!(error instanceof Error) || !isDamage(error)) throw error;
+    if (config.storage.onCorruption === "halt") throw withAdvice(error, config);
+    logger.error({ code: error.code, detail: error.message }, "storeDamaged");
+    logger.warn(await setDamageAside(context, error), "rebuilding");
+    return start();
+  }
+}
+
+/**
+ * Moves the damaged files away, so that the node can start with an empty store. Resolves with their
+ * folder. No process may have the files open.
+ */
+export async function setDamageAside(
+  context: Context,
+  damage: Damage,
+): Promise<{ keptIn: string }> {
+  const { data } = context.config;
+  if (data === undefined || !(await othersHaveLeader(context))) {
+    throw impossible(damage, context.config);
+  }
+  return { keptIn: await setAside(data) };
+}
+
+/** Returns whether an error reports that the stored data is damaged or an older copy. */
+export function isDamage<Failure>(
+  failure: Failure,
+): failure is Failure & { readonly code: string } {
+  return damageCodes.includes(codeOf(failure) ?? "");
+}
+
+type Damage = { readonly code: string; readonly message: string };
+
+function withAdvice(cause: Damage, { data, storage, peers }: Config): QuorateError {
+  // The files of an older copy are intact.
+  const canInspect = storage.type === "file" && cause.code !== "QUORATE_STORE_OUTDATED";
+  const look = canInspect ? `To inspect the damage: quorate log verify ${data}. ` : "";
+  const remedy =
+    peers === undefined
+      ? 'with --rebuild, or with "storage": {"onCorruption": "rebuild"}. It moves the files to a ' +
+        "folder in the data directory, and copies all data from the other nodes."
+      : "with an empty directory. It joins as a new member, and copies all data from the others.";
+  const hint =
+    `The node did not start, and its files were not changed. ${look}` +
+    `If a majority of the nodes has intact files, start this node ${remedy}`;
+  return new QuorateError({ code: cause.code, message: cause.message, hint, cause });
+}
+
+function impossible({ message }: Damage, { id, members, data }: Config): QuorateError {
+  const voters = Object.keys(members).length;
+  const quorum = Math.floor(voters / 2) + 1;
+  return new QuorateError({
+    code: "QUORATE_REBUILD_IMPOSSIBLE",
+    message:
+      `The files of ${id} are damaged, and the other nodes have no leader. Rebuilding ${id} requires ` +
+      `${quorum} of ${voters} nodes with intact files. ${message}`,
+    hint:
+      `Nothing was changed. If other nodes are stopped, start them, then this one. If the files of ${voters - quorum + 1} ` +
+      `or more nodes are damaged, acknowledged writes may be lost: keep ${data} and the directories of the other nodes. ` +
+      "Then create a new cluster, either from a backup (quorate snapshot restore) or from the intact node with the " +
+      "newest data (quorate recover).",
+  });
+}
+
+/** A member that is ready has a leader. So a majority has intact stores without this node. */
+async function othersHaveLeader({
+  config,
+  leaderWithinMs = defaultLeaderWithinMs,
+}: Context): Promise<boolean> {
+  const others = Object.entries(config.members).flatMap(([id, { http }]) =>
+    id === config.id ? [] : urlOf(http),
+  );
+  const deadlineMs = performance.now() + (others.length === 0 ? 0 : leaderWithinMs);
+  for (;;) {
+    const answers = await Promise.all(others.map((url) => isReady(url, config)));
+    if (answers.includes(true)) return true;
+    if (performance.now() >= deadlineMs) return false;
+    await pause(askEveryMs);
+  }
+}
+
+/** The status code of `/readyz` needs no token. */
+async function isReady(url: string, { http }: Config): Promise<boolean> {
+  try {
+    const send = fetchWith({ tls: http.tls && (await readTls(http.tls)) });
+    const signal = AbortSignal.timeout(answerWithinMs);
+    const response = await send(`${url}/readyz?writes=optional`, { signal });
+    await response.body?.cancel();
+    return response.status === 200;
+  } catch {
+    return false;
+  }
+}
+
+async function readTls({ ca, cert, key }: CertificateSet): Promise<CertificateSet> {
+  const own = { cert: await readFile(cert, "utf8"), key: await readFile(key, "utf8") };
+  return ca === undefined ? own : { ...own, ca: await readFile(ca, "utf8") };
+}
+
+/**
+ * Moves log and snapshots into a new folder of the data directory, which may be a mounted volume. The files with the identity are
+ * moved first, so that a store that was moved only in part is never used.
+ */
+async function setAside(directory: string): Promise<string> {
+  const folder = join(
+    resolve(directory),
+    `damaged-${new Date().toISOString().replaceAll(/[:.]/g, "-")}`,
+  );
+  await mkdir(folder, { mode: 0o700 });
+  const names = (await readdir(directory)).filter(storeFiles.isOne);
+  const sync = (): void => [folder, directory].forEach(syncDirectory);
+  const isFirst = (name: string): boolean => storeFiles.identities.includes(name);
+  for (const name of [...names.filter(isFirst), ...names.filter((one) => !isFirst(one))]) {
+    await rename(join(directory, name), join(folder, name));
+    if (isFirst(name)) sync();
+  }
+  sync();
+  return folder;
+}

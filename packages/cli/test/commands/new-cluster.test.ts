@@ -1,0 +1,19 @@
+// The addresses that the commands for a new cluster store in its log.
+
+import { expect, test } from "vitest";
+import { run } from "../support/run.ts";
+
+const restore =
+  "snapshot restore missing.snapshot --data missing --cluster new --id n1 --http 10.0.0.1:8101".split(
+    " ",
+  );
+
+test.each([
+  ["--peer", "7101"],
+  ["--client", "tcp://10.0.0.1:8201"],
+  ["--client", "10.0.0.1:82010"],
+])("%s %s is a usage error that names the flag", async (flag, address) => {
+  const { exitCode, stderr } = await run([...restore, flag, address], {});
+  expect(stderr).toContain(`${flag} "${address}" is not an address`);
+  expect(exitCode).toBe(2);
+});

@@ -1,0 +1,97 @@
+// The keys for instances without names: peers, voters, secret, ephemeral and advertise.
+
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { checkConfig } from "../../src/config/check.ts";
+import { loadConfig } from "../../src/config/load.ts";
+import { run } from "../support/run.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "quorate-peers-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const OLD = "a1".repeat(32);
+const NEW = `${"Zx".repeat(21)}Y=`;
+const valid = {
+  cluster: "c",
+  peers: "app.internal:7101",
+  voters: 3,
+  secret: OLD,
+  data: "d",
+  listen: { http: "0.0.0.0:8101", client: "10.0.0.1:8201" },
+  access: "open",
+};
+const tls = { ca: "a", cert: "c", key: "k" };
+
+async function check(changes: object): Promise<string> {
+  const file = join(directory, "cluster.json");
+  writeFileSync(file, JSON.stringify({ ...valid, ...changes }));
+  const { stdout, stderr } = await run(["config", "check", file, "-o", "json"], {});
+  return stdout + stderr;
+}
+
+test("a node listens at the port of peers, and advertises the ports at which it listens", () => {
+  expect(checkConfig(valid, "test").config).toMatchObject({
+    listen: { peer: { host: "::", port: 7101 } },
+    peers: { advertise: { http: "http://{host}:8101", client: "10.0.0.1:8201" } },
+  });
+});
+
+test("variables give a name or a list of peers, and several secrets", () => {
+  const env = {
+    QUORATE_CLUSTER: "c",
+    QUORATE_VOTERS: "1",
+    QUORATE_EPHEMERAL: "true",
+    QUORATE_SECRET: `${OLD},${NEW}`,
+    QUORATE_LISTEN_HTTP: "127.0.0.1:8101",
+    QUORATE_CERT_FILE: "of another command",
+  };
+  const load = (peers: string) => loadConfig(undefined, {}, { ...env, QUORATE_PEERS: peers });
+  expect(load("a:1").config.peers?.names).toBe("a:1");
+  expect(load('["a:1"]').config.peers?.names).toEqual(["a:1"]);
+  expect(load("a:1,b:1").config.peers?.names).toEqual(["a:1", "b:1"]);
+  expect(load("a:1").config.transport).toMatchObject({ secrets: [OLD, NEW] });
+  expect(load("a:1").warnings).toEqual([expect.stringContaining("two holders")]);
+});
+
+test("a file has one secret on each line", () => {
+  const secretFile = join(directory, "secret");
+  writeFileSync(secretFile, `${NEW}\r\n${OLD}\n`);
+  const { config } = checkConfig({ ...valid, secret: undefined, secretFile }, "test");
+  expect(config.transport).toMatchObject({ secrets: [NEW, OLD] });
+});
+
+test("a DNS name without formUntil forms no cluster", async () => {
+  expect(await check({})).toContain('"mayForm":false');
+  expect(await check({ ephemeral: true, data: undefined })).toContain('"mayForm":true');
+});
+
+test.each([
+  [{ id: "n1" }, "id: cannot be combined with peers"],
+  [{ voters: undefined }, "voters: is missing"],
+  [{ voters: 0 }, "voters: must be a whole number from 1"],
+  [{ peers: "app.internal" }, "is not the address of an instance"],
+  [{ peers: [] }, "peers: must list 1 to 64 addresses"],
+  [{ peers: ["a:1", "a:2", "a:3"] }, "listen.peer: is missing"],
+  [{ listen: undefined }, "listen.http: is missing"],
+  [{ listen: { http: "127.0.0.1:0" } }, "which must not be 0"],
+  [{ advertise: { http: "0.0.0.0:1" } }, "cannot be reached by others"],
+  [{ access: undefined }, "access: is missing"],
+  [{ data: "data/{id}" }, "data: contains {id}"],
+  [{ data: undefined }, "data: is missing"],
+  [{ ephemeral: true }, "data: cannot be combined with ephemeral"],
+  [{ storage: { onCorruption: "rebuild" } }, "joins as a new member"],
+  [{ secret: undefined }, "secret: is missing, and plain TCP"],
+  [{ secret: undefined, transport: { type: "tcp", tls } }, "tls: cannot be combined with peers"],
+  [{ transport: { type: "tcp", insecure: true } }, "secret: cannot be combined"],
+  [{ transport: { type: "nats", servers: ["tls://a"] } }, "NATS needs named members"],
+  [{ secret: [OLD, "password"] }, "secret 2 has 8 characters"],
+  [{ secret: { first: OLD } }, "secret: must be a string or an array of strings"],
+  [{ secret: undefined, secretFile: OLD }, "secretFile: cannot be read"],
+  [{ transport: { type: "tcp", secret: OLD } }, "unknown key"],
+])("%j is refused, and the secret is not printed", async (changes, message) => {
+  const output = await check(changes);
+  expect(output).toContain(message);
+  expect(output).not.toMatch(/a1a1|password"/);
+});

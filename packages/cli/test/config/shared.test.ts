@@ -1,0 +1,164 @@
+// One file for all nodes, environment variables, quorate config check, and the JSON schema.
+
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Ajv } from "ajv";
+import { afterAll, expect, test } from "vitest";
+import { override } from "../../src/config/flags.ts";
+import { loadConfig } from "../../src/config/load.ts";
+import { listOptions, valueAt } from "../../src/config/read.ts";
+import { run } from "../support/run.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "quorate-shared-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const members = Object.fromEntries(
+  [1, 2, 3].map((n) => [`n${n}`, { peer: `127.0.0.1:710${n}`, http: `127.0.0.1:810${n}` }]),
+);
+const shared = {
+  $schema: "./schema.json",
+  cluster: "demo",
+  data: "data/{id}",
+  members,
+  raft: { heartbeatMs: 40 },
+};
+const file = join(directory, "cluster.json");
+writeFileSync(file, JSON.stringify(shared));
+
+const check = (env: Record<string, string>, ...flags: readonly string[]) =>
+  run(["config", "check", ...flags], {}, { env: { QUORATE_CONFIG: file, ...env } });
+
+test("flags override variables, variables override the file, and the id completes paths", () => {
+  const env = { QUORATE_ID: "n2", QUORATE_RAFT_HEARTBEAT_MS: "30", QUORATE_CLUSTER: "" };
+  expect(loadConfig(file, {}, env).config).toMatchObject({
+    cluster: "demo",
+    data: "data/n2",
+    raft: { heartbeatMs: 30 },
+  });
+  expect(loadConfig(file, { id: "n3" }, env).config).toMatchObject({ id: "n3", data: "data/n3" });
+});
+
+test("another transport than that of the file replaces its keys, and the same one keeps them", () => {
+  const transport = { type: "tcp", insecure: true };
+  const env = { QUORATE_TRANSPORT: "nats", QUORATE_TRANSPORT_SERVERS: "nats://broker" };
+  expect(override({ transport }, env, {})).toEqual({
+    transport: { type: "nats", servers: ["nats://broker"] },
+  });
+  expect(override({ transport }, { QUORATE_TRANSPORT: "tcp" }, {})).toEqual({ transport });
+});
+
+test("a node without an id gets both ways to set one", () => {
+  const hint = expect.stringContaining("--id ID or QUORATE_ID");
+  expect(() => loadConfig(file, {}, {})).toThrow(expect.objectContaining({ hint }));
+});
+
+const samples: Record<string, unknown> = {
+  string: "[x]",
+  integer: 7,
+  number: 0.5,
+  boolean: false,
+  array: [1],
+};
+const listed = listOptions().map((one) => ({ ...one, key: one.path.join(".") }));
+
+test.each(listed)("$key has a variable", ({ path, option }) => {
+  const value = samples[String(option.schema["type"])] ?? { a: 1 };
+  const name = `QUORATE_${path.join("_").replaceAll(/[A-Z]/g, "_$&").toUpperCase()}`;
+  const env = { [name]: typeof value === "string" ? value : JSON.stringify(value) };
+  expect(valueAt(override({}, env, {}), path)).toEqual(value);
+});
+
+test("variables also take the arguments of their flags", () => {
+  const env = {
+    QUORATE_MEMBERS: "a=h:1,h:2\n b=h:3,h:4",
+    QUORATE_RAFT_ELECTION_TIMEOUT_MS: "1,2",
+    QUORATE_STORAGE: "sqlite",
+  };
+  expect(override({}, env, {})).toEqual({
+    members: { a: { peer: "h:1", http: "h:2" }, b: { peer: "h:3", http: "h:4" } },
+    raft: { electionTimeoutMs: [1, 2] },
+    storage: { type: "sqlite" },
+  });
+});
+
+test("config check accepts a shared file for every member, and ignores the variables of other commands", async () => {
+  const env = {
+    QUORATE_TOKEN: "x",
+    QUORATE_ENDPOINTS: "x",
+    QUORATE_PORT: "x",
+    QUORATE_CA_FILE: "x",
+  };
+  expect(await check(env)).toEqual({
+    exitCode: 0,
+    stdout: "The configuration is valid for n1, n2, n3.\n",
+    stderr: "",
+  });
+});
+
+test.each([
+  [
+    { QUORATE_STORAGE_CONVERT: "yes" },
+    2,
+    "QUORATE_STORAGE_CONVERT: is invalid\n  It must be true or false.",
+  ],
+  [{ QUORATE_MEMBERS: "{" }, 2, "QUORATE_MEMBERS: is invalid"],
+  [
+    { QUORATE_RAFT_HEARTBEAT_MS: "0" },
+    2,
+    "variables: raft.heartbeatMs: must be a whole number from 1",
+  ],
+  [{ QUORATE_ID: "n4" }, 2, '"n4" is not a member'],
+  [{ QUORATE_RAFT_HEARTBEAT: "9" }, 0, "did you mean QUORATE_RAFT_HEARTBEAT_MS?"],
+])("config check with %j ends with %i and explains why", async (env, exitCode, text) => {
+  expect(await check(env)).toMatchObject({ exitCode, stderr: expect.stringContaining(text) });
+});
+
+test("config check with an id reads the certificates of that node", async () => {
+  await run(
+    ["tls", "init", "--config", file, "--nodes", "n1", "--days", "3", "--directory", directory],
+    {},
+  );
+  const envOf = (name: string) => ({
+    QUORATE_TRANSPORT: "tcp",
+    QUORATE_TRANSPORT_TLS_CA: join(directory, "ca.pem"),
+    QUORATE_TRANSPORT_TLS_CERT: join(directory, `${name}.pem`),
+    QUORATE_TRANSPORT_TLS_KEY: join(directory, `${name}-key.pem`),
+  });
+  expect(await check(envOf("{id}"), "--id", "n1")).toMatchObject({
+    exitCode: 0,
+    stderr: expect.stringMatching(/^warning/),
+  });
+  expect((await check(envOf("{id}"), "--id", "n2")).stderr).toContain("QUORATE_TLS_UNUSABLE");
+  expect((await check(envOf("n1"), "--id", "n2")).stderr).toContain("does not name");
+});
+
+const ajv = new Ajv();
+
+test("the schema accepts a shared file, and refuses unknown keys and incomplete members", async () => {
+  const accepts = ajv.compile(JSON.parse((await run(["config", "schema"], {})).stdout));
+  const files = [shared, { raft: { heartbeat: 1 } }, { members: { n1: {} } }];
+  expect(files.map((one) => accepts(one))).toEqual([true, false, false]);
+});
+
+test.each(listed)("the schema and the check of $key agree", ({ option }) => {
+  const values = [
+    option.default ?? null,
+    -1,
+    0,
+    0.5,
+    1,
+    3_600_001,
+    2 ** 53,
+    true,
+    "file",
+    ["a"],
+    [1, 2],
+    [0, 2],
+    [1],
+  ];
+  const accepted = values.filter(
+    (value) => option.accepts(value) && option.fault?.(value) === undefined,
+  );
+  expect(values.filter((value) => ajv.validate(option.schema, value))).toEqual(accepted);
+});

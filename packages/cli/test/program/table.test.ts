@@ -1,0 +1,16 @@
+// Tables stay tables, whatever a node reports: a host name may contain wide characters and control characters.
+
+import { expect, test } from "vitest";
+import { tableText } from "../../src/program/table.ts";
+
+const linesOf = (cell: string) => tableText(["ADDRESS", "TERM"], [[cell, 1]]).split("\n");
+
+test("wide characters take two columns, and combining marks none", () => {
+  expect(linesOf("節点サーバ:1")).toEqual(["ADDRESS       TERM", "節点サーバ:1  1", ""]);
+  expect(linesOf("cafe\u0301:1")).toEqual(["ADDRESS  TERM", "cafe\u0301:1   1", ""]);
+});
+
+test("a cell can neither add a row nor control the terminal", () => {
+  expect(linesOf("a\nn9")).toEqual(["ADDRESS  TERM", "a\uFFFDn9     1", ""]);
+  expect(linesOf("\u001b[31m\u009b")).toEqual(["ADDRESS  TERM", "\uFFFD[31m\uFFFD   1", ""]);
+});

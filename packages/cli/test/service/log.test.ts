@@ -1,0 +1,64 @@
+// Which events of a node the service logs, and how.
+
+import { type NodeEvent, NodeMonitor } from "@quorate/node";
+import { expect, test } from "vitest";
+import { createLogger, logEvent, prettyLine } from "../../src/service/log.ts";
+
+function logged(...events: NodeEvent[]): string[] {
+  const lines: string[] = [];
+  const logger = createLogger(
+    { cluster: "c", id: "n1", log: { level: "warn", format: "json" } },
+    { write: (line) => lines.push(line) },
+  );
+  const monitor = new NodeMonitor({ id: "n1" });
+  monitor.history.subscribe((event) => logEvent(logger, event));
+  for (const event of events) monitor.onEvent(event);
+  return lines;
+}
+
+test("a warning of the node is logged with its own remedy", () => {
+  const lines = logged({
+    type: "nodeWarning",
+    code: "QUORATE_NOT_FORMED",
+    detail: "n4",
+    hint: 'set "formUntil": "2027-01-15T12:00Z"',
+  });
+  expect(lines.map((line) => JSON.parse(line))).toMatchObject([
+    {
+      msg: "nodeWarning",
+      code: "QUORATE_NOT_FORMED",
+      hint: expect.stringContaining("2027-01-15T12:00Z"),
+    },
+  ]);
+});
+
+test("an event is one line of text, and is logged again only after a change", () => {
+  const down = {
+    type: "peerUnreachable",
+    peer: "n2",
+    code: "X",
+    detail: "two\n\u001blines",
+  } as const;
+  const line = expect.stringMatching(
+    /^[\d:.]{12} WARN {2}n1 {2}cannot reach n2: two lines \(X\)\n$/,
+  );
+  expect(
+    logged(down, down, { type: "peerConnected", peer: "n2" }, down).map((json) =>
+      prettyLine(json, false),
+    ),
+  ).toEqual([line, line]);
+});
+
+test("a line without a sentence shows its fields", () => {
+  const json = JSON.stringify({
+    level: "info",
+    time: new Date(),
+    node: "n1",
+    msg: "ready",
+    http: "h:1",
+    data: "a b",
+  });
+  expect(prettyLine(json, true).slice(13)).toBe(
+    '\u001b[32mINFO \u001b[39m n1  ready http=h:1 data="a b"\n',
+  );
+});

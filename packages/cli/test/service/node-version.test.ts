@@ -1,0 +1,23 @@
+// An old Node is told about before anything is started.
+import { expect, test } from "vitest";
+import manifest from "../../package.json" with { type: "json" };
+import { nodeVersionProblem, requiredNode } from "../../src/service/node-version.ts";
+
+test("a Node as new as the manifest demands will do", () => {
+  expect(nodeVersionProblem("22.13.0", ">=22.13")).toBeUndefined();
+  expect(nodeVersionProblem("26.0.1", ">=22.13")).toBeUndefined();
+});
+
+test.each(["20.20.2", "22.12.9"])(
+  "Node %s is too old, and the text names both versions",
+  (found) => {
+    expect(nodeVersionProblem(found, ">=22.13")).toBe(
+      `a cluster node requires Node >=22.13, but this is Node ${found}`,
+    );
+  },
+);
+
+test("the manifest names the versions of Node", () => {
+  expect(requiredNode).toBe(manifest.engines.node);
+  expect(nodeVersionProblem(process.versions.node)).toBeUndefined();
+});

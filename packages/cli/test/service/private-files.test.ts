@@ -1,0 +1,27 @@
+// Which permissions are taken from files that are there already.
+
+import { chmodSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { makeStoreFilesPrivate } from "../../src/service/private-files.ts";
+
+test("files of the store become private, other files and the directory stay as they are", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "quorate-private-"));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  chmodSync(directory, 0o755);
+  for (const name of ["identity.json", "log.sqlite-wal", "notes.txt"]) {
+    writeFileSync(join(directory, name), "");
+    chmodSync(join(directory, name), 0o644);
+  }
+  expect(await makeStoreFilesPrivate(directory)).toEqual(["identity.json", "log.sqlite-wal"]);
+  expect(await makeStoreFilesPrivate(directory)).toEqual([]);
+  const modes = ["identity.json", "notes.txt", "."].map(
+    (name) => statSync(join(directory, name)).mode & 0o777,
+  );
+  expect(modes).toEqual([0o600, 0o644, 0o755]);
+});
+
+test("a directory that is missing is no error: the store makes it", async () => {
+  expect(await makeStoreFilesPrivate("/nowhere/at/all")).toEqual([]);
+});
