@@ -23,7 +23,7 @@ import type {
   TimingOptions,
 } from "@quorate/core";
 import type { NodeMonitor } from "./monitor/monitor.ts";
-import type { PeersOptions } from "./members/place.ts";
+import type { PeersOptions } from "./members/peers/peer-options.ts";
 
 /** Timing and behaviour of the protocol. Each option but `adaptive` has the default of the core. */
 export type RaftTuning = Partial<

@@ -1,19 +1,19 @@
 // Runs one Raft core against a storage, a transport, a state machine and a clock.
 
 export type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";
-export type { Advertised } from "./members/addresses.ts";
+export type { Advertised } from "./members/peers/addresses.ts";
 export {
   AddressBook,
   decodeAddress,
   encodeAddress,
   type MemberAddress,
-} from "./members/addresses.ts";
+} from "./members/peers/addresses.ts";
 export type * from "./api.ts";
 export type { CloseHook, CloseOptions } from "./state/closing.ts";
 export type { EphemeralNodeOptions } from "./ephemeral/options.ts";
-export { formingPermission, type Permission } from "./members/form-until.ts";
-export type { Leaving } from "./members/hello.ts";
-export { clusterIdInNotes } from "./members/notes.ts";
+export { formingPermission, type Permission } from "./members/forming/form-until.ts";
+export type { Leaving } from "./members/hellos/hello.ts";
+export { clusterIdInNotes } from "./members/identity/notes.ts";
 export {
   beginFromSnapshot,
   copyStores,
@@ -23,9 +23,9 @@ export {
 } from "./restore/new-cluster.ts";
 export type { Beginning, Founder, SnapshotSource, Stores } from "./restore/new-cluster.ts";
 export type { PeerCalls } from "./raft/peer-calls.ts";
-export type { PeersOptions } from "./members/place.ts";
+export type { PeersOptions } from "./members/peers/peer-options.ts";
 export { RaftNode } from "./raft/raft-node.ts";
-export { isInPlace } from "./members/readiness.ts";
+export { isInPlace } from "./members/changes/readiness.ts";
 export type { ReplicatedState, StateSize } from "./state/replicated-state.ts";
 export { type NodeHost, type RaftSetup, startNode, type StartNodeOptions } from "./start-node.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";

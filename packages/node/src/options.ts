@@ -9,10 +9,10 @@ import {
   type MembershipChange,
   type RaftOptions,
 } from "@quorate/core";
-import { exactAddressShape } from "./members/addresses.ts";
+import { exactAddressShape } from "./members/peers/addresses.ts";
 import type * as api from "./api.ts";
-import { formUntilShape } from "./members/form-until.ts";
-import { checkPlace, listenShape, peersFields } from "./members/place.ts";
+import { formUntilShape } from "./members/forming/form-until.ts";
+import { checkPlace, listenShape, peersFields } from "./members/peers/peer-options.ts";
 
 const {
   callback,

@@ -10,19 +10,24 @@ import {
   encodeAddress,
   type MemberAddress,
   peerAddressIn,
-} from "./members/addresses.ts";
+} from "./members/peers/addresses.ts";
 import type { NodeEvent, NodeWarning, RaftNodeOptions } from "./api.ts";
-import { type TimeLimit, vmTimeLimit } from "./calls/time-limit.ts";
+import { type TimeLimit, vmTimeLimit } from "./calls/leader/time-limit.ts";
 import { warmUp } from "./calls/warm-up.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
 import { startEphemeralNode } from "./ephemeral/ephemeral-node.ts";
 import { type EphemeralNodeOptions, isEphemeral } from "./ephemeral/options.ts";
 import { printCommandFailure, printProblem } from "./raft/events.ts";
-import { secureRandom } from "./members/random-id.ts";
+import { secureRandom } from "./members/identity/random-id.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions, transportShape } from "./options.ts";
-import { checkPlace, listenAddress, noTransport, type PeersOptions } from "./members/place.ts";
+import {
+  checkPlace,
+  listenAddress,
+  noTransport,
+  type PeersOptions,
+} from "./members/peers/peer-options.ts";
 import { RaftNode } from "./raft/raft-node.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
 import { StateNode } from "./state-node.ts";

@@ -34,7 +34,7 @@ import {
   encodeBody,
   TABLES,
 } from "@quorate/state/internal";
-import type { AddressBook } from "./members/addresses.ts";
+import type { AddressBook } from "./members/peers/addresses.ts";
 import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
@@ -47,7 +47,7 @@ import type { NodeMonitor } from "./monitor/monitor.ts";
 import type { SnapshotSource } from "./restore/new-cluster.ts";
 import { checkCommand, optionsOf } from "./options.ts";
 import { callTypes } from "./raft/peer-calls.ts";
-import { untilInPlace } from "./members/readiness.ts";
+import { untilInPlace } from "./members/changes/readiness.ts";
 import type { ReplicatedState } from "./state/replicated-state.ts";
 import { chunksOf } from "./raft/snapshots/bytes.ts";
 import { ChecksumReader } from "./raft/snapshots/checksum.ts";

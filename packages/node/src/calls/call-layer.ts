@@ -17,18 +17,18 @@ import {
 } from "@quorate/contracts";
 import type { Place } from "@quorate/state";
 import type { CallRequest } from "@quorate/state/internal";
-import { decodeBatch } from "./batch.ts";
-import { CommittedState } from "./committed-state.ts";
-import { decodeEntry, type Part } from "./entries.ts";
-import { HeldAnswers } from "./held-answers.ts";
-import type { AnswersSize } from "./kept-answers.ts";
-import { Leader, type LeaderParts } from "./leader.ts";
+import { decodeBatch } from "./format/batch.ts";
+import { CommittedState } from "./committed/committed-state.ts";
+import { decodeEntry, type Fragment } from "./format/entries.ts";
+import { WaitingCallers } from "./leader/sealed-batches.ts";
+import type { AnswersSize } from "./committed/answer-cache.ts";
+import { Leader, type LeaderDependencies } from "./leader/leader.ts";
 import type { Log } from "./log.ts";
-import { join } from "./parts.ts";
-import { loadSnapshot, takeSnapshot } from "./snapshot.ts";
+import { join } from "./format/fragments.ts";
+import { loadSnapshot, takeSnapshot } from "./format/snapshot.ts";
 import type { EncodedResult, Submission } from "./submission.ts";
 
-export type CallLayerOptions = Omit<LeaderParts, "committed" | "held" | "log"> & {
+export type CallLayerOptions = Omit<LeaderDependencies, "committed" | "callers" | "log"> & {
   /** The position of an engine is its number in requests, batches and snapshots. */
   readonly engines: readonly Engine[];
 };
@@ -39,7 +39,7 @@ export class CallLayer {
   readonly #options: CallLayerOptions;
   readonly #clock: Clock;
   readonly #committed: CommittedState;
-  readonly #held = new HeldAnswers();
+  readonly #callers = new WaitingCallers();
   #log: Log | undefined;
   /** The term in which this member leads. It can begin before the log is connected. */
   #leadingTerm: number | undefined;
@@ -88,8 +88,13 @@ export class CallLayer {
     if (log === undefined) return;
     previous?.end(log.notLeading());
     if (leadingTerm === undefined) return;
-    const parts = { ...this.#options, committed: this.#committed, held: this.#held, log };
-    this.#leader = new Leader(parts, leadingTerm);
+    const dependencies = {
+      ...this.#options,
+      committed: this.#committed,
+      callers: this.#callers,
+      log,
+    };
+    this.#leader = new Leader(dependencies, leadingTerm);
   }
 
   /** Runs a request if this member leads. The submission may end before this method returns. */
@@ -146,9 +151,9 @@ export class CallLayer {
   #applyEntry({ index, term, data }: CommittedCommand): Promise<void> | undefined {
     const entry = decodeEntry(data);
     this.lastIndex = index;
-    if (entry?.type === "part") return this.#applyPart(entry, { index, term });
+    if (entry?.type === "fragment") return this.#applyFragment(entry, { index, term });
     if (entry?.type === "barrier") {
-      this.#committed.unfinished.discard();
+      this.#committed.assembler.discard();
       // A new leader continues from the logged time.
       if (term !== this.#committed.lastBatch.term) this.#elapsedAtMs = this.#clock.now();
       this.#leader?.onBarrier(entry.name);
@@ -160,13 +165,13 @@ export class CallLayer {
     return undefined;
   }
 
-  #applyPart(part: Part, place: Place): Promise<void> | undefined {
+  #applyFragment(fragment: Fragment, place: Place): Promise<void> | undefined {
     const committed = this.#committed;
     const leader = this.#leader;
-    const parts = committed.unfinished.add(part);
-    if (parts === undefined) return undefined;
-    const pending = leader?.pendingBatch(part.name);
-    const batch = pending ?? decodeBatch(part.name, join(parts));
+    const fragments = committed.assembler.add(fragment);
+    if (fragments === undefined) return undefined;
+    const pending = leader?.pendingBatch(fragment.name);
+    const batch = pending ?? decodeBatch(fragment.name, join(fragments));
     const isAccepted = committed.accepts(batch, place);
     // The pending writes build on a batch that is skipped, or they lack the writes of this one.
     if (pending === undefined || !isAccepted) leader?.undo();
@@ -174,12 +179,12 @@ export class CallLayer {
     this.#elapsedAtMs = this.#clock.now();
     if (pending === undefined) {
       const applying = committed.apply(batch, place);
-      if (applying) return applying.then(() => this.#held.release(batch.name, place));
+      if (applying) return applying.then(() => this.#callers.resolve(batch.name, place));
     } else {
       committed.confirm(batch, place);
       leader?.onConfirmed(batch.name);
     }
-    this.#held.release(batch.name, place);
+    this.#callers.resolve(batch.name, place);
     return undefined;
   }
 }

@@ -11,11 +11,16 @@ import type { Operation } from "../monitor/measurements.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
 import type { StateRaft } from "../state/state-raft.ts";
 import { type CallLayer, tooLarge } from "./call-layer.ts";
-import { DirectRequests } from "./direct-requests.ts";
-import { answerForwarded, Forwarder, type MessageLimits, messageLimits } from "./forwarding.ts";
-import { MemberCalls } from "./member-calls.ts";
+import { ClientRequests } from "./callers/client-requests.ts";
+import {
+  answerForwarded,
+  Forwarder,
+  type MessageLimits,
+  messageLimits,
+} from "./callers/forwarding.ts";
+import { MemberCalls } from "./callers/member-calls.ts";
 
-type NodeCallsParts = {
+type NodeCallsDependencies = {
   readonly id: NodeId;
   readonly layer: CallLayer;
   readonly raft: Pick<
@@ -35,24 +40,24 @@ const untilDecided: CallOptions = { timeoutMs: Infinity };
 const MIN_OWN_CALLS_BYTES = 8 * 1024 * 1024;
 
 export class NodeCalls {
-  readonly #parts: NodeCallsParts;
+  readonly #dependencies: NodeCallsDependencies;
   readonly #writes: Operation;
   readonly #messageLimits: MessageLimits;
-  readonly #own: MemberCalls;
-  readonly #direct: DirectRequests;
+  readonly #memberCalls: MemberCalls;
+  readonly #clientRequests: ClientRequests;
 
-  constructor(parts: NodeCallsParts) {
-    const { layer, raft, clock, monitor, ending } = parts;
+  constructor(dependencies: NodeCallsDependencies) {
+    const { layer, raft, clock, monitor, ending } = dependencies;
     const operation = monitor.measurements.operations.write;
     const findLeader = () => this.#findLeader();
     const limits = messageLimits(raft.limits.maxCommandBytes);
     const forwarder = new Forwarder({ peers: raft.peerCalls, clock, limits, findLeader });
     this.#messageLimits = limits;
-    this.#parts = parts;
+    this.#dependencies = dependencies;
     this.#writes = operation;
     const maxBytes = Math.max(MIN_OWN_CALLS_BYTES, 4 * raft.limits.maxUncommittedBytes);
-    this.#own = new MemberCalls({ layer, forwarder, clock, operation, maxBytes });
-    this.#direct = new DirectRequests(layer, clock, operation);
+    this.#memberCalls = new MemberCalls({ layer, forwarder, clock, operation, maxBytes });
+    this.#clientRequests = new ClientRequests(layer, clock, operation);
     layer.connect({
       propose: (entry) => raft.propose(entry, untilDecided),
       activeMs: () => raft.activeMs(),
@@ -68,11 +73,11 @@ export class NodeCalls {
 
   /** Sends a call to whichever member leads, until it is answered. */
   call(call: Omit<CallRequest, "numbered">, options: CallOptions): Promise<CallResult> {
-    const { maxCommandBytes } = this.#parts.raft.limits;
+    const { maxCommandBytes } = this.#dependencies.raft.limits;
     try {
       // A transport would drop it on its way to the leader.
       if (call.body.length > maxCommandBytes) throw tooLarge(call.body.length, maxCommandBytes);
-      return this.#own.submit(call, options);
+      return this.#memberCalls.submit(call, options);
     } catch (error) {
       if (!call.isBundle) this.#writes.failed(error);
       return Promise.reject(error);
@@ -81,21 +86,21 @@ export class NodeCalls {
 
   /** Resolves when the cluster has committed a request of this member. */
   keepSession(options: CallOptions): Promise<CallResult> {
-    return this.#own.submit({ type: "keepSession" }, options);
+    return this.#memberCalls.submit({ type: "keepSession" }, options);
   }
 
   /** Tries a request once, on this member. Throws if it cannot begin. */
   runHere(request: Request, options: CallOptions | undefined): Promise<Proposed<CallResult>> {
-    if (this.#parts.ending.aborted) this.#refuse(this.#stopped("none"));
+    if (this.#dependencies.ending.aborted) this.#refuse(this.#stopped("none"));
     if (options?.signal?.aborted === true) this.#refuse(aborted(options.signal.reason, "none"));
-    return this.#direct.submit(request, options);
+    return this.#clientRequests.submit(request, options);
   }
 
   /** Answers the requests that another member has forwarded. */
   async answer(message: Uint8Array): Promise<Uint8Array> {
     try {
       return await answerForwarded(message, {
-        layer: this.#parts.layer,
+        layer: this.#dependencies.layer,
         limits: this.#messageLimits,
         notLeading: () => this.#notLeading(),
       });
@@ -107,18 +112,18 @@ export class NodeCalls {
 
   onNewLeader(): void {
     // The event that makes this member the leader may follow in the same turn.
-    this.#parts.clock.defer(() => this.#own.onNewLeader());
+    this.#dependencies.clock.defer(() => this.#memberCalls.onNewLeader());
   }
 
   #findLeader(): { readonly id: NodeId; readonly term: number } | QuorateError {
-    const { id, leaderId, term } = this.#parts.raft.currentStatus();
+    const { id, leaderId, term } = this.#dependencies.raft.currentStatus();
     return leaderId === undefined || leaderId === id ? this.#notLeading() : { id: leaderId, term };
   }
 
   #notLeading(): QuorateError {
     // Another member may still take the request, whatever has stopped this one.
-    if (this.#parts.ending.aborted) return stopped(this.#parts.id, "none");
-    const status = this.#parts.raft.currentStatus();
+    if (this.#dependencies.ending.aborted) return stopped(this.#dependencies.id, "none");
+    const status = this.#dependencies.raft.currentStatus();
     // The role in the status changes a moment before the layer begins to lead.
     return notLeader(status.leaderId === status.id ? { ...status, leaderId: undefined } : status);
   }
@@ -129,13 +134,13 @@ export class NodeCalls {
   }
 
   #stopped(outcome: Outcome): QuorateError {
-    const reason: unknown = this.#parts.ending.reason;
-    return stopped(this.#parts.id, outcome, isQuorateError(reason) ? reason : undefined);
+    const reason: unknown = this.#dependencies.ending.reason;
+    return stopped(this.#dependencies.id, outcome, isQuorateError(reason) ? reason : undefined);
   }
 
   #close(): void {
-    this.#own.close((outcome) => this.#stopped(outcome));
-    this.#direct.close((outcome) => this.#stopped(outcome));
-    this.#parts.layer.setRole(undefined);
+    this.#memberCalls.close((outcome) => this.#stopped(outcome));
+    this.#clientRequests.close((outcome) => this.#stopped(outcome));
+    this.#dependencies.layer.setRole(undefined);
   }
 }

@@ -9,9 +9,9 @@ import { answerOf, defineState, table } from "@quorate/state";
 import { CallerSession, encodeBody, resolveLimits, TABLES } from "@quorate/state/internal";
 import { Operation } from "../monitor/measurements.ts";
 import { ReplicatedState } from "../state/replicated-state.ts";
-import { DirectRequests } from "./direct-requests.ts";
+import { ClientRequests } from "./callers/client-requests.ts";
 import type { Log } from "./log.ts";
-import type { TimeLimit } from "./time-limit.ts";
+import type { TimeLimit } from "./leader/time-limit.ts";
 
 const TERM = 1;
 /** V8 interprets a function slowly until it has run about ten times. */
@@ -21,7 +21,7 @@ const MAX_BYTES = 1024 * 1024;
 /** Resolves with the answer of the last call. Leaves no timer behind. */
 export async function warmUp(timeLimit: TimeLimit): Promise<unknown> {
   const machine = scratchState(timeLimit);
-  const requests = new DirectRequests(machine.layer, systemClock, new Operation(systemClock));
+  const requests = new ClientRequests(machine.layer, systemClock, new Operation(systemClock));
   machine.layer.connect(instantLog(machine));
   machine.layer.setRole(TERM);
   try {
@@ -55,7 +55,7 @@ function scratchState(timeLimit: TimeLimit): ReplicatedState {
     },
     queries: {},
   });
-  const parts = {
+  const dependencies = {
     limits: resolveLimits(),
     clock: systemClock,
     wallClock: Date.now,
@@ -64,7 +64,7 @@ function scratchState(timeLimit: TimeLimit): ReplicatedState {
     onCommandFailed: ignore,
     onWarning: ignore,
   };
-  return new ReplicatedState({ scratch }, parts);
+  return new ReplicatedState({ scratch }, dependencies);
 }
 
 /** A log that commits each entry after the present turn of the leader. */

@@ -1,5 +1,6 @@
 // The node that the user holds with the option `ephemeral`. It stays the same object, and passes
-// each use to the member of the present life. Only waiting and subscribing need code of their own.
+// each use to the member of the present member. Only waiting and subscribing need code of their
+// own.
 
 import { QuorateError, systemClock } from "@quorate/contracts";
 import type { Call, State, Watcher } from "@quorate/state";
@@ -7,7 +8,7 @@ import type { CallOptions, NodeEvent, NodeStatus } from "../api.ts";
 import { Broadcast } from "../raft/events.ts";
 import type { StateNode } from "../state-node.ts";
 import { forwardEachTo, forwardTo } from "./forward.ts";
-import { Lives, type StartMember } from "./lives.ts";
+import { Supervisor, type StartMember } from "./supervisor.ts";
 import { checkEphemeralOptions, type EphemeralNodeOptions } from "./options.ts";
 
 export async function startEphemeralNode<S extends State>(
@@ -16,56 +17,56 @@ export async function startEphemeralNode<S extends State>(
 ): Promise<StateNode<S>> {
   checkEphemeralOptions(options);
   const { clock = systemClock } = options;
-  const lives = new Lives(options, startMember);
-  await lives.start();
+  const supervisor = new Supervisor(options, startMember);
+  await supervisor.start();
   const events = new Broadcast<NodeEvent>();
   const watchers = new Set<Watcher>();
-  lives.onEvent = (event) => events.publish(event);
-  lives.onReplaced = () => endWatches(watchers);
+  supervisor.onEvent = (event) => events.publish(event);
+  supervisor.onReplaced = () => endWatches(watchers);
   // The signal aborts just before the event `failed`.
-  lives.signal.addEventListener("abort", () => queueMicrotask(() => events.close()));
-  return forwardTo(() => lives.node, {
-    call: forwardEachTo(() => lives.node.call),
-    read: forwardEachTo(() => lives.node.read),
-    watch: forwardEachTo(() => lives.node.watch),
-    changes: forwardEachTo(() => lives.node.changes),
-    addresses: forwardTo(() => lives.node.addresses),
-    raft: forwardTo(() => lives.node.raft, {
+  supervisor.signal.addEventListener("abort", () => queueMicrotask(() => events.close()));
+  return forwardTo(() => supervisor.node, {
+    call: forwardEachTo(() => supervisor.node.call),
+    read: forwardEachTo(() => supervisor.node.read),
+    watch: forwardEachTo(() => supervisor.node.watch),
+    changes: forwardEachTo(() => supervisor.node.changes),
+    addresses: forwardTo(() => supervisor.node.addresses),
+    raft: forwardTo(() => supervisor.node.raft, {
       events: () => events.read(),
-      status: () => statusesOf(lives, lives.node, lives.node.raft.status()),
+      status: () => statusesOf(supervisor, supervisor.node, supervisor.node.raft.status()),
     }),
-    machine: forwardTo(() => lives.node.machine, {
-      watch: (call, watcher) => watchState(lives, watchers, { call, watcher }),
+    machine: forwardTo(() => supervisor.node.machine, {
+      watch: (call, watcher) => watchState(supervisor, watchers, { call, watcher }),
     }),
-    signal: lives.signal,
-    ready: (bounds) => untilReady(lives, () => clock.now(), bounds),
-    beforeClose: (hook) => lives.beforeClose(hook),
-    close: (bounds) => lives.close(bounds),
-    [Symbol.asyncDispose]: () => lives.close(undefined),
+    signal: supervisor.signal,
+    ready: (bounds) => untilReady(supervisor, () => clock.now(), bounds),
+    beforeClose: (hook) => supervisor.beforeClose(hook),
+    close: (bounds) => supervisor.close(bounds),
+    [Symbol.asyncDispose]: () => supervisor.close(undefined),
   });
 }
 
-/** Waits across lives. A readiness probe must not fail just before the new cluster forms. */
+/** Waits across supervisor. A readiness probe must not fail just before the new cluster forms. */
 async function untilReady<S extends State>(
-  lives: Lives<S>,
+  supervisor: Supervisor<S>,
   now: () => number,
   options: CallOptions | undefined,
 ): Promise<void> {
-  const { node } = lives;
+  const { node } = supervisor;
   const startMs = now();
   try {
     await node.ready(options);
   } catch (error) {
-    if (lives.node === node) throw error;
+    if (supervisor.node === node) throw error;
     const { timeoutMs = Number.POSITIVE_INFINITY } = options ?? {};
     const leftMs = Math.max(0, startMs + timeoutMs - now());
-    await untilReady(lives, now, { ...options, timeoutMs: leftMs });
+    await untilReady(supervisor, now, { ...options, timeoutMs: leftMs });
   }
 }
 
 /** Leaves out the last status of a replaced member, which reports that the node is closed. */
 async function* statusesOf<S extends State>(
-  lives: Lives<S>,
+  supervisor: Supervisor<S>,
   first: StateNode<S>,
   ofFirst: AsyncIterable<NodeStatus>,
 ): AsyncGenerator<NodeStatus, undefined> {
@@ -73,17 +74,17 @@ async function* statusesOf<S extends State>(
   let statuses = ofFirst;
   for (;;) {
     for await (const status of statuses) {
-      if (lives.node !== node) break;
+      if (supervisor.node !== node) break;
       yield status;
     }
-    if (lives.node === node) return undefined;
-    node = lives.node;
+    if (supervisor.node === node) return undefined;
+    node = supervisor.node;
     statuses = node.raft.status();
   }
 }
 
 function watchState<S extends State>(
-  lives: Lives<S>,
+  supervisor: Supervisor<S>,
   watchers: Set<Watcher>,
   { call, watcher }: { readonly call: Call; readonly watcher: Watcher },
 ): () => void {
@@ -94,7 +95,7 @@ function watchState<S extends State>(
       watcher.onError(error);
     },
   };
-  const stop = lives.node.machine.watch(call, open);
+  const stop = supervisor.node.machine.watch(call, open);
   watchers.add(open);
   return () => {
     watchers.delete(open);

@@ -18,32 +18,32 @@
 
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
-import { peerAddressIn } from "./addresses.ts";
+import { peerAddressIn } from "./peers/addresses.ts";
 import type { MemberWarning } from "../api.ts";
 import type { Loop } from "../raft/loop.ts";
-import { admissionOf, type Receiver } from "./admission.ts";
-import { AutomaticChanges } from "./automatic-changes.ts";
-import { Contacts } from "./contacts.ts";
-import { Departure } from "./departure.ts";
-import { Duplicates } from "./duplicates.ts";
-import type { Leaving } from "./hello.ts";
-import { Hellos } from "./hellos.ts";
-import { Identity, type IdentityOptions } from "./identity.ts";
-import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./lost-writes.ts";
-import { dueMoves } from "./moves.ts";
-import { Notebook, type Notes } from "./notes.ts";
-import { PeerBook } from "./peer-book.ts";
-import { Problems } from "./problems.ts";
-import { RETRY_MS } from "./question.ts";
-import { currentRun, stampOf } from "./store-history.ts";
-import type { Pace } from "./survey.ts";
-import { type Received, WaitingMessages } from "./waiting-messages.ts";
-import { type Place, Whereabouts } from "./whereabouts.ts";
+import { admissionOf, type Receiver } from "./hellos/admission.ts";
+import { AutomaticChanges } from "./changes/automatic-changes.ts";
+import { Contacts } from "./hellos/contacts.ts";
+import { Departure } from "./changes/departure.ts";
+import { Duplicates } from "./problems/duplicates.ts";
+import type { Leaving } from "./hellos/hello.ts";
+import { HelloExchange } from "./hellos/hello-exchange.ts";
+import { Identity, type IdentityOptions } from "./identity/identity.ts";
+import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./identity/lost-writes.ts";
+import { addressChanges } from "./changes/address-changes.ts";
+import { Notebook, type Notes } from "./identity/notes.ts";
+import { PeerRegistry } from "./peers/peer-registry.ts";
+import { Problems } from "./problems/problems.ts";
+import { RETRY_MS } from "./hellos/hello-timer.ts";
+import { currentRun, stampOf } from "./identity/store-history.ts";
+import type { DiscoveryMode } from "./peers/peer-discovery.ts";
+import { type Received, WaitingMessages } from "./hellos/waiting-messages.ts";
+import { type DeploymentOptions, Deployment } from "./peers/deployment.ts";
 
 export type MembersOptions = IdentityOptions & {
   /** The notes, including the run that this start added. Already on disk. */
   readonly notes: Notes;
-  readonly place: Place;
+  readonly place: DeploymentOptions;
   readonly voters: number | undefined;
 };
 
@@ -57,11 +57,11 @@ const UNSETTLED_REVIEW_MS = 250;
 export class Members {
   readonly #loop: Loop;
   readonly #notebook: Notebook;
-  readonly #peers: PeerBook;
+  readonly #peers: PeerRegistry;
   readonly #contacts: Contacts;
-  readonly #whereabouts: Whereabouts;
+  readonly #deployment: Deployment;
   readonly #identity: Identity;
-  readonly #hellos: Hellos;
+  readonly #hellos: HelloExchange;
   readonly #departure: Departure;
   readonly #changes: AutomaticChanges;
   readonly #receiver: Receiver;
@@ -78,20 +78,20 @@ export class Members {
   constructor(loop: Loop, options: MembersOptions) {
     const notebook = new Notebook(loop, options.notes);
     const { place } = options;
-    const peers = new PeerBook(
+    const peers = new PeerRegistry(
       loop,
       place.nodeId === undefined ? peerAddressIn : place.peerAddress,
     );
-    const whereabouts = new Whereabouts({ loop, place, peers, onChange: () => this.#reviewSoon() });
+    const deployment = new Deployment({ loop, place, peers, onChange: () => this.#reviewSoon() });
     const contacts = new Contacts((id) => peers.isMember(id));
-    const identity = new Identity({ ...options, loop, notebook, contacts, peers, whereabouts });
-    this.#whereabouts = whereabouts;
+    const identity = new Identity({ ...options, loop, notebook, contacts, peers, deployment });
+    this.#deployment = deployment;
     const { voters } = options;
     const clusterId = () => this.clusterId;
     const run = currentRun(options.notes.history);
-    const observer = { raft: loop.raft, contacts, clusterId, voters, run, checkedAtMs: -Infinity };
-    this.#departure = new Departure(observer, peers);
-    this.#changes = new AutomaticChanges(observer, this.#departure);
+    const node = { raft: loop.raft, contacts, clusterId, voters, run, checkedAtMs: -Infinity };
+    this.#departure = new Departure(node, peers);
+    this.#changes = new AutomaticChanges(node, this.#departure);
     this.#loop = loop;
     this.#notebook = notebook;
     this.#peers = peers;
@@ -101,15 +101,15 @@ export class Members {
     this.#sentTerm = loop.raft.status().term;
     const duplicates = new Duplicates();
     const changes = this.#changes;
-    const watched = { loop, identity, contacts, peers, whereabouts, duplicates, changes };
+    const watched = { loop, identity, contacts, peers, deployment, duplicates, changes };
     this.#problems = new Problems(watched);
-    this.#hellos = new Hellos({
+    this.#hellos = new HelloExchange({
       ...options,
       ...this.#receiver,
       loop,
       contacts,
       duplicates,
-      hasPeers: whereabouts.survey !== undefined,
+      hasPeers: deployment.peerDiscovery !== undefined,
       changes,
       sentTerm: () => this.#sentTerm,
       hasTakenPart: () => this.#hasTakenPart,
@@ -143,7 +143,7 @@ export class Members {
 
   /** In the form that the log stores. */
   get ownAddress(): string | undefined {
-    return this.#whereabouts.ownAddress;
+    return this.#deployment.ownAddress;
   }
 
   get isAwaitingVoters(): boolean {
@@ -163,7 +163,7 @@ export class Members {
 
   /** Called when the transport has started. */
   onListening(): void {
-    this.#whereabouts.survey?.onListening();
+    this.#deployment.peerDiscovery?.onListening();
     this.#reviewSoon();
   }
 
@@ -189,7 +189,7 @@ export class Members {
     for (const message of inbox) {
       if (message.type === "hello") {
         const isNew = this.#contacts.of(message.from).length === 0;
-        if (isNew) this.#whereabouts.survey?.onNewContact(message.from);
+        if (isNew) this.#deployment.peerDiscovery?.onNewContact(message.from);
         this.#hellos.receive(message, nowMs);
         this.#reviewSoon();
       }
@@ -279,9 +279,9 @@ export class Members {
     this.#peers.noteFailure(event);
     if (event.type === "peerConnected") {
       // The process behind a new connection may be another one, or may have been set back.
-      this.#peers.get(event.peer)?.question.askNow(nowMs);
+      this.#peers.get(event.peer)?.helloTimer.sendNow(nowMs);
     } else if (event.type === "brokerConnected") {
-      for (const { question } of this.#peers.all()) question.askNow(nowMs);
+      for (const { helloTimer } of this.#peers.all()) helloTimer.sendNow(nowMs);
     } else if (event.type === "peerUnreachable" || event.type === "peerDisconnected") {
       this.#peers.get(event.peer)?.route.onFailure();
       const hasEnded = event.code === "QUORATE_PEER_UNREACHABLE" && raft.options.timing.adaptive;
@@ -301,11 +301,11 @@ export class Members {
       if (!this.#peers.isMember(message.from)) this.#peers.keep(message.from, nowMs);
       this.#hasTakenPart = true;
       this.#admitted.push(message);
-    } else if (admission !== "hold") {
-      this.#peers.keep(message.from, nowMs)?.question.askSoon(nowMs);
+    } else if (admission !== "needsDisk") {
+      this.#peers.keep(message.from, nowMs)?.helloTimer.sendSoon(nowMs);
       this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#hellos.nextDeadline());
     }
-    return admission === "hold" || admission === "ask";
+    return admission === "needsDisk" || admission === "needsHello";
   }
 
   #continueDeparture(nowMs: number): void {
@@ -315,7 +315,7 @@ export class Members {
   }
 
   #reviewSoon(): void {
-    this.#changes.hurry();
+    this.#changes.checkAtNextTick();
     this.#reviewAtMs = Number.NEGATIVE_INFINITY;
     this.#loop.scheduleTurn();
   }
@@ -331,12 +331,13 @@ export class Members {
     const hasPassingWarnings = this.#problems.review(nowMs, { leaderlessMs });
     this.#peers.expire(nowMs);
     this.#hellos.send(nowMs);
-    const isMoving = this.#proposeMoves();
+    const isMoving = this.#proposeAddressChanges();
     const isUnsettled = isSearching || hasPassingWarnings || isMoving;
     this.#reviewAtMs = Math.min(
       this.#reviewAtMs,
       isUnsettled ? nowMs + UNSETTLED_REVIEW_MS : Number.POSITIVE_INFINITY,
-      this.#whereabouts.survey?.review(nowMs, this.#pace()) ?? Number.POSITIVE_INFINITY,
+      this.#deployment.peerDiscovery?.review(nowMs, this.#discoveryMode()) ??
+        Number.POSITIVE_INFINITY,
       identity.nextDeadline(nowMs),
       this.#peers.nextDeadline(),
       this.#hellos.nextDeadline(),
@@ -356,21 +357,21 @@ export class Members {
     this.#peers.keepListed(nowMs);
     // An ordinary election is over sooner.
     if (hasData && nowMs - this.#leaderlessSinceMs < RETRY_MS) return true;
-    for (const { question } of this.#peers.all()) question.poll(nowMs);
+    for (const { helloTimer } of this.#peers.all()) helloTimer.poll(nowMs);
     return true;
   }
 
-  #pace(): Pace {
+  #discoveryMode(): DiscoveryMode {
     if (this.#leaderlessSinceMs !== undefined) return "searching";
     return this.#loop.raft.isLeader && this.#identity.mayFormThroughDns ? "guarding" : "idle";
   }
 
   /** Returns true while an address in the log is outdated. A refused change is proposed again. */
-  #proposeMoves(): boolean {
+  #proposeAddressChanges(): boolean {
     const { raft } = this.#loop;
     const { clusterId, ownAddress } = this;
     if (!raft.isLeader || clusterId === undefined) return false;
-    const changes = dueMoves({
+    const changes = addressChanges({
       raft,
       clusterId,
       ownAddress,

@@ -4,7 +4,10 @@ import type { NodeId } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
 import type { MessageFacts } from "./measurements.ts";
 
-/** Why a node started an election: it had no leader since its start, lost it, gave up leading, or received a transfer. */
+/**
+ * Why a node started an election: it had no leader since its start, lost it, gave up leading, or
+ * received a transfer.
+ */
 export const electionReasons = [
   "start",
   "leaderSilent",
@@ -13,7 +16,10 @@ export const electionReasons = [
   "transfer",
 ] as const;
 
-/** One election, as its winner measured it. Times that end in `AtMs` are milliseconds since 1970 on the winner's clock. */
+/**
+ * One election, as its winner measured it. Times that end in `AtMs` are milliseconds since 1970 on
+ * the winner's clock.
+ */
 export type ElectionCompleted = {
   readonly type: "electionCompleted";
   readonly term: number;
@@ -98,8 +104,9 @@ export class Elections {
 
   onEvent(event: NodeEvent, nowMs: number): void {
     if (event.type === "electionStarted") {
-      if (event.isDisconnected === true && this.#reason === "leaderSilent")
+      if (event.isDisconnected === true && this.#reason === "leaderSilent") {
         this.#reason = "leaderDisconnected";
+      }
       this.#campaign ??= { startedMs: nowMs, refusals: new Map(), rounds: 0, isPreVote: false };
       if (event.preVote || !this.#campaign.isPreVote) {
         this.#campaign.rounds += 1;

@@ -1,4 +1,5 @@
-// The recent events of a node, without repetitions: a node that waits for a quorum all night records its first attempt only.
+// The recent events of a node, without repetitions: a node that waits for a quorum all night
+// records its first attempt only.
 
 import { type EventLevel, kindOf, type MonitoredEvent } from "./event-kinds.ts";
 
@@ -17,9 +18,15 @@ export type RecordedEvent = MonitoredEvent & {
 
 const KEPT_EVENTS = 500;
 const REPEAT_AFTER_MS = 60_000;
-/** Different events of one type between two changes. Further ones count as equal, because remote hosts choose some fields. */
+/**
+ * Different events of one type between two changes. Further ones count as equal, because remote
+ * hosts choose some fields.
+ */
 const MAX_VARIANTS = 64;
-/** Without PreVote each failed election has a new term. After so many terms, they count as repetitions. */
+/**
+ * Without PreVote each failed election has a new term. After so many terms, they count as
+ * repetitions.
+ */
 const MAX_FAILED_TERMS = 5;
 /** The fields in which two events of one type must differ to be recorded both. */
 const identifying = [
@@ -62,7 +69,10 @@ export class EventHistory {
     return this.#events.filter((event) => event.sequence > sequence);
   }
 
-  /** Calls `listener`, which must not throw, with each event from now on. Returns the function that ends this. */
+  /**
+   * Calls `listener`, which must not throw, with each event from now on. Returns the function that
+   * ends this.
+   */
   subscribe(listener: (event: RecordedEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
@@ -84,7 +94,9 @@ export class EventHistory {
     for (const listener of this.#listeners) listener(recorded);
   }
 
-  /** Returns how many similar events were skipped before this one; undefined if it is skipped too. */
+  /**
+   * Returns how many similar events were skipped before this one; undefined if it is skipped too.
+   */
   #sample(event: MonitoredEvent, timeMs: number, mayRepeat: boolean): number | undefined {
     const variants =
       this.#seen.get(event.type) ?? new Map<string, { timeMs: number; repeats: number }>();

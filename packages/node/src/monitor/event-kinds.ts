@@ -15,7 +15,10 @@ export type MonitoredEvent = NodeEvent | ElectionCompleted | Notice;
 /** How much attention an event needs. */
 export type EventLevel = "debug" | "info" | "warn" | "error";
 
-/** `always`: every event. `once`: not again until the cluster changes. `minutely`: like `once`, but again after a minute. */
+/**
+ * `always`: every event. `once`: not again until the cluster changes. `minutely`: like `once`, but
+ * again after a minute.
+ */
 type Sampling = "always" | "once" | "minutely";
 
 type Kind<Event> = readonly [
@@ -152,7 +155,8 @@ const kinds: {
 };
 
 export function kindOf({ type }: MonitoredEvent): Kind<MonitoredEvent> {
-  // The table gives each type the function for its own events. Transports of other authors may add types.
+  // The table gives each type the function for its own events. Transports of other authors may add
+  // types.
   return (kinds[type] as Kind<MonitoredEvent> | undefined) ?? ["debug", "minutely", () => type];
 }
 

@@ -31,11 +31,17 @@ export type Problem = {
   readonly refusesWrites?: boolean;
 };
 
-/** One member as a node sees it. A follower sees only itself, its leader and broken connections; the rest is `unknown`. */
+/**
+ * One member as a node sees it. A follower sees only itself, its leader and broken connections; the
+ * rest is `unknown`.
+ */
 export type MemberHealth = {
   readonly id: NodeId;
   readonly voter: boolean;
-  /** `behind`: lacks entries that were committed a second ago. `replaced`: has another disk and is not readmitted yet. */
+  /**
+   * `behind`: lacks entries that were committed a second ago. `replaced`: has another disk and is
+   * not readmitted yet.
+   */
   readonly state: "ok" | "behind" | "silent" | "replaced" | "unknown";
   readonly lastError?: LinkError | undefined;
   /** Only from the leader: the highest index that is known to be durable on the member. */
@@ -98,16 +104,19 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
   }
   const isBroken = lastError?.current === true;
   const peer = status.peers.find((each) => each.id === id);
-  if (peer === undefined)
+  if (peer === undefined) {
     return { ...member, state: isBroken ? "silent" : id === status.leaderId ? "ok" : "unknown" };
+  }
   const { matchIndex, lastContactMs, mismatchedIncarnation } = peer;
   const roundTripMs = monitor.measurements.roundTrips.get(id)?.lastMs;
   const known = { ...member, roundTripMs, matchIndex, lastContactMs: Math.round(lastContactMs) };
   const [minTimeoutMs] = monitor.timing.electionTimeoutMs;
-  if (!isBroken && mismatchedIncarnation !== undefined && lastContactMs > minTimeoutMs)
+  if (!isBroken && mismatchedIncarnation !== undefined && lastContactMs > minTimeoutMs) {
     return { ...known, state: "replaced" };
+  }
   if (isBroken || lastContactMs > status.contactTimeoutMs) return { ...known, state: "silent" };
-  // A new leader counts the contact from its election, so a peer is not `ok` before it has acknowledged an entry.
+  // A new leader counts the contact from its election, so a peer is not `ok` before it has
+  // acknowledged an entry.
   return {
     ...known,
     state: matchIndex === 0 || matchIndex < monitor.settledIndex ? "behind" : "ok",
@@ -121,8 +130,9 @@ function memberProblems({
   lastContactMs,
   matchIndex,
 }: MemberHealth): readonly Problem[] {
-  if (lastError?.current === true)
+  if (lastError?.current === true) {
     return [{ code: lastError.code, peer, detail: aboutPeer(peer, lastError.detail) }];
+  }
   if (state === "ok" || state === "unknown") return [];
   const progress =
     matchIndex === undefined ? "it installs a snapshot" : `it has acknowledged index ${matchIndex}`;
@@ -143,10 +153,11 @@ function memberProblems({
 function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): Generator<Problem> {
   const { id } = status;
   const hasCause = status.warnings.some(({ code }) => code === "QUORATE_NO_LEADER");
-  if (status.state !== "running")
+  if (status.state !== "running") {
     yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; its log has the cause` };
-  else if (status.leaderId === undefined && !hasCause)
+  } else if (status.leaderId === undefined && !hasCause) {
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
+  }
   for (const { hint, detail, ...warning } of status.warnings) {
     yield { ...warning, detail: `${detail}. To do: ${hint}` };
   }
@@ -182,8 +193,9 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
     );
   }
   const { name, lastError } = monitor.broker ?? {};
-  if (lastError?.current === true)
+  if (lastError?.current === true) {
     yield { code: lastError.code, detail: `cannot reach the broker ${name}: ${lastError.detail}` };
+  }
   for (const [use, { validUntilMs }] of monitor.certificates) {
     const days = (validUntilMs - monitor.wallClock()) / DAY_MS;
     if (days >= EXPIRY_WARNING_DAYS) continue;

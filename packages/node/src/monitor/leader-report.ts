@@ -1,4 +1,5 @@
-// Followers request two facts that only the leader has: the summary of its election, and why it refuses writes.
+// Followers request two facts that only the leader has: the summary of its election, and why it
+// refuses writes.
 
 import { shape } from "@quorate/contracts/internal";
 import { encodeJson } from "../raft/json.ts";
@@ -38,15 +39,15 @@ const reportShape = object<Report>({ election: optional(electionShape), refusals
 
 /** Requests reports as a follower, and answers as the leader. */
 export class LeaderReports {
-  readonly #parts: Member;
+  readonly #dependencies: Member;
   #cancelTimer = (): void => {};
 
-  constructor(parts: Member) {
-    this.#parts = parts;
-    const unsubscribe = parts.monitor.history.subscribe((event) => {
+  constructor(dependencies: Member) {
+    this.#dependencies = dependencies;
+    const unsubscribe = dependencies.monitor.history.subscribe((event) => {
       if (event.type === "leaderChanged") this.#requestElection(DELAY_MS.first);
     });
-    parts.ending.signal.addEventListener("abort", () => {
+    dependencies.ending.signal.addEventListener("abort", () => {
       unsubscribe();
       this.#cancelTimer();
     });
@@ -60,7 +61,7 @@ export class LeaderReports {
 
   /** Returns the leader's report; undefined if no leader answers. */
   async request(): Promise<Report | undefined> {
-    const { raft, peers, monitor } = this.#parts;
+    const { raft, peers, monitor } = this.#dependencies;
     const { id, leaderId } = raft.currentStatus();
     if (leaderId === undefined) return undefined;
     if (leaderId === id) return this.#ownReport();
@@ -71,17 +72,17 @@ export class LeaderReports {
   }
 
   #ownReport(): Report {
-    const refusals = healthOf(this.#parts).problems.filter(
+    const refusals = healthOf(this.#dependencies).problems.filter(
       ({ refusesWrites }) => refusesWrites === true,
     );
     return {
-      election: this.#parts.monitor.lastElection,
+      election: this.#dependencies.monitor.lastElection,
       refusals: refusals.map(({ detail }) => detail),
     };
   }
 
   #requestElection(delayMs: number): void {
-    const { raft, clock, monitor } = this.#parts;
+    const { raft, clock, monitor } = this.#dependencies;
     const { id, leaderId = id, term } = raft.currentStatus();
     if (leaderId === id || monitor.lastElection?.term === term || delayMs > DELAY_MS.last) return;
     this.#cancelTimer();

@@ -1,5 +1,5 @@
-// Counters and histograms of a node. Recording a write adds to two numbers and allocates nothing; labels and text exist only
-// while metrics are collected.
+// Counters and histograms of a node. Recording a write adds to two numbers and allocates nothing;
+// labels and text exist only while metrics are collected.
 
 import { type Clock, codeOf, type Message } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -67,7 +67,10 @@ export class Operation {
   }
 }
 
-/** Runs a call, and records how it ends if there is an operation. Adds no step between the call and its caller. */
+/**
+ * Runs a call, and records how it ends if there is an operation. Adds no step between the call and
+ * its caller.
+ */
 export function measure<T>(
   operation: Operation | undefined,
   call: () => T | Promise<T>,
@@ -150,8 +153,9 @@ export class Measurements {
   onEvent(event: NodeEvent): void {
     const { stepDowns, droppedMessages } = this;
     if (event.type === "steppedDown") stepDowns[event.reason] = (stepDowns[event.reason] ?? 0) + 1;
-    if (event.type === "messagesDropped")
+    if (event.type === "messagesDropped") {
       droppedMessages[event.reason] = (droppedMessages[event.reason] ?? 0) + event.count;
+    }
     if (event.type === "loopStalled") {
       this.stalledMs += event.stalledMs;
       const stall = { ms: event.stalledMs, atMs: this.#clock.now() };
@@ -159,8 +163,9 @@ export class Measurements {
     }
     if (event.type === "leaderChanged" && event.leaderId !== undefined) this.leaderChanges += 1;
     // Each term numbers its heartbeats anew.
-    if (event.type === "steppedDown")
+    if (event.type === "steppedDown") {
       for (const trips of this.roundTrips.values()) trips.round = undefined;
+    }
   }
 
   onWrite({ sequence, count, sizeBytes }: WriteFacts, nowMs: number): void {

@@ -1,4 +1,5 @@
-// The metrics of a node: their names, their meaning, and how they are read when a registry collects them.
+// The metrics of a node: their names, their meaning, and how they are read when a registry collects
+// them.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../api.ts";
@@ -10,12 +11,18 @@ type Value = number | boolean | Histogram | undefined;
 type Labels = Readonly<Record<string, string>>;
 type Series = readonly [Labels, Value];
 
-/** Metrics by name, each with its help text and a function that reads it. Names that end in `_total` are counters. */
+/**
+ * Metrics by name, each with its help text and a function that reads it. Names that end in `_total`
+ * are counters.
+ */
 export type MetricTable = Readonly<
   Record<string, readonly [help: string, read: () => Value | readonly Series[], type?: "histogram"]>
 >;
 
-/** The present values of one metric. `metricName` is the name of the series, such as `…_bucket` of a histogram. */
+/**
+ * The present values of one metric. `metricName` is the name of the series, such as `…_bucket` of a
+ * histogram.
+ */
 export type MetricValues = {
   readonly name: string;
   readonly help: string;
@@ -34,8 +41,9 @@ export function metricsOf(node: MonitoredNode, more: MetricTable = {}): readonly
 }
 
 /**
- * Adds the metrics of a node, and `more` of your own, to a registry of `@prometheus-io/client` or `prom-client`. They are read at
- * each scrape and have the labels `raft_cluster` and `member`. A registry takes one node: it throws if a name exists.
+ * Adds the metrics of a node, and `more` of your own, to a registry of `@prometheus-io/client` or
+ * `prom-client`. They are read at each scrape and have the labels `raft_cluster` and `member`. A
+ * registry takes one node: it throws if a name exists.
  */
 export function registerMetrics(
   node: MonitoredNode,
@@ -75,8 +83,9 @@ function collectors(node: MonitoredNode, more: MetricTable) {
 }
 
 function samples(name: string, labels: Labels, value: Value): MetricValues["values"] {
-  if (!(value instanceof Histogram))
+  if (!(value instanceof Histogram)) {
     return value === undefined ? [] : [{ labels, value: Number(value) }];
+  }
   const unit = name.endsWith("_seconds") ? 1000 : 1;
   let count = 0;
   const buckets = [...value.bounds.map((bound) => String(bound / unit)), "+Inf"].map((le, i) => {

@@ -1,4 +1,5 @@
-// Observes one node for operators. The node calls it for each event, message and disk write. It has no timers.
+// Observes one node for operators. The node calls it for each event, message and disk write. It has
+// no timers.
 
 import { type Clock, type LoadedCertificate, type Message, systemClock } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
@@ -10,7 +11,10 @@ import { EventHistory } from "./event-history.ts";
 import type { Notice } from "./event-kinds.ts";
 import { Measurements, type MessageFacts, type WriteFacts } from "./measurements.ts";
 
-/** The last error of a connection. `timeMs` counts from 1970; `current` is true until the connection works again. */
+/**
+ * The last error of a connection. `timeMs` counts from 1970; `current` is true until the connection
+ * works again.
+ */
 export type LinkError = {
   readonly code: string;
   readonly detail: string;
@@ -50,7 +54,10 @@ const SETTLE_MS = 1000;
 /** Transports report repeated drops at intervals, so one report counts for this long. */
 const DROP_COUNTS_MS = 60_000;
 
-/** The recent events, connection errors and measurements of one node. `startNode` creates one: `node.monitor`. */
+/**
+ * The recent events, connection errors and measurements of one node. `startNode` creates one:
+ * `node.monitor`.
+ */
 export class NodeMonitor {
   readonly history: EventHistory = new EventHistory();
   readonly elections: Elections;
@@ -243,8 +250,9 @@ export class NodeMonitor {
     else if (event.type === "peerDisconnected" || event.type === "peerUnreachable") {
       this.peers.set(event.peer, { lastError: this.#linkError(event) });
     } else if (event.type === "peerRefused") {
-      if (this.peers.size >= MAX_PEERS || this.peers.get(event.peer)?.lastError?.current === true)
+      if (this.peers.size >= MAX_PEERS || this.peers.get(event.peer)?.lastError?.current === true) {
         return;
+      }
       // Any host can claim this id, so the refusal does not mark the connection as broken.
       this.peers.set(event.peer, { lastError: { ...this.#linkError(event), current: false } });
     } else if (event.type === "messagesDropped" && event.reason === "tooLarge") {
@@ -260,8 +268,9 @@ export class NodeMonitor {
       this.broker = { name: event.broker, connected: false, lastError: this.#linkError(event) };
     } else if (event.type === "leaderChanged") {
       // Followers exchange no messages, so over a broker nothing else would resolve their errors.
-      if (this.broker !== undefined && event.leaderId !== undefined)
+      if (this.broker !== undefined && event.leaderId !== undefined) {
         this.peers.forEach(resolveError);
+      }
     } else if (event.type === "configurationChanged") {
       const { voters, learners, outgoing = [] } = event.configuration;
       const members = new Set([...voters, ...learners, ...outgoing]);

@@ -10,7 +10,7 @@ const CHECK_EVERY_MS = 1000;
 /** A problem that comes and goes causes at most one warning in this time. */
 const REPEAT_AFTER_MS = 60_000;
 
-type Parts = {
+type Dependencies = {
   readonly monitor: NodeMonitor;
   readonly status: () => NodeStatus;
   readonly publish: (warning: NodeWarning) => void;
@@ -18,20 +18,20 @@ type Parts = {
 
 /** The problems of speed that one node has warned of. */
 export class SlownessWarnings {
-  readonly #parts: Parts;
+  readonly #dependencies: Dependencies;
   /** By code and peer. */
   readonly #warned = new Map<string, { readonly atMs: number; hasEnded: boolean }>();
   #nextCheckMs = Number.NEGATIVE_INFINITY;
 
-  constructor(parts: Parts) {
-    this.#parts = parts;
+  constructor(dependencies: Dependencies) {
+    this.#dependencies = dependencies;
   }
 
   /** Warns of the problems that have begun. Called once per turn. */
   check(nowMs: number): void {
     if (nowMs < this.#nextCheckMs) return;
     this.#nextCheckMs = nowMs + CHECK_EVERY_MS;
-    const { monitor, status, publish } = this.#parts;
+    const { monitor, status, publish } = this.#dependencies;
     const problems = [...slownessProblems(status(), monitor)];
     const current = new Map(problems.map((each) => [`${each.code} ${each.peer ?? ""}`, each]));
     for (const [key, warned] of this.#warned) {

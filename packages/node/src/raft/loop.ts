@@ -9,7 +9,7 @@ import type {
 } from "@quorate/contracts";
 import type { Entry, Message as RaftMessage, Raft } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
-import type { Notes } from "../members/notes.ts";
+import type { Notes } from "../members/identity/notes.ts";
 
 /** Everything that happens to a node besides the calls of its methods. `RaftNode` handles one input at a time. */
 export type Input =

@@ -43,10 +43,10 @@ import { Broadcast, endlessLog, printProblem, toDo } from "./events.ts";
 import { ForwardedChanges } from "./forwarded-changes.ts";
 import { LogWork } from "./log-work.ts";
 import { type Input, type Loop, Turns } from "./loop.ts";
-import { parseFormUntil } from "../members/form-until.ts";
-import type { Leaving } from "../members/hello.ts";
+import { parseFormUntil } from "../members/forming/form-until.ts";
+import type { Leaving } from "../members/hellos/hello.ts";
 import { Members } from "../members/members.ts";
-import { secureRandom } from "../members/random-id.ts";
+import { secureRandom } from "../members/identity/random-id.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
 import { SlownessWarnings } from "../monitor/slowness-warnings.ts";
 import {
@@ -59,7 +59,7 @@ import {
   optionsOf,
 } from "../options.ts";
 import { callTypes, PeerCalls } from "./peer-calls.ts";
-import { checkDiscovery } from "../members/place.ts";
+import { checkDiscovery } from "../members/peers/peer-options.ts";
 import { ownBytes, type Proposal } from "./proposals.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";

@@ -11,9 +11,9 @@ import {
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
 import type { RaftNodeOptions } from "../api.ts";
 import { storeOutdated, writesLost } from "../errors.ts";
-import { clusterIdInNotes, type Notes, parseNotes } from "../members/notes.ts";
-import { randomId, secureRandom } from "../members/random-id.ts";
-import { withNewRun } from "../members/store-history.ts";
+import { clusterIdInNotes, type Notes, parseNotes } from "../members/identity/notes.ts";
+import { randomId, secureRandom } from "../members/identity/random-id.ts";
+import { withNewRun } from "../members/identity/store-history.ts";
 import { outlastEarlierPromise } from "./vote-promise.ts";
 
 /** Where a node goes on. */

@@ -17,8 +17,8 @@ import {
   Watches,
 } from "@quorate/state/internal";
 import { CallLayer } from "../calls/call-layer.ts";
-import type { AnswersSize } from "../calls/kept-answers.ts";
-import type { TimeLimit } from "../calls/time-limit.ts";
+import type { AnswersSize } from "../calls/committed/answer-cache.ts";
+import type { TimeLimit } from "../calls/leader/time-limit.ts";
 import type { StreamingStateMachine } from "../raft/snapshots/streaming-machine.ts";
 
 export type ReplicatedStateParts = {

@@ -10,7 +10,7 @@ import {
 } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
 import { snapshotStoreShape, storageShape, transportShape } from "../options.ts";
-import { noTransport } from "../members/place.ts";
+import { noTransport } from "../members/peers/peer-options.ts";
 import { type AdapterModule, isAdapterModule, isPlainObject } from "./options.ts";
 import type { Adapters } from "./raft-host.ts";
 

@@ -5,7 +5,7 @@ import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { SnapshotTuning } from "../api.ts";
 import { startFields, tuningFields } from "../options.ts";
-import { peersFields } from "../members/place.ts";
+import { peersFields } from "../members/peers/peer-options.ts";
 import type { StartNodeOptions } from "../start-node.ts";
 
 /** Names a function that makes an adapter. The worker imports it and calls it with `options`. */

@@ -9,7 +9,7 @@ import {
   type SnapshotStore,
   type Transport,
 } from "@quorate/contracts";
-import { peerAddressIn } from "../members/addresses.ts";
+import { peerAddressIn } from "../members/peers/addresses.ts";
 import type { QueryOptions } from "../api.ts";
 import { failureOf } from "../errors.ts";
 import { RaftNode } from "../raft/raft-node.ts";

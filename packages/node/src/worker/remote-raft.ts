@@ -8,7 +8,7 @@ import type { Call } from "@quorate/state";
 import type * as api from "../api.ts";
 import { aborted, failedEvent, failureOf, stopped } from "../errors.ts";
 import { Broadcast } from "../raft/events.ts";
-import type { Leaving } from "../members/hello.ts";
+import type { Leaving } from "../members/hellos/hello.ts";
 import { measure } from "../monitor/measurements.ts";
 import { changesShape, checkCommand, leavingShape, optionsOf } from "../options.ts";
 import type { StateRaft } from "../state/state-raft.ts";

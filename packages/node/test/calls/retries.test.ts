@@ -1,7 +1,7 @@
 // A call that may have stopped a leader must not stop all of them.
 import { defineState } from "@quorate/state";
 import { expect, test } from "vitest";
-import { vmTimeLimit } from "../../src/calls/time-limit.ts";
+import { vmTimeLimit } from "../../src/calls/leader/time-limit.ts";
 import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
 
 const retry = { key: "k", isRetry: true, wasLostTwice: true };

@@ -1,6 +1,6 @@
 // The calls with which a follower prepares to lead.
 import { expect, test, vi } from "vitest";
-import type { TimeLimit } from "../../src/calls/time-limit.ts";
+import type { TimeLimit } from "../../src/calls/leader/time-limit.ts";
 import { warmUp } from "../../src/calls/warm-up.ts";
 
 test("runs calls and retries on a state of its own each time", async () => {

@@ -3,7 +3,7 @@
 import { QuorateError, systemClock } from "@quorate/contracts";
 import type { CallResult, State, StateLimits } from "@quorate/state";
 import { decodeOutcome, decodeRequest, resolveLimits, resultOf } from "@quorate/state/internal";
-import { encodeEntry } from "../../src/calls/entries.ts";
+import { encodeEntry } from "../../src/calls/format/entries.ts";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
 
 /** The term of all entries. The first entry is the leader's barrier. */

@@ -23,7 +23,7 @@ import {
   TABLES,
 } from "@quorate/state/internal";
 import { CallLayer } from "../../src/calls/call-layer.ts";
-import type { TimeLimit } from "../../src/calls/time-limit.ts";
+import type { TimeLimit } from "../../src/calls/leader/time-limit.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 
 const numbers = table<number>("numbers");

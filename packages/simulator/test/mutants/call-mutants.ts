@@ -7,14 +7,14 @@ function inLayer(file: string, find: string, replace: string): Edit {
 
 const PREDECESSOR_CHECK = "return isSameName(predecessor, this.lastBatch);";
 const KEEP_ANSWER =
-  "this.#keep(request, { requestHash, outcome, index: 0, term: 0 }, !dependsOnRelease);";
-const HOLD = "    this.#held.push({ submission, outcome, first });\n";
+  "this.#save(request, { requestHash, outcome, index: 0, term: 0 }, !dependsOnRelease);";
+const HOLD = "    this.#callers.push({ submission, outcome, first });\n";
 
 /** Answers at once if the condition holds, instead of holding the answer for its batch. */
 function answersEarly(condition: string): Edit {
   const result = "{ index: first?.index || 1, term: first?.term || 1, outcome, replayed: false }";
   return inLayer(
-    "pipeline.ts",
+    "leader/pipeline.ts",
     HOLD,
     `if (${condition}) submission.onResult(${result});\nelse ${HOLD}`,
   );
@@ -24,21 +24,21 @@ const mistakes: readonly Mutant[] = [
   {
     name: "applies a batch without checking its predecessor",
     isFast: true,
-    edits: [inLayer("committed-state.ts", PREDECESSOR_CHECK, "return true;")],
+    edits: [inLayer("committed/committed-state.ts", PREDECESSOR_CHECK, "return true;")],
   },
   {
     name: "releases answers when their proposal resolves",
     isFast: true,
     edits: [
       inLayer(
-        "outbox.ts",
+        "leader/sealed-batches.ts",
         "const onApplied = (): void => {",
         "const onApplied = (place): void => {",
       ),
       inLayer(
-        "outbox.ts",
-        "if (isLast) this.#held.fail(name, dropped);\n      this.#inFlightBytes",
-        "if (isLast) this.#held.release(name, place);\n      this.#inFlightBytes",
+        "leader/sealed-batches.ts",
+        "if (isLast) this.#callers.reject(name, dropped);\n      this.#inFlightBytes",
+        "if (isLast) this.#callers.resolve(name, place);\n      this.#inFlightBytes",
       ),
     ],
   },
@@ -49,11 +49,11 @@ const mistakes: readonly Mutant[] = [
   {
     name: "does not look up pending answers",
     isFast: true,
-    edits: [inLayer("pending-answers.ts", "answer ??= use.answers.get(sequence);", "")],
+    edits: [inLayer("leader/deduplicator.ts", "answer ??= use.answers.get(sequence);", "")],
   },
   {
     name: "does not look up pending keys",
-    edits: [inLayer("pending-answers.ts", "if (answer !== undefined) return answer;", "")],
+    edits: [inLayer("leader/deduplicator.ts", "if (answer !== undefined) return answer;", "")],
   },
   {
     name: "does not hold the repetition of a pending call",
@@ -72,7 +72,7 @@ const mistakes: readonly Mutant[] = [
     name: "does not record refusals and errors",
     edits: [
       inLayer(
-        "pipeline.ts",
+        "leader/pipeline.ts",
         KEEP_ANSWER,
         `if (outcome[0] === 0 || dependsOnRelease) ${KEEP_ANSWER}`,
       ),
@@ -80,20 +80,22 @@ const mistakes: readonly Mutant[] = [
   },
   {
     name: "does not record an unknown command",
-    edits: [inLayer("pipeline.ts", KEEP_ANSWER, `if (!dependsOnRelease) ${KEEP_ANSWER}`)],
+    edits: [inLayer("leader/pipeline.ts", KEEP_ANSWER, `if (!dependsOnRelease) ${KEEP_ANSWER}`)],
   },
   {
     name: "runs a call whose answer was acknowledged",
     isFast: true,
-    edits: [inLayer("pending-answers.ts", "if (sequence < acknowledgedBelow) {", "if (false) {")],
+    edits: [
+      inLayer("leader/deduplicator.ts", "if (sequence < acknowledgedBelow) {", "if (false) {"),
+    ],
   },
   {
     name: "reports no effect after an undo",
     edits: [
       inLayer(
-        "outbox.ts",
-        "this.#held.fail(name, () => failure);",
-        "this.#held.fail(name, dropped);",
+        "leader/sealed-batches.ts",
+        "this.#callers.reject(name, () => failure);",
+        "this.#callers.reject(name, dropped);",
       ),
     ],
   },
@@ -123,13 +125,13 @@ const mistakes: readonly Mutant[] = [
   },
   {
     name: "does not undo after a failed proposal",
-    edits: [inLayer("outbox.ts", "if (!this.#isClosed) this.#onFailure();", "")],
+    edits: [inLayer("leader/sealed-batches.ts", "if (!this.#isClosed) this.#onFailure();", "")],
   },
   {
     name: "runs calls before the first entry of its term is applied",
     edits: [
       inLayer(
-        "leader.ts",
+        "leader/leader.ts",
         'if (phase.type === "needsBarrier") this.#proposeBarrier();',
         'if (phase.type === "needsBarrier") { this.#proposeBarrier(); if (this.#origin === undefined) this.onBarrier(this.#phase.name); }',
       ),
@@ -139,38 +141,44 @@ const mistakes: readonly Mutant[] = [
     name: "counts elapsed time by the wall clock",
     edits: [
       inLayer(
-        "leader.ts",
-        "this.#parts.log.activeMs() - this.#origin.activeMs",
-        "Math.max(0, this.#parts.wallClock() - this.#origin.activeMs)",
+        "leader/leader.ts",
+        "this.#dependencies.log.activeMs() - this.#origin.activeMs",
+        "Math.max(0, this.#dependencies.wallClock() - this.#origin.activeMs)",
       ),
-      inLayer("leader.ts", "activeMs: log.activeMs() }", "activeMs: this.#parts.wallClock() }"),
+      inLayer(
+        "leader/leader.ts",
+        "activeMs: log.activeMs() }",
+        "activeMs: this.#dependencies.wallClock() }",
+      ),
     ],
   },
   {
     name: "counts elapsed time too fast",
     edits: [
       inLayer(
-        "leader.ts",
-        "this.#parts.log.activeMs() - this.#origin.activeMs",
-        "1.2 * (this.#parts.log.activeMs() - this.#origin.activeMs)",
+        "leader/leader.ts",
+        "this.#dependencies.log.activeMs() - this.#origin.activeMs",
+        "1.2 * (this.#dependencies.log.activeMs() - this.#origin.activeMs)",
       ),
     ],
   },
   {
     name: "gives an expiry no revision of its own",
-    edits: [inLayer("pipeline.ts", "this.#revision += engine.runDue(", "engine.runDue(")],
+    edits: [inLayer("leader/pipeline.ts", "this.#revision += engine.runDue(", "engine.runDue(")],
   },
   {
     name: "does not load the kept answers of a snapshot",
-    edits: [inLayer("snapshot.ts", "answers.keep(session, reader.", "void (session, reader.")],
+    edits: [
+      inLayer("format/snapshot.ts", "answers.save(session, reader.", "void (session, reader."),
+    ],
   },
   {
     name: "forgets the kept answers when another server leads",
     edits: [
       inLayer(
         "call-layer.ts",
-        "      this.#committed.unfinished.discard();",
-        "      this.#committed.unfinished.discard();\nif (term !== this.#committed.lastBatch.term) for (const { answers } of this.#committed.answers.sessions.values()) for (const [sequence] of answers.entries()) answers.delete(sequence);",
+        "      this.#committed.assembler.discard();",
+        "      this.#committed.assembler.discard();\nif (term !== this.#committed.lastBatch.term) for (const { answers } of this.#committed.answers.sessions.values()) for (const [sequence] of answers.entries()) answers.delete(sequence);",
       ),
     ],
   },
@@ -178,7 +186,7 @@ const mistakes: readonly Mutant[] = [
     name: "runs a call of a session that has ended",
     edits: [
       inLayer(
-        "pending-answers.ts",
+        "leader/deduplicator.ts",
         'return { type: "refused", outcome: sessionUnknown(numbered) };',
         "return unknownCall;",
       ),
@@ -202,24 +210,28 @@ export const directedMutants: readonly DirectedMutant[] = [
     },
     edits: [
       inLayer(
-        "committed-state.ts",
+        "committed/committed-state.ts",
         PREDECESSOR_CHECK,
         "return predecessor.counter === this.count;",
       ),
-      inLayer("committed-state.ts", "  revision = 0;", "  revision = 0;\n  count = 0;"),
+      inLayer("committed/committed-state.ts", "  revision = 0;", "  revision = 0;\n  count = 0;"),
       inLayer(
-        "committed-state.ts",
+        "committed/committed-state.ts",
         "this.lastBatch = batch.name;",
         "this.lastBatch = batch.name;\nthis.count += 1;",
       ),
       inLayer(
-        "pipeline.ts",
+        "leader/pipeline.ts",
         "this.#inFlight.at(-1)?.name ?? committed.lastBatch",
         "{ term: 0, counter: committed.count + this.#inFlight.length }",
       ),
-      inLayer("snapshot.ts", "writer.values(FORMAT, ", "writer.values(FORMAT, state.count, "),
       inLayer(
-        "snapshot.ts",
+        "format/snapshot.ts",
+        "writer.values(FORMAT, ",
+        "writer.values(FORMAT, state.count, ",
+      ),
+      inLayer(
+        "format/snapshot.ts",
         "  state.lastBatch = ",
         "  state.count = reader.wholeNumber(0);\n  state.lastBatch = ",
       ),
@@ -232,7 +244,9 @@ export const directedMutants: readonly DirectedMutant[] = [
       file: "calls/batches.test.ts",
       title: "a batch that enters the log in a later term than its own is skipped",
     },
-    edits: [inLayer("committed-state.ts", "if (name.term !== entry.term) return false;", "")],
+    edits: [
+      inLayer("committed/committed-state.ts", "if (name.term !== entry.term) return false;", ""),
+    ],
   },
   // Random runs find it at once, but only because the joined bytes stop the members.
   {
@@ -240,8 +254,8 @@ export const directedMutants: readonly DirectedMutant[] = [
     test: { file: "calls/batches.test.ts", title: "a batch with a lost part has no effect" },
     edits: [
       inLayer(
-        "parts.ts",
-        "previous?.position === part.position - 1 &&",
+        "format/fragments.ts",
+        "previous?.position === fragment.position - 1 &&",
         "previous !== undefined &&",
       ),
     ],

@@ -5,39 +5,42 @@ function inNode(file: string, find: string, replace: string): Edit {
   return { package: "node", file, find, replace };
 }
 
-const inPolicy = (find: string, replace: string) => inNode("members/policy.ts", find, replace);
+const inPolicy = (find: string, replace: string) =>
+  inNode("members/changes/policy.ts", find, replace);
 
 const mistakes: readonly Mutant[] = [
   {
     name: "forms a cluster although some addresses do not answer",
-    edits: [inNode("members/survey.ts", "gap: this.#gap(),", "gap: undefined,")],
+    edits: [inNode("members/peers/peer-discovery.ts", "gap: this.#gap(),", "gap: undefined,")],
     deploys: { steps: ["partition"], voters: 3, ephemeral: true },
   },
   {
     name: "forms a cluster on the first answer of DNS",
-    edits: [inNode("members/founders.ts", "STABLE_DNS_MS = 5000", "STABLE_DNS_MS = 0")],
+    edits: [inNode("members/forming/founders.ts", "STABLE_DNS_MS = 5000", "STABLE_DNS_MS = 0")],
     deploys: { steps: [], voters: 1 },
   },
   {
     name: "keeps the founders of an interrupted first start for ever",
-    edits: [inNode("members/founders.ts", "FIRST_START_MS = 20_000", "FIRST_START_MS = 1e12")],
+    edits: [
+      inNode("members/forming/founders.ts", "FIRST_START_MS = 20_000", "FIRST_START_MS = 1e12"),
+    ],
     deploys: { steps: [], voters: 3, ephemeral: false },
   },
   {
     name: "keeps the data of a lost ephemeral cluster",
-    edits: [inNode("ephemeral/lives.ts", "LEADERLESS_MS = 20_000", "LEADERLESS_MS = 1e9")],
+    edits: [inNode("ephemeral/supervisor.ts", "LEADERLESS_MS = 20_000", "LEADERLESS_MS = 1e9")],
     deploys: { steps: ["killMajority"], voters: 3, ephemeral: true },
   },
   {
     name: "takes the addresses of members only from the log",
     edits: [
       inNode(
-        "members/route.ts",
+        "members/peers/route.ts",
         "    this.#known.set(source, address);\n",
         '    this.#known.set(source, address);\n    if (source === "logged") this.#address = address;\n',
       ),
       inNode(
-        "members/route.ts",
+        "members/peers/route.ts",
         "    this.#tried.add(this.#address);\n",
         '    if (this.#known.get("logged") !== undefined) return;\n',
       ),
@@ -48,7 +51,7 @@ const mistakes: readonly Mutant[] = [
     name: "adds only empty nodes as learners",
     edits: [
       inNode(
-        "members/cluster-view.ts",
+        "members/changes/cluster-view.ts",
         "!members.includes(nodeId) &&",
         '!members.includes(nodeId) && hello.stage !== "member" &&',
       ),
@@ -79,7 +82,9 @@ const mistakes: readonly Mutant[] = [
   },
   {
     name: "is ready as a learner while a voter is missing",
-    edits: [inNode("members/readiness.ts", "if (status.isAwaitingVoters) return false;", "")],
+    edits: [
+      inNode("members/changes/readiness.ts", "if (status.isAwaitingVoters) return false;", ""),
+    ],
     deploys: { steps: ["stopFirst", "restartAll"], voters: 3, ephemeral: false },
   },
 ];

@@ -8,13 +8,13 @@ export const identityMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "members/other-clusters.ts",
+        file: "members/problems/other-clusters.ts",
         find: 'return hello.stage === "member" && hello.clusterId !== clusterId;',
         replace: "return false;",
       },
       {
         package: "node",
-        file: "members/admission.ts",
+        file: "members/hellos/admission.ts",
         find: "if (sender.hello.clusterId !== clusterId && ",
         replace: "if (!identity.hasData && sender.hello.clusterId !== clusterId && ",
       },
@@ -35,7 +35,7 @@ export const identityMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "members/forming.ts",
+        file: "members/forming/forming.ts",
         find: 'return node.permission === "granted" ? undefined : { type: "notPermitted" };',
         replace: "return undefined;",
       },
@@ -46,14 +46,14 @@ export const identityMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "members/contacts.ts",
+        file: "members/hellos/contacts.ts",
         find: "if (contact.stamp === stamp) return contact;",
         replace: "if (stamp !== undefined) return contact;",
       },
       {
         package: "node",
         file: "members/members.ts",
-        find: "this.#peers.get(event.peer)?.question.askNow(nowMs);",
+        find: "this.#peers.get(event.peer)?.helloTimer.sendNow(nowMs);",
         replace: "",
       },
     ],

@@ -113,7 +113,7 @@ export const stateMutants: readonly Mutant[] = [
     edits: [
       {
         package: "node",
-        file: "members/store-history.ts",
+        file: "members/identity/store-history.ts",
         find: "  if (known.generation > history.generation) return false;\n",
         replace: "  if (known.generation > 0) return true;\n",
       },

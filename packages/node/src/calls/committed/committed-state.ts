@@ -1,0 +1,83 @@
+// The state that follows from the log, equal on every member. No user code runs here: a batch is
+// applied by copying its bytes.
+
+import type { Engine } from "@quorate/contracts";
+import type { Place } from "@quorate/state";
+import type { Batch } from "../format/batch.ts";
+import { type BatchName, isSameName, versionUnknown } from "../format/entries.ts";
+import { AnswerCache } from "./answer-cache.ts";
+import { FragmentAssembler } from "../format/fragments.ts";
+
+/** A restore skips at least so many revisions: the lost cluster may have used them. */
+const RESTORE_MARGIN = 2 ** 40;
+/** Limits the effect of a wrong clock, so that revisions stay exact numbers. */
+const MAX_REVISION_BY_CLOCK = 2 ** 52;
+
+export class CommittedState {
+  readonly engines: readonly Engine[];
+  answers: AnswerCache = new AnswerCache();
+  readonly assembler: FragmentAssembler = new FragmentAssembler();
+  lastBatch: BatchName = { term: 0, counter: 0 };
+  revision = 0;
+  elapsedMs = 0;
+  /** The time of a restore whose `onRestore` has not taken effect yet, in ms since 1970. */
+  restoredAt: number | undefined;
+
+  constructor(engines: readonly Engine[]) {
+    this.engines = engines;
+  }
+
+  /**
+   * Returns false for a batch that every member skips.
+   *
+   * The calls of a batch have run on the writes of its predecessor. If the proposal of the
+   * predecessor was rejected and this batch committed, it would publish values that were computed
+   * from writes that never took effect.
+   */
+  accepts({ name, predecessor }: Batch, entry: Place): boolean {
+    // A proposal can reach Raft after its member was elected again. Its time would be outdated.
+    if (name.term !== entry.term) return false;
+    return isSameName(predecessor, this.lastBatch);
+  }
+
+  /** Commits a batch whose writes are pending in the engines of this member. */
+  confirm(batch: Batch, place: Place): void {
+    this.#advance(batch, place);
+    for (const engine of this.engines) engine.confirm();
+  }
+
+  /** Commits a batch by copying its effects. Returns a promise only if an engine does. */
+  apply(batch: Batch, place: Place): Promise<void> | undefined {
+    this.#advance(batch, place);
+    let applying: Promise<void> | undefined;
+    for (const [number, section] of batch.sections.entries()) {
+      if (section.length === 0) continue;
+      const engine = this.engines[number];
+      if (engine === undefined) throw versionUnknown(`effects for the engine ${number}`);
+      const applied = applying?.then(() => engine.apply(section)) ?? engine.apply(section);
+      if (applied instanceof Promise) applying = applied;
+    }
+    return applying;
+  }
+
+  /**
+   * Begins the life of a restored cluster. The lost cluster may have continued after the backup, so
+   * its sessions end, and its revisions must not repeat. The time separates two restores of one
+   * backup.
+   */
+  restore(restoredAt: number): void {
+    for (const session of this.answers.sessions.keys()) this.answers.end(session);
+    const byClock = Math.min(restoredAt * 1000, MAX_REVISION_BY_CLOCK);
+    this.revision = Math.max(this.revision + RESTORE_MARGIN, byClock);
+    this.restoredAt = restoredAt;
+    this.assembler.discard();
+  }
+
+  #advance(batch: Batch, place: Place): void {
+    this.lastBatch = batch.name;
+    this.revision = batch.revision;
+    this.elapsedMs = batch.elapsedMs;
+    if (batch.endsRestore) this.restoredAt = undefined;
+    this.answers.commit(batch.answers, place, batch.elapsedMs);
+  }
+}

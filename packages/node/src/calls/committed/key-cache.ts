@@ -1,0 +1,96 @@
+// The answers that are kept by idempotency key. They age by `elapsedMs`, so every member forgets
+// them at the same batch, and neither a wrong clock nor an outage shortens their time.
+
+import { type CachedAnswer, sizeOf } from "../format/cache-changes.ts";
+
+export type CachedKey = {
+  readonly key: string;
+  readonly answer: CachedAnswer;
+  readonly windowMs: number;
+  /** The last `elapsedMs` at which the key is known. */
+  readonly keptUntilMs: number;
+  /** True if the key has expired and was used again, but still has its place in the queue. */
+  isReplaced: boolean;
+};
+
+/** Keys by age, from `oldest` on. */
+type Queue = { readonly windowMs: number; keys: (CachedKey | undefined)[]; oldest: number };
+
+/** Limits the work of one batch after a long time without any. */
+const MAX_EXPIRIES = 10_000;
+
+export class KeyCache {
+  sizeBytes = 0;
+  readonly #byKey = new Map<string, CachedKey>();
+  /** One for each window, so that the keys of a long window do not hold up the others. */
+  #queues: Queue[] = [];
+
+  get size(): number {
+    return this.#byKey.size;
+  }
+
+  /** The earliest `elapsedMs` at which a key is forgotten; Infinity without keys. */
+  get nextExpiryMs(): number {
+    const times = this.#queues.map(({ keys, oldest }) => keys[oldest]?.keptUntilMs ?? Infinity);
+    return Math.min(...times) + 1;
+  }
+
+  get(key: string, elapsedMs: number): CachedAnswer | undefined {
+    const kept = this.#byKey.get(key);
+    return kept !== undefined && elapsedMs <= kept.keptUntilMs ? kept.answer : undefined;
+  }
+
+  add(kept: CachedKey): void {
+    const previous = this.#byKey.get(kept.key);
+    if (previous !== undefined) {
+      previous.isReplaced = true;
+      this.sizeBytes -= sizeOfKey(previous);
+    }
+    this.#byKey.set(kept.key, kept);
+    this.#queueOf(kept.windowMs).keys.push(kept);
+    this.sizeBytes += sizeOfKey(kept);
+  }
+
+  expire(elapsedMs: number): void {
+    if (this.#queues.length === 0) return;
+    for (const queue of this.#queues) this.#expireIn(queue, elapsedMs);
+    this.#queues = this.#queues.filter(({ keys }) => keys.length > 0);
+  }
+
+  /** Returns the keys of this moment, in an order that is equal on all members. */
+  view(): readonly CachedKey[] {
+    const lists = this.#queues.map(({ keys }) =>
+      keys.filter((kept): kept is CachedKey => kept?.isReplaced === false),
+    );
+    return new Array<CachedKey>().concat(...lists);
+  }
+
+  #expireIn(queue: Queue, elapsedMs: number): void {
+    for (let expiries = 0; expiries < MAX_EXPIRIES; ) {
+      const kept = queue.keys[queue.oldest];
+      if (kept === undefined || elapsedMs <= kept.keptUntilMs) break;
+      queue.keys[queue.oldest] = undefined;
+      queue.oldest += 1;
+      // A member that has started from a snapshot lacks the replaced keys, so they must not count.
+      if (kept.isReplaced) continue;
+      this.#byKey.delete(kept.key);
+      this.sizeBytes -= sizeOfKey(kept);
+      expiries += 1;
+    }
+    if (2 * queue.oldest <= queue.keys.length) return;
+    queue.keys = queue.keys.slice(queue.oldest);
+    queue.oldest = 0;
+  }
+
+  #queueOf(windowMs: number): Queue {
+    const known = this.#queues.find((queue) => queue.windowMs === windowMs);
+    if (known !== undefined) return known;
+    const queue = { windowMs, keys: [], oldest: 0 };
+    this.#queues = [...this.#queues, queue].toSorted((a, b) => a.windowMs - b.windowMs);
+    return queue;
+  }
+}
+
+function sizeOfKey({ key, answer }: CachedKey): number {
+  return 2 * key.length + sizeOf(answer);
+}

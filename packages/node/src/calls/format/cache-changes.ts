@@ -1,0 +1,139 @@
+// The changes of one batch to sessions and idempotency keys, and their bytes.
+
+import type { DataReader, DataWriter, OpenedSession } from "@quorate/state/internal";
+
+/** The answer that is kept for repetitions of a call. */
+export type CachedAnswer = {
+  /** Recognises a name that is used for another request. */
+  readonly requestHash: number;
+  /** Undefined for a call that is only started: see `retries.ts`. */
+  readonly outcome: Uint8Array | undefined;
+  /** The place of its batch in the log. Both are 0 while the batch is pending. */
+  index: number;
+  term: number;
+};
+
+/** The calls of one session within a batch. */
+export type SessionUse = {
+  acknowledgedBelow: number;
+  /** By sequence number. */
+  readonly answers: Map<number, CachedAnswer>;
+};
+
+/** A numbered call that was answered by its key, with the answer of an earlier batch. */
+export type Repetition = {
+  readonly session: number;
+  readonly sequence: number;
+  readonly key: string;
+};
+
+/** The memory of the objects around a kept outcome or session, and of a key. */
+export const OVERHEAD_BYTES = 400;
+
+export function sizeOf({ outcome }: CachedAnswer): number {
+  return OVERHEAD_BYTES + (outcome?.length ?? 0);
+}
+
+export class CacheChanges {
+  readonly opened: OpenedSession[] = [];
+  readonly used: Map<number, SessionUse> = new Map();
+  readonly ended: Set<number> = new Set();
+  readonly keys: Map<string, CachedAnswer> = new Map();
+  readonly repetitions: Repetition[] = [];
+  /**
+   * How long the keys are kept. A later leader with a shorter window must not forget them early.
+   */
+  readonly keyWindowMs: number;
+  /** The memory of the answers that were added on the leader. */
+  sizeBytes = 0;
+
+  constructor(keyWindowMs: number) {
+    this.keyWindowMs = keyWindowMs;
+  }
+
+  static read(reader: DataReader): CacheChanges {
+    const changes = new CacheChanges(reader.wholeNumber(1));
+    for (const opened of reader.list(() => readOpened(reader))) changes.opened.push(opened);
+    for (let sessions = reader.wholeNumber(0); sessions > 0; sessions -= 1) {
+      const { answers } = changes.use(reader.wholeNumber(1), reader.wholeNumber(1));
+      for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
+        answers.set(reader.wholeNumber(1), readAnswer(reader));
+      }
+    }
+    for (const session of reader.list(() => reader.wholeNumber(1))) changes.ended.add(session);
+    for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
+      changes.keys.set(reader.text(), readAnswer(reader));
+    }
+    for (const repetition of reader.list(() => readRepetition(reader))) {
+      changes.repetitions.push(repetition);
+    }
+    return changes;
+  }
+
+  write(writer: DataWriter): void {
+    writer.values(this.keyWindowMs, this.opened.length);
+    for (const opened of this.opened) writeOpened(writer, opened);
+    writer.value(this.used.size);
+    for (const [session, { acknowledgedBelow, answers }] of this.used) {
+      writer.values(session, acknowledgedBelow, answers.size);
+      for (const [sequence, answer] of answers) {
+        writer.value(sequence);
+        writeAnswer(writer, answer);
+      }
+    }
+    writer.value(this.ended.size);
+    for (const session of this.ended) writer.value(session);
+    writer.value(this.keys.size);
+    for (const [key, answer] of this.keys) {
+      writer.value(key);
+      writeAnswer(writer, answer);
+    }
+    writer.value(this.repetitions.length);
+    for (const { session, sequence, key } of this.repetitions) {
+      writer.values(session, sequence, key);
+    }
+  }
+
+  /** Records that a session is in use, and which answers its caller has received. */
+  use(session: number, acknowledgedBelow: number): SessionUse {
+    const use = this.used.get(session);
+    if (use === undefined) {
+      const first = { acknowledgedBelow, answers: new Map() };
+      this.used.set(session, first);
+      return first;
+    }
+    // Requests may arrive out of order, and an older one acknowledges less.
+    use.acknowledgedBelow = Math.max(use.acknowledgedBelow, acknowledgedBelow);
+    return use;
+  }
+}
+
+export function writeOpened(writer: DataWriter, opened: OpenedSession): void {
+  writer.values(opened.session, opened.secret, opened.maxInFlight, opened.timeoutMs);
+}
+
+export function readOpened(reader: DataReader): OpenedSession {
+  return {
+    session: reader.wholeNumber(1),
+    secret: reader.text(),
+    maxInFlight: reader.wholeNumber(1),
+    timeoutMs: reader.wholeNumber(1),
+  };
+}
+
+export function writeAnswer(writer: DataWriter, { requestHash, outcome }: CachedAnswer): void {
+  writer.value(requestHash);
+  writer.value(outcome);
+}
+
+export function readAnswer(reader: DataReader): CachedAnswer {
+  const requestHash = reader.wholeNumber(0);
+  // This copies the bytes. A view would keep the whole entry in memory for as long as the answer.
+  const outcome = reader.value();
+  if (outcome !== undefined && !(outcome instanceof Uint8Array)) reader.fail("an outcome expected");
+  return { requestHash, outcome, index: 0, term: 0 };
+}
+
+function readRepetition(reader: DataReader): Repetition {
+  return { session: reader.wholeNumber(1), sequence: reader.wholeNumber(1), key: reader.text() };
+}

@@ -1,0 +1,99 @@
+// The entries that the layer for calls appends to the log, and their bytes.
+
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { DataReader, DataWriter } from "@quorate/state/internal";
+
+/**
+ * The unique name of a batch: the term of its leader, and a counter within that term.
+ *
+ * A count of applied batches would not do. A batch whose proposal has timed out could then commit
+ * in place of its replacement, and the next batch would build on writes that never took effect.
+ */
+export type BatchName = { readonly term: number; readonly counter: number };
+
+/** A piece of the bytes of a batch. A batch takes effect with its last fragment. */
+export type Fragment = {
+  readonly type: "fragment";
+  readonly name: BatchName;
+  /** From 0 on. */
+  readonly position: number;
+  readonly isLast: boolean;
+  readonly bytes: Uint8Array;
+};
+
+export type LayerEntry =
+  | Fragment
+  /** When a leader applies its barrier, the log has decided on every earlier batch. */
+  | { readonly type: "barrier"; readonly name: BatchName }
+  /** The first entry of a restored cluster. `restoredAt` counts ms since 1970. */
+  | { readonly type: "restore"; readonly restoredAt: number };
+
+/** The most bytes that an entry has besides the bytes of its fragment. */
+export const FRAGMENT_HEADER_BYTES = 32;
+
+const kinds = { fragment: 0x30, barrier: 0x31, restore: 0x32 } as const;
+/** Later versions of Quorate take their kinds from this range. */
+const LAST_RESERVED_KIND = 0x3f;
+
+// The annotation keeps the encoder out of bundles that use only `RaftNode`.
+const writer = /* @__PURE__ */ new DataWriter();
+
+export function isSameName(one: BatchName, other: BatchName): boolean {
+  return one.term === other.term && one.counter === other.counter;
+}
+
+export function encodeEntry(entry: LayerEntry): Uint8Array {
+  writer.byte(kinds[entry.type]);
+  if (entry.type === "restore") writer.value(entry.restoredAt);
+  else writer.values(entry.name.term, entry.name.counter);
+  if (entry.type === "fragment") {
+    writer.values(entry.position, entry.isLast);
+    writer.raw(entry.bytes);
+  }
+  return writer.takePooled();
+}
+
+/**
+ * Returns undefined for bytes that the layer has not written, such as a direct proposal to the Raft
+ * node: every member ignores them. Throws `QUORATE_VERSION_UNKNOWN` for an entry of a later version
+ * of Quorate, because other members may apply it.
+ */
+export function decodeEntry(bytes: Uint8Array): LayerEntry | undefined {
+  try {
+    return readEntry(new DataReader(bytes));
+  } catch (error) {
+    if (codeOf(error) === "QUORATE_BYTES_MALFORMED") return undefined;
+    throw error;
+  }
+}
+
+/** The error that stops a member whose version of Quorate is too old for the log or a snapshot. */
+export function versionUnknown(found: string): QuorateError {
+  const message = `the data of the cluster has ${found}, which this version of Quorate cannot read`;
+  return new QuorateError({ code: "QUORATE_VERSION_UNKNOWN", message });
+}
+
+export function readName(reader: DataReader): BatchName {
+  return { term: reader.wholeNumber(0), counter: reader.wholeNumber(0) };
+}
+
+function readEntry(reader: DataReader): LayerEntry | undefined {
+  const kind = reader.byte();
+  switch (kind) {
+    case kinds.fragment:
+      return {
+        type: "fragment",
+        name: readName(reader),
+        position: reader.wholeNumber(0),
+        isLast: reader.value() === true,
+        bytes: reader.rest(),
+      };
+    case kinds.barrier:
+      return { type: "barrier", name: readName(reader) };
+    case kinds.restore:
+      return { type: "restore", restoredAt: reader.wholeNumber(0) };
+    default:
+      if (kind < kinds.fragment || kind > LAST_RESERVED_KIND) return undefined;
+      throw versionUnknown(`an entry of kind ${kind}`);
+  }
+}

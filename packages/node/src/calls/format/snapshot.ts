@@ -1,0 +1,185 @@
+// The snapshot of a committed state: first the state of the layer, then that of each engine. Equal
+// states give equal bytes.
+
+import { codeOf, messageOf } from "@quorate/contracts";
+import { DataReader, DataWriter } from "@quorate/state/internal";
+import {
+  type CachedAnswer,
+  readAnswer,
+  readOpened,
+  writeAnswer,
+  writeOpened,
+} from "./cache-changes.ts";
+import type { CommittedState } from "../committed/committed-state.ts";
+import { decodeEntry, encodeEntry, type Fragment, readName, versionUnknown } from "./entries.ts";
+import { framed, FrameReader, snapshotCorrupt } from "./frames.ts";
+import { AnswerCache, type Session } from "../committed/answer-cache.ts";
+import type { CachedKey } from "../committed/key-cache.ts";
+
+const FORMAT = "quorate-calls-1";
+const PIECE_BYTES = 16 * 1024;
+/** The section of an engine is `firstEngine` plus its number. */
+const sections = { position: 0, fragments: 1, answers: 2, firstEngine: 16 } as const;
+/** The kinds of records in the section `answers`. */
+const records = { session: 0, numberedAnswer: 1, keyedAnswer: 2 } as const;
+
+type SessionView = Omit<Session, "answers"> & {
+  readonly answers: readonly (readonly [sequence: number, CachedAnswer])[];
+};
+
+/** Returns the state of this moment in pieces. They are made on demand, while the state changes. */
+export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array> {
+  const position = encodePosition(state);
+  const { fragments } = state.assembler;
+  const sessions = Array.from(state.answers.sessions.values(), viewOf);
+  const keys = state.answers.keys.view();
+  const engines = state.engines.map((engine) => engine.snapshot()[Symbol.iterator]());
+  const release = (): void => engines.forEach((pieces) => pieces.return?.());
+  function* allPieces(): Generator<Uint8Array, undefined> {
+    try {
+      yield* framed(sections.position, [position]);
+      for (const fragment of fragments) yield* framed(sections.fragments, [encodeEntry(fragment)]);
+      yield* framed(sections.answers, encodeAnswers(sessions, keys));
+      for (const [number, pieces] of engines.entries()) {
+        yield* framed(sections.firstEngine + number, { [Symbol.iterator]: () => pieces });
+      }
+    } finally {
+      release();
+    }
+  }
+  const pieces = allPieces();
+  const snapshot = {
+    next: () => pieces.next(),
+    // A generator that has not begun does not run its `finally`.
+    return: () => {
+      release();
+      return pieces.return(undefined);
+    },
+    [Symbol.iterator]: () => snapshot,
+  };
+  return snapshot;
+}
+
+/** Replaces the state. Rejects with `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_UNKNOWN`. */
+export async function loadSnapshot(
+  state: CommittedState,
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<void> {
+  const frames = new FrameReader(chunks);
+  try {
+    await loadSections(state, frames);
+  } catch (error) {
+    if (codeOf(error) !== "QUORATE_BYTES_MALFORMED") throw error;
+    throw snapshotCorrupt(messageOf(error), error);
+  } finally {
+    await frames.close();
+  }
+}
+
+async function loadSections(state: CommittedState, frames: FrameReader): Promise<void> {
+  if ((await frames.nextSection()) !== sections.position) {
+    throw snapshotCorrupt("it was not written for a replicated state with tables");
+  }
+  state.answers = new AnswerCache();
+  state.assembler.discard();
+  for await (const piece of frames.pieces(sections.position)) loadPosition(state, piece);
+  for await (const piece of frames.pieces(sections.fragments))
+    state.assembler.add(decodeFragment(piece));
+  for await (const piece of frames.pieces(sections.answers)) loadAnswers(state.answers, piece);
+  for (const [number, engine] of state.engines.entries()) {
+    await engine.restore(frames.pieces(sections.firstEngine + number));
+  }
+  const unknown = await frames.nextSection();
+  if (unknown !== undefined) throw versionUnknown(`a snapshot with the section ${unknown}`);
+}
+
+function encodePosition(state: CommittedState): Uint8Array {
+  const { lastBatch, revision, elapsedMs, restoredAt, answers } = state;
+  const writer = new DataWriter();
+  writer.values(FORMAT, lastBatch.term, lastBatch.counter, revision, elapsedMs);
+  writer.values(answers.lastSession, restoredAt);
+  return writer.take();
+}
+
+function loadPosition(state: CommittedState, piece: Uint8Array): void {
+  const reader = new DataReader(piece);
+  const format = reader.text();
+  if (format !== FORMAT) throw versionUnknown(`a snapshot in the format "${format}"`);
+  state.lastBatch = readName(reader);
+  state.revision = reader.wholeNumber(0);
+  state.elapsedMs = reader.wholeNumber(0);
+  state.answers.lastSession = reader.wholeNumber(0);
+  const restoredAt = reader.value();
+  state.restoredAt = typeof restoredAt === "number" ? restoredAt : undefined;
+}
+
+function decodeFragment(piece: Uint8Array): Fragment {
+  const entry = decodeEntry(piece);
+  if (entry?.type !== "fragment") throw snapshotCorrupt("a fragment of a batch is damaged");
+  return entry;
+}
+
+function viewOf(session: Session): SessionView {
+  return { ...session, answers: session.answers.entries().toSorted(([a], [b]) => a - b) };
+}
+
+function* encodeAnswers(
+  sessions: readonly SessionView[],
+  keys: readonly CachedKey[],
+): Generator<Uint8Array> {
+  const writer = new DataWriter();
+  for (const { opened, usedAtMs, acknowledgedBelow, answers } of sessions) {
+    writer.byte(records.session);
+    writeOpened(writer, opened);
+    writer.values(usedAtMs, acknowledgedBelow);
+    for (const [sequence, answer] of answers) {
+      writer.values(records.numberedAnswer, opened.session, sequence);
+      writePlacedAnswer(writer, answer);
+      if (writer.length >= PIECE_BYTES) yield writer.take();
+    }
+    if (writer.length >= PIECE_BYTES) yield writer.take();
+  }
+  for (const { key, windowMs, keptUntilMs, answer } of keys) {
+    writer.values(records.keyedAnswer, key, windowMs, keptUntilMs);
+    writePlacedAnswer(writer, answer);
+    if (writer.length >= PIECE_BYTES) yield writer.take();
+  }
+  if (writer.length > 0) yield writer.take();
+}
+
+function loadAnswers(answers: AnswerCache, piece: Uint8Array): void {
+  const reader: DataReader = new DataReader(piece);
+  while (!reader.isAtEnd) {
+    const kind = reader.byte();
+    if (kind === records.session) {
+      const session = answers.open(readOpened(reader), reader.wholeNumber(0));
+      session.acknowledgedBelow = reader.wholeNumber(1);
+    } else if (kind === records.numberedAnswer) {
+      const session = answers.sessions.get(reader.wholeNumber(1));
+      if (session === undefined) reader.fail("an answer without its session");
+      answers.save(session, reader.wholeNumber(1), readPlacedAnswer(reader));
+    } else if (kind === records.keyedAnswer) {
+      answers.keys.add({
+        key: reader.text(),
+        windowMs: reader.wholeNumber(1),
+        keptUntilMs: reader.wholeNumber(0),
+        answer: readPlacedAnswer(reader),
+        isReplaced: false,
+      });
+    } else {
+      reader.fail(`unknown kind of record ${kind}`);
+    }
+  }
+}
+
+function writePlacedAnswer(writer: DataWriter, answer: CachedAnswer): void {
+  writeAnswer(writer, answer);
+  writer.values(answer.index, answer.term);
+}
+
+function readPlacedAnswer(reader: DataReader): CachedAnswer {
+  const answer = readAnswer(reader);
+  answer.index = reader.wholeNumber(1);
+  answer.term = reader.wholeNumber(1);
+  return answer;
+}

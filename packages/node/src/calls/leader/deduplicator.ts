@@ -1,0 +1,241 @@
+// The leader's view of sessions and keys: the committed answers, and on top of them those of its
+// pending batches. It decides whether a call may run.
+
+import type { Random } from "@quorate/contracts";
+import type { StateLimits } from "@quorate/state";
+import {
+  type CallOutcome,
+  type CallRequest,
+  type NumberedCall,
+  rejection,
+  type SessionName,
+} from "@quorate/state/internal";
+import { randomId } from "../../members/identity/random-id.ts";
+import { CacheChanges, type CachedAnswer, sizeOf } from "../format/cache-changes.ts";
+import type { AnswerCache, Session } from "../committed/answer-cache.ts";
+
+/** The facts about the name of a call. */
+export type Lookup =
+  /** The call has not ended yet. `started` is present if a leader has announced to run it. */
+  | { readonly type: "new"; readonly started: CachedAnswer | undefined }
+  | {
+      readonly type: "answered";
+      readonly answer: CachedAnswer;
+      readonly outcome: Uint8Array;
+      readonly isByKey: boolean;
+    }
+  | { readonly type: "refused"; readonly outcome: CallOutcome }
+  /** The key belongs to another request, but only until it expires. */
+  | { readonly type: "keyTaken"; readonly outcome: CallOutcome; readonly requestHash: number };
+
+const unknownCall: Lookup = { type: "new", started: undefined };
+const done: CallOutcome = { type: "answered", answer: undefined };
+/** Limits how often the leader walks through all sessions. */
+const MIN_EXPIRY_INTERVAL_MS = 1000;
+/** Only for members. Without a session, a member never gets ready, and cannot renew its locks. */
+const RESERVED_SESSIONS = 1000;
+
+export class Deduplicator {
+  /** The `elapsedMs` at which a session may have expired. */
+  nextExpiryMs: number;
+  readonly #committed: AnswerCache;
+  readonly #limits: StateLimits;
+  #open: CacheChanges;
+  /** The changes of all pending batches, newest first. The first belongs to the open batch. */
+  #changes: readonly CacheChanges[];
+
+  constructor(committed: AnswerCache, limits: StateLimits) {
+    this.#committed = committed;
+    this.#limits = limits;
+    this.#open = new CacheChanges(limits.keyWindowMs);
+    this.#changes = [this.#open];
+    this.nextExpiryMs = committed.sessions.size > 0 ? 0 : Infinity;
+  }
+
+  /** Returns the changes of the open batch. They stay pending until `confirm`. */
+  seal(): CacheChanges {
+    const sealed = this.#open;
+    this.#open = new CacheChanges(this.#limits.keyWindowMs);
+    this.#changes = [this.#open, ...this.#changes];
+    return sealed;
+  }
+
+  /** The oldest pending batch is committed. The answers of later batches must stay. */
+  confirm(): void {
+    this.#changes = this.#changes.slice(0, -1);
+  }
+
+  /** Looks a call up by its number, and then by its key. */
+  lookUp({ numbered, key }: CallRequest, requestHash: number, elapsedMs: number): Lookup {
+    const byNumber =
+      numbered === undefined ? unknownCall : this.#lookUpNumber(numbered, requestHash);
+    if (byNumber.type !== "new") return byNumber;
+    const keyed = key === undefined ? undefined : this.#findKey(key, elapsedMs);
+    const byKey = compare(keyed, requestHash, true);
+    if (byKey.type !== "new") return byKey;
+    // An answer is never forgotten early, so a new one needs room.
+    const { maxAnswerBytes } = this.#limits;
+    if (this.#sizeBytes >= maxAnswerBytes && !this.#makesRoom(numbered)) {
+      const message = `the answers that are kept for repetitions fill ${maxAnswerBytes} bytes`;
+      return refused("QUORATE_BUSY", message, { maxAnswerBytes });
+    }
+    return numbered === undefined ? byKey : byNumber;
+  }
+
+  saveByNumber({ session, sequence, acknowledgedBelow }: NumberedCall, answer: CachedAnswer): void {
+    this.#open.use(session, acknowledgedBelow).answers.set(sequence, answer);
+    this.#open.sizeBytes += sizeOf(answer);
+  }
+
+  /** Keeps the answer of a key under a number too, which does not depend on the key's window. */
+  saveRepetition(numbered: NumberedCall, key: string, first: CachedAnswer): void {
+    this.saveByNumber(numbered, { ...first });
+    if (this.#open.keys.get(key) === first) return;
+    this.#open.repetitions.push({ session: numbered.session, sequence: numbered.sequence, key });
+  }
+
+  saveByKey(key: string, answer: CachedAnswer): void {
+    this.#open.keys.set(key, answer);
+    this.#open.sizeBytes += sizeOf(answer);
+  }
+
+  openSession(random: Random, elapsedMs: number, isForClient: boolean): CallOutcome {
+    const { maxSessions, maxInFlight, sessionTimeoutMs: timeoutMs } = this.#limits;
+    const pending = this.#changes.reduce((sum, { opened }) => sum + opened.length, 0);
+    const limit = isForClient ? maxSessions : maxSessions + RESERVED_SESSIONS;
+    if (this.#committed.sessions.size + pending >= limit) {
+      return rejection("QUORATE_BUSY", `${maxSessions} sessions are open`, { maxSessions });
+    }
+    // Numbers can be guessed. Without the secret, one caller could read the answers of another, or
+    // occupy its numbers so that its calls have no effect.
+    const secret = [randomId(random), randomId(random)].join("");
+    const session = this.#committed.lastSession + pending + 1;
+    const opened = { session, secret, maxInFlight, timeoutMs };
+    this.#open.opened.push(opened);
+    this.nextExpiryMs = Math.min(this.nextExpiryMs, elapsedMs + timeoutMs);
+    return { type: "answered", answer: opened };
+  }
+
+  keepSession(name: SessionName, acknowledgedBelow: number): CallOutcome {
+    if (this.#findSession(name) === undefined) return sessionUnknown(name);
+    this.#open.use(name.session, acknowledgedBelow);
+    return done;
+  }
+
+  closeSession(name: SessionName): CallOutcome {
+    if (this.#findSession(name) === undefined) return sessionUnknown(name);
+    this.#open.ended.add(name.session);
+    return done;
+  }
+
+  /** Ends the sessions that were not used for their time. Returns true if there were any. */
+  expireSessions(elapsedMs: number): boolean {
+    const endedBefore = this.#open.ended.size;
+    const hasOpened = this.#changes.some(({ opened }) => opened.length > 0);
+    let nextExpiryMs = hasOpened ? elapsedMs : Infinity;
+    for (const [id, { opened, usedAtMs }] of this.#committed.sessions) {
+      if (this.#changes.some(({ ended }) => ended.has(id))) continue;
+      const isInUse = this.#changes.some(({ used }) => used.has(id));
+      const expiryMs = (isInUse ? elapsedMs : usedAtMs) + opened.timeoutMs;
+      if (expiryMs <= elapsedMs) this.#open.ended.add(id);
+      else nextExpiryMs = Math.min(nextExpiryMs, expiryMs);
+    }
+    this.nextExpiryMs = Math.max(nextExpiryMs, elapsedMs + MIN_EXPIRY_INTERVAL_MS);
+    return this.#open.ended.size > endedBefore;
+  }
+
+  get #sizeBytes(): number {
+    let sizeBytes = this.#committed.sizeBytes;
+    for (const changes of this.#changes) sizeBytes += changes.sizeBytes;
+    return sizeBytes;
+  }
+
+  /**
+   * True for the oldest open call of a session that has later answers. Its caller can acknowledge
+   * those only after this call. If they fill the room, a refusal would block all sessions.
+   */
+  #makesRoom(numbered: NumberedCall | undefined): boolean {
+    if (numbered === undefined || numbered.sequence !== numbered.acknowledgedBelow) return false;
+    // No acknowledgement releases the answers that are kept by key.
+    if (this.#committed.keys.sizeBytes >= this.#limits.maxAnswerBytes) return false;
+    const answers = this.#findSession(numbered)?.answers.entries() ?? [];
+    const later = answers.filter(([sequence]) => sequence > numbered.sequence);
+    const laterBytes = later.reduce((sum, [, answer]) => sum + sizeOf(answer), 0);
+    // Otherwise each of 10,000 sessions could add one large answer to a full room.
+    return laterBytes > 0 && this.#sizeBytes - laterBytes < 2 * this.#limits.maxAnswerBytes;
+  }
+
+  #lookUpNumber(numbered: NumberedCall, requestHash: number): Lookup {
+    const { sequence } = numbered;
+    const session = this.#findSession(numbered);
+    if (session === undefined) return { type: "refused", outcome: sessionUnknown(numbered) };
+    this.#open.use(numbered.session, numbered.acknowledgedBelow);
+    let { acknowledgedBelow } = session;
+    let answer: CachedAnswer | undefined;
+    for (const { used } of this.#changes) {
+      const use = used.get(numbered.session);
+      if (use === undefined) continue;
+      acknowledgedBelow = Math.max(acknowledgedBelow, use.acknowledgedBelow);
+      answer ??= use.answers.get(sequence);
+    }
+    // The answer to such a call is gone. If a late duplicate were not refused, it would run again.
+    if (sequence < acknowledgedBelow) {
+      const message = `the answer to call ${sequence} was acknowledged and is no longer kept`;
+      return refused("QUORATE_ANSWER_DISCARDED", message, { sequence });
+    }
+    const { maxInFlight } = session.opened;
+    if (sequence - acknowledgedBelow >= maxInFlight) {
+      const message = `call ${sequence} is ${maxInFlight} or more ahead of the oldest open call`;
+      return refused("QUORATE_SESSION_WINDOW", message, { maxInFlight });
+    }
+    return compare(answer ?? session.answers.get(sequence), requestHash, false);
+  }
+
+  /** A caller learns the secret only when the session is committed. */
+  #findSession({ session: id, secret }: SessionName): Session | undefined {
+    const session = this.#committed.sessions.get(id);
+    if (session === undefined || !isSameSecret(session.opened.secret, secret)) return undefined;
+    for (const { ended } of this.#changes) {
+      if (ended.has(id)) return undefined;
+    }
+    return session;
+  }
+
+  #findKey(key: string, elapsedMs: number): CachedAnswer | undefined {
+    for (const { keys } of this.#changes) {
+      const answer = keys.get(key);
+      if (answer !== undefined) return answer;
+    }
+    return this.#committed.keys.get(key, elapsedMs);
+  }
+}
+
+function compare(answer: CachedAnswer | undefined, requestHash: number, isByKey: boolean): Lookup {
+  if (answer === undefined) return unknownCall;
+  if (answer.requestHash !== requestHash) {
+    const code = "QUORATE_KEY_REUSED";
+    if (!isByKey) return refused(code, "the number in the session belongs to another request");
+    const outcome = rejection(code, "the idempotency key belongs to another request");
+    return { type: "keyTaken", outcome, requestHash };
+  }
+  if (answer.outcome === undefined) return { type: "new", started: answer };
+  return { type: "answered", answer, outcome: answer.outcome, isByKey };
+}
+
+/** Takes the same time wherever the strings differ, so that its duration reveals nothing. */
+function isSameSecret(known: string, given: string): boolean {
+  let difference = known.length ^ given.length;
+  for (let at = 0; at < known.length; at += 1) {
+    difference |= known.charCodeAt(at) ^ given.charCodeAt(at);
+  }
+  return difference === 0;
+}
+
+function refused(code: string, message: string, facts?: Record<string, number>): Lookup {
+  return { type: "refused", outcome: rejection(code, message, facts) };
+}
+
+function sessionUnknown({ session }: SessionName): CallOutcome {
+  const message = `session ${session} was closed, or was not used for too long`;
+  return rejection("QUORATE_SESSION_UNKNOWN", message, { session });
+}

@@ -1,0 +1,342 @@
+// The pending batches of a leader. Requests run into the open batch, on top of the sealed batches
+// that are in flight. An undo discards the whole pipeline, and the leader begins a new one.
+
+import { type Engine, type EngineContext, messageOf, type Random } from "@quorate/contracts";
+import type { StateLimits } from "@quorate/state";
+import {
+  type CallOutcome,
+  type CallRequest,
+  decodeBundle,
+  encodeOutcome,
+  rejection,
+} from "@quorate/state/internal";
+import type { CachedAnswer } from "../format/cache-changes.ts";
+import type { Batch } from "../format/batch.ts";
+import type { CommittedState } from "../committed/committed-state.ts";
+import { type BatchName, isSameName } from "../format/entries.ts";
+import type { WaitingCaller } from "./sealed-batches.ts";
+import { Deduplicator, type Lookup } from "./deduplicator.ts";
+import { hashOfRequest } from "./request-hash.ts";
+import { RunningBundle } from "./running-bundle.ts";
+import type { Submission } from "../submission.ts";
+import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
+
+export type PipelineDependencies = {
+  readonly committed: CommittedState;
+  readonly limits: StateLimits;
+  readonly random: Random;
+  readonly wallClock: () => number;
+  readonly timeLimit: TimeLimit;
+  readonly isEphemeral?: boolean;
+};
+
+/** `timedOut` leaves the engines in an arbitrary state: undo the pipeline. */
+export type RunResult = "held" | "needsStart" | "timedOut";
+
+type CallEffect = {
+  readonly requestHash: number;
+  readonly outcome: Uint8Array;
+  readonly dependsOnRelease?: boolean | undefined;
+};
+
+/** While one batch is written, the next one waits for the disk. More would only be smaller. */
+const MAX_IN_FLIGHT = 2;
+/** An open batch of this size takes no further calls. */
+const FULL_BYTES = 256 * 1024;
+/** An open batch of this size ends a bundle early. Its commit blocks the event loop for long. */
+const LARGE_BYTES = 8 * FULL_BYTES;
+/** Answers of this size end a bundle early. They travel in one message, whose size is limited. */
+const LARGE_ANSWERS_BYTES = 512 * 1024;
+/** The memory of the objects around a held answer. */
+const CALLER_BYTES = 64;
+
+export class Pipeline {
+  readonly deduplicator: Deduplicator;
+  /** True if the open batch must be sealed, even without any answer. */
+  mustSeal = false;
+  readonly #dependencies: PipelineDependencies;
+  readonly #term: number;
+  #inFlight: readonly Batch[] = [];
+  #callers: WaitingCaller[] = [];
+  #callersBytes = 0;
+  #bundle: RunningBundle | undefined;
+  #revision: number;
+  #endsRestore = false;
+
+  constructor(dependencies: PipelineDependencies, term: number) {
+    this.#dependencies = dependencies;
+    this.#term = term;
+    this.#revision = dependencies.committed.revision;
+    this.deduplicator = new Deduplicator(dependencies.committed.answers, dependencies.limits);
+  }
+
+  get hasRoom(): boolean {
+    return this.#bundle !== undefined || this.#openBytes < FULL_BYTES;
+  }
+
+  /** True if `continueBundle` must be called before the next request runs. */
+  get isInBundle(): boolean {
+    return this.#bundle !== undefined;
+  }
+
+  get isIdle(): boolean {
+    return this.#inFlight.length === 0 && !this.mustSeal;
+  }
+
+  /** True if a batch is in flight whose commit blocks the event loop for long. */
+  get hasLargeBatch(): boolean {
+    return this.#inFlight.some(({ sections }) =>
+      sections.some(({ length }) => length > LARGE_BYTES),
+    );
+  }
+
+  get canSeal(): boolean {
+    return this.mustSeal && !this.isInBundle && this.#inFlight.length < MAX_IN_FLIGHT;
+  }
+
+  /**
+   * The requests of the open batch. They were not proposed, so they may run again after an undo.
+   */
+  get unsealed(): Submission[] {
+    const running = this.#bundle === undefined ? [] : [this.#bundle];
+    return [...this.#callers, ...running].map(({ submission }) => submission);
+  }
+
+  get #openBytes(): number {
+    let sizeBytes = this.#callersBytes + (this.#bundle?.sizeBytes ?? 0);
+    for (const engine of this.#dependencies.committed.engines) sizeBytes += engine.unsealedBytes;
+    return sizeBytes;
+  }
+
+  /** Runs a request, or finds its first answer. `hasTimedOut` abandons a started call. */
+  run(submission: Submission, elapsedMs: number, hasTimedOut: boolean): RunResult {
+    const { request } = submission;
+    switch (request.type) {
+      case "call":
+        return this.#runCall(submission, request, { elapsedMs, hasTimedOut });
+      case "openSession": {
+        const isForClient = submission.isOfMember !== true;
+        const opened = this.deduplicator.openSession(
+          this.#dependencies.random,
+          elapsedMs,
+          isForClient,
+        );
+        return this.#answer(submission, opened);
+      }
+      case "keepSession":
+        return this.#answer(
+          submission,
+          this.deduplicator.keepSession(request, request.acknowledgedBelow),
+        );
+      case "closeSession":
+        return this.#answer(submission, this.deduplicator.closeSession(request));
+    }
+  }
+
+  /** Runs the next call of the bundle in progress, or ends the bundle. */
+  continueBundle(elapsedMs: number): void {
+    const bundle = this.#bundle;
+    if (bundle === undefined) return;
+    const { submission, request, requestHash, nextBody } = bundle;
+    const engine = this.#dependencies.committed.engines[request.engine];
+    const isLarge = this.#openBytes >= LARGE_BYTES || bundle.sizeBytes >= LARGE_ANSWERS_BYTES;
+    if (nextBody !== undefined && engine !== undefined && !isLarge) {
+      bundle.add(this.#execute(engine, nextBody, elapsedMs).outcome);
+      return;
+    }
+    this.#bundle = undefined;
+    this.#finish(submission, request, { requestHash, outcome: bundle.finish() });
+  }
+
+  /** Records that a call is started. Returns false if it was answered or refused instead. */
+  start(submission: Submission, elapsedMs: number): boolean {
+    const { request } = submission;
+    if (request.type !== "call") return false;
+    const requestHash = hashOfRequest(request);
+    const lookup = this.deduplicator.lookUp(request, requestHash, elapsedMs);
+    if (lookup.type !== "new") {
+      this.#holdDuplicate(submission, request, lookup);
+      return false;
+    }
+    this.#save(request, { requestHash, outcome: undefined, index: 0, term: 0 }, false);
+    this.mustSeal = true;
+    return true;
+  }
+
+  /** Runs the work of the engines that is due, such as the expiry of records. */
+  runDue(elapsedMs: number): void {
+    for (const engine of this.#dependencies.committed.engines) {
+      if (elapsedMs < engine.nextDueMs) continue;
+      this.#revision += engine.runDue(this.#contextAt(elapsedMs));
+      this.mustSeal = true;
+    }
+  }
+
+  /** Runs `onRestore` of all engines. Throws their error. */
+  runRestore(restoredAt: number, elapsedMs: number): void {
+    for (const engine of this.#dependencies.committed.engines) {
+      this.#revision += engine.runRestore(restoredAt, this.#contextAt(elapsedMs));
+    }
+    this.#endsRestore = true;
+    this.mustSeal = true;
+  }
+
+  seal(counter: number, elapsedMs: number): { batch: Batch; callers: readonly WaitingCaller[] } {
+    const { committed } = this.#dependencies;
+    const batch: Batch = {
+      name: { term: this.#term, counter },
+      predecessor: this.#inFlight.at(-1)?.name ?? committed.lastBatch,
+      elapsedMs,
+      revision: this.#revision,
+      endsRestore: this.#endsRestore,
+      answers: this.deduplicator.seal(),
+      sections: committed.engines.map((engine) => engine.seal()),
+    };
+    const callers = this.#callers;
+    this.#inFlight = [...this.#inFlight, batch];
+    this.#callers = [];
+    this.#callersBytes = 0;
+    this.#endsRestore = false;
+    this.mustSeal = false;
+    return { batch, callers };
+  }
+
+  /** Returns the oldest batch in flight if it has this name. */
+  oldestNamed(name: BatchName): Batch | undefined {
+    const [oldest] = this.#inFlight;
+    return oldest !== undefined && isSameName(oldest.name, name) ? oldest : undefined;
+  }
+
+  /** The oldest batch in flight is committed. */
+  confirm(): void {
+    this.#inFlight = this.#inFlight.slice(1);
+    this.deduplicator.confirm();
+  }
+
+  #runCall(
+    submission: Submission,
+    request: CallRequest,
+    { elapsedMs, hasTimedOut }: { readonly elapsedMs: number; readonly hasTimedOut: boolean },
+  ): RunResult {
+    const engine = this.#dependencies.committed.engines[request.engine];
+    if (engine === undefined) return this.#answer(submission, engineUnknown(request));
+    const { body } = request;
+    if (request.numbered === undefined && request.key === undefined && !request.isBundle) {
+      return this.#hold(submission, this.#execute(engine, body, elapsedMs).outcome);
+    }
+    const requestHash = hashOfRequest(request);
+    const lookup = this.deduplicator.lookUp(request, requestHash, elapsedMs);
+    if (lookup.type !== "new") return this.#holdDuplicate(submission, request, lookup);
+    if (request.isBundle) return this.#beginBundle({ submission, request, requestHash });
+    const { started } = lookup;
+    if (this.#needsStart(request, started)) return "needsStart";
+    let run: ReturnType<Engine["run"]> | undefined;
+    if (started === undefined) {
+      run = this.#execute(engine, body, elapsedMs);
+    } else if (hasTimedOut || started.term !== this.#term) {
+      run = { outcome: encodeOutcome(abandoned(hasTimedOut)), revisions: 0 };
+    } else {
+      run = this.#dependencies.timeLimit(() => this.#execute(engine, body, elapsedMs));
+    }
+    if (run === undefined) return "timedOut";
+    const { outcome, dependsOnRelease } = run;
+    return this.#finish(submission, request, { requestHash, outcome, dependsOnRelease });
+  }
+
+  #needsStart({ isRetry, wasLostTwice }: CallRequest, started: CachedAnswer | undefined): boolean {
+    if (started === undefined) return isRetry === true;
+    if (started.index === 0) return true;
+    // The leader that started the call has answered, so it lives. It may have handed over.
+    return started.term !== this.#term && wasLostTwice !== true;
+  }
+
+  #beginBundle(call: Pick<RunningBundle, "submission" | "request" | "requestHash">): RunResult {
+    try {
+      // A retry runs none of its calls. The caller repeats each of them alone: see `retries.ts`.
+      const bodies = call.request.isRetry ? [] : decodeBundle(call.request.body);
+      this.#bundle = new RunningBundle(call, bodies);
+      return "held";
+    } catch (error) {
+      return this.#answer(call.submission, rejection("QUORATE_BYTES_MALFORMED", messageOf(error)));
+    }
+  }
+
+  /**
+   * Keeps and holds the outcome of a call. Refusals are kept too: otherwise a late duplicate could
+   * succeed after the caller was told that the call had no effect.
+   */
+  #finish(submission: Submission, request: CallRequest, end: CallEffect): RunResult {
+    const { requestHash, dependsOnRelease = false } = end;
+    // The copy keeps no shared buffer in memory.
+    const outcome = end.outcome.slice();
+    this.#save(request, { requestHash, outcome, index: 0, term: 0 }, !dependsOnRelease);
+    return this.#hold(submission, outcome);
+  }
+
+  #execute(engine: Engine, body: Uint8Array, elapsedMs: number): ReturnType<Engine["run"]> {
+    const run = engine.run(body, this.#contextAt(elapsedMs));
+    this.#revision += run.revisions;
+    return run;
+  }
+
+  /**
+   * A caller with a session repeats an unknown command under a new number and the same key. So only
+   * a final answer is kept under both names.
+   */
+  #save({ numbered, key }: CallRequest, answer: CachedAnswer, isFinal: boolean): void {
+    if (numbered !== undefined) this.deduplicator.saveByNumber(numbered, answer);
+    if (key !== undefined && (isFinal || numbered === undefined)) {
+      this.deduplicator.saveByKey(key, answer);
+    }
+  }
+
+  /** A repetition is held like a new call: its first answer may be in a batch that is lost. */
+  #holdDuplicate(
+    submission: Submission,
+    { numbered, key }: CallRequest,
+    lookup: Exclude<Lookup, { type: "new" }>,
+  ): RunResult {
+    if (lookup.type === "refused") return this.#answer(submission, lookup.outcome);
+    if (lookup.type === "keyTaken") {
+      // Unless this refusal is kept, a late duplicate could run when the key has expired.
+      const outcome = encodeOutcome(lookup.outcome).slice();
+      const refusal = { requestHash: lookup.requestHash, outcome, index: 0, term: 0 };
+      if (numbered !== undefined) this.deduplicator.saveByNumber(numbered, refusal);
+      return this.#hold(submission, outcome);
+    }
+    const { answer, outcome, isByKey } = lookup;
+    if (isByKey && numbered !== undefined && key !== undefined) {
+      this.deduplicator.saveRepetition(numbered, key, answer);
+    }
+    return this.#hold(submission, outcome, answer);
+  }
+
+  #answer(submission: Submission, outcome: CallOutcome): RunResult {
+    return this.#hold(submission, encodeOutcome(outcome));
+  }
+
+  #hold(submission: Submission, outcome: Uint8Array, first?: CachedAnswer): RunResult {
+    submission.onRun();
+    this.#callers.push({ submission, outcome, first });
+    this.#callersBytes += CALLER_BYTES + outcome.length;
+    this.mustSeal = true;
+    return "held";
+  }
+
+  #contextAt(elapsedMs: number): EngineContext {
+    const { wallClock, isEphemeral } = this.#dependencies;
+    const context = { revision: this.#revision + 1, now: Math.floor(wallClock()), elapsedMs };
+    return isEphemeral === true ? { ...context, isEphemeral } : context;
+  }
+}
+
+function abandoned(hasTimedOut: boolean): CallOutcome {
+  const message = hasTimedOut
+    ? `the call was repeated after its leader was lost, and did not end within ${TIME_LIMIT_MS} ms`
+    : "the call was repeated after its leader was lost, and the next leader was lost with it too";
+  return rejection("QUORATE_COMMAND_ABANDONED", message);
+}
+
+function engineUnknown({ engine }: CallRequest): CallOutcome {
+  return rejection("QUORATE_BYTES_MALFORMED", `the leader has no engine with the number ${engine}`);
+}

@@ -1,0 +1,141 @@
+// Proposes the fragments of sealed batches in order. A large batch at once would exceed the limit
+// of uncommitted entries, so only a window of its fragments is in flight.
+
+import { QuorateError } from "@quorate/contracts";
+import type { Place } from "@quorate/state";
+import { failureOf, outcomeUnknown } from "../../errors.ts";
+import { type Batch, encodeBatch } from "../format/batch.ts";
+import type { CachedAnswer } from "../format/cache-changes.ts";
+import { type BatchName, isSameName, FRAGMENT_HEADER_BYTES } from "../format/entries.ts";
+import type { Log } from "../log.ts";
+import type { Submission } from "../submission.ts";
+
+/** Small enough for the default limits of every transport, whichever member forwards the entry. */
+const MAX_FRAGMENT_BYTES = 512 * 1024;
+const MAX_WINDOW_BYTES = 4 * 1024 * 1024;
+
+type EncodedFragment = {
+  readonly name: BatchName;
+  readonly entry: Uint8Array;
+  readonly isLast: boolean;
+};
+
+export class BatchProposer {
+  readonly #log: Log;
+  readonly #callers: WaitingCallers;
+  readonly #onFailure: () => void;
+  readonly #waiting: EncodedFragment[] = [];
+  #inFlightBytes = 0;
+  #isClosed = false;
+
+  /** `onFailure` is called when a proposal has failed: later batches build on a doubtful one. */
+  constructor(log: Log, callers: WaitingCallers, onFailure: () => void) {
+    this.#log = log;
+    this.#callers = callers;
+    this.#onFailure = onFailure;
+  }
+
+  send(batch: Batch): void {
+    const { maxCommandBytes, maxUncommittedBytes } = this.#log;
+    const roomBytes = Math.min(maxCommandBytes, maxUncommittedBytes) - FRAGMENT_HEADER_BYTES;
+    const fragmentBytes = Math.max(1, Math.min(MAX_FRAGMENT_BYTES, roomBytes));
+    const entries = encodeBatch(batch, fragmentBytes);
+    for (const entry of entries) {
+      this.#waiting.push({ name: batch.name, entry, isLast: entry === entries.at(-1) });
+    }
+    this.#proposeWaiting();
+  }
+
+  /** Proposes nothing more. A batch whose last fragment was not proposed can never take effect. */
+  close(): void {
+    this.#isClosed = true;
+    for (const { name, isLast } of this.#waiting.splice(0)) {
+      if (isLast) this.#callers.reject(name, dropped);
+    }
+  }
+
+  #proposeWaiting(): void {
+    const windowBytes = Math.min(MAX_WINDOW_BYTES, this.#log.maxUncommittedBytes / 2);
+    for (let fragment = this.#waiting[0]; fragment !== undefined; fragment = this.#waiting[0]) {
+      const isFull =
+        this.#inFlightBytes > 0 && this.#inFlightBytes + fragment.entry.length > windowBytes;
+      if (isFull) return;
+      this.#waiting.shift();
+      this.#propose(fragment);
+    }
+  }
+
+  #propose({ name, entry, isLast }: EncodedFragment): void {
+    const sizeBytes = entry.length;
+    this.#inFlightBytes += sizeBytes;
+    const onApplied = (): void => {
+      // Applying the batch has released its answers. If they are still held, it was skipped.
+      if (isLast) this.#callers.reject(name, dropped);
+      this.#inFlightBytes -= sizeBytes;
+      this.#proposeWaiting();
+    };
+    const onFailed = (error: unknown): void => {
+      const failure = failureOf(error, "QUORATE_INVARIANT_VIOLATED");
+      // If the outcome of the last fragment is unknown, the batch may commit under the next leader.
+      if (isLast || failure.outcome === "none") this.#callers.reject(name, () => failure);
+      if (!this.#isClosed) this.#onFailure();
+    };
+    this.#log.propose(entry).then(onApplied, onFailed);
+  }
+}
+
+export type WaitingCaller = {
+  readonly submission: Submission;
+  readonly outcome: Uint8Array;
+  /** Present for a repetition: the first answer, whose place in the log the caller gets again. */
+  readonly first: CachedAnswer | undefined;
+};
+
+type CallersOfBatch = { readonly name: BatchName; readonly callers: readonly WaitingCaller[] };
+
+/**
+ * The sealed batches of this member that the log has not decided yet.
+ *
+ * They outlast an undo. A batch that was proposed before a transfer of leadership usually commits,
+ * and its callers should not have to deal with an unknown outcome.
+ */
+export class WaitingCallers {
+  #batches: readonly CallersOfBatch[] = [];
+
+  add(name: BatchName, callers: readonly WaitingCaller[]): void {
+    this.#batches = [...this.#batches, { name, callers }];
+  }
+
+  /** The batch was applied. Its committed proposal would prove nothing: it may be skipped. */
+  resolve(name: BatchName, place: Place): void {
+    for (const { submission, outcome, first } of this.#take(name)) {
+      const { index, term } = first ?? place;
+      // After an undo, the first answer is committed as a copy. A further repetition finds it.
+      if (index === 0) {
+        submission.onFailure(outcomeUnknown("the leader changed before it repeated the answer"));
+        continue;
+      }
+      submission.onResult({ index, term, outcome, replayed: first !== undefined });
+    }
+  }
+
+  /** Ends the calls of a batch, unless it was applied. */
+  reject(name: BatchName, makeError: () => QuorateError): void {
+    const callers = this.#take(name);
+    if (callers.length === 0) return;
+    const error = makeError();
+    for (const { submission } of callers) submission.onFailure(error);
+  }
+
+  #take(name: BatchName): readonly WaitingCaller[] {
+    const batch = this.#batches.find((each) => isSameName(each.name, name));
+    if (batch === undefined) return [];
+    this.#batches = this.#batches.filter((each) => each !== batch);
+    return batch.callers;
+  }
+}
+
+function dropped(): QuorateError {
+  const message = "the call has run on writes that the log did not take, so it has no effect";
+  return new QuorateError({ code: "QUORATE_PROPOSAL_DROPPED", message });
+}

@@ -1,0 +1,44 @@
+// Keeps the addresses in the log current. A member's own options are the source of its address. The
+// log passes that address on to clients, and to members that have not received its hello.
+
+import type { MembershipChange, NodeId, Raft } from "@quorate/core";
+import { addressOf, incarnationOf, membersOf } from "@quorate/core/configuration";
+import type { Contacts } from "../hellos/contacts.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
+
+export type Leader = {
+  readonly raft: Raft;
+  readonly clusterId: string;
+  readonly ownAddress: string | undefined;
+  readonly contacts: Contacts;
+  readonly peers: PeerRegistry;
+};
+
+/** Returns a change for each member whose address differs from the address in the log. */
+export function addressChanges(leader: Leader): readonly MembershipChange[] {
+  const { options, latestConfiguration } = leader.raft;
+  const { configuration } = latestConfiguration;
+  const moves: MembershipChange[] = [];
+  for (const id of membersOf(configuration)) {
+    const address = id === options.id ? leader.ownAddress : confirmedAddress(leader, id);
+    if (address !== undefined && address !== addressOf(configuration, id)) {
+      moves.push({ type: "move", id, address });
+    }
+  }
+  return moves;
+}
+
+/**
+ * Returns the address that a member has announced, if that process answers the leader. It need not
+ * answer at the new address: the old one may still work, and a broker uses neither.
+ */
+function confirmedAddress({ raft, clusterId, contacts, peers }: Leader, id: NodeId) {
+  const [contact] = contacts.of(id);
+  const peer = peers.get(id);
+  if (contact === undefined || peer === undefined) return undefined;
+  const { hello, incarnation, repliedAtMs } = contact;
+  const recorded = incarnationOf(raft.latestConfiguration.configuration, id) ?? incarnation;
+  const isMember = hello.clusterId === clusterId && incarnation === recorded;
+  const hasReplied = Number.isFinite(repliedAtMs) && peer.helloTimer.waitingSinceMs === undefined;
+  return isMember && hasReplied ? hello.address : undefined;
+}

@@ -1,0 +1,135 @@
+// Applies policy.ts on a leader. It sets no timer: a leader has a turn for each heartbeat anyway,
+// so an idle cluster does not wake up more often.
+
+import type { NodeId } from "@quorate/core";
+import { isJoint } from "@quorate/core/configuration";
+import { checkPeers, clusterView, contactOf, leaderHello, type LocalNode } from "./cluster-view.ts";
+import type { Departure } from "./departure.ts";
+import { type Introduction, isSameList, type Leaving } from "../hellos/hello.ts";
+import { areVotersHealthy, isNeeded, lacksVoters, learnerChanges, voteChanges } from "./policy.ts";
+import { ReadyLearners } from "./ready-learners.ts";
+
+/** A busy leader has thousands of turns each second. It looks for due changes only this often. */
+const PAUSE_MS = 25;
+
+/** The changes of members that one node makes while it leads. */
+export class AutomaticChanges {
+  readonly #node: LocalNode;
+  readonly #departure: Pick<Departure, "leaving">;
+  readonly #readyLearners: ReadyLearners;
+  #dueAtMs = Number.NEGATIVE_INFINITY;
+  #leavingIds: readonly NodeId[] = [];
+  #listingTooFew: readonly NodeId[] = [];
+
+  constructor(node: LocalNode, departure: Pick<Departure, "leaving">) {
+    this.#node = node;
+    this.#departure = departure;
+    this.#readyLearners = new ReadyLearners(node);
+  }
+
+  /** The members whose lists prevent a change of the voters. */
+  get listingTooFew(): readonly NodeId[] {
+    return this.#listingTooFew;
+  }
+
+  /** True on a learner unless its leader reports that all voters respond and none leaves. */
+  get isAwaitingVoters(): boolean {
+    const { raft, voters, run } = this.#node;
+    const { learners } = raft.latestConfiguration.configuration;
+    if (voters === undefined || !learners.includes(raft.options.id)) {
+      return false;
+    }
+    const hello = leaderHello(this.#node);
+    const isConfirmed = hello?.readyRuns?.includes(run) === true;
+    return hello === undefined || (hello.voters !== undefined && !isConfirmed);
+  }
+
+  /** The part of this node's hellos that concerns the policy. */
+  introduction(): Pick<Introduction, "voters" | "leaving" | "readyRuns"> {
+    const { voters } = this.#node;
+    return { voters, leaving: this.#departure.leaving, readyRuns: this.#readyLearners.runs };
+  }
+
+  /** Returns the step of a leaving peer that is complete. See `Hello.released`. */
+  released(id: NodeId, nowMs: number): Leaving | undefined {
+    const { raft, voters } = this.#node;
+    const leaving = contactOf(this.#node, id)?.hello.leaving;
+    if (leaving === undefined || !raft.isLeader) {
+      return undefined;
+    }
+    if (voters === undefined) {
+      return leaving;
+    }
+    // An uncommitted change may still need the vote, or may be undone by the next leader.
+    if (!this.#isConfigurationCommitted()) {
+      return undefined;
+    }
+    const view = clusterView(this.#node, this.#departure.leaving, nowMs);
+    const member = view.followers.find((each) => each.id === id);
+    return member !== undefined && isNeeded(member, view) ? undefined : leaving;
+  }
+
+  /** Makes the next call of {@link tick} look for changes. */
+  checkAtNextTick(): void {
+    this.#dueAtMs = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Proposes the change that is due. Returns true if the hellos or the warnings are outdated. */
+  tick(nowMs: number): boolean {
+    if (this.#node.voters === undefined || nowMs < this.#dueAtMs) {
+      return false;
+    }
+    const readyRuns = this.#readyLearners.runs;
+    const listedTooFew = this.#listingTooFew;
+    this.#noteDepartures(nowMs);
+    this.#dueAtMs = nowMs + PAUSE_MS;
+    if (!this.#node.raft.isLeader) {
+      this.#readyLearners.clear();
+      this.#listingTooFew = [];
+    } else if (this.#isConfigurationCommitted()) {
+      this.#propose(nowMs);
+    } else {
+      this.checkAtNextTick();
+    }
+    // The responses to a check must not wait for the next heartbeat.
+    if (nowMs < this.#node.checkedAtMs + PAUSE_MS) {
+      this.checkAtNextTick();
+    }
+    const areSameReady = isSameList(readyRuns, this.#readyLearners.runs);
+    return !areSameReady || !isSameList(listedTooFew, this.#listingTooFew);
+  }
+
+  #noteDepartures(nowMs: number): void {
+    const known = this.#leavingIds;
+    const leaving = this.#node.contacts.filter(({ hello }) => hello.leaving !== undefined);
+    this.#leavingIds = leaving.map(({ nodeId }) => nodeId);
+    if (this.#leavingIds.some((id) => !known.includes(id))) {
+      checkPeers(this.#node, nowMs);
+    }
+  }
+
+  #propose(nowMs: number): void {
+    const { raft } = this.#node;
+    const view = clusterView(this.#node, this.#departure.leaving, nowMs);
+    const ofVotes = voteChanges(view);
+    const result = ofVotes.length > 0 ? raft.proposeConfiguration({ changes: ofVotes }) : undefined;
+    const isBlocked = result?.accepted === false && result.reason === "listsTooFew";
+    this.#listingTooFew = isBlocked ? (result.ids ?? []) : [];
+    // The remedy for a short list is a restart, which may wait until the learners are ready.
+    const isComplete = isBlocked || (ofVotes.length === 0 && !lacksVoters(view));
+    if (isComplete && areVotersHealthy(view)) {
+      this.#readyLearners.update(view, nowMs);
+    } else {
+      this.#readyLearners.clear();
+    }
+    const ofLearners = learnerChanges(view);
+    if (result?.accepted !== true && ofLearners.length > 0) {
+      raft.proposeConfiguration({ changes: ofLearners });
+    }
+  }
+
+  #isConfigurationCommitted(): boolean {
+    const { configuration, configurationIndex, commitIndex } = this.#node.raft.status();
+    return configurationIndex <= commitIndex && !isJoint(configuration);
+  }
+}

@@ -1,0 +1,94 @@
+// Combines a leader's status and the hellos of its peers into the input of policy.ts.
+
+import type { NodeId, PeerStatus, Raft } from "@quorate/core";
+import { membersOf } from "@quorate/core/configuration";
+import type { Contact, Contacts } from "../hellos/contacts.ts";
+import type { Hello, Leaving } from "../hellos/hello.ts";
+import type { ClusterView, MemberView } from "./policy.ts";
+import { isRecent } from "../hellos/hello-timer.ts";
+
+/** The knowledge of one node about its cluster. */
+export type LocalNode = {
+  readonly raft: Raft;
+  readonly contacts: Contacts;
+  readonly clusterId: () => string | undefined;
+  readonly voters: number | undefined;
+  /** The run of this process. See store-history.ts. */
+  readonly run: number;
+  /** When {@link checkPeers} was called last. */
+  checkedAtMs: number;
+};
+
+/**
+ * Requests a response from every follower. Until it arrives, the follower does not count as caught
+ * up. An idle leader would otherwise give a vote or its leadership to a member that has crashed.
+ */
+export function checkPeers(node: LocalNode, nowMs: number): void {
+  node.checkedAtMs = nowMs;
+  node.raft.checkPeers(nowMs);
+}
+
+/** Returns the view of a leader. `leaving` is the leader's own. */
+export function clusterView(
+  node: LocalNode,
+  leaving: Leaving | undefined,
+  nowMs: number,
+): ClusterView {
+  const { raft, voters, checkedAtMs } = node;
+  const status = raft.status(nowMs);
+  const { id, configuration, configurationIndex, lastIndex, contactTimeoutMs } = status;
+  const minIndex = Math.max(configurationIndex, lastIndex - raft.options.limits.maxPromotionLag);
+  const viewOf = (peer: PeerStatus): MemberView => {
+    const hello = contactOf(node, peer.id)?.hello;
+    const isChecked = peer.lastContactMs <= nowMs - checkedAtMs;
+    const responds = peer.matchIndex > 0 && peer.silentMs < contactTimeoutMs;
+    return {
+      id: peer.id,
+      isVoter: configuration.voters.includes(peer.id),
+      voters: hello?.voters,
+      leaving: hello?.leaving,
+      silentMs: peer.silentMs,
+      lastContactMs: peer.lastContactMs,
+      responds,
+      isCaughtUp: responds && isChecked && peer.matchIndex >= minIndex,
+    };
+  };
+  const byLog = status.peers.toSorted((one, other) => other.matchIndex - one.matchIndex);
+  const isVoter = configuration.voters.includes(id);
+  const present = { silentMs: 0, lastContactMs: 0, responds: true, isCaughtUp: true };
+  return {
+    leader: { id, isVoter, voters, leaving, ...present },
+    followers: byLog.map(viewOf),
+    joiners: joinersOf(node, nowMs),
+    contactTimeoutMs,
+  };
+}
+
+/** Returns the latest contact of a node id among the processes of this cluster. */
+export function contactOf({ contacts, clusterId }: LocalNode, id: NodeId): Contact | undefined {
+  return contacts.of(id).find(({ hello }) => hello.clusterId === clusterId());
+}
+
+/** Returns the latest hello of the leader that this node follows. */
+export function leaderHello(node: LocalNode): Hello | undefined {
+  const { leaderId } = node.raft.status();
+  return leaderId === undefined ? undefined : contactOf(node, leaderId)?.hello;
+}
+
+/** A node without a leader sends hellos every second, so an old hello is of a stopped process. */
+export function joinersOf(node: LocalNode, nowMs: number): ClusterView["joiners"] {
+  const members = membersOf(node.raft.latestConfiguration.configuration);
+  const joining = node.contacts
+    .latest()
+    .filter(
+      ({ nodeId, hello, receivedAtMs, repliedAtMs }) =>
+        !members.includes(nodeId) &&
+        hello.clusterId === node.clusterId() &&
+        hello.leaving === undefined &&
+        Number.isFinite(repliedAtMs) &&
+        isRecent(receivedAtMs, nowMs),
+    );
+  return joining.map(({ nodeId: id, hello: { address } }) =>
+    address === undefined ? { id } : { id, address },
+  );
+}

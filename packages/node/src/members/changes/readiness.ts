@@ -1,0 +1,69 @@
+// Waits until a member has its place in the cluster. A rolling update stops the next member when
+// this one is ready. If this member's vote does not count yet, the cluster loses its majority then.
+
+import { type Clock, QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { NodeStatus } from "../../api.ts";
+import { stopped } from "../../errors.ts";
+import { Waiting } from "../../raft/waiting.ts";
+
+type Wait = {
+  readonly statuses: () => AsyncIterable<NodeStatus>;
+  readonly id: string;
+  /** A member that catches up passes through earlier configurations. They do not count. */
+  readonly minIndex: number;
+  readonly clock: Clock;
+  readonly deadlineMs: number;
+  readonly signal: AbortSignal | undefined;
+};
+
+const statusShape = shape.object({ configuration: shape.anyObject });
+
+/**
+ * True for a voter whose vote counts, and for a learner that is not about to get a vote. With the
+ * option `voters`, a learner also needs a report that all voters respond and none leaves.
+ */
+export function isInPlace(status: NodeStatus): boolean {
+  checkArgument(statusShape, "status", status);
+  const { id, incarnation, configuration, configurationIndex, commitIndex, warnings } = status;
+  const record = configuration.records?.find((each) => each.id === id);
+  const isOwnStore = (record?.incarnation ?? incarnation) === incarnation;
+  if (status.clusterId === undefined || !isOwnStore) return false;
+  if (configurationIndex > commitIndex) return false;
+  if (configuration.voters.includes(id)) return true;
+  if (status.isAwaitingVoters) return false;
+  // The remedy for such a list is a restart of another member, which may wait for this one.
+  const isPromotionRefused = warnings.some(({ code }) => code === "QUORATE_MEMBERS_OUTDATED");
+  return configuration.learners.includes(id) && (record?.promotes !== true || isPromotionRefused);
+}
+
+export async function untilInPlace(wait: Wait): Promise<void> {
+  const { id, clock, deadlineMs, signal } = wait;
+  const caller = new Waiting<void>(clock.now(), signal && { signal }, "none");
+  const hasDeadline = Number.isFinite(deadlineMs);
+  const onDeadline = () => caller.reject(notInPlace(id));
+  const cancelTimer = hasDeadline ? clock.schedule(deadlineMs, onDeadline) : undefined;
+  void followStatus(wait, caller);
+  try {
+    await caller.promise;
+  } finally {
+    cancelTimer?.();
+  }
+}
+
+async function followStatus({ statuses, id, minIndex }: Wait, caller: Waiting<void>) {
+  for await (const status of statuses()) {
+    if (caller.isSettled) return;
+    // The commit index would not do: a member may still be installing its snapshot.
+    if (status.lastApplied >= minIndex && isInPlace(status)) return caller.resolve();
+  }
+  caller.reject(stopped(id, "none"));
+}
+
+function notInPlace(id: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_MEMBER_BEHIND",
+    message: `${id} has not caught up, its vote does not count yet, or a voter is missing or leaves`,
+    hint: "wait longer. With manual readmission, readmit it through the leader",
+  });
+}

@@ -1,0 +1,131 @@
+// The latest hello of each process that has contacted this node. Several processes can claim one
+// node id: a member and its successor on an empty disk, or a member and its foreignNode in another
+// cluster. The hello of one must not replace that of the other.
+
+import type { NodeId } from "@quorate/core";
+import type { Hello } from "./hello.ts";
+import { currentRun, stampOf } from "../identity/store-history.ts";
+
+/** Another process. Times are those of this node's monotonic clock. */
+export type Contact = {
+  readonly nodeId: NodeId;
+  readonly incarnation: string;
+  readonly hello: Hello;
+  /** The stamp on its messages. */
+  readonly stamp: number;
+  /** Messages of the preceding generation may still be in flight. They count until `untilMs`. */
+  readonly previous: { readonly stamp: number; readonly untilMs: number } | undefined;
+  readonly receivedAtMs: number;
+  /**
+   * When it last answered a helloTimer of this node; -Infinity if never. Only an answer proves that
+   * the process runs now, and at the address that this node uses. Other hellos may be delayed.
+   */
+  readonly repliedAtMs: number;
+};
+
+export type ReceivedHello = Pick<Contact, "nodeId" | "incarnation" | "hello"> & {
+  readonly isReply: boolean;
+};
+
+/** How long a message or a hello may be in flight. */
+const MAX_DELAY_MS = 5000;
+/** Remote hosts choose their ids, so the table is bounded. */
+const MAX_NODE_IDS = 256;
+const MAX_PROCESSES_PER_ID = 4;
+
+/** The processes that have contacted one node. */
+export class Contacts {
+  /** The most recent contact of each node id comes first. */
+  readonly #byNodeId = new Map<NodeId, readonly Contact[]>();
+  readonly #isMember: (id: NodeId) => boolean;
+
+  constructor(isMember: (id: NodeId) => boolean) {
+    this.#isMember = isMember;
+  }
+
+  /**
+   * Records a hello and returns its contact. Returns undefined if a later hello has overtaken it.
+   */
+  record(
+    { nodeId, incarnation, hello, isReply }: ReceivedHello,
+    nowMs: number,
+  ): Contact | undefined {
+    const all = this.of(nodeId);
+    const replaced = all.find((contact) => contact.incarnation === incarnation);
+    const isSameRun = replaced && currentRun(replaced.hello.history) === currentRun(hello.history);
+    const earlier = isSameRun ? replaced : undefined;
+    if (earlier !== undefined && isOvertaken(hello, earlier, nowMs)) return undefined;
+    const stamp = stampOf(hello.history);
+    const contact = {
+      nodeId,
+      incarnation,
+      hello,
+      stamp,
+      previous: earlier && previousStamp(earlier, hello, nowMs),
+      receivedAtMs: nowMs,
+      repliedAtMs: isReply ? nowMs : (earlier?.repliedAtMs ?? Number.NEGATIVE_INFINITY),
+    };
+    const others = all.filter((other) => other !== replaced);
+    this.#byNodeId.set(nodeId, [contact, ...others].slice(0, MAX_PROCESSES_PER_ID));
+    if (this.#byNodeId.size > MAX_NODE_IDS) this.#forgetOneNonMember();
+    return contact;
+  }
+
+  /** Returns the process that puts this stamp on its messages, if its hello has arrived. */
+  withStamp(nodeId: NodeId, stamp: number | undefined, nowMs: number): Contact | undefined {
+    for (const contact of this.of(nodeId)) {
+      const { previous } = contact;
+      if (contact.stamp === stamp) return contact;
+      if (previous !== undefined && previous.stamp === stamp && nowMs < previous.untilMs) {
+        return contact;
+      }
+    }
+    return undefined;
+  }
+
+  /** Returns the processes that claim a node id, the most recent contact first. */
+  of(nodeId: NodeId): readonly Contact[] {
+    return this.#byNodeId.get(nodeId) ?? [];
+  }
+
+  /** Returns the most recent contact of each node id. */
+  latest(): readonly Contact[] {
+    const latest: Contact[] = [];
+    for (const [contact] of this.#byNodeId.values()) {
+      if (contact !== undefined) latest.push(contact);
+    }
+    return latest;
+  }
+
+  filter(isWanted: (contact: Contact) => boolean): readonly Contact[] {
+    const wanted: Contact[] = [];
+    for (const contacts of this.#byNodeId.values()) wanted.push(...contacts.filter(isWanted));
+    return wanted;
+  }
+
+  #forgetOneNonMember(): void {
+    const oldest = [...this.#byNodeId.keys()].find((id) => !this.#isMember(id));
+    if (oldest !== undefined) this.#byNodeId.delete(oldest);
+  }
+}
+
+/**
+ * True if a later hello of the same run has arrived first. That check ends after a while, because
+ * the sequence numbers of a machine that was set back with its memory begin lower again.
+ */
+function isOvertaken(
+  hello: Hello,
+  { hello: known, receivedAtMs }: Contact,
+  nowMs: number,
+): boolean {
+  const { generation } = hello.history;
+  if (generation !== known.history.generation) return generation < known.history.generation;
+  return hello.sequence <= known.sequence && nowMs - receivedAtMs < MAX_DELAY_MS;
+}
+
+function previousStamp(earlier: Contact, hello: Hello, nowMs: number): Contact["previous"] {
+  if (earlier.stamp === stampOf(hello.history)) return earlier.previous;
+  // Messages that were meant for another cluster must not count for this one.
+  if (earlier.hello.clusterId !== hello.clusterId) return undefined;
+  return { stamp: earlier.stamp, untilMs: nowMs + MAX_DELAY_MS };
+}

@@ -1,0 +1,308 @@
+// The identity of a running node: its cluster id, and the generation of its store. It applies the
+// rules of forming.ts while the store is empty.
+
+import type { Random } from "@quorate/contracts";
+import type { Configuration, NodeId } from "@quorate/core";
+import { incarnationOf } from "@quorate/core/configuration";
+import type { MemberWarning } from "../../api.ts";
+import type { Loop } from "../../raft/loop.ts";
+import type { Contact, Contacts } from "../hellos/contacts.ts";
+import { permissionAt } from "../forming/form-until.ts";
+import {
+  clusterIdToAdopt,
+  type EmptyNode,
+  isClusterGone,
+  isLeftOut,
+  newFounders,
+  type Obstacle,
+  obstacleOfFounders,
+  ownObstacle,
+  waitEndMs,
+} from "../forming/forming.ts";
+import { FIRST_START_MS, LatestVote } from "../forming/founders.ts";
+import { type Introduction, isSameList, type Stage } from "../hellos/hello.ts";
+import { ObstacleDebouncer } from "../problems/obstacle-debouncer.ts";
+import { withCommittedIndex } from "./lost-writes.ts";
+import { notFormed } from "../problems/not-ready.ts";
+import type { Notebook } from "./notes.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
+import { randomId } from "./random-id.ts";
+import { withNewGeneration } from "./store-history.ts";
+import type { Deployment } from "../peers/deployment.ts";
+
+export type IdentityOptions = {
+  readonly incarnation: string;
+  readonly formUntilMs: number | undefined;
+  /** Milliseconds since 1970. */
+  readonly wallClock: () => number;
+  readonly random: Random;
+  /** True while a snapshot from a leader is received or installed. */
+  readonly isReceivingSnapshot: () => boolean;
+};
+
+type Dependencies = IdentityOptions & {
+  readonly loop: Loop;
+  readonly notebook: Notebook;
+  readonly contacts: Contacts;
+  readonly peers: PeerRegistry;
+  readonly deployment: Deployment;
+};
+
+/** How often a running node begins a new generation. A copy that is older is recognised. */
+const GENERATION_MS = 60_000;
+/** A snapshot counts as arriving for this long after its latest chunk. */
+const CHUNK_PAUSE_MS = 3000;
+
+/** Who one node is. */
+export class Identity {
+  readonly #dependencies: Dependencies;
+  readonly #startedAtMs: number;
+  readonly #latestVote = new LatestVote();
+  readonly #obstacles = new ObstacleDebouncer();
+  #stage: Stage = "waiting";
+  #hasData = false;
+  /** True if the id came from another node. Otherwise this node has drawn it. */
+  #hasAdopted = false;
+  #snapshotChunkAtMs = Number.NEGATIVE_INFINITY;
+  #mayCampaign = false;
+  #isLeftOut = false;
+  #nextGenerationMs: number;
+
+  constructor(dependencies: Dependencies) {
+    this.#dependencies = dependencies;
+    this.#startedAtMs = dependencies.loop.clock.now();
+    this.#nextGenerationMs = this.#startedAtMs + GENERATION_MS;
+  }
+
+  get stage(): Stage {
+    return this.#stage;
+  }
+
+  get isEphemeral(): boolean {
+    return this.#dependencies.deployment.isEphemeral;
+  }
+
+  /** True from the first entry on, even if it is not durable yet. The id never changes then. */
+  get hasData(): boolean {
+    this.#hasData ||= this.#dependencies.loop.raft.status().lastIndex > 0;
+    return this.#hasData;
+  }
+
+  /** The id of the cluster whose messages this node accepts; undefined while a change is stored. */
+  get clusterId(): string | undefined {
+    const { latest, durable } = this.#dependencies.notebook;
+    return latest.clusterId === durable.clusterId ? durable.clusterId : undefined;
+  }
+
+  /** The voters that the options of this node list. With `peers`, the founders of its choice. */
+  get listed(): readonly NodeId[] {
+    const { loop, notebook, deployment } = this.#dependencies;
+    if (deployment.peerDiscovery !== undefined) return notebook.durable.choice ?? [];
+    return loop.raft.options.configuration.voters;
+  }
+
+  /** Why this node forms no cluster; undefined if it has a cluster or is about to have one. */
+  get obstacle(): MemberWarning | undefined {
+    return this.#obstacles.present;
+  }
+
+  /** True if empty instances with the options of this node may form a cluster through DNS now. */
+  get mayFormThroughDns(): boolean {
+    return (
+      this.#dependencies.deployment.instances?.isDns === true && this.#permission() === "granted"
+    );
+  }
+
+  get isWaitingToBeAdded(): boolean {
+    return this.#isLeftOut && !this.hasData;
+  }
+
+  /** Returns why the store is still empty, if that has lasted longer than in a usual start. */
+  warnings(): readonly MemberWarning[] {
+    return this.#obstacles.warnings;
+  }
+
+  introduction(): Introduction {
+    const { loop, notebook, deployment } = this.#dependencies;
+    const { clusterId, history, choice } = notebook.durable;
+    return {
+      clusterId,
+      stage: this.#stage,
+      history,
+      isEphemeral: this.isEphemeral,
+      founders: this.#founders(),
+      choice:
+        this.#stage === "member" || deployment.peerDiscovery === undefined ? undefined : choice,
+      address: deployment.ownAddress,
+      configurationIndex: loop.raft.latestConfiguration.index,
+    };
+  }
+
+  /** Returns the founders of this node, and those that each peer has reported last. */
+  foundersByMember(): ReadonlyMap<NodeId, readonly NodeId[]> {
+    const { loop, notebook, deployment } = this.#dependencies;
+    const { configuration } = loop.raft.latestConfiguration;
+    const byMember = new Map<NodeId, readonly NodeId[]>();
+    const note = (id: NodeId, founders: readonly NodeId[] | undefined) =>
+      founders === undefined ? byMember.delete(id) : byMember.set(id, founders);
+    // A node whose disk was replaced never updates its list. Its successor reports its own.
+    const peers = notebook.latest.peers.filter(
+      ({ nodeId }) => deployment.peerDiscovery?.isReplaced(nodeId) !== true,
+    );
+    for (const { nodeId, founders } of peers) note(nodeId, founders);
+    // The report of the member itself counts, even if a duplicate has reported later.
+    for (const { nodeId, incarnation, founders } of peers) {
+      if (incarnationOf(configuration, nodeId) === incarnation) note(nodeId, founders);
+    }
+    note(loop.raft.options.id, this.#founders());
+    return byMember;
+  }
+
+  onSnapshotChunk(nowMs: number): void {
+    this.#snapshotChunkAtMs = nowMs;
+  }
+
+  /** Must be called after the messages of a turn, because they may have filled the store. */
+  review(nowMs: number): void {
+    const { loop, notebook } = this.#dependencies;
+    if (nowMs >= this.#nextGenerationMs) {
+      this.#nextGenerationMs = nowMs + GENERATION_MS;
+      this.#beginGeneration(notebook.latest.clusterId);
+    }
+    if (this.#stage === "member") return;
+    if (!this.hasData) return this.#reviewEmptyStore(nowMs);
+    this.#obstacles.clear();
+    // Other nodes adopt the id of a member. If the winner of the first election announced it before
+    // its first entry is durable, it could crash and help to form a second cluster.
+    if (loop.raft.status().durableIndex > 0) this.#stage = "member";
+  }
+
+  /** When {@link review} must be called next. */
+  nextDeadline(nowMs: number): number {
+    const { formUntilMs = Number.NEGATIVE_INFINITY, wallClock } = this.#dependencies;
+    const expiryMs = nowMs + formUntilMs - wallClock();
+    const waitEnd = waitEndMs({ startedAtMs: this.#startedAtMs });
+    const future = [expiryMs, waitEnd].filter((atMs) => atMs > nowMs);
+    return Math.min(this.#nextGenerationMs, ...future);
+  }
+
+  #reviewEmptyStore(nowMs: number): void {
+    const { loop, incarnation, deployment } = this.#dependencies;
+    this.#latestVote.follow(loop.raft.status(), nowMs);
+    const node: EmptyNode = {
+      id: loop.raft.options.id,
+      incarnation,
+      isEphemeral: this.isEphemeral,
+      founders: this.listed,
+      instances: deployment.instances,
+      permission: this.#permission(),
+      contacts: this.#rememberedContacts(nowMs),
+      startedAtMs: this.#startedAtMs,
+      nowMs,
+    };
+    const adopted = clusterIdToAdopt(node);
+    // A snapshot is stored beside the log. While it arrives, the id must not change under it.
+    const hasRecentChunk = nowMs - this.#snapshotChunkAtMs < CHUNK_PAUSE_MS;
+    if (!hasRecentChunk && !this.#dependencies.isReceivingSnapshot())
+      this.#chooseClusterId(node, adopted);
+    this.#isLeftOut = isLeftOut(node);
+    const own = ownObstacle(node);
+    const isForming = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
+    const obstacle = own ?? obstacleOfFounders(node);
+    this.#stage = isForming ? "forming" : "waiting";
+    this.#noteObstacle(node, adopted === undefined ? obstacle : undefined);
+    if (isForming && node.instances !== undefined) this.#passFoundersToCore();
+    this.#allowCampaign(isForming && obstacle === undefined, nowMs);
+  }
+
+  /**
+   * A random id does not return after a crash without a volume. If the winner of the first election
+   * were remembered for ever, its crash would block the first start for ever.
+   */
+  #rememberedContacts(nowMs: number): readonly Contact[] {
+    const { contacts, deployment } = this.#dependencies;
+    if (deployment.peerDiscovery === undefined) return contacts.latest();
+    return contacts.latest().filter(({ receivedAtMs }) => nowMs - receivedAtMs < FIRST_START_MS);
+  }
+
+  #passFoundersToCore(): void {
+    const { loop, contacts, deployment } = this.#dependencies;
+    const records = this.listed.map((id) => {
+      const isOwn = id === loop.raft.options.id;
+      const address = isOwn ? deployment.ownAddress : contacts.of(id)[0]?.hello.address;
+      return { id, ...(address !== undefined && { address }) };
+    });
+    const founders: Configuration = { voters: this.listed, learners: [], records };
+    const { configuration } = loop.raft.latestConfiguration;
+    if (JSON.stringify(founders) !== JSON.stringify(configuration)) loop.raft.setFounders(founders);
+  }
+
+  #chooseClusterId(node: EmptyNode, adopted: string | undefined): void {
+    if (adopted !== undefined) {
+      this.#hasAdopted = true;
+      this.#changeClusterId(adopted);
+    } else if (this.#hasAdopted && isClusterGone(node)) {
+      // Clients may know the id of the lost cluster, so a new cluster must not have it.
+      this.#hasAdopted = false;
+      this.#changeClusterId(randomId(this.#dependencies.random));
+    } else if (!this.#hasAdopted && !this.#latestVote.isBinding(node.nowMs)) {
+      this.#changeFounders(newFounders(node));
+    }
+  }
+
+  /** With the new id, no message of an election among the former founders is accepted any more. */
+  #changeFounders(choice: readonly NodeId[] | undefined): void {
+    const { notebook, random } = this.#dependencies;
+    if (choice === undefined || isSameList(choice, notebook.latest.choice)) return;
+    this.#beginGeneration(randomId(random), choice);
+  }
+
+  /** A new generation has a new stamp, so peers can tell for which cluster a message was meant. */
+  #changeClusterId(clusterId: string): void {
+    if (clusterId !== this.#dependencies.notebook.latest.clusterId)
+      this.#beginGeneration(clusterId);
+  }
+
+  #beginGeneration(clusterId: string, choice?: readonly NodeId[]): void {
+    const { loop, notebook, random } = this.#dependencies;
+    const history = withNewGeneration(notebook.latest.history, random, loop.clock.now());
+    const notes = withCommittedIndex(notebook.latest, loop.raft);
+    notebook.change({ ...notes, clusterId, history, ...(choice !== undefined && { choice }) });
+  }
+
+  #noteObstacle(node: EmptyNode, cause: Obstacle | undefined): void {
+    const { wallClock, peers } = this.#dependencies;
+    const lasting = cause ?? (this.#isLeftOut ? { type: "notAdded" } : undefined);
+    if (lasting === undefined) return this.#obstacles.clear();
+    const text = notFormed(node, lasting, { wallMs: wallClock(), peers });
+    this.#obstacles.note(lasting, text, node.nowMs);
+  }
+
+  #allowCampaign(isAllowed: boolean, nowMs: number): void {
+    const { raft } = this.#dependencies.loop;
+    const wasAllowed = this.#mayCampaign;
+    this.#mayCampaign = isAllowed;
+    raft.allowForming(isAllowed);
+    // A new cluster has no leader to wait for, so one founder starts its first election at once.
+    const isFirstFounder = this.listed.toSorted()[0] === raft.options.id;
+    if (isAllowed && !wasAllowed && isFirstFounder && raft.options.timing.adaptive) {
+      raft.campaign(nowMs);
+    }
+  }
+
+  /** See `Introduction.founders`. */
+  #founders(): readonly NodeId[] | undefined {
+    const { loop, deployment } = this.#dependencies;
+    if (deployment.isAlone || this.#permission() === "expired") return undefined;
+    if (deployment.peerDiscovery !== undefined) return deployment.listedInstances;
+    return this.listed.includes(loop.raft.options.id) ? this.listed : undefined;
+  }
+
+  #permission(): EmptyNode["permission"] {
+    const { wallClock, formUntilMs, deployment } = this.#dependencies;
+    if (deployment.isAlone) return "granted";
+    const needsDate = deployment.instances?.isDns === true && !deployment.isEphemeral;
+    if (formUntilMs === undefined && needsDate) return "missing";
+    return permissionAt(wallClock(), formUntilMs);
+  }
+}

@@ -1,0 +1,151 @@
+// The notes that a node keeps beside its log: its cluster id, the history of its store, and the
+// latest reports of its peers' stores.
+
+import { maxNotesBytes, type StoredState } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { NodeId } from "@quorate/core";
+import type { LostWrites, OlderCopy } from "../../errors.ts";
+import { encodeJson } from "../../raft/json.ts";
+import type { Loop } from "../../raft/loop.ts";
+import { isSameList } from "../hellos/hello.ts";
+import type { StoreHistory, StoreVersion } from "./store-history.ts";
+
+/** The latest report of a peer's store. */
+export type KnownStore = StoreVersion & {
+  readonly nodeId: NodeId;
+  /** See `Hello.founders`. A leader needs them even if that peer is down. */
+  readonly founders?: readonly NodeId[] | undefined;
+};
+
+export type Notes = {
+  /**
+   * The cluster that the entries of this store belong to. It is durable before the first entry, and
+   * never changes after it. In an empty store, it is the id that the first entry would have.
+   */
+  readonly clusterId: string;
+  /** The store that the notes were written for. Copied notes must not lend a log their id. */
+  readonly incarnation: string;
+  readonly history: StoreHistory;
+  /** Oldest report first. */
+  readonly peers: readonly KnownStore[];
+  /** With `peers`: the founders that this store has chosen while it was empty. */
+  readonly choice?: readonly NodeId[];
+  /** For how long the latest process refused votes after a message of its leader. */
+  readonly promiseMs?: number;
+  /** Set if a peer has recognised this store as an older copy. No node starts from it again. */
+  readonly refusal?: OlderCopy;
+  /** An index up to which the log of this store was committed. No leader may replace that part. */
+  readonly committedIndex?: number;
+  /** Set if a leader has tried to. No node starts from the store again, so the entries are kept. */
+  readonly lostWrites?: LostWrites;
+};
+
+const MAX_KNOWN_STORES = 64;
+/** A peer that restarts on empty disks again and again must not displace the other peers. */
+const MAX_STORES_PER_PEER = 8;
+/** Leaves room for the other notes. */
+const MAX_KNOWN_STORES_BYTES = maxNotesBytes - 8 * 1024;
+
+export function parseNotes(text: string | undefined): Notes | undefined {
+  // The storage guarantees that the text is the one that a node wrote.
+  return text === undefined ? undefined : (JSON.parse(text) as Notes);
+}
+
+/**
+ * Returns the cluster id in the notes of a store, for tools that inspect a stopped node; undefined
+ * if no node wrote them for this store. The id counts only if the store has data.
+ */
+export function clusterIdInNotes(
+  stored: Pick<StoredState, "identity" | "notes">,
+): string | undefined {
+  checkArgument(shape.object({ notes: shape.optional(shape.string) }), "stored", stored);
+  try {
+    const notes = parseNotes(stored.notes);
+    return notes?.incarnation === stored.identity?.incarnation ? notes?.clusterId : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function findKnownStore(
+  { peers }: Notes,
+  { nodeId, incarnation }: Pick<KnownStore, "nodeId" | "incarnation">,
+): KnownStore | undefined {
+  return peers.find((known) => known.nodeId === nodeId && known.incarnation === incarnation);
+}
+
+/**
+ * Returns the notes with this report in place of the previous report of the same store. Returns
+ * `notes` itself if the report contains nothing new.
+ */
+export function withKnownStore(notes: Notes, store: KnownStore): Notes {
+  const previous = findKnownStore(notes, store);
+  if (previous !== undefined && isSameReport(previous, store)) return notes;
+  const siblings = notes.peers.filter((known) => known.nodeId === store.nodeId);
+  const displaced = previous ?? siblings.at(-MAX_STORES_PER_PEER);
+  const others = notes.peers.filter((known) => known !== displaced);
+  const peers = [...others, store].slice(-MAX_KNOWN_STORES);
+  while (encodeJson(peers).byteLength > MAX_KNOWN_STORES_BYTES) peers.shift();
+  return { ...notes, peers };
+}
+
+function isSameReport(one: KnownStore, other: KnownStore): boolean {
+  return (
+    one.generation === other.generation &&
+    one.run === other.run &&
+    one.mark === other.mark &&
+    isSameList(one.founders, other.founders)
+  );
+}
+
+/** The notes of a running node. Changes that are made during a write share the next write. */
+export class Notebook {
+  readonly #loop: Loop;
+  #latest: Notes;
+  #durable: Notes;
+  #isWriting = false;
+
+  /** `notes` are already on disk. */
+  constructor(loop: Loop, notes: Notes) {
+    this.#loop = loop;
+    this.#latest = notes;
+    this.#durable = notes;
+  }
+
+  /** The notes with all changes. They may not be durable yet. */
+  get latest(): Notes {
+    return this.#latest;
+  }
+
+  /** The notes on disk. Only these may be reported to peers. */
+  get durable(): Notes {
+    return this.#durable;
+  }
+
+  /** Does nothing if `notes` are the latest notes. */
+  change(notes: Notes): void {
+    if (notes === this.#latest) return;
+    this.#latest = notes;
+    if (!this.#isWriting) this.#write();
+  }
+
+  /** Writes without waiting for the write in progress, for a node that is about to stop. */
+  changeAtOnce(notes: Notes): void {
+    this.#latest = notes;
+    this.#write();
+  }
+
+  onStored(notes: Notes): void {
+    this.#durable = notes;
+    this.#isWriting = false;
+    if (this.#latest !== notes) this.#write();
+  }
+
+  #write(): void {
+    const { storage, input, onStorageFailed } = this.#loop;
+    const notes = this.#latest;
+    this.#isWriting = true;
+    const written = storage.writeNotes(JSON.stringify(notes));
+    written.then(() => input({ type: "notesStored", notes }), onStorageFailed);
+  }
+}

@@ -1,0 +1,171 @@
+// The servers that a node sends to, and their addresses. These are the members of the
+// configurations in use, the servers in its options, and for a while every server that sends a
+// hello. A lagging node's log may lack the newest members, and one of them may lead. Thesis 4.1.
+
+import type { PeerDirectory, TransportEvent } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import { addressOf, membersOf } from "@quorate/core/configuration";
+import type { PeerAddress } from "../../api.ts";
+import type { Loop } from "../../raft/loop.ts";
+import { HelloTimer } from "../hellos/hello-timer.ts";
+import { Route } from "./route.ts";
+
+export type Peer = {
+  readonly id: NodeId;
+  readonly route: Route;
+  readonly helloTimer: HelloTimer;
+  /** A server that is not a member leaves the book at this time. */
+  keptUntilMs: number;
+  /** Why the transport could not reach it, if it has not connected since. */
+  failure?: string | undefined;
+};
+
+/** How long a server that is not a member stays in the book after the last reason to keep it. */
+const KEEP_MS = 10_000;
+/** Remote hosts choose their ids, so they can add only so many servers. */
+const MAX_NON_MEMBERS = 64;
+
+/** The peers of one node. */
+export class PeerRegistry {
+  readonly #loop: Loop;
+  readonly #peers = new Map<NodeId, Peer>();
+  /** Extracts the peer address from an address in the form that the log stores. */
+  readonly peerAddressOf: (address: string | undefined) => string | undefined;
+  #members: ReadonlySet<NodeId> = new Set();
+  #committedIndex = 0;
+  /**
+   * When the book must follow the committed configuration; Infinity unless a change is complete.
+   */
+  #settlesAtMs = Number.POSITIVE_INFINITY;
+  #isChanging = false;
+  /** The directory that the transport has. */
+  #directory: PeerDirectory | undefined;
+
+  constructor(loop: Loop, peerAddress: PeerAddress = (address) => address) {
+    this.#loop = loop;
+    this.peerAddressOf = (address) => (address === undefined ? undefined : peerAddress(address));
+  }
+
+  /** The index of the oldest configuration whose members count. */
+  get committedIndex(): number {
+    return this.#committedIndex;
+  }
+
+  isMember(id: NodeId): boolean {
+    return this.#members.has(id);
+  }
+
+  get(id: NodeId): Peer | undefined {
+    return this.#peers.get(id);
+  }
+
+  all(): Iterable<Peer> {
+    return this.#peers.values();
+  }
+
+  /** Keeps a server in the book for a while. Returns undefined if the book has no room for it. */
+  keep(id: NodeId, nowMs: number): Peer | undefined {
+    if (id === this.#loop.raft.options.id) return undefined;
+    const hasRoom = this.#peers.size < this.#members.size + MAX_NON_MEMBERS;
+    const peer = hasRoom ? this.#add(id, nowMs) : this.#peers.get(id);
+    if (peer !== undefined) peer.keptUntilMs = nowMs + KEEP_MS;
+    return peer;
+  }
+
+  /** True if a server answers at the address in use, as far as this node knows. */
+  isReplying(id: NodeId, nowMs: number): boolean {
+    const peer = this.#peers.get(id);
+    return peer !== undefined && peer.route.isConfirmed && !peer.helloTimer.isOverdue(nowMs);
+  }
+
+  /** Keeps a server that has named its id at an address. An address that works stays in use. */
+  onFound(id: NodeId, address: string, nowMs: number): void {
+    const peer = this.keep(id, nowMs);
+    if (peer === undefined || this.isReplying(id, nowMs)) return;
+    peer.route.onFound(address, nowMs);
+    peer.helloTimer.sendNow(nowMs);
+  }
+
+  /** Keeps the cause of a failed connection, for the warnings. */
+  noteFailure(event: TransportEvent): void {
+    if (event.type !== "peerUnreachable" && event.type !== "peerConnected") return;
+    const peer = this.#peers.get(event.peer);
+    if (peer !== undefined) peer.failure = "detail" in event ? event.detail : undefined;
+  }
+
+  /** Keeps the servers that the options of this node list, even if they are not members. */
+  keepListed(nowMs: number): void {
+    const { id: ownId, configuration } = this.#loop.raft.options;
+    for (const id of membersOf(configuration)) {
+      if (id !== ownId) this.#add(id, nowMs).keptUntilMs = nowMs + KEEP_MS;
+    }
+  }
+
+  /** Makes the members of the configurations in use the members of the book. */
+  followConfiguration(nowMs: number): void {
+    const { configurationsInUse, options } = this.#loop.raft;
+    this.#isChanging = configurationsInUse.length > 1;
+    this.#settlesAtMs = Number.POSITIVE_INFINITY;
+    this.#committedIndex = configurationsInUse[0]?.index ?? 0;
+    const logged = new Map<NodeId, string | undefined>();
+    for (const { configuration } of configurationsInUse) {
+      for (const id of membersOf(configuration)) logged.set(id, addressOf(configuration, id));
+    }
+    this.#members = new Set(logged.keys());
+    logged.delete(options.id);
+    for (const [id, address] of logged) {
+      this.#add(id, nowMs).route.learn("logged", this.peerAddressOf(address));
+    }
+  }
+
+  /**
+   * Removed members stay members for an election timeout after the commit, so that the last
+   * messages reach them. Returns true if that time begins now.
+   */
+  onCommit(nowMs: number): boolean {
+    if (!this.#isChanging) return false;
+    const { configurationsInUse, options } = this.#loop.raft;
+    this.#isChanging = configurationsInUse.length > 1;
+    if (this.#isChanging) return false;
+    const [, maxTimeoutMs] = options.timing.electionTimeoutMs;
+    this.#settlesAtMs = nowMs + maxTimeoutMs;
+    return true;
+  }
+
+  /** When {@link expire} must be called next. */
+  nextDeadline(): number {
+    let deadlineMs = this.#settlesAtMs;
+    for (const { id, keptUntilMs } of this.#peers.values()) {
+      if (!this.isMember(id)) deadlineMs = Math.min(deadlineMs, keptUntilMs);
+    }
+    return deadlineMs;
+  }
+
+  expire(nowMs: number): void {
+    if (nowMs >= this.#settlesAtMs) this.followConfiguration(nowMs);
+    for (const { id, keptUntilMs } of this.#peers.values()) {
+      if (!this.isMember(id) && nowMs >= keptUntilMs) this.#peers.delete(id);
+    }
+  }
+
+  /** Passes the addresses to the transport, if they have changed. */
+  updateTransport(): void {
+    const peers = [...this.#peers.values()];
+    const known = this.#directory;
+    const isKnown = ({ id, route }: Peer) => known?.has(id) && known.get(id) === route.address;
+    if (known?.size === peers.length && peers.every(isKnown)) return;
+    this.#directory = new Map(peers.map(({ id, route }) => [id, route.address]));
+    this.#loop.transport.setPeers(this.#directory);
+  }
+
+  #add(id: NodeId, nowMs: number): Peer {
+    const known = this.#peers.get(id);
+    if (known !== undefined) return known;
+    const peer = { id, route: new Route(), helloTimer: new HelloTimer(), keptUntilMs: nowMs };
+    const { configuration } = this.#loop.raft.options;
+    peer.route.learn("configured", this.peerAddressOf(addressOf(configuration, id)));
+    peer.helloTimer.sendNow(nowMs);
+    this.#peers.set(id, peer);
+    return peer;
+  }
+}

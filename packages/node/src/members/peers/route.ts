@@ -1,0 +1,98 @@
+// Chooses the address of one peer. Each source of an address can be outdated, so a node keeps the
+// address that works, and tries the others while the peer does not answer. A second process with
+// the same node id therefore cannot take the place of a member that still runs.
+
+/**
+ * The sources of an address, in the order in which they are tried: an answer at an address of
+ * `peers`, the peer's own hello, the options of this node, the log, the hello of another peer.
+ */
+const sources = ["found", "announced", "configured", "logged", "reported"] as const;
+
+export type AddressSource = (typeof sources)[number];
+
+/** How long an address may give no answer. The time doubles with each change, for slow links. */
+const FIRST_TIMEOUT_MS = 2000;
+const MAX_TIMEOUT_MS = 32_000;
+
+/** The known addresses of one peer, and the address in use. */
+export class Route {
+  /** Undefined if no source has an address. The transport then uses its own options. */
+  #address: string | undefined;
+  readonly #known = new Map<AddressSource, string | undefined>();
+  /** Addresses that gave no answer. */
+  readonly #tried = new Set<string | undefined>();
+  #hasFailed = false;
+  #hasReplied = false;
+  #changedAtMs = Number.NEGATIVE_INFINITY;
+  #timeoutMs = FIRST_TIMEOUT_MS;
+
+  get address(): string | undefined {
+    return this.#address;
+  }
+
+  /** True if the peer has answered at the address in use, and no connection has failed since. */
+  get isConfirmed(): boolean {
+    return this.#hasReplied && !this.#hasFailed;
+  }
+
+  /** Records the address that a source has now. */
+  learn(source: AddressSource, address: string | undefined): void {
+    this.#known.set(source, address);
+    const candidates = this.#candidates();
+    if (candidates.some((candidate) => candidate === this.#address)) return;
+    this.#hasReplied &&= this.#address === candidates[0];
+    this.#address = candidates[0];
+  }
+
+  /** Changes to an address at which the peer has just named its id. */
+  onFound(address: string, nowMs: number): void {
+    this.#known.set("found", address);
+    if (address !== this.#address) this.#use(address, nowMs);
+  }
+
+  /**
+   * Records the address of a process that has just started. It replaces a failed address at once.
+   */
+  onStarted(address: string | undefined, nowMs: number): void {
+    if (address === undefined || address === this.#address) return;
+    this.learn("announced", address);
+    this.#tried.delete(address);
+    this.#timeoutMs = FIRST_TIMEOUT_MS;
+    if (this.#hasFailed) this.#use(address, nowMs);
+  }
+
+  /** Records that the transport cannot reach the address in use. */
+  onFailure(): void {
+    this.#hasFailed = true;
+  }
+
+  onReply(): void {
+    this.#hasReplied = true;
+    this.#hasFailed = false;
+    this.#tried.clear();
+    this.#timeoutMs = FIRST_TIMEOUT_MS;
+  }
+
+  /** Changes to the next address if a helloTimer has been without an answer for too long. */
+  onSilence(silentSinceMs: number, nowMs: number): void {
+    if (nowMs - Math.max(silentSinceMs, this.#changedAtMs) < this.#timeoutMs) return;
+    const others = this.#candidates().filter((candidate) => candidate !== this.#address);
+    if (others.every((other) => this.#tried.has(other))) this.#tried.clear();
+    const next = others.find((other) => !this.#tried.has(other));
+    if (next === undefined) return;
+    this.#timeoutMs = Math.min(2 * this.#timeoutMs, MAX_TIMEOUT_MS);
+    this.#use(next, nowMs);
+  }
+
+  #use(address: string, nowMs: number): void {
+    this.#tried.add(this.#address);
+    this.#address = address;
+    this.#hasReplied = false;
+    this.#hasFailed = false;
+    this.#changedAtMs = nowMs;
+  }
+
+  #candidates(): readonly string[] {
+    return sources.flatMap((source) => this.#known.get(source) ?? []);
+  }
+}

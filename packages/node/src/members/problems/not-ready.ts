@@ -1,0 +1,168 @@
+// The texts with which a node says why it has no cluster or no leader.
+
+import { printable } from "@quorate/contracts/adapter-kit";
+import type { NodeId } from "@quorate/core";
+import type { MemberWarning } from "../../api.ts";
+import { suggestFormUntil } from "../forming/form-until.ts";
+import type { EmptyNode, Obstacle } from "../forming/forming.ts";
+import { FIRST_START_MS, STABLE_DNS_MS } from "../forming/founders.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
+import type { Gap } from "../peers/peer-discovery.ts";
+import { clusterOf, list, otherStorage } from "./warnings.ts";
+
+type ReasonAndHint = readonly [reason: string, hint: string];
+
+type Surroundings = {
+  /** Milliseconds since 1970. */
+  readonly wallMs: number;
+  readonly peers: PeerRegistry;
+};
+
+/** Explains why an empty node forms no cluster. */
+export function notFormed(node: EmptyNode, cause: Obstacle, around: Surroundings): MemberWarning {
+  const [reason, hint] = describeObstacle(node, cause, around);
+  const detail = `${node.id} has no data and forms no cluster: ${reason}`;
+  return { code: "QUORATE_NOT_FORMED", detail, hint };
+}
+
+export type Leaderless = {
+  readonly id: NodeId;
+  readonly voters: readonly NodeId[];
+  /** The voters that do not answer. */
+  readonly silent: readonly NodeId[];
+  readonly gap: Gap | undefined;
+  /** True without `peers` and named members. */
+  readonly isAlone: boolean;
+  readonly peers: PeerRegistry;
+};
+
+/** Explains why a node with data has no leader. */
+export function noLeader({ id, voters, silent, gap, isAlone, peers }: Leaderless): MemberWarning {
+  const answering = voters.length - silent.length;
+  const hasMajority = 2 * answering > voters.length;
+  const facts = [`${id} has no leader, and reaches ${answering} of ${voters.length} voters`];
+  const hints = [
+    hasMajority
+      ? "see the warnings of the other voters, and check that they reach each other"
+      : "start a majority of the voters with their data, or recover the cluster if that is lost",
+  ];
+  if (isAlone) hints.unshift("this data belongs to a cluster of several members, so set peers");
+  if (silent.length > 0) facts.push(`No answer: ${describeSilent(silent, peers)}`);
+  if (gap !== undefined && gap.type !== "pending") {
+    const [reason, hint] = describeGap(gap);
+    facts.push(`In peers, ${reason}`);
+    hints.unshift(hint);
+  }
+  return { code: "QUORATE_NO_LEADER", detail: facts.join(". "), hint: hints.join("; ") };
+}
+
+function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings): ReasonAndHint {
+  switch (cause.type) {
+    case "twoClusters":
+      return [
+        `two clusters of this name have a leader (${cause.leaders.map(clusterOf).join("; ")})`,
+        "stop the nodes of the wrong cluster",
+      ];
+    case "otherStorage": {
+      const { detail, hint } = otherStorage(node, cause.peer);
+      return [detail, hint];
+    }
+    case "dataExists":
+      return [
+        `${clusterOf(cause.holder)}, and no leader of that cluster has answered`,
+        "start a majority of that cluster, or recover it from a node with data. To form a new " +
+          "cluster instead, stop the nodes with data, then restart the empty nodes",
+      ];
+    case "notAdded":
+      return [
+        "a cluster runs, and has not added this node",
+        "add it as a member. With the option voters, see the warnings of the leader",
+      ];
+    case "notAFounder":
+      return ["it does not list itself as a voter", "start the cluster that it is to join"];
+    case "notPermitted":
+      return describePermission(node, around.wallMs);
+    case "otherFounders":
+      return describeOtherFounders(node, cause);
+    case "peerWaits":
+      return [`${cause.peer} waits for a leader`, `see the warning of ${cause.peer}`];
+    case "noAnswer":
+      return [
+        `forming a cluster requires all ${node.founders.length} voters. ` +
+          `No answer: ${describeSilent(cause.peers, around.peers)}`,
+        "start all founders, and check their addresses",
+      ];
+    case "gap":
+      return describeGap(cause.gap);
+    case "tooFew":
+      return [
+        `voters is ${cause.voters}, but peers leads to only ` +
+          (cause.found === 1 ? "1 instance" : `${cause.found} instances`),
+        "start more instances, or lower voters. DNS must also list instances that are not ready",
+      ];
+    case "dnsChanges":
+      return [
+        `the addresses of peers must stay the same for ${STABLE_DNS_MS / 1000} s`,
+        "wait until all instances run. DNS must return all of them in every answer",
+      ];
+    case "hasVoted":
+      return [
+        `it has voted in a first election of ${list(node.founders)}, which may have a winner`,
+        `wait: it chooses other founders after ${FIRST_START_MS / 1000} s`,
+      ];
+  }
+}
+
+function describePermission({ permission }: EmptyNode, wallMs: number): ReasonAndHint {
+  const hint =
+    "missing volumes look the same, so check them first. If this is a new cluster, set " +
+    `"formUntil": "${suggestFormUntil(wallMs)}" on all founders`;
+  if (permission === "missing") return ["with DNS in peers, forming requires formUntil", hint];
+  if (permission === "expired") return ["its formUntil has passed", hint];
+  return ["its formUntil is more than 24 hours ahead", hint];
+}
+
+function describeOtherFounders(
+  node: EmptyNode,
+  { peer, founders }: Extract<Obstacle, { type: "otherFounders" }>,
+): ReasonAndHint {
+  const [own, other] = [list(node.founders), list(founders)];
+  if (node.instances === undefined) {
+    return [`it lists ${own}, but ${peer} lists ${other}`, "give all founders the same members"];
+  }
+  return [
+    `it has chosen the founders ${own}, but ${peer} has chosen ${other}`,
+    "give all instances the same peers and voters, and check that they get the same DNS answers",
+  ];
+}
+
+function describeGap(gap: Gap): ReasonAndHint {
+  switch (gap.type) {
+    case "pending":
+      return ["not all addresses of peers have answered yet", "wait, or check the network"];
+    case "unresolved":
+      return [
+        `${gap.name} does not resolve (${printable(gap.cause)})`,
+        "check the name. DNS must also list instances that are not ready",
+      ];
+    case "silent":
+      return [
+        `no instance answers at ${list(gap.addresses)} (${printable(gap.cause)})`,
+        "start an instance at each address of peers, and check the option listen and the " +
+          "firewall. If one instance has a secret, all need it",
+      ];
+    case "refused":
+      return [
+        `the handshake with ${list(gap.addresses)} fails (${printable(gap.cause)})`,
+        "give all instances the same secret and the same cluster name",
+      ];
+  }
+}
+
+function describeSilent(ids: readonly NodeId[], peers: PeerRegistry): string {
+  const described = ids.toSorted().map((id) => {
+    const cause = peers.get(id)?.failure;
+    return printable(cause === undefined ? id : `${id} (${cause})`);
+  });
+  return described.join(", ");
+}

@@ -1,0 +1,120 @@
+// The texts with which a node reports problems of its membership.
+
+import { QuorateError } from "@quorate/contracts";
+import { printable } from "@quorate/contracts/adapter-kit";
+import type { NodeId } from "@quorate/core";
+import type { MemberWarning } from "../../api.ts";
+import type { Contact } from "../hellos/contacts.ts";
+
+export function list(ids: readonly NodeId[]): string {
+  return printable(ids.toSorted().join(", "));
+}
+
+export function clusterOf({ nodeId, hello }: Contact): string {
+  return printable(`${nodeId} has the data of cluster ${hello.clusterId}`);
+}
+
+export function otherCluster(
+  own: { readonly id: NodeId; readonly clusterId: string },
+  foreignNode: Contact,
+): MemberWarning {
+  return {
+    code: "QUORATE_CLUSTER_MISMATCH",
+    peer: foreignNode.nodeId,
+    detail: `${clusterOf(foreignNode)}, but ${own.id} belongs to cluster ${own.clusterId}`,
+    hint:
+      "check the volumes and the addresses of both nodes, and delete no data until you know " +
+      "which is wrong. Start that node with its own data directory, or with an empty one",
+  };
+}
+
+/** The error of a node whose listed members belong to another cluster. */
+export function wrongDisk(
+  own: { readonly id: NodeId; readonly clusterId: string },
+  majority: readonly Contact[],
+): QuorateError {
+  const peers = majority.map(({ nodeId }) => nodeId);
+  const otherClusterId = printable(majority[0]?.hello.clusterId ?? "");
+  return new QuorateError({
+    code: "QUORATE_CLUSTER_MISMATCH",
+    message:
+      `the store of ${own.id} belongs to cluster ${own.clusterId}, but a majority of its ` +
+      `members (${list(peers)}) belongs to cluster ${otherClusterId} of the same name`,
+    hint:
+      `start ${own.id} with its own data directory, or with an empty one. If this directory is ` +
+      "the right one, such as after a restore, stop the other nodes and move their data away",
+    details: { clusterId: own.clusterId, otherClusterId, peers },
+  });
+}
+
+/** The warning of an ephemeral node in the situation of {@link wrongDisk}. */
+export function superseded(
+  own: { readonly id: NodeId; readonly clusterId: string },
+  majority: readonly Contact[],
+): MemberWarning {
+  const peers = list(majority.map(({ nodeId }) => nodeId));
+  return {
+    code: "QUORATE_CLUSTER_CHANGED",
+    detail: `${own.id} has found a majority of its peers (${peers}) in another cluster`,
+    hint: `start ${own.id} again with empty stores`,
+  };
+}
+
+export function otherStorage(
+  own: { readonly id: NodeId; readonly isEphemeral: boolean },
+  peer: NodeId,
+): MemberWarning {
+  const [inMemory, onDisk] = own.isEphemeral ? [own.id, peer] : [peer, own.id];
+  return {
+    code: "QUORATE_EPHEMERAL_MISMATCH",
+    peer,
+    detail:
+      `${printable(inMemory)} is ephemeral, but ${printable(onDisk)} has a disk, ` +
+      "so they cannot be in one cluster",
+    hint:
+      "set the option ephemeral on all instances or on none. To change it, stop all old " +
+      "instances: the new ones then form an empty cluster",
+  };
+}
+
+export function listsTooFew(peer: NodeId): MemberWarning {
+  return {
+    code: "QUORATE_MEMBERS_OUTDATED",
+    peer,
+    detail:
+      `${peer} lists less than a majority of the voters, so it would form a second cluster if ` +
+      "it lost its disk. No learner is promoted meanwhile",
+    hint: `restart ${peer} with all members in its list, or with a formUntil that has passed`,
+  };
+}
+
+export function duplicate(peer: NodeId): MemberWarning {
+  return {
+    code: "QUORATE_DUPLICATE_ID",
+    peer,
+    detail: `two processes run with the node id ${printable(peer)}`,
+    hint: "stop the process that is not the member, and give it an id and a directory of its own",
+  };
+}
+
+export function copies(id: NodeId, addresses: readonly string[]): MemberWarning {
+  return {
+    code: "QUORATE_DUPLICATE_ID",
+    peer: id,
+    detail:
+      `the node id ${id} answers at several addresses of peers (${list(addresses)}), so ` +
+      "instances probably run on copies of one directory, and each may accept writes",
+    hint:
+      "keep one copy, and start the other instances with empty directories. If these are " +
+      "addresses of one instance, let peers name only one of them",
+  };
+}
+
+export function peerWasOlderCopy(peer: NodeId): MemberWarning {
+  return {
+    code: "QUORATE_STORE_OUTDATED",
+    peer,
+    detail: `${printable(peer)} ran on an older copy of its store, and has stopped`,
+    hint: "its own error reports whether writes may be lost. Start it with an empty directory",
+  };
+}
