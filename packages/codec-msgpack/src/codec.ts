@@ -1,5 +1,5 @@
 // The format: two bytes that identify it, then one MessagePack array with the fields of the envelope and its message, in the
-// order of the table in @quorate/core/message-fields. Message types, entry kinds and refusals are written as their positions.
+// order of the table in @quorate/core/internal. Message types, entry kinds and refusals are written as their positions.
 
 import type { Codec, Entry, Envelope } from "@quorate/contracts";
 import {

@@ -11,7 +11,7 @@ import {
   headerFields as raftHeaderFields,
   type Malformed,
   raftMessageFields,
-} from "@quorate/core/message-fields";
+} from "@quorate/core/internal";
 
 type Header = Pick<RaftMessage, "from" | "to" | "term">;
 

@@ -2,7 +2,7 @@
 
 // The core, its options and its restored state
 export { Raft } from "./raft.ts";
-export { defaultLimits } from "./options.ts";
+export { defaultLimits } from "./data/options.ts";
 export type {
   CompleteOptions,
   LimitOptions,
@@ -11,23 +11,23 @@ export type {
   RaftOptions,
   ReadOptions,
   TimingOptions,
-} from "./options.ts";
-export { emptyState } from "./server.ts";
-export type { RestoredState } from "./server.ts";
-export { InvariantViolation, RaftOptionsError } from "./errors.ts";
+} from "./data/options.ts";
+export { emptyState } from "./state/server.ts";
+export type { RestoredState } from "./state/server.ts";
+export { InvariantViolation, RaftOptionsError } from "./data/errors.ts";
 
 // Data types of Raft
-export type * from "./types.ts";
-export { decodeConfiguration, encodeConfiguration } from "./configuration.ts";
-export type { PlacedConfiguration } from "./configuration.ts";
-export type { ChangeRequest, MembershipChange } from "./membership.ts";
-export type { SnapshotPosition } from "./snapshot.ts";
+export type * from "./data/types.ts";
+export { decodeConfiguration, encodeConfiguration } from "./data/configuration.ts";
+export type { PlacedConfiguration } from "./data/configuration.ts";
+export type { ChangeRequest, MembershipChange } from "./rules/membership.ts";
+export type { SnapshotPosition } from "./rules/snapshot.ts";
 
 // Messages between servers
-export type * from "./message.ts";
+export type * from "./data/message.ts";
 
 // Outputs, results and status
-export type { LogWrite } from "./durability.ts";
-export type * from "./ready.ts";
+export type { LogWrite } from "./state/durability.ts";
+export type * from "./data/ready.ts";
 export type { PeerStatus, RaftStatus } from "./status.ts";
-export type { ReplicationMode } from "./progress.ts";
+export type { ReplicationMode } from "./state/progress.ts";

@@ -1,28 +1,38 @@
 // The interface of the core: every input is a method, and `ready()` returns all outputs. This file only dispatches. The rules
 // of Raft are in the files named after them: election, follower, leader, replication, commit, membership, snapshot …
 
-import { advanceCommit, onEntriesForApply, outcomeOf, takeCommitted } from "./commit.ts";
-import type { PlacedConfiguration } from "./configuration.ts";
-import { dispatch } from "./dispatch.ts";
-import { campaignEarly, onCandidateDurable, onElectionTimer, onVoteStored } from "./election.ts";
-import { onLeaderDisconnected } from "./election-timer.ts";
-import { invalid } from "./errors.ts";
-import { expectPause } from "./expected-pause.ts";
-import { allowForming, setFounders, shortLists } from "./forming.ts";
-import { wake } from "./idle-leader.ts";
-import { checkState, checkStep, observe } from "./invariants.ts";
-import { leaderDeadline, onLeaderTick, onPeerDisconnected, serveWaitingReads } from "./leader.ts";
-import { promiseMsOf } from "./lease.ts";
-import { areInLog, forgetBacklog, forgetEntries } from "./log-reads.ts";
+import { advanceCommit, onEntriesForApply, outcomeOf, takeCommitted } from "./rules/commit.ts";
+import type { PlacedConfiguration } from "./data/configuration.ts";
+import { dispatch } from "./rules/dispatch.ts";
+import {
+  campaignEarly,
+  onCandidateDurable,
+  onElectionTimer,
+  onVoteStored,
+} from "./rules/election.ts";
+import { onLeaderDisconnected } from "./additions/election-timer.ts";
+import { invalid } from "./data/errors.ts";
+import { expectPause } from "./additions/expected-pause.ts";
+import { allowForming, setFounders, shortLists } from "./additions/forming.ts";
+import { wake } from "./additions/leader-pace.ts";
+import { checkState, checkStep, observe } from "./rules/invariants.ts";
+import {
+  leaderDeadline,
+  onLeaderTick,
+  onPeerDisconnected,
+  serveWaitingReads,
+} from "./rules/heartbeats.ts";
+import { promiseMsOf } from "./state/lease.ts";
+import { areInLog, forgetBacklog, forgetEntries } from "./rules/log-reads.ts";
 import {
   type ChangeRequest,
   concludeChange,
   maintainMembership,
   proposeChange,
-} from "./membership.ts";
-import type { Message } from "./message.ts";
-import { completeOptions, type CompleteOptions, type RaftOptions } from "./options.ts";
-import { forwardReads, leaseReadIndex, requestRead } from "./reads.ts";
+} from "./rules/membership.ts";
+import type { Message } from "./data/message.ts";
+import { completeOptions, type CompleteOptions, type RaftOptions } from "./data/options.ts";
+import { forwardReads, leaseReadIndex, requestRead } from "./rules/reads.ts";
 import type {
   ChangeResult,
   ProposalOutcome,
@@ -31,14 +41,24 @@ import type {
   Ready,
   StepResult,
   TransferResult,
-} from "./ready.ts";
-import { announceCommit, onEntriesForPeer, proposeCommand, replicate } from "./replication.ts";
-import { checkRestoredState } from "./restored-state.ts";
-import { emptyState, type RestoredState, Server } from "./server.ts";
-import { compactTo, onSnapshotInstalled, type SnapshotPosition } from "./snapshot.ts";
+} from "./data/ready.ts";
+import {
+  announceCommit,
+  onEntriesForPeer,
+  proposeCommand,
+  replicate,
+} from "./rules/replication.ts";
+import { checkRestoredState } from "./state/restored-state.ts";
+import { emptyState, type RestoredState, Server } from "./state/server.ts";
+import { compactTo, onSnapshotInstalled, type SnapshotPosition } from "./rules/snapshot.ts";
 import { explain, type RaftStatus, statusOf } from "./status.ts";
-import { beginTransfer, continueTransfer, offerLeadership, onTransferTick } from "./transfer.ts";
-import type { Configuration, Entry, EntryId, NodeId } from "./types.ts";
+import {
+  beginTransfer,
+  continueTransfer,
+  offerLeadership,
+  onTransferTick,
+} from "./rules/transfer.ts";
+import type { Configuration, Entry, EntryId, NodeId } from "./data/types.ts";
 
 /**
  * One server of a Raft cluster, as a deterministic function of its inputs.

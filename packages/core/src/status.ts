@@ -1,12 +1,12 @@
 // The status of a server as data, and an explanation in words of what it waits for.
 
-import { electionTally } from "./election.ts";
-import { required } from "./errors.ts";
-import { quorumContact } from "./leader.ts";
-import type { ReplicationMode } from "./progress.ts";
-import { majorityOf } from "./quorum.ts";
-import type { Leader, Server } from "./server.ts";
-import type { Configuration, NodeId, Role } from "./types.ts";
+import { electionTally } from "./rules/election.ts";
+import { required } from "./data/errors.ts";
+import { quorumContact } from "./rules/heartbeats.ts";
+import type { ReplicationMode } from "./state/progress.ts";
+import { majorityOf } from "./data/quorum.ts";
+import type { Leader, Server } from "./state/server.ts";
+import type { Configuration, NodeId, Role } from "./data/types.ts";
 
 /** A leader's view of one peer. */
 export type PeerStatus = {

@@ -1,11 +1,11 @@
 // The invariants notice: each law is broken by hand on one server, and the check says which facts contradict it.
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, InvariantViolation, Raft } from "../src/index.ts";
-import { checkState, checkStep, observe } from "../src/invariants.ts";
-import { becomeLeader } from "../src/leader.ts";
-import { RaftLog } from "../src/log.ts";
-import { completeOptions } from "../src/options.ts";
-import { Server } from "../src/server.ts";
+import { checkState, checkStep, observe } from "../src/rules/invariants.ts";
+import { becomeLeader } from "../src/rules/heartbeats.ts";
+import { RaftLog } from "../src/state/log.ts";
+import { completeOptions } from "../src/data/options.ts";
+import { Server } from "../src/state/server.ts";
 import { entryOf, logOf, restoredFrom } from "./support/lone-server.ts";
 
 const configuration = { voters: ["n1", "n2", "n3"], learners: [] };

@@ -41,7 +41,7 @@ export function lineAt(text: string, offset: number): number {
   return text.slice(0, Math.max(0, offset)).split("\n").length;
 }
 
-/** Returns the package of a specifier: `@quorate/core` of `@quorate/core/message-fields`. */
+/** Returns the package of a specifier: `@quorate/core` of `@quorate/core/internal`. */
 export function packageName(specifier: string): string {
   return /^(@[^/]*\/)?[^/]*/.exec(specifier)?.[0] ?? specifier;
 }

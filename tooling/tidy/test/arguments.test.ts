@@ -13,14 +13,7 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
   {
     reason:
       "Only other packages of this workspace call them, for each message. They validate what arrives from the network.",
-    names: [
-      "core/message-fields",
-      "contracts/adapter-kit visitFields",
-    ],
-  },
-  {
-    reason: "Only the node calls them, with configurations that the core has checked.",
-    names: ["core/configuration"],
+    names: ["contracts/adapter-kit visitFields"],
   },
   {
     reason:

@@ -97,7 +97,7 @@ test("contracts takes only types and the fields of messages from the core", () =
     'import type { Message } from "@quorate/core";',
     'export type { Message } from "@quorate/core";',
     'import { type Message, type Entry } from "@quorate/core";',
-    'import { fields } from "@quorate/core/message-fields";',
+    'import { fields } from "@quorate/core/internal";',
   ];
   const values = [
     'import { Raft } from "@quorate/core";',

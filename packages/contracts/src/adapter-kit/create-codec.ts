@@ -1,6 +1,6 @@
 // Makes a codec from a format: adds the limit on sizes, the validation of everything that was decoded, and errors with codes.
 
-import { findMismatch } from "@quorate/core/message-fields";
+import { findMismatch } from "@quorate/core/internal";
 import type { Codec } from "../codec.ts";
 import { codeOf, messageOf, QuorateError } from "../errors.ts";
 import {

@@ -2,8 +2,8 @@
 
 // Codecs
 export { createCodec, decodeFailed, type CodecOptions, type Format } from "./create-codec.ts";
-export { entryKinds, visitFields, voteRefusals } from "@quorate/core/message-fields";
-export type { Choice, FieldKind, Fields, Malformed } from "@quorate/core/message-fields";
+export { entryKinds, visitFields, voteRefusals } from "@quorate/core/internal";
+export type { Choice, FieldKind, Fields, Malformed } from "@quorate/core/internal";
 export { envelopeFields, headerFields, messageFields } from "../message.ts";
 
 // Storages

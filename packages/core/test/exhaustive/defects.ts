@@ -18,7 +18,7 @@ export const defects: readonly Defect[] = [
   {
     name: "voteBeforeDurable",
     says: "sends its vote before it is on disk",
-    file: "election.ts",
+    file: "rules/election.ts",
     correct: 'server.sendWhenDurable({ type: "voteResponse",',
     wrong: 'server[reason === undefined ? "send" : "sendWhenDurable"]({ type: "voteResponse",',
     scope: "elections with a crash",
@@ -27,7 +27,7 @@ export const defects: readonly Defect[] = [
   {
     name: "voteForgotten",
     says: "does not write down its vote",
-    file: "server.ts",
+    file: "state/server.ts",
     correct: "this.durability.hardStateChanged({ term: this.term, votedFor: candidate });",
     wrong: "",
     scope: "elections with a crash",
@@ -36,7 +36,7 @@ export const defects: readonly Defect[] = [
   {
     name: "secondVote",
     says: "votes for everybody who asks",
-    file: "election.ts",
+    file: "rules/election.ts",
     correct:
       '  if (server.votedFor !== undefined && server.votedFor !== message.from) return "alreadyVoted";\n',
     wrong: "",
@@ -46,7 +46,7 @@ export const defects: readonly Defect[] = [
   {
     name: "oldVotesCount",
     says: "counts votes of an earlier term",
-    file: "election.ts",
+    file: "rules/election.ts",
     correct: "if (message.term < server.term) {",
     wrong: "if (false) {",
     scope: "elections of one server, again",
@@ -55,7 +55,7 @@ export const defects: readonly Defect[] = [
   {
     name: "anyLogWins",
     says: "votes for candidates whose log is behind",
-    file: "election.ts",
+    file: "rules/election.ts",
     correct: 'server.log.isAtMostAsUpToDateAs(candidateLog) ? undefined : "logBehind"',
     wrong: "undefined",
     scope: "entries over two terms",
@@ -64,7 +64,7 @@ export const defects: readonly Defect[] = [
   {
     name: "ackBeforeDurable",
     says: "acknowledges entries before they are on disk",
-    file: "follower.ts",
+    file: "rules/follower.ts",
     correct: "matchIndex: number,\n): void {\n  server.sendWhenDurable({",
     wrong: "matchIndex: number,\n): void {\n  server.send({",
     scope: "a follower crashes",
@@ -73,7 +73,7 @@ export const defects: readonly Defect[] = [
   {
     name: "memoryCounts",
     says: "counts entries in a leader's memory as durable",
-    file: "commit.ts",
+    file: "rules/commit.ts",
     correct: "server.durability.durableIndex : progressOf",
     wrong: "server.log.lastIndex : progressOf",
     scope: "a leader crashes",
@@ -82,7 +82,7 @@ export const defects: readonly Defect[] = [
   {
     name: "oldTermsCommit",
     says: "commits entries of earlier terms by counting replicas",
-    file: "commit.ts",
+    file: "rules/commit.ts",
     correct: "|| server.log.termAt(stored) !== server.term",
     wrong: "",
     scope: "figure 8",
@@ -91,7 +91,7 @@ export const defects: readonly Defect[] = [
   {
     name: "prevTermIgnored",
     says: "compares only the length of the log before an append",
-    file: "follower.ts",
+    file: "rules/follower.ts",
     correct: "!server.log.contains(prev)",
     wrong: "prev.index > server.log.lastIndex",
     scope: "figure 8",
@@ -100,7 +100,7 @@ export const defects: readonly Defect[] = [
   {
     name: "alwaysTruncates",
     says: "cuts its log at every append, also a late one",
-    file: "follower.ts",
+    file: "rules/follower.ts",
     correct: "server.log.termAt(entry.index) !== entry.term,",
     wrong: "true,",
     scope: "entries in one term",
@@ -109,7 +109,7 @@ export const defects: readonly Defect[] = [
   {
     name: "commitUnverified",
     says: "commits beyond what an append has verified",
-    file: "follower.ts",
+    file: "rules/follower.ts",
     correct: "Math.min(message.leaderCommit, verifiedIndex)",
     wrong: "Math.min(message.leaderCommit, server.log.lastIndex)",
     scope: "a follower with another tail",
@@ -118,7 +118,7 @@ export const defects: readonly Defect[] = [
   {
     name: "bigStep",
     says: "replaces several voters in one step",
-    file: "membership.ts",
+    file: "rules/membership.ts",
     correct: "added.length + removed.length <= 1",
     wrong: "added.length + removed.length <= 9",
     scope: "joint consensus",
@@ -127,7 +127,7 @@ export const defects: readonly Defect[] = [
   {
     name: "newMajorityAlone",
     says: "asks only the new majority while two configurations count",
-    file: "quorum.ts",
+    file: "data/quorum.ts",
     correct:
       "return outgoing === undefined ? reached : Math.min(reached, reachedBy(outgoing, valueOf));",
     wrong: "return reached;",
@@ -137,7 +137,7 @@ export const defects: readonly Defect[] = [
   {
     name: "configurationStays",
     says: "goes on using a configuration that was cut from its log",
-    file: "configuration.ts",
+    file: "data/configuration.ts",
     correct: "this.#placed = this.#placed.filter((each) => each.index < index);",
     wrong: "",
     scope: "a leader changes voters and goes",

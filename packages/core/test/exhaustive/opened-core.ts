@@ -23,7 +23,7 @@ export function openedCore(): Plugin {
 function opened(code: string, mark: string): string {
   return code
     .replaceAll(/#(?=[a-z])/g, "hidden_")
-    .replaceAll(/(from "\.\/[^"]+\.ts)"/g, `$1${mark}"`);
+    .replaceAll(/(from "\.\.?\/[^"]+\.ts)"/g, `$1${mark}"`);
 }
 
 function withDefect(code: string, id: string, name: string | undefined): string {

@@ -1,8 +1,8 @@
 // Configuration changes against plain sets, and configurations as entries.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { isJoint } from "../../src/configuration.ts";
-import { changed, firstStep, withoutOutgoing } from "../../src/membership.ts";
+import { isJoint } from "../../src/data/configuration.ts";
+import { changed, firstStep, withoutOutgoing } from "../../src/rules/membership.ts";
 import {
   type Configuration,
   decodeConfiguration,

@@ -1,8 +1,8 @@
 // The log, which knows terms in runs and keeps only recent entries, against a plain array of all entries.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { RaftLog } from "../../src/log.ts";
-import type { Entry, EntryId } from "../../src/types.ts";
+import { RaftLog } from "../../src/state/log.ts";
+import type { Entry, EntryId } from "../../src/data/types.ts";
 import { entryOf, restoredFrom } from "../support/lone-server.ts";
 
 type Action =

@@ -1,8 +1,8 @@
 // The arithmetic of majorities against definitions that are too slow to be wrong.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { majorityOf, reachedByMajority, type Tally, tally } from "../../src/quorum.ts";
-import type { Configuration } from "../../src/types.ts";
+import { majorityOf, reachedByMajority, type Tally, tally } from "../../src/data/quorum.ts";
+import type { Configuration } from "../../src/data/types.ts";
 
 const ids = ["a", "b", "c", "d", "e", "f", "g"];
 const voters = fc.subarray(ids, { minLength: 1 });

@@ -16,7 +16,7 @@ const { faults = "swarm", deploys } = JSON.parse(chosen) as Pick<Mutant, "faults
 const names = packages.split(",").filter((name) => name !== "");
 const copies = pathToFileURL(folder).href;
 
-/** Returns the file of a copy that an import such as `@quorate/core/message-fields` names, according to the original manifest. */
+/** Returns the file of a copy that an import such as `@quorate/core/internal` names, according to the original manifest. */
 function copyOf(name: string, path: string): string {
   const manifest = readFileSync(new URL(`../../../${name}/package.json`, import.meta.url), "utf8");
   const { exports } = JSON.parse(manifest) as {

@@ -24,7 +24,7 @@ export const identityMutants: readonly Mutant[] = [
     name: "lets a cluster outgrow the list of its founder",
     edits: [
       {
-        file: "forming.ts",
+        file: "additions/forming.ts",
         find: "if (keepsVoters) return [];",
         replace: "return [];",
       },

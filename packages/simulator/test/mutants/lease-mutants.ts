@@ -6,7 +6,7 @@ export const leaseMutants: readonly Mutant[] = [
     name: "forgets its promise to a leader when its role or term changes",
     edits: [
       {
-        file: "election.ts",
+        file: "rules/election.ts",
         find: "return now < promiseEnd(server) + graceMs;",
         replace: `const startEnd = (server.startedAt ?? 0) + server.minTimeoutMs;
   const hasJustStarted = server.options.reads.lease && now < startEnd;
@@ -18,7 +18,7 @@ export const leaseMutants: readonly Mutant[] = [
         replace: "server.startedAt ??= server.now;",
       },
       {
-        file: "server.ts",
+        file: "state/server.ts",
         find: "  leaderContactAt: number | undefined;",
         replace: "  leaderContactAt: number | undefined;\n  startedAt: number | undefined;",
       },
@@ -28,7 +28,7 @@ export const leaseMutants: readonly Mutant[] = [
     name: "takes its own election timeout for the promise of a follower",
     edits: [
       {
-        file: "lease.ts",
+        file: "state/lease.ts",
         find: "const { from, round, promiseMs } = response;",
         replace: "const { from, round } = response;\nconst promiseMs = promiseMsOf(this.options);",
       },

@@ -6,12 +6,12 @@ export const membershipMutants: readonly Mutant[] = [
     name: "counts learners in a quorum",
     edits: [
       {
-        file: "quorum.ts",
+        file: "data/quorum.ts",
         find: "function reachedByMajority(\n  { voters, outgoing }",
         replace: "function reachedByMajority(\n  { voters: members, learners, outgoing }",
       },
       {
-        file: "quorum.ts",
+        file: "data/quorum.ts",
         find: "const reached = reachedBy(voters, valueOf);",
         replace:
           "const voters = [...members, ...learners];\n  const reached = reachedBy(voters, valueOf);",
@@ -22,12 +22,12 @@ export const membershipMutants: readonly Mutant[] = [
     name: "needs only the new majority in a joint configuration",
     edits: [
       {
-        file: "quorum.ts",
+        file: "data/quorum.ts",
         find: "return outgoing === undefined ? reached : Math.min(reached, reachedBy(outgoing, valueOf));",
         replace: "return reached;",
       },
       {
-        file: "quorum.ts",
+        file: "data/quorum.ts",
         find: 'if (outgoing === undefined || verdict === "lost") return verdict;',
         replace: "return verdict;",
       },
@@ -37,13 +37,13 @@ export const membershipMutants: readonly Mutant[] = [
     name: "takes one majority of all voters of a joint configuration",
     edits: [
       {
-        file: "quorum.ts",
+        file: "data/quorum.ts",
         find: "const reached = reachedBy(voters, valueOf);",
         replace:
           "const reached = reachedBy([...new Set([...voters, ...(outgoing ?? [])])], valueOf);\n  if (reached >= 0) return reached;",
       },
       {
-        file: "quorum.ts",
+        file: "data/quorum.ts",
         find: "const verdict = tallyOf(voters, votes);",
         replace:
           "const verdict = tallyOf([...new Set([...voters, ...(outgoing ?? [])])], votes);\n  if (verdict !== undefined) return verdict;",
@@ -54,7 +54,7 @@ export const membershipMutants: readonly Mutant[] = [
     name: "begins a change while another one is not committed",
     edits: [
       {
-        file: "membership.ts",
+        file: "rules/membership.ts",
         find: 'if (index > server.commitIndex || isJoint(configuration)) return refuse("changeInProgress");',
         replace: "",
       },
@@ -64,7 +64,7 @@ export const membershipMutants: readonly Mutant[] = [
     name: "begins a change before it has committed in its own term",
     edits: [
       {
-        file: "membership.ts",
+        file: "rules/membership.ts",
         find: 'if (server.commitIndex < leader.firstOwnIndex) return refuse("notYetCommitted");',
         replace: "",
       },
@@ -75,7 +75,7 @@ export const membershipMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "server.ts",
+        file: "state/server.ts",
         find: "return this.configurations.current.configuration;",
         replace: "return this.configurations.asOf(this.lastApplied).configuration;",
       },
@@ -84,7 +84,11 @@ export const membershipMutants: readonly Mutant[] = [
   {
     name: "goes on with a configuration that was cut off the log",
     edits: [
-      { file: "server.ts", find: "    this.configurations.truncateFrom(index);\n", replace: "" },
+      {
+        file: "state/server.ts",
+        find: "    this.configurations.truncateFrom(index);\n",
+        replace: "",
+      },
     ],
   },
   {
@@ -92,7 +96,7 @@ export const membershipMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "configuration.ts",
+        file: "data/configuration.ts",
         find: "return expected === undefined || expected === incarnation;",
         replace: "return true;",
       },

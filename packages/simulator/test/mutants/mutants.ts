@@ -46,7 +46,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "election.ts",
+        file: "rules/election.ts",
         find: 'return server.log.isAtMostAsUpToDateAs(candidateLog) ? undefined : "logBehind";',
         replace: "return undefined;",
       },
@@ -56,7 +56,7 @@ const coreMutants: readonly Mutant[] = [
     name: "compares the length of logs, not the term of their last entry",
     edits: [
       {
-        file: "log.ts",
+        file: "state/log.ts",
         find: "if (candidate.term !== this.lastTerm) return candidate.term > this.lastTerm;",
         replace: "",
       },
@@ -67,7 +67,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "log.ts",
+        file: "state/log.ts",
         find: "return candidate.index >= this.#lastIndex;",
         replace: "return candidate.index > this.#lastIndex;",
       },
@@ -78,7 +78,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "server.ts",
+        file: "state/server.ts",
         find: "this.durability.hardStateChanged({ term: this.term, votedFor: candidate });",
         replace: "",
       },
@@ -89,7 +89,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "election.ts",
+        file: "rules/election.ts",
         find: 'server.sendWhenDurable({ type: "voteResponse",',
         replace:
           'server[reason === undefined ? "send" : "sendWhenDurable"]({ type: "voteResponse",',
@@ -100,7 +100,7 @@ const coreMutants: readonly Mutant[] = [
     name: "keeps the vote of the last term in a new one",
     edits: [
       {
-        file: "server.ts",
+        file: "state/server.ts",
         find: "this.term = term;\n    this.votedFor = undefined;",
         replace: "this.term = term;",
       },
@@ -110,7 +110,7 @@ const coreMutants: readonly Mutant[] = [
     name: "forgets the vote when it becomes a follower in the same term",
     edits: [
       {
-        file: "follower.ts",
+        file: "rules/follower.ts",
         find: "  server.becomeFollower(from);",
         replace: "  server.becomeFollower(from);\n  server.votedFor = undefined;",
       },
@@ -119,7 +119,11 @@ const coreMutants: readonly Mutant[] = [
   {
     name: "commits entries of earlier terms by counting",
     edits: [
-      { file: "commit.ts", find: " || server.log.termAt(stored) !== server.term", replace: "" },
+      {
+        file: "rules/commit.ts",
+        find: " || server.log.termAt(stored) !== server.term",
+        replace: "",
+      },
     ],
   },
   {
@@ -127,7 +131,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "commit.ts",
+        file: "rules/commit.ts",
         find: "voter === server.id ? server.durability.durableIndex :",
         replace: "voter === server.id ? server.log.lastIndex :",
       },
@@ -138,7 +142,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "follower.ts",
+        file: "rules/follower.ts",
         find: `server.sendWhenDurable({
     type: "appendResponse",
     from: server.id,
@@ -158,7 +162,7 @@ const coreMutants: readonly Mutant[] = [
     name: "acknowledges the end of its own log instead of what matches",
     edits: [
       {
-        file: "follower.ts",
+        file: "rules/follower.ts",
         find: "accept(server, message, verifiedIndex);",
         replace: "accept(server, message, server.log.lastIndex);",
       },
@@ -168,7 +172,7 @@ const coreMutants: readonly Mutant[] = [
     name: "takes the leader's commit index for entries that it has not compared",
     edits: [
       {
-        file: "follower.ts",
+        file: "rules/follower.ts",
         find: "Math.min(message.leaderCommit, verifiedIndex)",
         replace: "Math.min(message.leaderCommit, server.log.lastIndex)",
       },
@@ -178,7 +182,7 @@ const coreMutants: readonly Mutant[] = [
     name: "replaces entries that match already",
     edits: [
       {
-        file: "follower.ts",
+        file: "rules/follower.ts",
         find: "entriesToStore(server, message.entries);",
         replace: "message.entries.filter(({ index }) => index > server.commitIndex);",
       },
@@ -189,7 +193,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "follower.ts",
+        file: "rules/follower.ts",
         find: "!server.log.contains(prev)",
         replace: "prev.index > server.log.lastIndex",
       },
@@ -199,7 +203,7 @@ const coreMutants: readonly Mutant[] = [
     name: "a leader does not step down when an answer has a higher term",
     edits: [
       {
-        file: "dispatch.ts",
+        file: "rules/dispatch.ts",
         find: `  if (message.term > server.term) {
     moveToTerm(server, message.term);
     return undefined;
@@ -214,14 +218,18 @@ const coreMutants: readonly Mutant[] = [
     name: "accepts entries from a leader of a lower term",
     isFast: true,
     edits: [
-      { file: "follower.ts", find: '  if (term < server.term) return "olderTerm";\n', replace: "" },
+      {
+        file: "rules/follower.ts",
+        find: '  if (term < server.term) return "olderTerm";\n',
+        replace: "",
+      },
     ],
   },
   {
     name: "counts votes that were given in an older term",
     edits: [
       {
-        file: "election.ts",
+        file: "rules/election.ts",
         find: 'if (message.reason === "hearsLeader") reportAnswer(server, message, message.term, false);\n    return "staleResponse";',
         replace: "",
       },
@@ -231,7 +239,7 @@ const coreMutants: readonly Mutant[] = [
     name: "counts acknowledgements that were given in an older term",
     edits: [
       {
-        file: "dispatch.ts",
+        file: "rules/dispatch.ts",
         find: 'if (message.term < server.term || leader.name !== "leader") return "staleResponse";',
         replace: 'if (leader.name !== "leader") return "staleResponse";',
       },
@@ -241,7 +249,7 @@ const coreMutants: readonly Mutant[] = [
     name: "lowers what is known of a follower on a late answer",
     edits: [
       {
-        file: "progress.ts",
+        file: "state/progress.ts",
         find: "this.matchIndex = Math.max(this.matchIndex, matchIndex);",
         replace: "this.matchIndex = matchIndex;",
       },
@@ -251,7 +259,7 @@ const coreMutants: readonly Mutant[] = [
     name: "a pre-vote changes the term",
     edits: [
       {
-        file: "election.ts",
+        file: "rules/election.ts",
         find: "const reason = preVoteRefusal(server, message);",
         replace:
           "if (message.campaignTerm > server.term) moveToTerm(server, message.campaignTerm);\n  const reason = preVoteRefusal(server, message);",
@@ -262,7 +270,7 @@ const coreMutants: readonly Mutant[] = [
     name: "a pre-vote changes the vote",
     edits: [
       {
-        file: "election.ts",
+        file: "rules/election.ts",
         find: "const reason = preVoteRefusal(server, message);",
         replace:
           "const reason = preVoteRefusal(server, message);\n  if (reason === undefined) server.voteFor(message.from);",
@@ -274,7 +282,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "reads.ts",
+        file: "rules/reads.ts",
         find: "leader.reads.add({ readId });",
         replace: "server.output.confirmedReads.push({ readId, index: server.commitIndex });",
       },
@@ -284,7 +292,7 @@ const coreMutants: readonly Mutant[] = [
     name: "answers a read before it has committed in its own term",
     edits: [
       {
-        file: "reads.ts",
+        file: "rules/reads.ts",
         find: "return server.commitIndex >= leader.firstOwnIndex ? server.commitIndex : undefined;",
         replace: "return server.commitIndex;",
       },
@@ -294,7 +302,7 @@ const coreMutants: readonly Mutant[] = [
     name: "confirms a read by a round that began before it",
     edits: [
       {
-        file: "read-state.ts",
+        file: "state/read-queues.ts",
         find: "round: this.#lastRound, index",
         replace: "round: this.#lastRound - 1, index",
       },
@@ -306,7 +314,7 @@ const coreMutants: readonly Mutant[] = [
     faults: { replay: 0.4, delay: 0.2, transfer: 120, crash: 10 },
     edits: [
       {
-        file: "follower.ts",
+        file: "rules/follower.ts",
         find: "refusal === undefined ? round : 0",
         replace: "round",
       },
@@ -316,7 +324,7 @@ const coreMutants: readonly Mutant[] = [
     name: "a late completion makes a rewritten entry durable",
     edits: [
       {
-        file: "durability.ts",
+        file: "state/durability.ts",
         find: "for (const write of this.#inFlight) write.lastIndex = Math.min(write.lastIndex, index - 1);",
         replace: "",
       },

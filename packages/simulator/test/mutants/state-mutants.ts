@@ -42,12 +42,12 @@ export const stateMutants: readonly Mutant[] = [
     name: "keeps the log behind a snapshot that contradicts it",
     edits: [
       {
-        file: "snapshot.ts",
+        file: "rules/snapshot.ts",
         find: "const keepsTail = server.log.contains(position);",
         replace: "const keepsTail = position.index <= server.log.lastIndex;",
       },
       {
-        file: "log.ts",
+        file: "state/log.ts",
         find: "const hasBase = this.contains(base);",
         replace: "const hasBase = base.index <= this.#lastIndex;",
       },
@@ -57,12 +57,12 @@ export const stateMutants: readonly Mutant[] = [
     name: "installs a snapshot that is older than what it has committed",
     edits: [
       {
-        file: "snapshot.ts",
+        file: "rules/snapshot.ts",
         find: "if (message.lastIncludedIndex <= server.commitIndex) {",
         replace: "if (message.lastIncludedIndex < 0) {",
       },
       {
-        file: "snapshot.ts",
+        file: "rules/snapshot.ts",
         find: "if (position.index <= server.commitIndex) return false;",
         replace: "",
       },
@@ -103,7 +103,7 @@ export const stateMutants: readonly Mutant[] = [
         find: "refuseGap(stored.log.base.index, 0);",
         replace: "",
       },
-      { file: "restored-state.ts", find: "checkApplied(restored, log);", replace: "" },
+      { file: "state/restored-state.ts", find: "checkApplied(restored, log);", replace: "" },
     ],
   },
   {

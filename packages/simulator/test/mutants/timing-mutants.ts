@@ -7,7 +7,7 @@ export const timingMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "election-backoff.ts",
+        file: "additions/election-backoff.ts",
         find: "const MAX_BACKOFF_MS = 30_000;",
         replace: "const MAX_BACKOFF_MS = 0;",
       },

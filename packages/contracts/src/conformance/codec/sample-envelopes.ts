@@ -2,8 +2,8 @@
 // ones.
 
 import type { Entry, EntryKind } from "@quorate/core";
-import { entryKinds, visitFields, voteRefusals } from "@quorate/core/message-fields";
-import type { FieldKind, Fields } from "@quorate/core/message-fields";
+import { entryKinds, visitFields, voteRefusals } from "@quorate/core/internal";
+import type { FieldKind, Fields } from "@quorate/core/internal";
 import {
   type Envelope,
   envelopeFields,

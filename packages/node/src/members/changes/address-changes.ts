@@ -2,7 +2,7 @@
 // log passes that address on to clients, and to members that have not received its hello.
 
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
-import { addressOf, incarnationOf, membersOf } from "@quorate/core/configuration";
+import { addressOf, incarnationOf, membersOf } from "@quorate/core/internal";
 import type { Contacts } from "../hellos/contacts.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 

@@ -2,7 +2,7 @@
 // so an idle cluster does not wake up more often.
 
 import type { NodeId } from "@quorate/core";
-import { isJoint } from "@quorate/core/configuration";
+import { isJoint } from "@quorate/core/internal";
 import { checkPeers, clusterView, contactOf, leaderHello, type LocalNode } from "./cluster-view.ts";
 import type { Departure } from "./departure.ts";
 import { type Introduction, isSameList, type Leaving } from "../hellos/hello.ts";

@@ -1,7 +1,7 @@
 // Combines a leader's status and the hellos of its peers into the input of policy.ts.
 
 import type { NodeId, PeerStatus, Raft } from "@quorate/core";
-import { membersOf } from "@quorate/core/configuration";
+import { membersOf } from "@quorate/core/internal";
 import type { Contact, Contacts } from "../hellos/contacts.ts";
 import type { Hello, Leaving } from "../hellos/hello.ts";
 import type { ClusterView, MemberView } from "./policy.ts";

@@ -3,7 +3,7 @@
 // cannot exist. The caller limits the time.
 
 import type { NodeId, RaftStatus } from "@quorate/core";
-import { membersOf } from "@quorate/core/configuration";
+import { membersOf } from "@quorate/core/internal";
 import {
   checkPeers,
   clusterView,

@@ -2,7 +2,7 @@
 
 import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import { incarnationOf } from "@quorate/core/configuration";
+import { incarnationOf } from "@quorate/core/internal";
 import { storeOutdated } from "../../errors.ts";
 import { encodeJson } from "../../raft/json.ts";
 import type { Loop } from "../../raft/loop.ts";

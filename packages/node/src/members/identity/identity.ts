@@ -3,7 +3,7 @@
 
 import type { Random } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
-import { incarnationOf } from "@quorate/core/configuration";
+import { incarnationOf } from "@quorate/core/internal";
 import type { MemberWarning } from "../../api.ts";
 import type { Loop } from "../../raft/loop.ts";
 import type { Contact, Contacts } from "../hellos/contacts.ts";

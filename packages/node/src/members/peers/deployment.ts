@@ -1,7 +1,7 @@
 // Where a node is, and which instances its option `peers` leads to.
 
 import type { NodeId } from "@quorate/core";
-import { addressOf } from "@quorate/core/configuration";
+import { addressOf } from "@quorate/core/internal";
 import { encodeOwnAddress } from "./addresses.ts";
 import type { RaftNodeOptions } from "../../api.ts";
 import type { Loop } from "../../raft/loop.ts";

@@ -4,7 +4,7 @@
 
 import type { PeerDirectory, TransportEvent } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import { addressOf, membersOf } from "@quorate/core/configuration";
+import { addressOf, membersOf } from "@quorate/core/internal";
 import type { PeerAddress } from "../../api.ts";
 import type { Loop } from "../../raft/loop.ts";
 import { HelloTimer } from "../hellos/hello-timer.ts";

@@ -1,7 +1,7 @@
 // Finds the lasting problems of a node's membership, and reports each of them once.
 
 import type { NodeId } from "@quorate/core";
-import { votersOf } from "@quorate/core/configuration";
+import { votersOf } from "@quorate/core/internal";
 import type { MemberWarning } from "../../api.ts";
 import type { Loop } from "../../raft/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";

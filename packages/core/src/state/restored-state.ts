@@ -1,12 +1,12 @@
 // Refuses a restored state that no correct server can have stored. The safety of Raft depends on
 // the persistent state (Figure 3.1), so a server must not vote or acknowledge with a damaged one.
 
-import { decodeConfiguration, isConfiguration } from "./configuration.ts";
-import { RaftOptionsError } from "./errors.ts";
+import { decodeConfiguration, isConfiguration } from "../data/configuration.ts";
+import { RaftOptionsError } from "../data/errors.ts";
 import { RaftLog } from "./log.ts";
-import { isId } from "./message-fields.ts";
+import { isId } from "../data/message-fields.ts";
 import type { RestoredState } from "./server.ts";
-import type { LogSummary } from "./types.ts";
+import type { LogSummary } from "../data/types.ts";
 
 /** Throws a `RaftOptionsError` with the code `QUORATE_LOG_CORRUPT` if the state is impossible. */
 export function checkRestoredState(restored: RestoredState): void {

@@ -4,13 +4,13 @@
 // A leader also transfers to an up-to-date voter of higher priority, or if its own disk is slow.
 // Elections ignore priorities and disks, so these transfers do not affect safety.
 
-import { priorityOf } from "./configuration.ts";
+import { priorityOf } from "../data/configuration.ts";
 import { moveToTerm, startElection } from "./election.ts";
-import type { TimeoutNow } from "./message.ts";
-import type { IgnoredReason, TransferResult } from "./ready.ts";
-import type { Leader, Server } from "./server.ts";
-import { isHeldUpByOwnDisk } from "./slow-disk.ts";
-import type { NodeId } from "./types.ts";
+import type { TimeoutNow } from "../data/message.ts";
+import type { IgnoredReason, TransferResult } from "../data/ready.ts";
+import type { Leader, Server } from "../state/server.ts";
+import { isHeldUpByOwnDisk } from "../additions/slow-hardware.ts";
+import type { NodeId } from "../data/types.ts";
 
 /** Limits the time for which the delays of a target may block writes. */
 const MAX_DELAY_MS = 4_000;

@@ -1,7 +1,7 @@
 // Passes each received message to its rule, unless no correct server sends it. Codecs check the fields too when they decode bytes,
 // but a transport in memory delivers objects unchecked.
 
-import { decodeConfiguration } from "./configuration.ts";
+import { decodeConfiguration } from "../data/configuration.ts";
 import {
   moveToTerm,
   onPreVoteRequest,
@@ -10,14 +10,14 @@ import {
   onVoteResponse,
 } from "./election.ts";
 import { onAppendRequest, onHeartbeatRequest } from "./follower.ts";
-import { type FollowerResponse, progressFor } from "./incarnation.ts";
-import { onHeartbeatResponse, onPeerContact } from "./leader.ts";
-import type { AppendRequest, Message, SnapshotRequest } from "./message.ts";
-import { findMalformedField, raftMessageFields } from "./message-fields.ts";
+import { type FollowerResponse, progressFor } from "../additions/incarnations.ts";
+import { onHeartbeatResponse, onPeerContact } from "./heartbeats.ts";
+import type { AppendRequest, Message, SnapshotRequest } from "../data/message.ts";
+import { findMalformedField, raftMessageFields } from "../data/message-fields.ts";
 import { onReadIndexRequest, onReadIndexResponse } from "./reads.ts";
-import type { IgnoredReason } from "./ready.ts";
+import type { IgnoredReason } from "../data/ready.ts";
 import { onAppendResponse } from "./replication.ts";
-import type { Server } from "./server.ts";
+import type { Server } from "../state/server.ts";
 import { onSnapshotRequest, onSnapshotResponse } from "./snapshot.ts";
 import { onTimeoutNow } from "./transfer.ts";
 

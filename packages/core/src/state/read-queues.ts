@@ -1,6 +1,6 @@
 // The state behind the rules of reads.ts: the reads that wait at a leader or at a follower.
 
-import type { NodeId } from "./types.ts";
+import type { NodeId } from "../data/types.ts";
 
 /** A read that waits at a leader: a local one, or the request of the follower `from`. */
 type QueuedRead = { readonly readId: number; readonly from?: NodeId };

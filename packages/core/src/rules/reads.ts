@@ -2,11 +2,11 @@
 // answered after a majority has confirmed the leadership and the state machine has applied that index. A follower requests the index
 // from its leader and answers from its own state machine. Thesis 6.4.
 
-import type { ReadIndexRequest, ReadIndexResponse } from "./message.ts";
-import { reachedByMajority } from "./quorum.ts";
-import type { IgnoredReason, ReadIndexResult, RejectedRead } from "./ready.ts";
-import { type Leader, progressOf, type Server } from "./server.ts";
-import type { NodeId } from "./types.ts";
+import type { ReadIndexRequest, ReadIndexResponse } from "../data/message.ts";
+import { reachedByMajority } from "../data/quorum.ts";
+import type { IgnoredReason, ReadIndexResult, RejectedRead } from "../data/ready.ts";
+import { type Leader, progressOf, type Server } from "../state/server.ts";
+import type { NodeId } from "../data/types.ts";
 
 /** A follower doubles its wait for a read index after each slow request, up to this time. */
 const MAX_WAIT_MS = 10_000;

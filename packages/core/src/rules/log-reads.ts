@@ -1,9 +1,9 @@
 // Reads of entries that are no longer in memory. The core does not wait for the disk: it requests them from the driver and
 // receives them later as an input.
 
-import type { LogRead } from "./ready.ts";
-import type { LogReadPurpose, Server } from "./server.ts";
-import type { Entry } from "./types.ts";
+import type { LogRead } from "../data/ready.ts";
+import type { LogReadPurpose, Server } from "../state/server.ts";
+import type { Entry } from "../data/types.ts";
 
 /** Bytes of entries that stay in memory after all peers have them, because the next leader's peers may lag slightly. */
 const SPARE_BYTES = 64 * 1024;

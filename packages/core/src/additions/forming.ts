@@ -8,12 +8,12 @@
 //    and form a new cluster, the old cluster has no majority left, so only one of the two accepts
 //    writes.
 
-import { encodeConfiguration, membersOf, recordOf, withRecord } from "./configuration.ts";
-import { invalid } from "./errors.ts";
-import { checkConfiguration } from "./options.ts";
-import { majorityOf } from "./quorum.ts";
-import type { Server } from "./server.ts";
-import type { Configuration, NodeId } from "./types.ts";
+import { encodeConfiguration, membersOf, recordOf, withRecord } from "../data/configuration.ts";
+import { invalid } from "../data/errors.ts";
+import { checkConfiguration } from "../data/options.ts";
+import { majorityOf } from "../data/quorum.ts";
+import type { Server } from "../state/server.ts";
+import type { Configuration, NodeId } from "../data/types.ts";
 
 /** Allows or forbids a server with an empty log to campaign. A campaign in progress ends. */
 export function allowForming(server: Server, isAllowed: boolean): void {

@@ -2,8 +2,8 @@
 // entries that are on its own disk, so its disk delays every client even if the followers are fast.
 // Heartbeats need no disk, so no follower would ever replace such a leader.
 
-import type { TimingOptions } from "./options.ts";
-import type { Leader, Server } from "./server.ts";
+import type { TimingOptions } from "../data/options.ts";
+import type { Leader, Server } from "../state/server.ts";
 
 /**
  * A disk is slow if `SLOW_WRITES` of its `RECENT_WRITES` latest writes have each taken a heartbeat

@@ -2,7 +2,7 @@
 // the next one follows, and the followers wait that much longer. Most of them request no response:
 // followers must notice a failed leader quickly, but an idle leader needs nothing from them.
 
-import type { Leader, Server } from "./server.ts";
+import type { Leader, Server } from "../state/server.ts";
 
 /** A leader is idle after this many heartbeats without entries or reads. */
 const HEARTBEATS_UNTIL_IDLE = 10;

@@ -2,8 +2,8 @@
 // its followers would elect another leader, and work that always takes longer than an election
 // timeout could never be committed.
 
-import { invalid } from "./errors.ts";
-import type { Server } from "./server.ts";
+import { invalid } from "../data/errors.ts";
+import type { Server } from "../state/server.ts";
 
 /** Sets the time that the leader adds to its own timeouts, and to those of its followers. */
 export function expectPause({ role, now }: Server, ms: number): void {

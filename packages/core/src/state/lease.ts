@@ -4,10 +4,10 @@
 // change of that setting, so each voter states in its response for how long it refuses to vote. The
 // leader counts only on these promises.
 
-import type { HeartbeatResponse } from "./message.ts";
-import type { CompleteOptions } from "./options.ts";
-import { reachedByMajority } from "./quorum.ts";
-import type { Configuration, NodeId } from "./types.ts";
+import type { HeartbeatResponse } from "../data/message.ts";
+import type { CompleteOptions } from "../data/options.ts";
+import { reachedByMajority } from "../data/quorum.ts";
+import type { Configuration, NodeId } from "../data/types.ts";
 
 /** Maximum number of rounds whose send time is kept. */
 const MAX_ROUNDS = 64;

@@ -1,14 +1,14 @@
 // Handles heartbeats and entries from a leader: checks its term, compares the log position, appends. Thesis 3.5, figure 3.1.
 
 import { commitUpTo } from "./commit.ts";
-import { incarnationOf } from "./configuration.ts";
+import { incarnationOf } from "../data/configuration.ts";
 import { moveToTerm } from "./election.ts";
-import { promiseMsOf } from "./lease.ts";
-import type { AppendRequest, HeartbeatRequest } from "./message.ts";
+import { promiseMsOf } from "../state/lease.ts";
+import type { AppendRequest, HeartbeatRequest } from "../data/message.ts";
 import { repeatReadRequest } from "./reads.ts";
-import type { IgnoredReason } from "./ready.ts";
-import type { Server } from "./server.ts";
-import type { Entry, NodeId } from "./types.ts";
+import type { IgnoredReason } from "../data/ready.ts";
+import type { Server } from "../state/server.ts";
+import type { Entry, NodeId } from "../data/types.ts";
 
 /** Handles a heartbeat: follows the leader, responds, and advances the commit index. Thesis 3.4. */
 export function onHeartbeatRequest(

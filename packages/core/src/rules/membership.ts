@@ -14,15 +14,15 @@ import {
   recordOf,
   withoutStaleRecords,
   withRecord,
-} from "./configuration.ts";
-import { findShortLists, findShortListsAfterReadmission } from "./forming.ts";
-import { Progress } from "./progress.ts";
-import { majorityOf } from "./quorum.ts";
-import type { ChangeResult, InvalidChangeReason } from "./ready.ts";
+} from "../data/configuration.ts";
+import { findShortLists, findShortListsAfterReadmission } from "../additions/forming.ts";
+import { Progress } from "../state/progress.ts";
+import { majorityOf } from "../data/quorum.ts";
+import type { ChangeResult, InvalidChangeReason } from "../data/ready.ts";
 import { dismissLeaving } from "./replication.ts";
-import type { Leader, Server } from "./server.ts";
+import type { Leader, Server } from "../state/server.ts";
 import { mostUpToDateVoter } from "./transfer.ts";
-import type { Configuration, NodeId } from "./types.ts";
+import type { Configuration, NodeId } from "../data/types.ts";
 
 /** One membership change; several can be made in one step. Thesis 4.1. */
 export type MembershipChange =

@@ -2,11 +2,11 @@
 // incarnation, and its responses must not be combined with earlier ones. The first entry of a
 // cluster records the incarnations of all initial members.
 
-import { incarnationOf, isCurrentIncarnation } from "./configuration.ts";
-import type { AppendResponse, HeartbeatResponse, SnapshotResponse } from "./message.ts";
-import { Progress } from "./progress.ts";
-import type { IgnoredReason } from "./ready.ts";
-import type { Leader, Server } from "./server.ts";
+import { incarnationOf, isCurrentIncarnation } from "../data/configuration.ts";
+import type { AppendResponse, HeartbeatResponse, SnapshotResponse } from "../data/message.ts";
+import { Progress } from "../state/progress.ts";
+import type { IgnoredReason } from "../data/ready.ts";
+import type { Leader, Server } from "../state/server.ts";
 
 export type FollowerResponse = HeartbeatResponse | AppendResponse | SnapshotResponse;
 

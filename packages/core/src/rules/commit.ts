@@ -1,13 +1,13 @@
 // When an entry is committed, and how commitment reaches the state machine. Thesis 3.5, 3.6.2.
 
-import { membersOf } from "./configuration.ts";
-import { assert, required } from "./errors.ts";
-import { sizeOf } from "./log.ts";
+import { membersOf } from "../data/configuration.ts";
+import { assert, required } from "../data/errors.ts";
+import { sizeOf } from "../state/log.ts";
 import { isReadingForApply, requestLogRead } from "./log-reads.ts";
-import { reachedByMajority } from "./quorum.ts";
-import type { ProposalOutcome } from "./ready.ts";
-import { type Leader, progressOf, type Server } from "./server.ts";
-import type { Entry, EntryId } from "./types.ts";
+import { reachedByMajority } from "../data/quorum.ts";
+import type { ProposalOutcome } from "../data/ready.ts";
+import { type Leader, progressOf, type Server } from "../state/server.ts";
+import type { Entry, EntryId } from "../data/types.ts";
 
 /** The leader's rule: durable on a majority **and** of the leader's own term. Thesis 3.6.2, figure 3.7. */
 export function advanceCommit(server: Server, leader: Leader): void {

@@ -7,21 +7,21 @@ import {
   isFormed,
   membersOf,
   votersOf,
-} from "./configuration.ts";
+} from "../data/configuration.ts";
 import { Durability } from "./durability.ts";
-import { ElectionBackoff } from "./election-backoff.ts";
-import { drawElectionTimeout } from "./election-timer.ts";
-import { required } from "./errors.ts";
+import { ElectionBackoff } from "../additions/election-backoff.ts";
+import { drawElectionTimeout } from "../additions/election-timer.ts";
+import { required } from "../data/errors.ts";
 import type { ReadLease } from "./lease.ts";
 import { RaftLog } from "./log.ts";
-import type { Message } from "./message.ts";
-import type { CompleteOptions } from "./options.ts";
-import { Pace } from "./pace.ts";
+import type { Message } from "../data/message.ts";
+import type { CompleteOptions } from "../data/options.ts";
+import { Pace } from "../additions/adaptive-timeouts.ts";
 import type { Progress } from "./progress.ts";
-import { ForwardedReads, type ReadQueue } from "./read-state.ts";
-import type { RaftEvent, Ready, StepDownReason } from "./ready.ts";
-import { DiskSpeed } from "./slow-disk.ts";
-import type { Configuration, Entry, HardState, LogSummary, NodeId } from "./types.ts";
+import { ForwardedReads, type ReadQueue } from "./read-queues.ts";
+import type { RaftEvent, Ready, StepDownReason } from "../data/ready.ts";
+import { DiskSpeed } from "../additions/slow-hardware.ts";
+import type { Configuration, Entry, HardState, LogSummary, NodeId } from "../data/types.ts";
 
 /** The persistent state of a server at startup; {@link emptyState} for a new server. */
 export type RestoredState = {

@@ -1,17 +1,22 @@
 // The leader's own tasks: start a term, send heartbeats (thesis 3.4), step down without a majority (CheckQuorum, thesis 6.2).
 
-import { formedConfiguration } from "./forming.ts";
-import { planNextHeartbeat, restIfConfirmed, sendIdleHeartbeats, wake } from "./idle-leader.ts";
-import { ReadLease } from "./lease.ts";
-import type { HeartbeatResponse } from "./message.ts";
-import { Progress } from "./progress.ts";
-import { reachedByMajority } from "./quorum.ts";
-import { ReadQueue } from "./read-state.ts";
+import { formedConfiguration } from "../additions/forming.ts";
+import {
+  planNextHeartbeat,
+  restIfConfirmed,
+  sendIdleHeartbeats,
+  wake,
+} from "../additions/leader-pace.ts";
+import { ReadLease } from "../state/lease.ts";
+import type { HeartbeatResponse } from "../data/message.ts";
+import { Progress } from "../state/progress.ts";
+import { reachedByMajority } from "../data/quorum.ts";
+import { ReadQueue } from "../state/read-queues.ts";
 import { confirmReads, readIndex } from "./reads.ts";
-import type { IgnoredReason } from "./ready.ts";
+import type { IgnoredReason } from "../data/ready.ts";
 import { sendEmptyAppend } from "./replication.ts";
-import { type Leader, progressOf, type Server } from "./server.ts";
-import type { NodeId } from "./types.ts";
+import { type Leader, progressOf, type Server } from "../state/server.ts";
+import type { NodeId } from "../data/types.ts";
 
 const NO_DATA = new Uint8Array(0);
 

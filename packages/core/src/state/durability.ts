@@ -4,10 +4,10 @@
 // Writes are numbered, and the storage performs them in that order. When a write is complete, all earlier ones are durable
 // too, even if their completions are reported later.
 
-import { required } from "./errors.ts";
+import { required } from "../data/errors.ts";
 import type { RaftLog } from "./log.ts";
-import type { Message } from "./message.ts";
-import type { Entry, HardState } from "./types.ts";
+import type { Message } from "../data/message.ts";
+import type { Entry, HardState } from "../data/types.ts";
 
 /** One atomic step for the storage: truncate, append, hard state. Answer with `raft.persisted(sequence)` when durable. */
 export type LogWrite = {

@@ -1,25 +1,25 @@
 // Leader election: timeouts, pre-votes and votes. Thesis 3.4 (election), 3.6.1 (election restriction), 9.6 (pre-vote),
 // 4.2.3 (leader lease: no votes for the minimum election timeout after contact with a leader).
 
-import { isCurrentIncarnation, votersOf } from "./configuration.ts";
+import { isCurrentIncarnation, votersOf } from "../data/configuration.ts";
 import {
   onLeaderMissedByOther,
   promiseEnd,
   yieldToBetterLog,
   yieldToRival,
-} from "./election-timer.ts";
-import { wake } from "./idle-leader.ts";
-import { becomeLeader, quorumSilentSince } from "./leader.ts";
+} from "../additions/election-timer.ts";
+import { wake } from "../additions/leader-pace.ts";
+import { becomeLeader, quorumSilentSince } from "./heartbeats.ts";
 import type {
   PreVoteRequest,
   PreVoteResponse,
   VoteRefusal,
   VoteRequest,
   VoteResponse,
-} from "./message.ts";
-import { tally, type Tally, tallyOfAll } from "./quorum.ts";
-import type { IgnoredReason } from "./ready.ts";
-import type { Server } from "./server.ts";
+} from "../data/message.ts";
+import { tally, type Tally, tallyOfAll } from "../data/quorum.ts";
+import type { IgnoredReason } from "../data/ready.ts";
+import type { Server } from "../state/server.ts";
 
 /** Handles an election timer that fired `lateMs` late. */
 export function onElectionTimer(server: Server, lateMs: number): void {

@@ -1,7 +1,7 @@
 // A leader's view of one peer's log, and flow control. Thesis 3.5 (nextIndex, matchIndex), 10.2.1 (pipelining).
 
-import { assert } from "./errors.ts";
-import type { LimitOptions } from "./options.ts";
+import { assert } from "../data/errors.ts";
+import type { LimitOptions } from "../data/options.ts";
 
 type Inflight = { readonly lastIndex: number; readonly bytes: number };
 

@@ -1,6 +1,6 @@
 // The outputs of the core: the work that the driver has to perform, the results of methods, and events for logs and metrics.
 
-import type { LogWrite } from "./durability.ts";
+import type { LogWrite } from "../state/durability.ts";
 import type {
   Message,
   MessageType,

@@ -1,13 +1,13 @@
 // Log replication by the leader: appends proposals, probes for the last matching position, streams entries. Thesis 3.5, 10.2.1.
 
 import { advanceCommit } from "./commit.ts";
-import { sizeOf } from "./log.ts";
+import { sizeOf } from "../state/log.ts";
 import { requestLogRead } from "./log-reads.ts";
-import type { AppendResponse } from "./message.ts";
-import type { Progress } from "./progress.ts";
-import type { IgnoredReason, ProposeResult } from "./ready.ts";
-import type { Leader, Server } from "./server.ts";
-import type { Entry, NodeId } from "./types.ts";
+import type { AppendResponse } from "../data/message.ts";
+import type { Progress } from "../state/progress.ts";
+import type { IgnoredReason, ProposeResult } from "../data/ready.ts";
+import type { Leader, Server } from "../state/server.ts";
+import type { Entry, NodeId } from "../data/types.ts";
 
 /** Appends a command to the leader's log. A refused command is never applied. */
 export function proposeCommand(server: Server, data: Uint8Array): ProposeResult {

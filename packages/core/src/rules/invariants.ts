@@ -2,10 +2,10 @@
 // (Election Safety, Log Matching, Leader Completeness).
 
 import { storedByMajority } from "./commit.ts";
-import { assert } from "./errors.ts";
-import type { RaftLog } from "./log.ts";
-import type { Leader, Server } from "./server.ts";
-import type { Role } from "./types.ts";
+import { assert } from "../data/errors.ts";
+import type { RaftLog } from "../state/log.ts";
+import type { Leader, Server } from "../state/server.ts";
+import type { Role } from "../data/types.ts";
 
 /** The part of a server's state that is compared before and after an input. */
 type Observation = Pick<

@@ -2,9 +2,9 @@
 // This file adds the time that pace.ts and election-backoff.ts have measured, and removes it again
 // when there is evidence that the leader has failed.
 
-import { votersOf } from "./configuration.ts";
-import type { VoteRequest } from "./message.ts";
-import type { Candidate, Server } from "./server.ts";
+import { votersOf } from "../data/configuration.ts";
+import type { VoteRequest } from "../data/message.ts";
+import type { Candidate, Server } from "../state/server.ts";
 
 /** Returns a new election timeout in milliseconds, never less than the configured minimum. */
 export function drawElectionTimeout(server: Server): number {

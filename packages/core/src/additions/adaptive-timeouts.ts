@@ -3,7 +3,7 @@
 // repeated delays, and by the time that the leader announces. No timeout is ever shorter than the
 // configured minimum, on which lease reads depend.
 
-import type { TimingOptions } from "./options.ts";
+import type { TimingOptions } from "../data/options.ts";
 
 /** A delay counts for this long. */
 const WINDOW_MS = 10_000;

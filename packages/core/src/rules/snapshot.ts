@@ -2,11 +2,11 @@
 // sends, receives and stores the data. Thesis chapter 5.
 
 import { accept, recognizeLeader } from "./follower.ts";
-import type { SnapshotRequest, SnapshotResponse } from "./message.ts";
-import type { Progress } from "./progress.ts";
-import type { IgnoredReason } from "./ready.ts";
-import type { Server } from "./server.ts";
-import type { Configuration, EntryId } from "./types.ts";
+import type { SnapshotRequest, SnapshotResponse } from "../data/message.ts";
+import type { Progress } from "../state/progress.ts";
+import type { IgnoredReason } from "../data/ready.ts";
+import type { Server } from "../state/server.ts";
+import type { Configuration, EntryId } from "../data/types.ts";
 
 /** The last entry that a snapshot includes, with the configuration as of that entry. */
 export type SnapshotPosition = EntryId & { readonly configuration: Configuration };

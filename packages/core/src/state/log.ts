@@ -1,8 +1,8 @@
 // The replicated log of one server: the terms of all entries, and the recent entries themselves. Older entries are only in
 // storage.
 
-import { assert } from "./errors.ts";
-import type { Entry, EntryId, LogSummary, TermRun } from "./types.ts";
+import { assert } from "../data/errors.ts";
+import type { Entry, EntryId, LogSummary, TermRun } from "../data/types.ts";
 
 /** Memory of an entry besides its data. Without it, the byte limits would not bound the number of empty entries. */
 const ENTRY_OVERHEAD_BYTES = 64;
