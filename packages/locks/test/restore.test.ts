@@ -2,9 +2,9 @@
 
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import {
-  type Beginning,
-  beginFromSnapshot,
-  readBeginning,
+  type ClusterData,
+  clusterDataFromSnapshot,
+  readClusterData,
   startNode,
   writeNewCluster,
 } from "@quorate/node";
@@ -21,7 +21,7 @@ beforeEach(() => {
 });
 
 /** Sets the clock and starts a cluster of one member: an empty one, or a restored one. */
-async function startAt(now: number, beginning?: Beginning) {
+async function startAt(now: number, beginning?: ClusterData) {
   vi.setSystemTime(now);
   const disk = memoryDisk();
   const stores = () => ({ storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) });
@@ -44,12 +44,12 @@ async function startAt(now: number, beginning?: Beginning) {
     node,
     /** Returns a token. */
     take: () => settle(take("first")),
-    async backUp(): Promise<Beginning> {
+    async backUp(): Promise<ClusterData> {
       const source = await settle(node.openSnapshot());
       if (source === undefined) throw new Error("no snapshot");
       const bytes: Uint8Array[] = [];
       for await (const chunk of source.chunks()) bytes.push(chunk);
-      return beginFromSnapshot({
+      return clusterDataFromSnapshot({
         snapshot: source.snapshot,
         async *chunks() {
           yield* bytes;
@@ -57,10 +57,10 @@ async function startAt(now: number, beginning?: Beginning) {
       });
     },
     /** Returns a copy of the disk, as a member has it that receives nothing from now on. */
-    copyDisk(): Promise<Beginning> {
+    copyDisk(): Promise<ClusterData> {
       const copy = structuredClone(disk);
       return settle(
-        readBeginning({ storage: memoryLogStorage(copy), snapshots: memorySnapshotStore(copy) }),
+        readClusterData({ storage: memoryLogStorage(copy), snapshots: memorySnapshotStore(copy) }),
       );
     },
     /** Grants 100 locks at a time of its clock, and stops. Returns the highest token. */

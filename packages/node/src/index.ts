@@ -15,19 +15,20 @@ export { formingPermission, type Permission } from "./members/forming/form-until
 export type { Leaving } from "./members/hellos/hello.ts";
 export { clusterIdInNotes } from "./members/identity/notes.ts";
 export {
-  beginFromSnapshot,
+  clusterDataFromSnapshot,
   copyStores,
-  encodeRestore,
-  readBeginning,
+  readClusterData,
   writeNewCluster,
 } from "./restore/new-cluster.ts";
-export type { Beginning, Founder, SnapshotSource, Stores } from "./restore/new-cluster.ts";
+export type { ClusterData, Founder, SnapshotSource, Stores } from "./restore/new-cluster.ts";
 export type { PeerCalls } from "./raft/peer-calls.ts";
 export type { PeersOptions } from "./members/peers/peer-options.ts";
 export { RaftNode } from "./raft/raft-node.ts";
 export { isInPlace } from "./members/changes/readiness.ts";
 export type { ReplicatedState, StateSize } from "./state/replicated-state.ts";
-export { type NodeHost, type RaftSetup, startNode, type StartNodeOptions } from "./start-node.ts";
+export type { NodeLimits, RaftNodeOptions, RaftTuning } from "./raft/options.ts";
+export type { StartNodeOptions } from "./options.ts";
+export { startNode } from "./start-node.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";
 export type { StateRaft } from "./state/state-raft.ts";
 export {
@@ -45,8 +46,8 @@ export {
   healthOf,
   type MemberHealth,
   type MonitoredNode,
-  type Problem,
 } from "./monitor/health.ts";
+export type { Problem } from "./monitor/problem.ts";
 export {
   metricsOf,
   type MetricTable,

@@ -3,5 +3,6 @@
 
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
 export { printProblem } from "./raft/events.ts";
-export { optionNames } from "./option-names.ts";
+export { optionNames } from "./start-node.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
+export type { RaftSetup } from "./state/state-raft.ts";

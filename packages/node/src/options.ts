@@ -1,300 +1,131 @@
-// Validates the options and arguments of a node for callers without a type checker, and derives the options of the core. Invalid
-// values are rejected before they have any effect, with an error that names them.
+// The options of `startNode`, and their check. The variants for a worker thread and for a node
+// without a disk are in worker/options.ts and ephemeral/options.ts.
 
-import { QuorateError, type StoreIdentity } from "@quorate/contracts";
+import type { Transport } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
-import {
-  type Configuration,
-  defaultLimits,
-  type MembershipChange,
-  type RaftOptions,
-} from "@quorate/core";
-import { exactAddressShape } from "./members/peers/addresses.ts";
-import type * as api from "./api.ts";
-import { formUntilShape } from "./members/forming/form-until.ts";
-import { checkPlace, listenShape, peersFields } from "./members/peers/peer-options.ts";
+import type { NodeId } from "@quorate/core";
+import type { CommandFailure, State, StateLimits } from "@quorate/state";
+import type { TimeLimit } from "./calls/leader/time-limit.ts";
+import { exactAddressShape, type MemberAddress } from "./members/peers/addresses.ts";
+import { listenShape, type PeersOptions } from "./members/peers/peer-options.ts";
+import type { NodeMonitor } from "./monitor/monitor.ts";
+import { transportShape } from "./raft/arguments.ts";
+import { type AnyNodeOptions, sharedFields } from "./raft/options.ts";
+import type { RaftSetup, StateRaft } from "./state/state-raft.ts";
 
-const {
-  callback,
-  duration,
-  exactObject,
-  flag,
-  is,
-  listOf,
-  object,
-  oneOf,
-  optional,
-  port,
-  recordOf,
-  signal,
-  text,
-  wholeNumber,
-} = shape;
+/** The options that `startNode` takes over from `RaftNode.start`. */
+type SharedOption =
+  | keyof PeersOptions
+  | "formUntil"
+  | "voters"
+  | "storage"
+  | "snapshots"
+  | "limits"
+  | "raft"
+  | "onEvent"
+  | "clock"
+  | "random";
 
-const fromZero = optional(wholeNumber({ from: 0 }));
-const count = optional(wholeNumber({ from: 1 }));
-
-export const storageShape: shape.Shape = port(
-  "a log storage",
-  "load",
-  "initialise",
-  "write",
-  "writeNotes",
-  "read",
-  "compact",
-  "close",
-);
-export const snapshotStoreShape: shape.Shape = port(
-  "a snapshot store",
-  "load",
-  "create",
-  "openLatest",
-  "close",
-);
-export const clockShape: shape.Shape = port("a clock", "now", "wallTime", "schedule", "defer");
-export const stateMachineShape: shape.Shape = port(
-  "a state machine",
-  "apply",
-  "query",
-  "snapshot",
-  "restore",
-);
-
-const durableMethods = port("a durable state machine", "apply", "query", "persist", "install");
-const durableStore = object({ snapshots: optional(snapshotStoreShape) });
-
-/** A log storage and a snapshot store. */
-export const storesShape: shape.Shape = object({
-  storage: storageShape,
-  snapshots: snapshotStoreShape,
-});
-
-export const tuningFields: Readonly<Record<keyof api.SnapshotTuning, shape.Shape>> = {
-  everyEntries: count,
-  retainEntries: fromZero,
-  retainBytes: fromZero,
-  pinnedBytes: fromZero,
-};
-const snapshots = object<api.SnapshotOptions>({ store: snapshotStoreShape, ...tuningFields });
-const snapshotTuning = object<api.SnapshotOptions>({
-  store: is("absent, because a durableStateMachine has its own", (store) => store === undefined),
-  ...tuningFields,
-});
-
-export const configurationShape: shape.Shape = object<Configuration>({
-  voters: listOf(text),
-  learners: listOf(text),
-  outgoing: optional(listOf(text)),
-  records: optional(listOf(object({ id: text }))),
-});
-
-/** Types alone: bounds, and which values go together, are checked by the core. */
-export const raftFields: Readonly<Record<keyof api.RaftTuning, shape.Shape>> = {
-  electionTimeoutMs: optional(
-    is("[minimum, maximum] in milliseconds", (value) => Array.isArray(value) && value.length === 2),
-  ),
-  heartbeatMs: optional(duration),
-  diskStallMs: optional(duration),
-  adaptive: optional(flag),
-  preVote: optional(flag),
-  leaderLease: optional(flag),
-  checkQuorum: optional(flag),
-  leaseReads: optional(flag),
-  maxClockDrift: optional(is("a share from 0 to below 1", (value) => typeof value === "number")),
-  readmission: optional(oneOf("automatic", "manual")),
-};
-const raft = object(raftFields);
-
-export const limitFields: Readonly<Record<keyof api.NodeLimits, shape.Shape>> = {
-  maxCommandBytes: count,
-  maxUncommittedBytes: count,
-  maxPendingReads: count,
-  maxInflightMessages: count,
-  maxInflightBytes: count,
-  maxPromotionLag: count,
-};
-const limits = object(limitFields);
-
-export const transportShape: shape.Shape = port(
-  "a transport",
-  "start",
-  "setPeers",
-  "send",
-  "close",
-);
-
-const commonOptions = {
-  ...peersFields,
-  ephemeral: optional(flag),
-  formUntil: optional(formUntilShape),
-  voters: count,
-  wallClock: optional(callback),
-  storage: storageShape,
-  snapshots: optional(snapshots),
-  onEvent: optional(callback),
-  monitor: optional(port("a NodeMonitor", "attach", "onEvent")),
-  raft: optional(raft),
-  limits: optional(limits),
-  clock: optional(clockShape),
-  random: optional(callback),
+/** The options of `startNode`. */
+export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOption> & {
+  /** The name of the cluster. Peers with another name or another cluster id are refused. */
+  readonly cluster: string;
+  /**
+   * The name of this member. Pass it together with `members`, or omit both.
+   *
+   * Without a name, the node draws a random id and stores it with its data. It then finds its
+   * cluster through `peers`. Without `peers`, it is a cluster of its own.
+   */
+  readonly id?: NodeId | undefined;
+  /**
+   * This member and the others, with their addresses. A string is the address for other members.
+   *
+   * The listed members form a cluster if all of them are empty and have the same list. From then on
+   * the log decides who is a member, and the list may change at any start. A node that waits for
+   * `raft.changeMembership` to add it lists itself and the members of the running cluster.
+   */
+  readonly members?: Readonly<Record<NodeId, string | MemberAddress>> | undefined;
+  /**
+   * Where the transport listens: `host:port`, or a port on all interfaces. Default: this member's
+   * entry in `members`, or the port of `peers` on all interfaces (`[::]`).
+   *
+   * Required if `peers` is an SRV name or has several ports, unless `address` has the port.
+   */
+  readonly listen?: string | number | undefined;
+  /** The definitions of the state, by name. The leader's definitions decide what a command does. */
+  readonly state: S;
+  /**
+   * A transport, or a function that creates a transport from the address to listen on. A node
+   * without `members` and `peers` needs no transport, and does not start a given one.
+   */
+  readonly transport?: Transport | ((address: string) => Transport) | undefined;
+  /** The limits of the state. The leader's limits apply. */
+  readonly stateLimits?: Partial<StateLimits>;
+  /**
+   * Called on the leader with the error that a command threw. The caller of the command gets
+   * `QUORATE_COMMAND_FAILED`. The listener must not throw. Default: prints the error.
+   */
+  readonly onCommandFailed?: (failure: CommandFailure) => void;
+  /**
+   * Records events and measurements. Pass a monitor to subscribe to it before the start. Default: a
+   * new monitor.
+   */
+  readonly monitor?: NodeMonitor;
+  /**
+   * Returns milliseconds since 1970, for the time that commands see and for `formUntil`. Default
+   * `Date.now`.
+   */
+  readonly wallClock?: () => number;
+  /**
+   * The longest time for which `close()` waits for hooks and for the hand-over, in milliseconds.
+   * With 0, the node stops at once. Default 10 000.
+   */
+  readonly closeTimeoutMs?: number | undefined;
+  /** For Raft in a worker thread, see `WorkerNodeOptions`. */
+  readonly worker?: false | undefined;
+  /** For a node without a disk, see `EphemeralNodeOptions`. */
+  readonly ephemeral?: false | undefined;
+  /** Internal: the simulator replaces parts of the node with it. It may change in any release. */
+  readonly host?: NodeHost;
 };
 
-type NodeOptions = api.RaftNodeOptions<never, unknown, unknown>;
-
-const nodeFields = {
-  clusterName: text,
-  nodeId: optional(text),
-  configuration: optional(configurationShape),
-  ...commonOptions,
-  transport: transportShape,
-  stateMachine: optional(stateMachineShape),
-  durableStateMachine: optional(
-    (value, path) => durableMethods(value, path) ?? durableStore(value, path),
-  ),
-  peerAddress: optional(callback),
-  onCall: optional(callback),
-  measuresProposals: optional(flag),
-  forwardsChanges: optional(flag),
+/** The parts of a node's environment that a simulator replaces. */
+export type NodeHost = {
+  readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;
+  /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
+  readonly around?: <T>(run: () => T) => T;
+  /** Ends a repeated call that runs for too long. Default: one second, with `node:vm`. */
+  readonly timeLimit?: TimeLimit;
 };
-const nodeOptions = object<NodeOptions>(nodeFields);
-const durableNodeOptions = object<NodeOptions>({
-  ...nodeFields,
-  snapshots: optional(snapshotTuning),
-});
 
-/** The options of `startNode` without a worker. */
-export const startFields: Readonly<
-  Record<string, shape.Shape> & Record<"raft" | "limits", shape.Shape>
-> = {
+const { callback, duration, object, optional, recordOf, text } = shape;
+
+const memberAddress: shape.Shape = (value, path) =>
+  typeof value === "object" ? exactAddressShape(value, path) : text(value, path);
+
+const transportOrFactory: shape.Shape = (value, path) =>
+  typeof value === "function" ? undefined : transportShape(value, path);
+
+/** The shapes of the options of `startNode` without a worker. The state checks itself. */
+export const startFields: typeof sharedFields = {
   cluster: text,
   id: optional(text),
-  members: optional(
-    recordOf((value, path) => (typeof value === "object" ? exactAddressShape : text)(value, path)),
-  ),
+  members: optional(recordOf(memberAddress)),
   listen: listenShape,
-  ...commonOptions,
-  transport: optional((value, path) =>
-    typeof value === "function" ? undefined : transportShape(value, path),
-  ),
+  ...sharedFields,
+  transport: optional(transportOrFactory),
   stateLimits: optional(object({})),
   closeTimeoutMs: optional(duration),
   onCommandFailed: optional(callback),
   host: optional(object({ startRaft: optional(callback) })),
 };
-const startOptions = object(startFields);
 
-/** Throws `QUORATE_OPTIONS_INVALID` for the first option of `startNode` with a wrong type. The state checks itself. */
+/** Throws `QUORATE_OPTIONS_INVALID` for the first option of `startNode` that has a wrong type. */
 export function checkStartOptions(options: unknown): void {
-  const hint = "pass the adapters as objects, or set the option worker";
   const { storage, transport }: Readonly<Record<string, unknown>> = Object(options);
-  const hasModule = [storage, transport].some((adapter) => "module" in Object(adapter));
-  check(startOptions, {
-    name: "",
-    value: options,
-    hint: hasModule ? hint : "correct this option",
-  });
-}
-
-/** Throws `QUORATE_OPTIONS_INVALID` for the first option of a node that has another type than it should. */
-export function checkNodeOptions(options: NodeOptions): void {
-  const checked = { name: "", value: options, hint: "correct this option" };
-  check(object({}), checked);
-  const isDurable = options.durableStateMachine !== undefined;
-  check(isDurable ? durableNodeOptions : nodeOptions, checked);
-  checkPlace(options, { nodeId: options.nodeId, configuration: options.configuration });
-  if (isDurable !== (options.stateMachine !== undefined)) return;
-  const found = isDurable ? "both stateMachine and" : "neither stateMachine nor";
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `the options have ${found} durableStateMachine`,
-    hint: "pass exactly one of them to RaftNode.start",
-    details: { option: "stateMachine" },
-  });
-}
-
-const callFields = { timeoutMs: optional(duration), signal: optional(signal) };
-const changeFields: Readonly<Record<MembershipChange["type"], shape.Shape>> = {
-  addLearner: object({ address: optional(text), promotes: optional(flag) }),
-  promote: object({}),
-  demote: object({}),
-  remove: object({}),
-  readmit: object({ incarnation: text }),
-  move: object({ address: text }),
-  prioritize: object({ priority: shape.number }),
-};
-const anyChange = object({ type: oneOf(...Object.keys(changeFields)), id: text });
-
-export const changesShape: shape.Shape = listOf(
-  // The first shape has checked the type.
-  (value, path) =>
-    anyChange(value, path) ?? changeFields[(value as MembershipChange).type](value, path),
-);
-
-export const leavingShape: shape.Shape = oneOf("duties", "cluster");
-
-/** The options of each kind of call. */
-export const optionsOf: Readonly<Record<"call" | "query" | "change" | "close", shape.Shape>> = {
-  call: optional(exactObject<api.CallOptions>(callFields)),
-  query: exactObject<api.QueryOptions>({
-    ...callFields,
-    consistency: optional(oneOf("linearizable", "lease", "stale")),
-    forward: optional(flag),
-    minIndex: fromZero,
-    maxAgeMs: optional(duration),
-  }),
-  change: exactObject<api.ChangeOptions>({
-    ...callFields,
-    expectedIndex: fromZero,
-    force: optional(flag),
-  }),
-  close: optional(exactObject({ timeoutMs: optional(duration) })),
-};
-
-/** Throws `QUORATE_ARGUMENT_INVALID` unless a command consists of bytes. */
-export function checkCommand(data: unknown): void {
-  const hint =
-    "encode the command as bytes, for example with new TextEncoder().encode(JSON.stringify(command))";
-  check(shape.bytes, { name: "data", value: data, hint, code: "QUORATE_ARGUMENT_INVALID" });
-}
-
-/** Throws `QUORATE_ARGUMENT_INVALID` if a program calls the constructor of `RaftNode` itself. */
-export function checkConstruction(options: unknown, recovered: unknown): void {
-  const error = {
-    hint: "create a node with RaftNode.start(options)",
-    code: "QUORATE_ARGUMENT_INVALID",
-  };
-  check(shape.anyObject, { name: "options", value: options, ...error });
-  check(object({ restored: shape.anyObject }), { name: "recovered", value: recovered, ...error });
-}
-
-/** Room that a message needs around the entries that it carries. */
-const MESSAGE_OVERHEAD_BYTES = 4 * 1024;
-
-/** The options for the core of a node. */
-export function coreOptions(
-  options: api.RaftNodeOptions<never, unknown, unknown>,
-  { nodeId, incarnation }: StoreIdentity,
-): RaftOptions {
-  // The core takes the options of each group from these.
-  const tuning = options.raft ?? {};
-  const hasDefaultTimeouts =
-    tuning.electionTimeoutMs === undefined && tuning.heartbeatMs === undefined;
-  const { maxCommandBytes = defaultLimits.maxCommandBytes } = options.limits ?? {};
-  const room = options.transport.maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
-  return {
-    id: nodeId,
-    incarnation,
-    // With `peers`, the founders replace this before the first election.
-    configuration: options.configuration ?? { voters: [nodeId], learners: [] },
-    random: options.random ?? Math.random,
-    timing: { ...tuning, adaptive: tuning.adaptive ?? hasDefaultTimeouts },
-    protection: tuning,
-    reads: { ...tuning, lease: tuning.leaseReads ?? false },
-    membership: tuning,
-    limits: {
-      ...options.limits,
-      maxCommandBytes: Math.min(maxCommandBytes, room),
-      maxAppendBytes: Math.min(defaultLimits.maxAppendBytes, room),
-    },
-  };
+  const namesModule = [storage, transport].some((adapter) => "module" in Object(adapter));
+  const hint = namesModule
+    ? "pass the adapters as objects, or set the option worker"
+    : "correct this option";
+  check(object(startFields), { name: "", value: options, hint });
 }

@@ -1,9 +1,9 @@
 // Starts a member of a cluster with a replicated state.
 
-import { QuorateError, systemClock, type Transport } from "@quorate/contracts";
+import { QuorateError, systemClock } from "@quorate/contracts";
 import { check } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
-import type { Call, CommandFailure, State, StateLimits } from "@quorate/state";
+import type { State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import {
   AddressBook,
@@ -11,7 +11,7 @@ import {
   type MemberAddress,
   peerAddressIn,
 } from "./members/peers/addresses.ts";
-import type { NodeEvent, NodeWarning, RaftNodeOptions } from "./api.ts";
+import type { NodeEvent, NodeWarning } from "./api.ts";
 import { type TimeLimit, vmTimeLimit } from "./calls/leader/time-limit.ts";
 import { warmUp } from "./calls/warm-up.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
@@ -21,7 +21,9 @@ import { printCommandFailure, printProblem } from "./raft/events.ts";
 import { secureRandom } from "./members/identity/random-id.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
-import { checkStartOptions, transportShape } from "./options.ts";
+import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
+import { transportShape } from "./raft/arguments.ts";
+import { limitFields, raftFields, tuningFields } from "./raft/options.ts";
 import {
   checkPlace,
   listenAddress,
@@ -31,110 +33,19 @@ import {
 import { RaftNode } from "./raft/raft-node.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
 import { StateNode } from "./state-node.ts";
-import type { StateRaft } from "./state/state-raft.ts";
+import type { CommonSetup, RaftSetup, StateRaft } from "./state/state-raft.ts";
 import { withSnapshots } from "./raft/snapshots/streaming-machine.ts";
 import {
   checkWorkerOptions,
   DEFAULT_HANG_MS,
   usesWorker,
+  workerFields,
   type WorkerNodeOptions,
 } from "./worker/options.ts";
 import { RemoteRaft } from "./worker/remote-raft.ts";
 import { startThread } from "./worker/thread.ts";
 
-type SharedOption =
-  | keyof PeersOptions
-  | "formUntil"
-  | "voters"
-  | "storage"
-  | "snapshots"
-  | "limits"
-  | "raft"
-  | "onEvent"
-  | "clock"
-  | "random";
-
-/** The options of `startNode`. */
-export type StartNodeOptions<S extends State> = Pick<
-  RaftNodeOptions<never, unknown, unknown>,
-  SharedOption
-> & {
-  /** A label. Servers with another name are refused, and so are servers with another cluster id. */
-  readonly cluster: string;
-  /**
-   * The name of this member. Pass it with `members`, or omit both. The node then draws an id and
-   * stores it with its data. It finds its cluster through `peers`, or else is a cluster of its own.
-   */
-  readonly id?: NodeId | undefined;
-  /**
-   * This member and the others, with their addresses. A string is the address for the other
-   * members. If all of them are empty and list the same members, they form a cluster. From then on,
-   * the log decides who is a member, and the list may change at any start. A member that is to be
-   * added (`raft.changeMembership`) lists itself and the members of the running cluster.
-   */
-  readonly members?: Readonly<Record<NodeId, string | MemberAddress>> | undefined;
-  /**
-   * Where the transport listens: `host:port`, or a port on all interfaces. Default: this member's
-   * entry in `members`, or the port of `peers` on all interfaces (`[::]`). Required with an SRV
-   * name and with a list of several ports, unless `address` has the port.
-   */
-  readonly listen?: string | number | undefined;
-  /** The definitions by name. Those of the leader decide what a command does. */
-  readonly state: S;
-  /**
-   * A transport, or a function that makes one from the address to listen on. Without `members` and
-   * `peers`, it is not needed and not started.
-   */
-  readonly transport?: Transport | ((address: string) => Transport) | undefined;
-  /** Limits of the state. Those of the leader apply. */
-  readonly stateLimits?: Partial<StateLimits>;
-  /**
-   * Called on the leader with the error that a command threw. Its caller gets the code
-   * `QUORATE_COMMAND_FAILED`. Must not throw. Default: prints the error.
-   */
-  readonly onCommandFailed?: (failure: CommandFailure) => void;
-  /** Records events and measurements. Pass one to subscribe to it before the start. Default: a new one. */
-  readonly monitor?: NodeMonitor;
-  /**
-   * Milliseconds since 1970, for the time that commands see and for `formUntil`. Default
-   * `Date.now`.
-   */
-  readonly wallClock?: () => number;
-  /**
-   * The longest time for which `close()` waits for hooks and for the hand-over, in milliseconds.
-   * With 0, it stops at once. Default 10 000.
-   */
-  readonly closeTimeoutMs?: number | undefined;
-  /** For Raft in a worker thread, see `WorkerNodeOptions`. */
-  readonly worker?: false | undefined;
-  /** For a node without a disk, see `EphemeralNodeOptions`. */
-  readonly ephemeral?: false | undefined;
-  /** Replaces parts of the environment, for simulators. */
-  readonly host?: NodeHost;
-};
-
-/** The options of the Raft node under a state, with a machine that has no snapshot store yet. */
-export type RaftSetup = Omit<
-  RaftNodeOptions<Call, unknown, undefined>,
-  "stateMachine" | "durableStateMachine"
-> & { readonly machine: ReplicatedState };
-
-type Supplied = "monitor" | "clock" | "wallClock" | "onCall" | "onEvent";
-
-/** The part of a `RaftSetup` that does not depend on the thread in which Raft runs. */
-export type CommonSetup = Omit<RaftSetup, "storage" | "snapshots" | "transport"> &
-  Required<Pick<RaftSetup, Supplied>>;
-
 type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
-
-/** The parts of a node's environment that a simulator replaces. */
-export type NodeHost = {
-  readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;
-  /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
-  readonly around?: <T>(run: () => T) => T;
-  /** Ends a repeated call that runs for too long. Default: one second, with `node:vm`. */
-  readonly timeLimit?: TimeLimit;
-};
 
 /**
  * Starts a member of a cluster. From here on the node owns `storage` and `transport`: `close()` closes them, and so does a failed
@@ -154,6 +65,21 @@ export async function startNode<S extends State>(
   checkRuntime();
   if (isEphemeral<S>(options)) return startEphemeralNode(options, startMember);
   return startMember(options, new AbortController());
+}
+
+/** Returns the names of the options of `startNode`, and of the options within each group. */
+export function optionNames(): {
+  readonly names: readonly string[];
+  readonly groups: Readonly<Record<string, readonly string[]>>;
+} {
+  const groups = {
+    raft: Object.keys(raftFields),
+    limits: Object.keys(limitFields),
+    snapshots: ["store", ...Object.keys(tuningFields)],
+    stateLimits: Object.keys(resolveLimits({})),
+    worker: Object.keys(workerFields),
+  };
+  return { names: ["state", "worker", ...Object.keys(startFields)], groups };
 }
 
 /** npm only warns about an old version of Node, which would then fail with a `TypeError`. */

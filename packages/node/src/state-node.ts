@@ -1,12 +1,6 @@
 // A node for replicated state: typed calls and queries that work on every member, whichever one leads.
 
-import {
-  type ChecksummedSnapshot,
-  type Clock,
-  codeOf,
-  type SnapshotStore,
-  type StoredSnapshot,
-} from "@quorate/contracts";
+import { type ChecksummedSnapshot, codeOf, type StoredSnapshot } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import {
@@ -35,7 +29,7 @@ import {
   TABLES,
 } from "@quorate/state/internal";
 import type { AddressBook } from "./members/peers/addresses.ts";
-import type { CallOptions, NodeWarning, Proposed, QueryOptions } from "./api.ts";
+import type { CallOptions, Proposed, QueryOptions } from "./api.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
 import { LeaderChanges } from "./raft/leader-changes.ts";
@@ -45,31 +39,16 @@ import { ownSteps } from "./migrations/releases.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import type { SnapshotSource } from "./restore/new-cluster.ts";
-import { checkCommand, optionsOf } from "./options.ts";
+import { checkCommand, optionsOf } from "./raft/arguments.ts";
 import { callTypes } from "./raft/peer-calls.ts";
 import { untilInPlace } from "./members/changes/readiness.ts";
 import type { ReplicatedState } from "./state/replicated-state.ts";
 import { chunksOf } from "./raft/snapshots/bytes.ts";
 import { ChecksumReader } from "./raft/snapshots/checksum.ts";
+import type { Member } from "./state/member.ts";
 import type { StateRaft } from "./state/state-raft.ts";
 import { DEFAULT_TIMEOUT_MS, repeat } from "./raft/waiting.ts";
 import { queryWatcher } from "./state/watch.ts";
-
-/** The parts of a node for replicated state, whatever its definitions are. */
-export type Member = Pick<
-  StateNode<State>,
-  "id" | "cluster" | "raft" | "machine" | "addresses" | "monitor"
-> & {
-  readonly snapshots: SnapshotStore | undefined;
-  readonly peers: StateRaft["peerCalls"];
-  readonly clock: Clock;
-  /** Milliseconds since 1970. */
-  readonly wallClock: () => number;
-  /** Aborted when the node is closed or, with an error as its reason, when it has failed. */
-  readonly ending: AbortController;
-  readonly onWarning: (warning: NodeWarning) => void;
-  readonly closeTimeoutMs: number;
-};
 
 /** Options of a call. */
 export type StateCallOptions = CallOptions & {

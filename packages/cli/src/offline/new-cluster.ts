@@ -5,10 +5,10 @@ import { cp, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import {
-  type Beginning,
-  beginFromSnapshot,
+  type ClusterData,
+  clusterDataFromSnapshot,
   type Founder,
-  readBeginning,
+  readClusterData,
   writeNewCluster,
 } from "@quorate/node";
 import { openSnapshotFile } from "@quorate/server/snapshot-file";
@@ -36,14 +36,14 @@ export type NewCluster = {
 export async function lookAt(data: string): Promise<NewCluster["from"]> {
   await using scratch = await temporary(`${resolve(data)}.reading-`);
   await using copy = await openCopy(data, scratch.path);
-  return factsOf(await readBeginning(copy));
+  return factsOf(await readClusterData(copy));
 }
 
 /** Creates the directory `into` from the directory of a stopped node. */
 export function recoverInto(into: string, data: string, founder: Founder): Promise<NewCluster> {
   return build(into, async (scratch) => {
     await using copy = await openCopy(data, scratch);
-    return await write(scratch, await readBeginning(copy), { ...founder, type: copy.type });
+    return await write(scratch, await readClusterData(copy), { ...founder, type: copy.type });
   });
 }
 
@@ -61,7 +61,7 @@ export function restoreInto(
 ): Promise<NewCluster> {
   return build(into, async (scratch) => {
     const source = await openSnapshotFile(file);
-    const built = await write(scratch, beginFromSnapshot(source), founder);
+    const built = await write(scratch, clusterDataFromSnapshot(source), founder);
     return {
       ...built,
       from: { ...built.from, cluster: source.saved.cluster, node: source.saved.node },
@@ -84,7 +84,7 @@ async function build(into: string, work: (scratch: string) => Promise<Built>): P
 
 async function write(
   scratch: string,
-  beginning: Beginning,
+  beginning: ClusterData,
   founder: Founder & { type: StorageType },
 ): Promise<Built> {
   const target = join(scratch, "new");
@@ -124,7 +124,7 @@ async function refuseRunning(data: string, type: StorageType): Promise<unknown> 
   return await stores.storage.load();
 }
 
-function factsOf({ clusterId, identity, configuration, last }: Beginning): NewCluster["from"] {
+function factsOf({ clusterId, identity, configuration, last }: ClusterData): NewCluster["from"] {
   const { voters, learners, outgoing = [] } = configuration;
   return {
     cluster: identity?.clusterName ?? "unknown",

@@ -4,8 +4,8 @@ import { check, shape } from "@quorate/contracts/internal";
 import type { Transport } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { SnapshotTuning } from "../api.ts";
-import { tuningFields } from "../options.ts";
-import type { StartNodeOptions } from "../start-node.ts";
+import { tuningFields } from "../raft/options.ts";
+import type { StartNodeOptions } from "../options.ts";
 
 type Replaced = "ephemeral" | "storage" | "snapshots" | "transport" | "formUntil";
 /** `Omit` for each variant of a union. */

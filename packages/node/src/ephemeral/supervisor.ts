@@ -15,8 +15,8 @@ import type { CloseHook, CloseOptions } from "../state/closing.ts";
 import { closeAll, failureOf } from "../errors.ts";
 import { printProblem } from "../raft/events.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
-import { optionsOf } from "../options.ts";
-import type { StartNodeOptions } from "../start-node.ts";
+import { optionsOf } from "../raft/arguments.ts";
+import type { StartNodeOptions } from "../options.ts";
 import type { StateNode } from "../state-node.ts";
 import type { EphemeralNodeOptions } from "./options.ts";
 

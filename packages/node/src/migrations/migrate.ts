@@ -7,7 +7,7 @@ import { type Call, emptyQuery } from "@quorate/state";
 import { migratePath, type MigrationStatus } from "@quorate/state/internal";
 import type { CallOptions } from "../api.ts";
 import type { LeaderChanges } from "../raft/leader-changes.ts";
-import type { Member } from "../state-node.ts";
+import type { Member } from "../state/member.ts";
 import { DEFAULT_TIMEOUT_MS } from "../raft/waiting.ts";
 import { stepsOf } from "./releases.ts";
 

@@ -3,7 +3,7 @@
 
 import type { NodeId } from "@quorate/core";
 import type { LeaderChanges } from "../raft/leader-changes.ts";
-import type { Member } from "../state-node.ts";
+import type { Member } from "../state/member.ts";
 import { stepsOf } from "./releases.ts";
 
 /** The pause between two searches for a successor. */

@@ -4,7 +4,7 @@ import { shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { decodeJson, encodeJson } from "../raft/json.ts";
 import { callTypes } from "../raft/peer-calls.ts";
-import type { Member } from "../state-node.ts";
+import type { Member } from "../state/member.ts";
 
 const TIMEOUT_MS = 1000;
 const stepsShape = shape.listOf(shape.text);

@@ -6,6 +6,7 @@ import type { NodeStatus } from "../api.ts";
 import type { ReplicatedState } from "../state/replicated-state.ts";
 import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError, NodeMonitor } from "./monitor.ts";
+import type { Problem } from "./problem.ts";
 import { slownessProblems } from "./slowness.ts";
 
 /** A node of `startNode`, or a `RaftNode` with the monitor that it was started with. */
@@ -22,14 +23,6 @@ export const nodeShape: shape.Shape = shape.object({
   raft: shape.port("a RaftNode", "currentStatus"),
   monitor: shape.object({}),
 });
-
-/** Something that is wrong now. `refusesWrites`: all or some writes fail while this node leads. */
-export type Problem = {
-  readonly code: string;
-  readonly detail: string;
-  readonly peer?: NodeId;
-  readonly refusesWrites?: boolean;
-};
 
 /**
  * One member as a node sees it. A follower sees only itself, its leader and broken connections; the

@@ -4,7 +4,7 @@
 import { shape } from "@quorate/contracts/internal";
 import { encodeJson } from "../raft/json.ts";
 import { ask, callTypes } from "../raft/peer-calls.ts";
-import type { Member } from "../state-node.ts";
+import type { Member } from "../state/member.ts";
 import { type ElectionCompleted, electionReasons } from "./elections.ts";
 import { healthOf } from "./health.ts";
 

@@ -2,7 +2,7 @@
 // keep such a cluster working, so without these problems an operator would see only slow calls.
 
 import type { NodeStatus } from "../api.ts";
-import type { Problem } from "./health.ts";
+import type { Problem } from "./problem.ts";
 import type { NodeMonitor } from "./monitor.ts";
 
 /** Returns the problems of speed that this node measures, or that its followers report. */

@@ -7,7 +7,7 @@ import type { MembershipChange, NodeId, RaftStatus } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
 import { failureOf, notLeader, outcomeUnknown } from "../errors.ts";
 import { decodeJson, encodeJson } from "./json.ts";
-import { changesShape, configurationShape } from "../options.ts";
+import { changesShape, configurationShape } from "./arguments.ts";
 import { callTypes, type PeerCalls } from "./peer-calls.ts";
 import { DEFAULT_TIMEOUT_MS } from "./waiting.ts";
 

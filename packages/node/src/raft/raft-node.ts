@@ -18,15 +18,8 @@ import {
   Raft,
   type Ready,
 } from "@quorate/core";
-import type {
-  CallOptions,
-  ChangeOptions,
-  NodeEvent,
-  NodeLimits,
-  NodeStatus,
-  QueryOptions,
-  RaftNodeOptions,
-} from "../api.ts";
+import type { CallOptions, ChangeOptions, NodeEvent, NodeStatus, QueryOptions } from "../api.ts";
+import type { NodeLimits, RaftNodeOptions } from "./options.ts";
 import type { Changed, LogPosition, Proposed, Queried, Transferred } from "../api.ts";
 import { PendingCalls } from "./pending-calls.ts";
 import {
@@ -53,11 +46,10 @@ import {
   changesShape,
   checkCommand,
   checkConstruction,
-  checkNodeOptions,
-  coreOptions,
   leavingShape,
   optionsOf,
-} from "../options.ts";
+} from "./arguments.ts";
+import { checkNodeOptions, coreOptions } from "./options.ts";
 import { callTypes, PeerCalls } from "./peer-calls.ts";
 import { checkDiscovery } from "../members/peers/peer-options.ts";
 import { ownBytes, type Proposal } from "./proposals.ts";

@@ -9,7 +9,7 @@ import {
   type StoreIdentity,
 } from "@quorate/contracts";
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
-import type { RaftNodeOptions } from "../api.ts";
+import type { RaftNodeOptions } from "./options.ts";
 import { storeOutdated, writesLost } from "../errors.ts";
 import { clusterIdInNotes, type Notes, parseNotes } from "../members/identity/notes.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";

@@ -6,8 +6,8 @@
 
 import { type StoreIdentity, systemClock } from "@quorate/contracts";
 import { Raft } from "@quorate/core";
-import type { RaftNodeOptions } from "../api.ts";
-import { coreOptions } from "../options.ts";
+import type { RaftNodeOptions } from "./options.ts";
+import { coreOptions } from "./options.ts";
 
 /**
  * Waits for the part of the previous run's promise that the present settings do not cover. Resolves

@@ -22,7 +22,7 @@ import { encodeEntry } from "../calls/format/entries.ts";
 import type { Notes } from "../members/identity/notes.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
-import { configurationShape, storesShape } from "../options.ts";
+import { configurationShape, snapshotStoreShape, storageShape } from "../raft/arguments.ts";
 import { clusterIdOf, isBlank, logBehind, refuseGap, termAt } from "../raft/recovery.ts";
 import { chunksOf } from "../raft/snapshots/bytes.ts";
 
@@ -36,7 +36,7 @@ export type SnapshotSource<Snapshot extends StoredSnapshot = StoredSnapshot> = {
 };
 
 /** The initial contents of a new cluster. */
-export type Beginning = {
+export type ClusterData = {
   /** The id of the cluster that the data comes from. */
   readonly clusterId: string;
   /** Whose it was; undefined for a snapshot alone. */
@@ -67,9 +67,10 @@ export type Founder = {
 
 const BATCH_BYTES = 1024 * 1024;
 
+const storesShape = shape.object<Stores>({ storage: storageShape, snapshots: snapshotStoreShape });
+
 /** Returns the first entry of a restored state. `restoredAt` counts ms since 1970. */
-export function encodeRestore(restoredAt: number): Uint8Array {
-  checkArgument(shape.number, "restoredAt", restoredAt);
+function encodeRestore(restoredAt: number): Uint8Array {
   return encodeEntry({ type: "restore", restoredAt: Math.max(0, Math.floor(restoredAt)) });
 }
 
@@ -79,7 +80,7 @@ export function encodeRestore(restoredAt: number): Uint8Array {
  * store is damaged, with `QUORATE_ARGUMENT_INVALID` if it is empty, and with
  * `QUORATE_CLUSTER_MISMATCH` if its snapshot is of another cluster than its log.
  */
-export async function readBeginning(stores: Stores): Promise<Beginning> {
+export async function readClusterData(stores: Stores): Promise<ClusterData> {
   checkArgument(storesShape, "stores", stores);
   const { storage, snapshots } = stores;
   const stored = await storage.load();
@@ -108,7 +109,7 @@ export async function readBeginning(stores: Stores): Promise<Beginning> {
 }
 
 /** A new cluster from a snapshot alone. */
-export function beginFromSnapshot(source: SnapshotSource): Beginning {
+export function clusterDataFromSnapshot(source: SnapshotSource): ClusterData {
   const snapshotShape = shape.object({ clusterId: shape.text, configuration: configurationShape });
   checkArgument(
     shape.object({ snapshot: snapshotShape, chunks: shape.callback }),
@@ -136,7 +137,7 @@ export function beginFromSnapshot(source: SnapshotSource): Beginning {
  * `QUORATE_ALREADY_INITIALISED` if the stores are not fresh. After a failure, delete the stores.
  */
 export async function writeNewCluster(
-  beginning: Beginning,
+  beginning: ClusterData,
   founder: Founder,
   stores: Stores,
 ): Promise<EntryId & { readonly clusterId: string }> {

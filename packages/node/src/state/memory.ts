@@ -2,7 +2,7 @@
 
 import { defaultLimits } from "@quorate/core";
 import type { Memory } from "@quorate/state/internal";
-import type { RaftNodeOptions } from "../api.ts";
+import type { RaftNodeOptions } from "../raft/options.ts";
 
 type LogLimits = NonNullable<RaftNodeOptions<never, unknown, unknown>["limits"]>;
 

@@ -1,13 +1,26 @@
-// The Raft node under a replicated state, whichever thread it runs in.
+// The Raft node under a replicated state, and the options from which it starts. Both are the same
+// whether Raft runs in the application's thread or in a worker thread.
 
 import type { Call } from "@quorate/state";
+import type { RaftNodeOptions } from "../raft/options.ts";
 import type { PeerCalls } from "../raft/peer-calls.ts";
 import type { RaftNode } from "../raft/raft-node.ts";
+import type { ReplicatedState } from "./replicated-state.ts";
 
 /**
  * The methods of a `RaftNode`. With the option `worker`, `currentStatus` and `explain` return the
- * worker's latest report. It is never older than an event or a result that has arrived.
+ * worker's latest report. That report is never older than an event or a result that has arrived.
  */
 export type StateRaft = Omit<RaftNode<Call, unknown, undefined>, "peerCalls"> & {
   readonly peerCalls: Pick<PeerCalls, "call">;
 };
+
+/** The options of the Raft node under a state, with a machine that has no snapshot store yet. */
+export type RaftSetup = Omit<
+  RaftNodeOptions<Call, unknown, undefined>,
+  "stateMachine" | "durableStateMachine"
+> & { readonly machine: ReplicatedState };
+
+/** The part of a `RaftSetup` that does not depend on the thread in which Raft runs. */
+export type CommonSetup = Omit<RaftSetup, "storage" | "snapshots" | "transport"> &
+  Required<Pick<RaftSetup, "monitor" | "clock" | "wallClock" | "onCall" | "onEvent">>;

@@ -4,9 +4,10 @@
 import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { SnapshotTuning } from "../api.ts";
-import { startFields, tuningFields } from "../options.ts";
+import { startFields } from "../options.ts";
+import { tuningFields } from "../raft/options.ts";
 import { peersFields } from "../members/peers/peer-options.ts";
-import type { StartNodeOptions } from "../start-node.ts";
+import type { StartNodeOptions } from "../options.ts";
 
 /** Names a function that makes an adapter. The worker imports it and calls it with `options`. */
 export type AdapterModule = {

@@ -10,6 +10,7 @@
 import type { CommittedCommand, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type * as api from "../api.ts";
+import type { AnyNodeOptions, NodeLimits } from "../raft/options.ts";
 import type { Leaving } from "../members/hellos/hello.ts";
 import type { NodeMonitor, Observation } from "../monitor/monitor.ts";
 import type { PeersOptions } from "../members/peers/peer-options.ts";
@@ -18,7 +19,7 @@ import type { EncodedError } from "./thrown.ts";
 
 /** The options of `RaftNode.start` that are plain data, and those of the worker. */
 export type HostSettings = Pick<
-  api.RaftNodeOptions<never, unknown, unknown>,
+  AnyNodeOptions,
   | "clusterName"
   | "nodeId"
   | "configuration"
@@ -36,7 +37,7 @@ export type HostSettings = Pick<
 
 /** The facts of a started node that never change. */
 export type Started = {
-  readonly limits: Required<api.NodeLimits>;
+  readonly limits: Required<NodeLimits>;
   readonly timing: NodeMonitor["timing"];
 };
 

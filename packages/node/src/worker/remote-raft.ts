@@ -6,11 +6,12 @@ import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type { Call } from "@quorate/state";
 import type * as api from "../api.ts";
+import type { NodeLimits } from "../raft/options.ts";
 import { aborted, failedEvent, failureOf, stopped } from "../errors.ts";
 import { Broadcast } from "../raft/events.ts";
 import type { Leaving } from "../members/hellos/hello.ts";
 import { measure } from "../monitor/measurements.ts";
-import { changesShape, checkCommand, leavingShape, optionsOf } from "../options.ts";
+import { changesShape, checkCommand, leavingShape, optionsOf } from "../raft/arguments.ts";
 import type { StateRaft } from "../state/state-raft.ts";
 import { withSnapshots } from "../raft/snapshots/streaming-machine.ts";
 import { ActiveTime } from "./active-time.ts";
@@ -20,7 +21,7 @@ import { Mirror } from "./mirror.ts";
 import type * as protocol from "./protocol.ts";
 import { remoteStore } from "./remote-store.ts";
 import { encodeError } from "./thrown.ts";
-import type { CommonSetup } from "../start-node.ts";
+import type { CommonSetup } from "../state/state-raft.ts";
 
 /** A thread in which a `RaftHost` runs. */
 export type Thread = Port & {
@@ -44,7 +45,7 @@ export class RemoteRaft implements StateRaft {
   readonly #mirror: Mirror;
   readonly #activeTime: ActiveTime;
   readonly #events = new Broadcast<api.NodeEvent>();
-  #limits: Required<api.NodeLimits> | undefined;
+  #limits: Required<NodeLimits> | undefined;
   #hasCrashed = false;
   #closing: Promise<void> | undefined;
 
@@ -90,7 +91,7 @@ export class RemoteRaft implements StateRaft {
     return this.#mirror.report.status.clusterId;
   }
 
-  get limits(): Required<api.NodeLimits> {
+  get limits(): Required<NodeLimits> {
     if (this.#limits === undefined) throw new Error("the worker has not started yet");
     return this.#limits;
   }

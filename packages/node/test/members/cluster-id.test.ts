@@ -3,7 +3,7 @@
 
 import { memoryDisk, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { healthOf, readBeginning, writeNewCluster } from "../../src/index.ts";
+import { healthOf, readClusterData, writeNewCluster } from "../../src/index.ts";
 import { closeAll, failureOf, listOf, type Process, Site, warningsOf } from "../support/site.ts";
 import { hit } from "../support/state-cluster.ts";
 
@@ -25,7 +25,7 @@ async function recovered({ id: nodeId, disk: from }: Process) {
     snapshots: memorySnapshotStore(disk),
   });
   const disk = memoryDisk();
-  const beginning = await readBeginning(storesOn(structuredClone(from)));
+  const beginning = await readClusterData(storesOn(structuredClone(from)));
   const stores = storesOn(disk);
   await writeNewCluster(beginning, { clusterName: "app", nodeId }, stores);
   await Promise.all([stores.storage.close(), stores.snapshots.close()]);

@@ -3,7 +3,7 @@ import { memoryNetwork, memoryLogStorage, memorySnapshotStore } from "@quorate/m
 import { defineState } from "@quorate/state";
 import { afterEach, describe, expect, test } from "vitest";
 import {
-  beginFromSnapshot,
+  clusterDataFromSnapshot,
   encodeAddress,
   healthOf,
   metricsOf,
@@ -291,14 +291,18 @@ describe("a node for replicated state", () => {
   );
 });
 
-test.each([beginFromSnapshot, defineState, encodeAddress, healthOf, metricsOf, registerMetrics])(
-  "%o refuses text",
-  (call) => {
-    expect(() => Reflect.apply(call, undefined, ["127.0.0.1:7100"])).toThrow(
-      /must be .*, not "127.0.0.1:7100"/,
-    );
-  },
-);
+test.each([
+  clusterDataFromSnapshot,
+  defineState,
+  encodeAddress,
+  healthOf,
+  metricsOf,
+  registerMetrics,
+])("%o refuses text", (call) => {
+  expect(() => Reflect.apply(call, undefined, ["127.0.0.1:7100"])).toThrow(
+    /must be .*, not "127.0.0.1:7100"/,
+  );
+});
 
 test("the hint for a wrong address shows the form of that address", () => {
   const hint = expect.stringContaining('http: "http://localhost:8100"');

@@ -7,7 +7,7 @@ import {
   memorySnapshotStore,
 } from "@quorate/memory";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { copyStores, readBeginning, type Stores, writeNewCluster } from "../../src/index.ts";
+import { copyStores, readClusterData, type Stores, writeNewCluster } from "../../src/index.ts";
 import { rejectionOf, TestCluster, word } from "../support/cluster.ts";
 
 type Disk = MemoryDisk | undefined;
@@ -53,13 +53,13 @@ async function copy(from: Stores, to: Stores): Promise<void> {
 }
 
 async function restore(from: Stores, to: Stores) {
-  return writeNewCluster(await readBeginning(from), founder, to);
+  return writeNewCluster(await readClusterData(from), founder, to);
 }
 
 describe("the snapshot of a namesake", () => {
   const uses = {
     "a start": start,
-    readBeginning: (_: TestCluster, stores: Stores) => readBeginning(stores),
+    readClusterData: (_: TestCluster, stores: Stores) => readClusterData(stores),
     copyStores: (_: TestCluster, stores: Stores) => copy(stores, storesOn(memoryDisk())),
   };
 
@@ -127,7 +127,7 @@ test("a new cluster has its new id in the snapshot too", async () => {
   const cluster = newCluster(1);
   const old = await stoppedNode(cluster, 12);
   const disk = memoryDisk();
-  const beginning = await readBeginning(storesOn(old.disk));
+  const beginning = await readClusterData(storesOn(old.disk));
   const { clusterId } = await writeNewCluster(beginning, founder, storesOn(disk));
   expect(beginning.clusterId).toBe(old.clusterId);
   expect(clusterId).not.toBe(old.clusterId);
@@ -138,7 +138,7 @@ test("a new cluster has its new id in the snapshot too", async () => {
 test("no cluster begins from the store of a node that has received nothing", async () => {
   const disk = memoryDisk();
   await (await start(newCluster(3), storesOn(disk))).close();
-  expect(await rejectionOf(readBeginning(storesOn(disk)))).toMatchObject({
+  expect(await rejectionOf(readClusterData(storesOn(disk)))).toMatchObject({
     code: "QUORATE_ARGUMENT_INVALID",
     message: expect.stringContaining("is empty"),
   });

@@ -8,7 +8,12 @@ import {
   memorySnapshotStore,
 } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
-import { beginFromSnapshot, readBeginning, type Stores, writeNewCluster } from "../../src/index.ts";
+import {
+  clusterDataFromSnapshot,
+  readClusterData,
+  type Stores,
+  writeNewCluster,
+} from "../../src/index.ts";
 import { rejectionOf, TestCluster, type TestNode, WordList, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
@@ -70,7 +75,7 @@ test.each([
     const id = await survivorOf(25, everyEntries);
     const before = structuredClone(cluster.disks.get(id));
     const target = memoryDisk();
-    const beginning = await readBeginning(storesOn(cluster.disks.get(id)));
+    const beginning = await readClusterData(storesOn(cluster.disks.get(id)));
     expect(beginning.configuration.voters.toSorted()).toEqual(cluster.ids);
     const founder = { ...founderOf(id), address: "host:1" };
     const formed = await writeNewCluster(beginning, founder, storesOn(target));
@@ -96,7 +101,7 @@ test("an entry that no majority ever had takes effect in the new cluster", async
   for (const id of cluster.ids) await cluster.node(id).close();
   expect(await lost).toMatchObject({ outcome: "unknown" });
   const target = memoryDisk();
-  const beginning = await readBeginning(storesOn(cluster.disks.get(leader)));
+  const beginning = await readClusterData(storesOn(cluster.disks.get(leader)));
   await writeNewCluster(beginning, founderOf(leader), storesOn(target));
   expect((await restart(leader, target)).words).toEqual(["never committed"]);
 });
@@ -104,7 +109,7 @@ test("an entry that no majority ever had takes effect in the new cluster", async
 test("the new store is refused to the old cluster, and members of the old one to the new cluster", async () => {
   const id = await survivorOf(3);
   const target = memoryDisk();
-  const beginning = await readBeginning(storesOn(cluster.disks.get(id)));
+  const beginning = await readClusterData(storesOn(cluster.disks.get(id)));
   await writeNewCluster(beginning, founderOf(id), storesOn(target));
   const asOld = cluster.start(id, { storage: memoryLogStorage(target) });
   expect(await rejectionOf(asOld)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
@@ -127,7 +132,7 @@ test("a new cluster begins from a snapshot alone", async () => {
     yield bytes;
   };
   const begin = (snapshot: StoredSnapshot, disk: MemoryDisk): ReturnType<typeof writeNewCluster> =>
-    writeNewCluster(beginFromSnapshot({ snapshot, chunks }), founderOf("n1"), storesOn(disk));
+    writeNewCluster(clusterDataFromSnapshot({ snapshot, chunks }), founderOf("n1"), storesOn(disk));
   const rotten = await rejectionOf(begin({ ...facts, checksum: crc32(bytes) + 1 }, memoryDisk()));
   expect(rotten).toMatchObject({ code: "QUORATE_SNAPSHOT_CORRUPT" });
   expect(await begin({ ...facts, checksum: crc32(bytes) }, target)).toMatchObject({
@@ -139,11 +144,11 @@ test("a new cluster begins from a snapshot alone", async () => {
 
 test("a store that was never used, and one that is used, are refused", async () => {
   const id = await survivorOf(1);
-  expect(await rejectionOf(readBeginning(storesOn(memoryDisk())))).toMatchObject({
+  expect(await rejectionOf(readClusterData(storesOn(memoryDisk())))).toMatchObject({
     code: "QUORATE_ARGUMENT_INVALID",
     hint: "name the data directory of a member",
   });
-  const beginning = await readBeginning(storesOn(cluster.disks.get(id)));
+  const beginning = await readClusterData(storesOn(cluster.disks.get(id)));
   const onto = writeNewCluster(beginning, founderOf(id), storesOn(cluster.disks.get("n3")));
   expect(await rejectionOf(onto)).toMatchObject({ code: "QUORATE_ALREADY_INITIALISED" });
 });

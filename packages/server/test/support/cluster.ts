@@ -4,7 +4,7 @@ import { connect, type ConnectOptions, type StateClient } from "@quorate/client"
 import type { ByteChannelEvents } from "@quorate/client/internal";
 import { locks } from "@quorate/locks";
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
-import { readBeginning, startNode, type StateNode, writeNewCluster } from "@quorate/node";
+import { readClusterData, startNode, type StateNode, writeNewCluster } from "@quorate/node";
 import { defineState, refusal, type StateLimits, table } from "@quorate/state";
 import { ClientPort } from "../../src/client-port.ts";
 import { AccessControl, type Caller } from "../../src/access/access-control.ts";
@@ -168,7 +168,7 @@ export class Cluster {
   async restore(backup: Disk): Promise<void> {
     for (const id of this.#ids) await this.kill(id);
     const disk = memoryDisk();
-    const beginning = await readBeginning(storesOf(structuredClone(backup)));
+    const beginning = await readClusterData(storesOf(structuredClone(backup)));
     await writeNewCluster(beginning, { clusterName: "counting", nodeId: "a" }, storesOf(disk));
     this.#network = memoryNetwork();
     await this.#add("a", { disk, ids: ["a"] });

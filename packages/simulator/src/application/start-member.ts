@@ -5,11 +5,11 @@ import {
   type NodeEvent,
   RaftNode,
   type RaftNodeOptions,
-  type RaftSetup,
   startNode,
   type StateNode,
   withSnapshots,
 } from "@quorate/node";
+import type { RaftSetup } from "@quorate/node/internal";
 import type { Call, State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import type { Host } from "../builds/build.ts";

@@ -1,6 +1,6 @@
 // Runs the tool behind `quorate recover` and `quorate snapshot restore` on simulated disks.
 
-import { beginFromSnapshot, readBeginning, writeNewCluster } from "@quorate/node";
+import { clusterDataFromSnapshot, readClusterData, writeNewCluster } from "@quorate/node";
 import { Disk } from "../ports/disk.ts";
 import type { LogImage } from "../ports/log-image.ts";
 import { Process } from "../ports/process.ts";
@@ -25,9 +25,9 @@ export async function recoverStore({ old, from, world, random }: Recovery): Prom
   });
   const source = new Disk(world, random);
   source.replace(old);
-  const whole = await readBeginning(storesOn(source));
+  const whole = await readClusterData(storesOn(source));
   const isBackup = from === "snapshot" && whole.source !== undefined;
-  const beginning = isBackup ? beginFromSnapshot(whole.source) : whole;
+  const beginning = isBackup ? clusterDataFromSnapshot(whole.source) : whole;
   const { clusterName = "", nodeId = "" } = whole.identity ?? {};
   const target = new Disk(world, random);
   const founder = { clusterName, nodeId, commands: [], random: random.next };

@@ -1,12 +1,11 @@
 // The notes that a node keeps beside its log: its cluster id, the history of its store, and the
 // latest reports of its peers' stores.
 
-import { maxNotesBytes, type StoredState } from "@quorate/contracts";
+import { type LogStorage, maxNotesBytes, type StoredState } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { LostWrites, OlderCopy } from "../../errors.ts";
 import { encodeJson } from "../../raft/json.ts";
-import type { Loop } from "../../raft/loop.ts";
 import { isSameList } from "../hellos/hello.ts";
 import type { StoreHistory, StoreVersion } from "./store-history.ts";
 
@@ -97,6 +96,13 @@ function isSameReport(one: KnownStore, other: KnownStore): boolean {
     isSameList(one.founders, other.founders)
   );
 }
+
+/** The part of the node's loop that stores the notes. */
+type Loop = {
+  readonly storage: LogStorage;
+  readonly input: (input: { readonly type: "notesStored"; readonly notes: Notes }) => void;
+  readonly onStorageFailed: (error: unknown) => void;
+};
 
 /** The notes of a running node. Changes that are made during a write share the next write. */
 export class Notebook {

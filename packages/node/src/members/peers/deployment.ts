@@ -3,7 +3,7 @@
 import type { NodeId } from "@quorate/core";
 import { addressOf } from "@quorate/core/internal";
 import { encodeOwnAddress } from "./addresses.ts";
-import type { RaftNodeOptions } from "../../api.ts";
+import type { RaftNodeOptions } from "../../raft/options.ts";
 import type { Loop } from "../../raft/loop.ts";
 import type { PeersOptions } from "./peer-options.ts";
 import type { Instances } from "../forming/founders.ts";

@@ -1,0 +1,272 @@
+// The options of `RaftNode.start`: their types, their check, and the options of the core that
+// follow from them.
+
+import {
+  type Clock,
+  type DurableStateMachine,
+  type LogStorage,
+  QuorateError,
+  type Random,
+  type StateMachine,
+  type StoreIdentity,
+  type Transport,
+} from "@quorate/contracts";
+import { check, shape } from "@quorate/contracts/internal";
+import {
+  type Configuration,
+  defaultLimits,
+  type LimitOptions,
+  type MembershipOptions,
+  type NodeId,
+  type ProtectionOptions,
+  type RaftOptions,
+  type ReadOptions,
+  type TimingOptions,
+} from "@quorate/core";
+import type { NodeEvent, PeerAddress, SnapshotOptions, SnapshotTuning } from "../api.ts";
+import { formUntilShape } from "../members/forming/form-until.ts";
+import { checkPlace, peersFields, type PeersOptions } from "../members/peers/peer-options.ts";
+import type { NodeMonitor } from "../monitor/monitor.ts";
+import {
+  clockShape,
+  configurationShape,
+  snapshotStoreShape,
+  stateMachineShape,
+  storageShape,
+  transportShape,
+} from "./arguments.ts";
+
+/** The options of `RaftNode.start`. */
+export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
+  /** The name of the cluster. Peers with another name or another cluster id are refused. */
+  readonly clusterName: string;
+  /**
+   * The name of this node. Pass it together with `configuration`, or omit both.
+   *
+   * Without a name, the node draws a random id and stores it with its data. It then finds its
+   * cluster through `peers`. Without `peers`, it is a cluster of its own.
+   */
+  readonly nodeId?: NodeId | undefined;
+  /**
+   * The servers that this node contacts at its start, with their addresses in `records`.
+   *
+   * The listed voters form a cluster if all of them are empty and list the same voters. From then
+   * on the log decides who is a member, and the list may change at any start.
+   */
+  readonly configuration?: Configuration | undefined;
+  /**
+   * Lets empty nodes form a cluster only in the 24 hours before this time, such as
+   * `"2027-01-15T12:00Z"`. Default: empty nodes may always form a cluster.
+   *
+   * Set it in production, because a start after the loss of all volumes looks like a first start.
+   * The option may stay after the time has passed.
+   */
+  readonly formUntil?: string | undefined;
+  /**
+   * True if the stores are in memory on purpose. A DNS name in `peers` then needs no `formUntil`.
+   *
+   * An ephemeral node shares a cluster only with other ephemeral nodes. If most of its peers belong
+   * to another cluster, it warns with `QUORATE_CLUSTER_CHANGED`. Replace it with an empty node
+   * then.
+   */
+  readonly ephemeral?: boolean | undefined;
+  /**
+   * The number of voters that the leader maintains, at least 1. The leader adds every node of this
+   * cluster as a learner, and replaces voters that leave or do not respond. Default: the members
+   * change only through `changeMembership`.
+   */
+  readonly voters?: number | undefined;
+  readonly storage: LogStorage;
+  readonly transport: Transport;
+  /** A state machine that applies synchronously and restores from one array of bytes. */
+  readonly stateMachine?: StateMachine<Query, Answer, Result> | undefined;
+  /**
+   * A state machine that may keep its own state and apply asynchronously. Pass either this option
+   * or `stateMachine`. The node loads and closes the machine's snapshot store.
+   */
+  readonly durableStateMachine?: DurableStateMachine<Query, Answer, Result> | undefined;
+  /**
+   * When snapshots are taken, and for a `stateMachine` where they are stored. Without this option,
+   * the log of a `stateMachine` is never compacted. A `durableStateMachine` has its own store.
+   */
+  readonly snapshots?: SnapshotOptions | (SnapshotTuning & { readonly store?: undefined });
+  /** Extracts the transport's address from a member's address in the log. Default: all of it. */
+  readonly peerAddress?: PeerAddress;
+  /**
+   * Receives every event, including the events of the start, for which `events()` comes too late.
+   * It must not throw, and the node waits while it runs. Default: prints failures and warnings.
+   */
+  readonly onEvent?: (event: NodeEvent) => void;
+  /** Records events and measurements for `healthOf` and `registerMetrics`. Default: none. */
+  readonly monitor?: NodeMonitor;
+  /** False if the monitor must not count each proposal as one write. Default true. */
+  readonly measuresProposals?: boolean;
+  /**
+   * True if a follower sends `changeMembership` and `transferLeadership` to its leader. Calls of
+   * `peerCalls` must then not begin with the byte 4. Default false; `startNode` sets it.
+   */
+  readonly forwardsChanges?: boolean;
+  readonly raft?: RaftTuning;
+  readonly limits?: NodeLimits;
+  /** Default: the system's monotonic clock. */
+  readonly clock?: Clock;
+  /** Returns milliseconds since 1970, for `formUntil`. Default: the wall time of `clock`. */
+  readonly wallClock?: () => number;
+  /** Answers the calls that other members make with `peerCalls`. It must not reject. */
+  readonly onCall?: (data: Uint8Array) => Promise<Uint8Array>;
+  /** The source of timeouts and ids. Default: `Math.random` for timeouts, and `crypto` for ids. */
+  readonly random?: Random;
+};
+
+/** The options of a node with any state machine. */
+export type AnyNodeOptions = RaftNodeOptions<never, unknown, unknown>;
+
+/** The core's options in one flat object. Each option but `adaptive` has the core's default. */
+export type RaftTuning = Partial<
+  TimingOptions & ProtectionOptions & Omit<ReadOptions, "lease"> & MembershipOptions
+> & {
+  /** Answers lease reads from the leader's clock: the option `reads.lease` of the core. */
+  readonly leaseReads?: ReadOptions["lease"];
+};
+
+/**
+ * The limits of a node's queues and messages, with the core's defaults. The node lowers
+ * `maxCommandBytes` to the size that fits into a message of the transport.
+ */
+export type NodeLimits = Partial<
+  Omit<LimitOptions, "maxAppendBytes" | "maxApplyBytes" | "maxCachedBytes">
+>;
+
+type Fields<Name extends string> = Readonly<Record<Name, shape.Shape>>;
+
+/** The room that a message needs around the entries that it carries. */
+const MESSAGE_OVERHEAD_BYTES = 4 * 1024;
+
+const { callback, duration, flag, is, object, oneOf, optional, port, text, wholeNumber } = shape;
+
+const fromZero = optional(wholeNumber({ from: 0 }));
+const fromOne = optional(wholeNumber({ from: 1 }));
+
+/** Types alone: bounds, and which values go together, are checked by the core. */
+export const raftFields: Readonly<Record<keyof RaftTuning, shape.Shape>> = {
+  electionTimeoutMs: optional(
+    is("[minimum, maximum] in milliseconds", (value) => Array.isArray(value) && value.length === 2),
+  ),
+  heartbeatMs: optional(duration),
+  diskStallMs: optional(duration),
+  adaptive: optional(flag),
+  preVote: optional(flag),
+  leaderLease: optional(flag),
+  checkQuorum: optional(flag),
+  leaseReads: optional(flag),
+  maxClockDrift: optional(is("a share from 0 to below 1", (value) => typeof value === "number")),
+  readmission: optional(oneOf("automatic", "manual")),
+};
+
+export const limitFields: Readonly<Record<keyof NodeLimits, shape.Shape>> = {
+  maxCommandBytes: fromOne,
+  maxUncommittedBytes: fromOne,
+  maxPendingReads: fromOne,
+  maxInflightMessages: fromOne,
+  maxInflightBytes: fromOne,
+  maxPromotionLag: fromOne,
+};
+
+export const tuningFields: Fields<keyof SnapshotTuning> = {
+  everyEntries: fromOne,
+  retainEntries: fromZero,
+  retainBytes: fromZero,
+  pinnedBytes: fromZero,
+};
+
+/** The options that `RaftNode.start` and `startNode` have in common. */
+export const sharedFields: Fields<string> & Fields<"raft" | "limits"> = {
+  ...peersFields,
+  ephemeral: optional(flag),
+  formUntil: optional(formUntilShape),
+  voters: fromOne,
+  wallClock: optional(callback),
+  storage: storageShape,
+  snapshots: optional(object<SnapshotOptions>({ store: snapshotStoreShape, ...tuningFields })),
+  onEvent: optional(callback),
+  monitor: optional(port("a NodeMonitor", "attach", "onEvent")),
+  raft: optional(object(raftFields)),
+  limits: optional(object(limitFields)),
+  clock: optional(clockShape),
+  random: optional(callback),
+};
+
+const durableMethods = port("a durable state machine", "apply", "query", "persist", "install");
+const durableStore = object({ snapshots: optional(snapshotStoreShape) });
+
+const nodeFields = {
+  clusterName: text,
+  nodeId: optional(text),
+  configuration: optional(configurationShape),
+  ...sharedFields,
+  transport: transportShape,
+  stateMachine: optional(stateMachineShape),
+  durableStateMachine: optional(
+    (value, path) => durableMethods(value, path) ?? durableStore(value, path),
+  ),
+  peerAddress: optional(callback),
+  onCall: optional(callback),
+  measuresProposals: optional(flag),
+  forwardsChanges: optional(flag),
+};
+
+const noStore = is("absent, because a durableStateMachine has its own", (store) => {
+  return store === undefined;
+});
+const durableNodeFields = {
+  ...nodeFields,
+  snapshots: optional(object<SnapshotOptions>({ store: noStore, ...tuningFields })),
+};
+
+/** Throws `QUORATE_OPTIONS_INVALID` for the first option of `RaftNode.start` that is wrong. */
+export function checkNodeOptions(options: AnyNodeOptions): void {
+  const checked = { name: "", value: options, hint: "correct this option" };
+  check(object({}), checked);
+  const hasDurableMachine = options.durableStateMachine !== undefined;
+  const hasPlainMachine = options.stateMachine !== undefined;
+  check(object(hasDurableMachine ? durableNodeFields : nodeFields), checked);
+  checkPlace(options, { nodeId: options.nodeId, configuration: options.configuration });
+  if (hasDurableMachine === hasPlainMachine) {
+    const found = hasDurableMachine ? "both stateMachine and" : "neither stateMachine nor";
+    throw new QuorateError({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: `the options have ${found} durableStateMachine`,
+      hint: "pass exactly one of them to RaftNode.start",
+      details: { option: "stateMachine" },
+    });
+  }
+}
+
+/** Returns the options for the core of a node. */
+export function coreOptions(
+  options: AnyNodeOptions,
+  { nodeId, incarnation }: StoreIdentity,
+): RaftOptions {
+  // Each group of the core gets the whole flat object, and picks its own options from it.
+  const tuning = options.raft ?? {};
+  const hasDefaultTimeouts =
+    tuning.electionTimeoutMs === undefined && tuning.heartbeatMs === undefined;
+  const { maxCommandBytes = defaultLimits.maxCommandBytes } = options.limits ?? {};
+  const roomBytes = options.transport.maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
+  return {
+    id: nodeId,
+    incarnation,
+    // With `peers`, the founders replace this before the first election.
+    configuration: options.configuration ?? { voters: [nodeId], learners: [] },
+    random: options.random ?? Math.random,
+    timing: { ...tuning, adaptive: tuning.adaptive ?? hasDefaultTimeouts },
+    protection: tuning,
+    reads: { ...tuning, lease: tuning.leaseReads ?? false },
+    membership: tuning,
+    limits: {
+      ...options.limits,
+      maxCommandBytes: Math.min(maxCommandBytes, roomBytes),
+      maxAppendBytes: Math.min(defaultLimits.maxAppendBytes, roomBytes),
+    },
+  };
+}

@@ -1,0 +1,28 @@
+// The parts of a running member, which `startNode` creates. `StateNode`, the migrations and the
+// leader's report all work on them.
+
+import type { Clock, SnapshotStore } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import type { NodeWarning } from "../api.ts";
+import type { AddressBook } from "../members/peers/addresses.ts";
+import type { NodeMonitor } from "../monitor/monitor.ts";
+import type { ReplicatedState } from "./replicated-state.ts";
+import type { StateRaft } from "./state-raft.ts";
+
+export type Member = {
+  readonly id: NodeId;
+  readonly cluster: string;
+  readonly raft: StateRaft;
+  readonly machine: ReplicatedState;
+  readonly addresses: AddressBook;
+  readonly monitor: NodeMonitor;
+  readonly snapshots: SnapshotStore | undefined;
+  readonly peers: StateRaft["peerCalls"];
+  readonly clock: Clock;
+  /** Returns milliseconds since 1970. */
+  readonly wallClock: () => number;
+  /** Aborted when the node is closed or has failed. After a failure, the reason is the error. */
+  readonly ending: AbortController;
+  readonly onWarning: (warning: NodeWarning) => void;
+  readonly closeTimeoutMs: number;
+};
