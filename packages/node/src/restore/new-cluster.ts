@@ -70,7 +70,7 @@ const BATCH_BYTES = 1024 * 1024;
 const storesShape = shape.object<Stores>({ storage: storageShape, snapshots: snapshotStoreShape });
 
 /** Returns the first entry of a restored state. `restoredAt` counts ms since 1970. */
-function encodeRestore(restoredAt: number): Uint8Array {
+export function encodeRestore(restoredAt: number): Uint8Array {
   return encodeEntry({ type: "restore", restoredAt: Math.max(0, Math.floor(restoredAt)) });
 }
 

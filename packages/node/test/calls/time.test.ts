@@ -1,7 +1,7 @@
 // `elapsedMs` and revisions, through elections, outages and restores.
 import { defineState } from "@quorate/state";
 import { expect, test } from "vitest";
-import { encodeRestore } from "../../src/index.ts";
+import { encodeRestore } from "../../src/restore/new-cluster.ts";
 import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 
