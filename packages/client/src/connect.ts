@@ -227,8 +227,12 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     return (input?: unknown, options?: ClientCallOptions): Promise<unknown> => {
       try {
         checkArgument(argumentShapes.call, "options", options);
-        const { timeoutMs = this.#timeoutMs, signal, idempotencyKey } = options ?? {};
-        const canShare = this.#numbered && signal === undefined && idempotencyKey === undefined;
+        const { timeoutMs = this.#timeoutMs, signal, idempotencyKey, onResult } = options ?? {};
+        const canShare =
+          this.#numbered &&
+          signal === undefined &&
+          idempotencyKey === undefined &&
+          onResult === undefined;
         if (canShare) return this.#bundler.call({ path, input }, timeoutMs);
         return this.#submit(kind, { path, input }, options).then(answerOf);
       } catch (error) {
@@ -243,10 +247,15 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     options: ClientCallOptions | undefined,
   ): Promise<CallResult> {
     checkArgument(argumentShapes.call, "options", options);
-    const { timeoutMs = this.#timeoutMs, signal, idempotencyKey } = options ?? {};
+    const { timeoutMs = this.#timeoutMs, signal, idempotencyKey, onResult } = options ?? {};
     const command = { body: encodeBody(call), key: idempotencyKey };
     this.#bundler.flush();
-    return this.#send(kind, command, { timeoutMs, signal });
+    const sent = this.#send(kind, command, { timeoutMs, signal });
+    if (onResult === undefined) return sent;
+    return sent.then((result) => {
+      onResult({ index: result.index, term: result.term, replayed: result.replayed });
+      return result;
+    });
   }
 
   #ship({ path, body, isBundle, isRetry, timeoutMs }: Shipment): Promise<CallResult> {

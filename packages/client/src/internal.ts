@@ -1,6 +1,7 @@
 // What Quorate's server and command line share with the client: the protocol, and HTTP requests
 // with credentials. These exports trust their types, and may change in any release.
 
+export { searchLeader } from "./leader-search.ts";
 export { fetchWith } from "./links/credentials.ts";
 export { type FetchFunction, isUntrusted, wasNotSent } from "./links/http.ts";
 export { type ByteChannel, type ByteChannelEvents, channelOf } from "./protocol/channel.ts";

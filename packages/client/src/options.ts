@@ -2,7 +2,7 @@
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
-import type { ChangesOptions, WatchOptions } from "@quorate/state";
+import type { CallResult, ChangesOptions, WatchOptions } from "@quorate/state";
 import { keyShape } from "@quorate/state/internal";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
 import type { FetchFunction } from "./links/http.ts";
@@ -57,6 +57,11 @@ export type ClientCallOptions = ClientRequestOptions & {
    * limits: a string of 1 to 128 bytes. `call` needs none for its own repetitions.
    */
   readonly idempotencyKey?: string;
+  /**
+   * Called before the call settles, with the position of its result in the log. `replayed` is true
+   * if the call had ended before, and this is its first result again.
+   */
+  readonly onResult?: (result: Pick<CallResult, "index" | "term" | "replayed">) => void;
 };
 
 /** Options of a query. By default it is linearizable, and the leader answers it. */
@@ -129,7 +134,13 @@ const readOptions = exactObject<ClientReadOptions>({
 export const argumentShapes: Readonly<
   Record<"call" | "read" | "bounds" | "watch" | "changes" | "memberId", shape.Shape>
 > = {
-  call: optional(exactObject<ClientCallOptions>({ ...bounds, idempotencyKey: optional(keyShape) })),
+  call: optional(
+    exactObject<ClientCallOptions>({
+      ...bounds,
+      idempotencyKey: optional(keyShape),
+      onResult: optional(callback),
+    }),
+  ),
   read: optional(readOptions),
   bounds: optional(exactObject<ClientRequestOptions>(bounds)),
   watch: optional(exactObject<ClientWatchOptions>({ ...bounds, onStatus: optional(callback) })),
