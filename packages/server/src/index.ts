@@ -3,8 +3,8 @@
 export { serve } from "./serve.ts";
 export type { HttpPort, RunningService, ServeOptions } from "./serve.ts";
 export type { HttpHandler } from "./http/app.ts";
-export { listenHttp } from "./http/listener.ts";
-export type { HttpListener } from "./http/listener.ts";
+export { listenHttp } from "./http/listener/listener.ts";
+export type { HttpListener } from "./http/listener/listener.ts";
 export type { Notice } from "@quorate/node";
 
 export type { AccessOptions, AuditRecord } from "./access/access-control.ts";
@@ -12,7 +12,7 @@ export type { Action, Authorization, CallerFacts, User } from "./access/authoriz
 export { createToken, hashToken } from "./access/rules.ts";
 export type { Access, AccessLimits, AccessRules, Grant, Role } from "./access/rules.ts";
 
-export type { ClientPortOptions } from "./serve-clients.ts";
-export { defaultClientLimits } from "./limits.ts";
-export type { ClientLimits } from "./limits.ts";
-export type { DisconnectedClient } from "./client-connection.ts";
+export type { ClientPortOptions } from "./client-port/listener.ts";
+export { defaultClientLimits } from "./client-port/limits.ts";
+export type { ClientLimits } from "./client-port/limits.ts";
+export type { DisconnectedClient } from "./client-port/connection.ts";

@@ -6,16 +6,20 @@ import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { AccessControl, type AccessOptions } from "./access/access-control.ts";
 import { type Authorization, authorizationShape, type User } from "./access/authorization.ts";
-import { credentialsOf, tlsShape } from "./access/port-tls.ts";
+import { credentialsOf, tlsShape } from "./sockets/port-tls.ts";
 import type { Access } from "./access/rules.ts";
-import { formatHostPort, type HostPort, isLoopback, urlOf } from "./addresses.ts";
+import { formatHostPort, type HostPort, isLoopback, urlOf } from "./sockets/addresses.ts";
 import type { ListedRoute } from "./http/app.ts";
-import type { HostRules } from "./http/guard.ts";
-import { type HttpLimits, httpLimits } from "./http/limits.ts";
-import { type HttpListener, listenHttp } from "./http/listener.ts";
-import { clientLimits } from "./limits.ts";
-import { type AnswerOptions, nodeService, printDefect } from "./node-service.ts";
-import { type ClientListener, type ClientPortOptions, listenClients } from "./serve-clients.ts";
+import type { HostRules } from "./http/middleware/other-sites.ts";
+import { type HttpLimits, httpLimits } from "./http/listener/limits.ts";
+import { type HttpListener, listenHttp } from "./http/listener/listener.ts";
+import { clientLimits } from "./client-port/limits.ts";
+import { type AnswerOptions, nodeService, printDefect } from "./http/http-service.ts";
+import {
+  type ClientListener,
+  type ClientPortOptions,
+  listenClients,
+} from "./client-port/listener.ts";
 
 /** The port of the HTTP interface. Port 0 lets the system choose. */
 export type HttpPort = HostPort & {

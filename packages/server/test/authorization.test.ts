@@ -3,7 +3,7 @@
 import { connect } from "@quorate/client";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
-import { answerCaller } from "../src/access/http-access.ts";
+import { answerCaller } from "../src/http/middleware/authentication.ts";
 import { type Authorization, hashToken, serve, type ServeOptions } from "../src/index.ts";
 import { Cluster, type Shop } from "./support/cluster.ts";
 import { singleMember } from "./support/single-member.ts";

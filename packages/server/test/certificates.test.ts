@@ -11,7 +11,7 @@ import type { StateNode } from "@quorate/node";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
 import type { DisconnectedClient } from "../src/index.ts";
-import { listenClients } from "../src/serve-clients.ts";
+import { listenClients } from "../src/client-port/listener.ts";
 import { hit, type Shop } from "./support/cluster.ts";
 import { singleMember } from "./support/single-member.ts";
 

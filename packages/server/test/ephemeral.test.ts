@@ -5,11 +5,11 @@ import { memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { expect, onTestFinished, test } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
-import { formatHostPort } from "../src/addresses.ts";
+import { formatHostPort } from "../src/sockets/addresses.ts";
 import type { DeclareRoutes } from "../src/http/routes.ts";
 import { serve } from "../src/index.ts";
-import { nodeService } from "../src/node-service.ts";
-import { listenClients } from "../src/serve-clients.ts";
+import { nodeService } from "../src/http/http-service.ts";
+import { listenClients } from "../src/client-port/listener.ts";
 import { hit, shop, type Shop } from "./support/cluster.ts";
 import { VirtualClock } from "./support/virtual-clock.ts";
 

@@ -2,7 +2,7 @@
 
 import { connect } from "@quorate/client";
 import { expect, test } from "vitest";
-import { parseHttpAddress, urlOf } from "../src/addresses.ts";
+import { parseHttpAddress, urlOf } from "../src/sockets/addresses.ts";
 import { hit, type Shop } from "./support/cluster.ts";
 import { proxiedCluster } from "./support/proxied-cluster.ts";
 

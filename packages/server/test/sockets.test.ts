@@ -11,7 +11,7 @@ import { encodeCall } from "@quorate/state";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
 import { type ClientPortOptions, serve as serveNode } from "../src/index.ts";
-import { listenClients } from "../src/serve-clients.ts";
+import { listenClients } from "../src/client-port/listener.ts";
 import { hit, longNames, type Shop } from "./support/cluster.ts";
 import { httpServer } from "./support/http-server.ts";
 import { singleMember } from "./support/single-member.ts";

@@ -2,8 +2,8 @@
 import type { ClientWatchOptions, WatchStatus } from "@quorate/client";
 import { type Call, encodeCall } from "@quorate/state";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { EventStreams } from "../src/http/event-streams.ts";
-import { NodeAnswers } from "../src/node-answers.ts";
+import { EventStreams } from "../src/http/streams/event-streams.ts";
+import { NodeAnswers } from "../src/client-port/node-answers.ts";
 import { Cluster, hit, type Wire } from "./support/cluster.ts";
 
 let cluster: Cluster;

@@ -1,7 +1,7 @@
 // Commands that ask each node wait for the rate limit of their token, like those that ask the leader.
 
 import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
-import { earlyProblem } from "@quorate/server/src/http/early-problems.ts";
+import { earlyProblem } from "@quorate/server/src/http/responses/early-problems.ts";
 import { expect, test } from "vitest";
 import { VirtualCluster } from "../monitoring/virtual-cluster.ts";
 import { run } from "./run.ts";

@@ -3,9 +3,9 @@
 import { connect, type Socket } from "node:net";
 import { PassThrough } from "node:stream";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { answerClientError } from "@quorate/server/src/http/early-problems.ts";
-import type { HttpLimits } from "@quorate/server/src/http/limits.ts";
-import { type HttpListener, listenHttp } from "@quorate/server/src/http/listener.ts";
+import { answerClientError } from "@quorate/server/src/http/responses/early-problems.ts";
+import type { HttpLimits } from "@quorate/server/src/http/listener/limits.ts";
+import { type HttpListener, listenHttp } from "@quorate/server/src/http/listener/listener.ts";
 import { eventually } from "../support/eventually.ts";
 import { FakeService } from "./fake-node.ts";
 

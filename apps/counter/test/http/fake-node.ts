@@ -24,10 +24,10 @@ import {
   type HttpOptions,
 } from "@quorate/server/src/http/app.ts";
 import { routesOf } from "@quorate/server/http";
-import { ChangeStreams } from "@quorate/server/src/http/change-streams.ts";
-import { EventStreams } from "@quorate/server/src/http/event-streams.ts";
+import { ChangeStreams } from "@quorate/server/src/http/streams/change-streams.ts";
+import { EventStreams } from "@quorate/server/src/http/streams/event-streams.ts";
 import { serviceRoutes } from "../../src/routes/service-routes.ts";
-import type { Service, ServiceNode } from "@quorate/server/src/service-node.ts";
+import type { Service, ServiceNode } from "@quorate/server/src/http/service.ts";
 import { describeRefusal, serviceState } from "../../src/state/service-state.ts";
 
 /** The id of the cluster of every fake node, unless its `status` has another one. */

@@ -2,8 +2,8 @@
 
 import { connect, type Socket } from "node:net";
 import { expect, test } from "vitest";
-import type { HttpLimits } from "@quorate/server/src/http/limits.ts";
-import { type HttpListener, listenHttp } from "@quorate/server/src/http/listener.ts";
+import type { HttpLimits } from "@quorate/server/src/http/listener/limits.ts";
+import { type HttpListener, listenHttp } from "@quorate/server/src/http/listener/listener.ts";
 import { FakeService } from "./fake-node.ts";
 
 type TestListener = AsyncDisposable & {

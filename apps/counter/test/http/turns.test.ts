@@ -1,7 +1,7 @@
 // Spreading work over the event loop.
 
 import { expect, test } from "vitest";
-import { ownTurn } from "@quorate/server/src/http/body.ts";
+import { ownTurn } from "@quorate/server/src/http/requests/body.ts";
 import { FakeService } from "./fake-node.ts";
 
 test("other work runs between two computations that were asked for at once", async () => {

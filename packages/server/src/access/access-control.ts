@@ -3,7 +3,7 @@
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
 import type { Call, State } from "@quorate/state";
 import { migratePath } from "@quorate/state/internal";
-import { plainJson } from "../http/json-value.ts";
+import { plainJson } from "../http/requests/json-value.ts";
 import { type Authorization, Permissions } from "./authorization.ts";
 import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
 import type { Access, AccessLimits, ExposedPort, Grant, Role } from "./rules.ts";

@@ -5,7 +5,7 @@ import { type Clock, QuorateError } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";
 import { type Call, emptyQuery } from "@quorate/state";
 import { changesPath } from "@quorate/state/internal";
-import { countInput } from "../waiting-inputs.ts";
+import { countInput } from "../node/waiting-inputs.ts";
 import type { Role } from "./rules.ts";
 
 /** The facts that a node has about the sender of a request. */

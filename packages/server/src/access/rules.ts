@@ -3,7 +3,7 @@
 import { hash, randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { isLoopback } from "../addresses.ts";
+import { isLoopback } from "../sockets/addresses.ts";
 
 /** All roles, the weakest first. */
 export const roles = ["read", "write", "admin"] as const;

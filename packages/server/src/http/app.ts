@@ -12,11 +12,11 @@ import {
   answerUnidentified,
   type ServedRoute,
   tokenOf,
-} from "../access/http-access.ts";
-import { checkCluster, expectedClusterOf } from "../expected-cluster.ts";
-import type { Service } from "../service-node.ts";
-import type { Arrival } from "./exchange.ts";
-import { transferLeadership } from "./leadership.ts";
+} from "./middleware/authentication.ts";
+import { checkCluster, expectedClusterOf } from "../node/expected-cluster.ts";
+import type { Service } from "./service.ts";
+import type { Arrival } from "./state.ts";
+import { transferLeadership } from "./routes/leadership.ts";
 import {
   addMember,
   changeMember,
@@ -24,19 +24,24 @@ import {
   getMembers,
   readmitMember,
   removeMember,
-} from "./members.ts";
-import { corsHeaders, type HostRules, isFromClientInPage, refuseOtherSites } from "./guard.ts";
-import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
-import { parametersOf } from "./names.ts";
-import { optional } from "./operation.ts";
-import * as responses from "./responses.ts";
-import { pathOf, problemResponse } from "./problem.ts";
-import { healthCheckAt, livenessResponse, ReadinessRoute } from "./probes.ts";
-import { readableRefusal } from "./refused-origins.ts";
+} from "./routes/members.ts";
+import {
+  corsHeaders,
+  type HostRules,
+  isFromClientInPage,
+  refuseOtherSites,
+} from "./middleware/other-sites.ts";
+import { defaultHttpLimits, type HttpLimits } from "./listener/limits.ts";
+import { parametersOf } from "./requests/names.ts";
+import { optional } from "./requests/validators.ts";
+import * as responses from "./responses/schemas.ts";
+import { pathOf, problemResponse } from "./responses/problem.ts";
+import { healthCheckAt, livenessResponse, ReadinessRoute } from "./routes/probes.ts";
+import { readableRefusal } from "./middleware/cors.ts";
 import { Router } from "./router.ts";
 import { builtIn, type BuiltInAnswer, type Route } from "./routes.ts";
-import { SnapshotRoute, takeSnapshot } from "./snapshot.ts";
-import { statusResponse } from "./status.ts";
+import { SnapshotRoute, takeSnapshot } from "./routes/snapshot.ts";
+import { statusResponse } from "./routes/status.ts";
 
 /** Answers one request. Never rejects. `body` saves reading the request's body, if all of it has arrived. */
 export type HttpHandler = (
@@ -163,7 +168,9 @@ function routeTable(
   const page = (): Promise<Response> => pageResponse();
   let document: Promise<object> | undefined;
   const describe = async (): Promise<Response> => {
-    document ??= import("./openapi.ts").then(({ openApiOf }) => openApiOf(table, service.version));
+    document ??= import("./routes/openapi.ts").then(({ openApiOf }) =>
+      openApiOf(table, service.version),
+    );
     return Response.json(await document);
   };
   const builtIns: readonly (readonly [method: string, path: string, Role, BuiltInAnswer])[] = [

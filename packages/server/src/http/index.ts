@@ -1,38 +1,38 @@
 // Parts of the HTTP interface, for the routes of applications and for programs that call them. Loads no server.
 
-export type { Exchange } from "./exchange.ts";
+export type { Exchange } from "./state.ts";
 export { routesOf } from "./routes.ts";
 export type { Answer, DeclareRoutes, Route, RouteOptions, RouteTable } from "./routes.ts";
-export { storableJson } from "./body.ts";
-export type { JsonObject } from "./body.ts";
-export { conditionHeaders, conditionsOf } from "./conditions.ts";
-export type { Conditions, Tags } from "./conditions.ts";
-export { changeMembers, changesQuery } from "./change-routes.ts";
-export type { ChangesView } from "./change-streams.ts";
-export { checkName } from "./names.ts";
-export { refusalMembers, requestError } from "./problem.ts";
-export { describeProblem } from "./problem-catalogue.ts";
-export type { ProblemDescription } from "./problem-catalogue.ts";
-export { decimal, optional } from "./operation.ts";
-export type { Fields, InputOf, Operation } from "./operation.ts";
-export { pageQuery } from "./request-headers.ts";
-export { answerSchema } from "./responses.ts";
-export { defaultHttpLimits } from "./limits.ts";
-export type { HttpLimits } from "./limits.ts";
+export { storableJson } from "./requests/body.ts";
+export type { JsonObject } from "./requests/body.ts";
+export { conditionHeaders, conditionsOf } from "./requests/conditions.ts";
+export type { Conditions, Tags } from "./requests/conditions.ts";
+export { changeMembers, changesQuery } from "./routes/changes.ts";
+export type { ChangesView } from "./streams/change-streams.ts";
+export { checkName } from "./requests/names.ts";
+export { refusalMembers, requestError } from "./responses/problem.ts";
+export { describeProblem } from "./responses/problem-catalogue.ts";
+export type { ProblemDescription } from "./responses/problem-catalogue.ts";
+export { decimal, optional } from "./requests/validators.ts";
+export type { Fields, InputOf, Operation } from "./requests/validators.ts";
+export { pageQuery } from "./requests/parameters.ts";
+export { answerSchema } from "./responses/schemas.ts";
+export { defaultHttpLimits } from "./listener/limits.ts";
+export type { HttpLimits } from "./listener/limits.ts";
 // Configurations list the limits of both ports.
-export { defaultClientLimits } from "../limits.ts";
+export { defaultClientLimits } from "../client-port/limits.ts";
 
 export { accessMistake, createToken, roles } from "../access/rules.ts";
 export type { Access, AccessLimits, AccessRules, Grant, Role } from "../access/rules.ts";
 
-export type { JsonValue } from "./json-value.ts";
-export { jsonErrorPosition } from "./json-position.ts";
-export { describeInexact, findInexactInteger } from "./exact-integers.ts";
+export type { JsonValue } from "./requests/json-value.ts";
+export { jsonErrorPosition } from "./requests/json-position.ts";
+export { describeInexact, findInexactInteger } from "./requests/exact-integers.ts";
 
-export type { ListedMember } from "./member-list.ts";
-export type { MemberStatus, NodeStatus } from "./status.ts";
-export type { ServiceEvent } from "./event-feed.ts";
-export type { TakenSnapshot } from "./snapshot.ts";
+export type { ListedMember } from "./routes/member-list.ts";
+export type { MemberStatus, NodeStatus } from "./routes/status.ts";
+export type { ServiceEvent } from "./streams/event-feed.ts";
+export type { TakenSnapshot } from "./routes/snapshot.ts";
 
 export {
   formatHostPort,
@@ -42,5 +42,5 @@ export {
   parseHostPort,
   parseHttpAddress,
   urlOf,
-} from "../addresses.ts";
-export type { HostPort, HttpAddress } from "../addresses.ts";
+} from "../sockets/addresses.ts";
+export type { HostPort, HttpAddress } from "../sockets/addresses.ts";

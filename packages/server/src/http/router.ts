@@ -4,8 +4,8 @@ import { RegExpRouter } from "hono/router/reg-exp-router";
 import { SmartRouter } from "hono/router/smart-router";
 import { TrieRouter } from "hono/router/trie-router";
 import { getPath } from "hono/utils/url";
-import type { Service } from "../service-node.ts";
-import { problemResponse, requestError } from "./problem.ts";
+import type { Service } from "./service.ts";
+import { problemResponse, requestError } from "./responses/problem.ts";
 
 type Routed = { readonly method: string; readonly path: string };
 

@@ -4,10 +4,16 @@ import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import { type Calls, commandCallers, queryCallers, type Reads, type State } from "@quorate/state";
 import type { Role } from "../access/rules.ts";
-import type { Service } from "../service-node.ts";
-import { conditionHeaders, hasConditions, readOnCondition } from "./conditions.ts";
-import type { Exchange } from "./exchange.ts";
-import { checkBody, headReader, type InputOf, isOptional, type Operation } from "./operation.ts";
+import type { Service } from "./service.ts";
+import { conditionHeaders, hasConditions, readOnCondition } from "./requests/conditions.ts";
+import type { Exchange } from "./state.ts";
+import {
+  checkBody,
+  headReader,
+  type InputOf,
+  isOptional,
+  type Operation,
+} from "./requests/validators.ts";
 
 /** Answers a request. It may throw any error: the answer is then a problem, or the way to the leader. */
 export type Answer = ((exchange: Exchange) => Response | Promise<Response>) & {

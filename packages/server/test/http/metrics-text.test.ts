@@ -3,7 +3,7 @@
 import { Registry } from "@prometheus-io/client";
 import type { MetricValues } from "@quorate/node";
 import { expect, test } from "vitest";
-import { metricsText } from "../../src/http/metrics.ts";
+import { metricsText } from "../../src/http/routes/metrics.ts";
 
 test("escapes text, and writes infinite numbers and the series of a histogram", async () => {
   const odd = 'a "quote", a \\ and\na new line';

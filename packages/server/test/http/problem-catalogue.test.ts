@@ -1,7 +1,11 @@
 // The table of HTTP statuses: its entries fit the interface, and codes of applications have a description too.
 
 import { expect, test } from "vitest";
-import { describeProblem, problemCodes, problemType } from "../../src/http/problem-catalogue.ts";
+import {
+  describeProblem,
+  problemCodes,
+  problemType,
+} from "../../src/http/responses/problem-catalogue.ts";
 
 test.each(problemCodes)("%s has a title, a hint and an HTTP status", (code) => {
   const { title, hint, status } = describeProblem(code);

@@ -6,13 +6,13 @@ import { locks } from "@quorate/locks";
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import { readClusterData, startNode, type StateNode, writeNewCluster } from "@quorate/node";
 import { defineState, refusal, type StateLimits, table } from "@quorate/state";
-import { ClientPort } from "../../src/client-port.ts";
+import { ClientPort } from "../../src/client-port/client-port.ts";
 import { AccessControl, type Caller } from "../../src/access/access-control.ts";
-import { tokenOf } from "../../src/access/http-access.ts";
-import { answerClient } from "../../src/client-requests.ts";
+import { tokenOf } from "../../src/http/middleware/authentication.ts";
+import { answerClient } from "../../src/http/routes/client.ts";
 import { type ClientLimits, defaultClientLimits } from "../../src/index.ts";
-import { NodeAnswers } from "../../src/node-answers.ts";
-import { WatchStreams } from "../../src/watch-streams.ts";
+import { NodeAnswers } from "../../src/client-port/node-answers.ts";
+import { WatchStreams } from "../../src/http/streams/watch-streams.ts";
 import { type End, pipe } from "./pipe.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 

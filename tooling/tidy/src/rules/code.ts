@@ -7,7 +7,7 @@ import { childrenOf, lineAt, type SourceFile } from "../source.ts";
 const maximumFunctionLines = 70;
 const catalogues = [
   "packages/contracts/src/error-catalogue.ts",
-  "packages/server/src/http/problem-catalogue.ts",
+  "packages/server/src/http/responses/problem-catalogue.ts",
   "packages/cli/src/program/exit-codes.ts",
 ];
 /** The behaviour that must be visible (S), and the mistakes of other implementations (P). The gaps in the numbers are meant. */

@@ -1,0 +1,91 @@
+// The client port without its sockets: everything that the connections of one node share.
+
+import type { ByteChannel, ByteChannelEvents } from "@quorate/client/internal";
+import { refusalFrame } from "@quorate/connection/internal";
+import type { Remote } from "../access/access-control.ts";
+import { ClientConnection, type ConnectionParts } from "./connection.ts";
+import { type AddressOf, NodeAnswers, type ServedNode } from "./node-answers.ts";
+import { UnreadAnswers } from "./unread-answers.ts";
+
+type ClientPortParts = Pick<ConnectionParts, "limits" | "clock" | "access" | "onDisconnected"> & {
+  readonly node: ServedNode;
+  readonly addressOf: AddressOf;
+};
+
+/** The connections of clients to one node. */
+export class ClientPort {
+  readonly #shared: Omit<ConnectionParts, "nodeId" | "remote" | "onEnd">;
+  /** The id of an ephemeral node changes. */
+  readonly #node: { readonly id: string };
+  readonly #connections = new Set<ClientConnection>();
+  #isClosing = false;
+  #onEmpty: () => void = () => {};
+
+  constructor({ node, addressOf, ...parts }: ClientPortParts) {
+    const answers = new NodeAnswers(node, addressOf, parts.clock);
+    const unread = new UnreadAnswers(parts.limits);
+    this.#shared = { ...parts, clusterName: node.cluster, answers, unread };
+    this.#node = node;
+  }
+
+  /** The number of open connections. */
+  get connections(): number {
+    return this.#connections.size;
+  }
+
+  /** Takes a connection. Returns the listener for the events of its channel. */
+  accept(channel: ByteChannel, remote: Remote = {}): ByteChannelEvents {
+    const { maxConnections } = this.#shared.limits;
+    if (this.#isClosing || (this.#connections.size >= maxConnections && !this.#makeRoom())) {
+      const detail = this.#isClosing
+        ? "the node is closing"
+        : `the node has ${maxConnections} busy clients`;
+      channel.write(refusalFrame({ code: "QUORATE_BUSY", detail, clusterName: "", nodeId: "" }));
+      channel.end();
+      return { onData: () => {}, onDrain: () => {}, onClose: () => {} };
+    }
+    const connection: ClientConnection = new ClientConnection(channel, {
+      ...this.#shared,
+      nodeId: this.#node.id,
+      remote,
+      onEnd: () => {
+        this.#connections.delete(connection);
+        if (this.#connections.size === 0) this.#onEmpty();
+      },
+    });
+    this.#connections.add(connection);
+    return connection;
+  }
+
+  /** Disconnects clients whose tokens or certificates are no longer accepted. */
+  checkClients(): void {
+    for (const connection of this.#connections) connection.checkClient();
+  }
+
+  /** Takes no more connections and requests, answers those under way for at most `graceMs`, then ends all connections. */
+  async close(graceMs: number): Promise<void> {
+    this.#isClosing = true;
+    this.#shared.answers.watches.close();
+    for (const connection of this.#connections) connection.end();
+    if (this.#connections.size > 0) {
+      const { clock } = this.#shared;
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const cancel = clock.schedule(clock.now() + graceMs, resolve);
+      this.#onEmpty = resolve;
+      await promise;
+      cancel();
+    }
+    for (const connection of this.#connections) connection.destroy();
+  }
+
+  /** Closes the connection that was idle for the longest time. Returns false if all are busy. */
+  #makeRoom(): boolean {
+    const idle = [...this.#connections].filter(({ isIdle }) => isIdle);
+    const [oldest] = idle.toSorted((a, b) => a.usedAtMs - b.usedAtMs);
+    oldest?.refuse({
+      code: "QUORATE_BUSY",
+      detail: "the connection was idle, and another client needed its place",
+    });
+    return oldest !== undefined;
+  }
+}

@@ -1,0 +1,91 @@
+// The client port of a node: its sockets, TCP or TLS.
+
+import { once } from "node:events";
+import { createServer as createTcpServer, type Server, type Socket } from "node:net";
+import { createServer as createTlsServer } from "node:tls";
+import { channelOf } from "@quorate/client/internal";
+import type { CertificateSet } from "@quorate/connection/certificates";
+import { systemClock } from "@quorate/contracts";
+import type { AccessControl } from "../access/access-control.ts";
+import { addressOf as remoteAddressOf, PortTls } from "../sockets/port-tls.ts";
+import type { HostPort } from "../sockets/addresses.ts";
+import type { DisconnectedClient } from "./connection.ts";
+import { ClientPort } from "./client-port.ts";
+import { listenAt } from "../http/listener/listener.ts";
+import { type ClientLimits, defaultClientLimits } from "./limits.ts";
+import type { ServedNode } from "./node-answers.ts";
+
+/** The port for clients with the binary protocol. Port 0 lets the system choose. */
+export type ClientPortOptions = HostPort & {
+  /** PEM texts. `ca`: the authorities of client certificates; with open access, clients then need one. Default: plain TCP. */
+  readonly tls?: CertificateSet;
+  readonly limits?: Partial<ClientLimits>;
+  /** Called after a client was disconnected because its token or certificate is no longer accepted. Must not throw. */
+  readonly onDisconnected?: (client: DisconnectedClient) => void;
+};
+
+/** A client port that listens. */
+export type ClientListener = {
+  readonly address: HostPort;
+  /** See `RunningService.setClientTls`. */
+  setTls(tls: CertificateSet): void;
+  /** Disconnects clients that the current rules of access do not accept. */
+  checkClients(): void;
+  /** Takes no more requests, answers those under way for at most `graceMs`, then closes everything. Idempotent. */
+  close(graceMs: number): Promise<void>;
+};
+
+/** Opens the client port. `wallClock` returns milliseconds since 1970, for the validity of certificates. */
+export async function listenClients(
+  node: ServedNode,
+  options: ClientPortOptions,
+  { access, wallClock }: { readonly access: AccessControl; readonly wallClock?: () => number },
+): Promise<ClientListener> {
+  const limits = { ...defaultClientLimits, ...options.limits };
+  const { maxConnections, handshakeMs } = limits;
+  const tlsParts = {
+    createServer: createTlsServer,
+    maxHandshakes: maxConnections,
+    handshakeMs,
+    wallClock,
+  };
+  const tls = options.tls && new PortTls(options.tls, tlsParts);
+  const addressOf = (member: string): string | undefined => node.addresses.of(member)?.client;
+  const { onDisconnected } = options;
+  const clients = new ClientPort({
+    node,
+    addressOf,
+    limits,
+    clock: systemClock,
+    access,
+    onDisconnected,
+  });
+  const server: Server = tls?.server ?? createTcpServer();
+  server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) => {
+    socket.setNoDelay(true);
+    const events = clients.accept(
+      channelOf(socket),
+      tls?.remoteOf(socket) ?? { address: remoteAddressOf(socket) },
+    );
+    socket.on("data", (bytes: Buffer) => events.onData(bytes));
+    socket.on("drain", () => events.onDrain());
+    // An error is always followed by "close", which is handled.
+    socket.on("error", () => {});
+    socket.once("close", () => events.onClose("closed"));
+  });
+  // Besides those that are served: connections in the TLS handshake, and those that are being closed in favour of others.
+  server.maxConnections = 3 * maxConnections;
+  let closing: Promise<unknown> | undefined;
+  return {
+    address: await listenAt(server, options, "listen.client"),
+    setTls(next) {
+      tls?.replace(next);
+      clients.checkClients();
+    },
+    checkClients: () => clients.checkClients(),
+    async close(graceMs) {
+      tls?.closeHandshakes();
+      await (closing ??= Promise.all([once(server.close(), "close"), clients.close(graceMs)]));
+    },
+  };
+}

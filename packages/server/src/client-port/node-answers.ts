@@ -1,0 +1,218 @@
+// Answers the requests of clients with a node: one answer for each request, whatever happens, and any number for a watch.
+
+import type { ClientRequest } from "@quorate/client/internal";
+import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import type { StateNode } from "@quorate/node";
+import {
+  type CallResult,
+  type Data,
+  decodeCall,
+  decodeCalls,
+  encodeFailure,
+  encodeResult,
+  type Place,
+  type State,
+} from "@quorate/state";
+import { isBundleRequest } from "@quorate/state/internal";
+import type { Audit, Caller } from "../access/access-control.ts";
+import { checkCluster } from "../node/expected-cluster.ts";
+import { serverStatus } from "../node/status.ts";
+import { countedQuery } from "../node/waiting-inputs.ts";
+import { type Follower, OpenWatches, type Watch } from "../node/watches.ts";
+
+/** The parts of a `StateNode` that serve clients. */
+export type ServedNode = Pick<
+  StateNode<State>,
+  "id" | "cluster" | "addresses" | "propose" | "raft" | "machine"
+>;
+
+/** Requests with one answer. */
+export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" | "cluster" }>;
+
+/** `expectedClusterId`: the cluster that the client requires. */
+export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex"> & {
+  readonly expectedClusterId?: string | undefined;
+};
+
+type AnswerOptions = Pick<WatchRequest, "expectedClusterId"> & {
+  readonly audit?: Audit | undefined;
+};
+
+/** The client's end of a watch, where answers and failures are bytes. */
+export type Watcher = Pick<Follower, "isReady"> &
+  Record<"onAnswer" | "onEnd", (bytes: Uint8Array) => void>;
+
+/** Returns where clients reach a member, as HOST:PORT and its path; undefined if unknown. */
+export type AddressOf = (memberId: string) => string | undefined;
+
+/** Of answers that do not come from the log. */
+const noPlace: Place = { index: 0, term: 0 };
+/** The longest time that a query may wait, in ms. */
+const MAX_WAIT_MS = 60_000;
+
+/** Returns the audit of an administrative request. Throws `QUORATE_FORBIDDEN` or `QUORATE_BYTES_MALFORMED`. */
+export function requireRole(caller: Caller, request: ClientRequest): Audit | undefined {
+  switch (request.type) {
+    case "transfer":
+      return caller.requireAdmin({ action: "transfer leadership", input: request.to ?? "" });
+    case "write":
+      if (isBundleRequest(request.request)) caller.checkBundle();
+      return caller.requireCommands(
+        mayCall(request.request, caller.control.adminCommands) ? decodeCalls(request.request) : [],
+      );
+    case "query":
+    case "watch":
+    case "cancel":
+    case "cluster":
+    case "status":
+      caller.require("read");
+      return undefined;
+  }
+}
+
+/** A request contains the paths of its commands as UTF-8. A search costs less than decoding it. */
+function mayCall(request: Uint8Array, paths: ReadonlySet<string>): boolean {
+  const bytes = Buffer.from(request.buffer, request.byteOffset, request.length);
+  for (const path of paths) if (bytes.includes(path)) return true;
+  return false;
+}
+
+/** Answers requests with one node. */
+export class NodeAnswers {
+  readonly watches: OpenWatches;
+  readonly #node: ServedNode;
+  readonly #addressOf: AddressOf;
+
+  constructor(node: ServedNode, addressOf: AddressOf, clock: Clock) {
+    this.watches = new OpenWatches({ node: node.raft, machine: node.machine, clock });
+    this.#node = node;
+    this.#addressOf = addressOf;
+  }
+
+  /** The id of the node's cluster; undefined while it belongs to none. */
+  get clusterId(): string | undefined {
+    return this.#node.raft.clusterId;
+  }
+
+  get keyWindowMs(): number {
+    return this.#node.machine.limits.keyWindowMs;
+  }
+
+  /** Throws unless the node may answer a client of this cluster. Any client may read the status. */
+  checkCluster({ type }: Pick<ClientRequest, "type">, expectedId: string | undefined): void {
+    if (type !== "status") checkCluster(this.#node.raft, expectedId);
+  }
+
+  /**
+   * Resolves with the bytes of the result or failure. Does not reject. A request that waits for its
+   * permission is a promise.
+   */
+  async answer(
+    asked: SingleRequest | Promise<SingleRequest>,
+    { audit, expectedClusterId }: AnswerOptions = {},
+  ): Promise<Uint8Array> {
+    try {
+      const request = "type" in asked ? asked : await asked;
+      // The node may have changed its cluster while the request waited for its permission.
+      this.checkCluster(request, expectedClusterId);
+      if (request.type === "query") {
+        const { call, conditions } = request;
+        const options =
+          conditions.timeoutMs > MAX_WAIT_MS
+            ? { ...conditions, timeoutMs: MAX_WAIT_MS }
+            : conditions;
+        const queried = await countedQuery(this.#node.raft, decodeCall(call), options);
+        return encodeResult(answered(queried, queried.answer));
+      }
+      const result =
+        request.type === "write"
+          ? (await this.#node.propose(request.request)).result
+          : await this.#resultOf(request);
+      audit?.(result.type === "refused" ? result.code : "ok");
+      return encodeResult(result);
+    } catch (error) {
+      audit?.(codeOf(error) ?? "QUORATE_INTERNAL");
+      return this.#failure(error);
+    }
+  }
+
+  /** Starts a watch. The watcher is called only after this has returned. */
+  watch(request: WatchRequest, { isReady, onAnswer, onEnd }: Watcher): Watch {
+    const { call, minIndex, expectedClusterId } = request;
+    const { raft, id } = this.#node;
+    const onError = (error: unknown): void => onEnd(this.#failure(error));
+    const follower: Follower = {
+      isReady,
+      onAnswer: (answer, index) => {
+        if (index < minIndex) {
+          watch.end();
+          onError(behindClient(id, { minIndex, lastApplied: index }));
+          return;
+        }
+        onAnswer(encodeResult(answered({ index, term: raft.currentStatus().term }, answer)));
+      },
+      onError,
+    };
+    // A client does not wait for this node to find a leader: it asks the next node.
+    const watch = this.watches.follow(call, follower, { startMs: 0, expectedClusterId });
+    return watch;
+  }
+
+  /** Returns the bytes of an error, with what clients need to go on elsewhere. */
+  #failure(error: unknown): Uint8Array {
+    const { state, id } = this.#node.raft.currentStatus();
+    if (state !== "running") return encodeFailure(stopped(id, error));
+    if (!isQuorateError(error) || error.code !== "QUORATE_NOT_LEADER") return encodeFailure(error);
+    const { code, message, hint, retryable, details } = error;
+    const address = this.#addressOf(String(details["leaderId"]));
+    const known = address === undefined ? details : { ...details, address };
+    return encodeFailure(new QuorateError({ code, message, hint, retryable, details: known }));
+  }
+
+  async #resultOf(
+    request: Exclude<SingleRequest, { type: "write" | "query" }>,
+  ): Promise<CallResult> {
+    if (request.type === "status") return answered(noPlace, serverStatus(this.#node));
+    return answered(noPlace, { ...(await this.#node.raft.transferLeadership(request.to)) });
+  }
+}
+
+export function tooLarge(
+  what: "request" | "answer",
+  sizeBytes: number,
+  limitBytes: number,
+): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_TOO_LARGE",
+    message: `the ${what} has ${sizeBytes} bytes, the limit is ${limitBytes}`,
+    hint: "use smaller values, or several requests",
+    outcome: what === "answer" ? "unknown" : "none",
+  });
+}
+
+/** The result of a request that does not enter the log. `answer`: plain data, as queries return it. */
+function answered({ index, term }: Place, answer: unknown): CallResult {
+  return { type: "answered", index, term, replayed: false, answer: answer as Data | undefined };
+}
+
+/** Another node may still answer, whatever stopped this one. */
+function stopped(id: string, cause: unknown): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_CLOSED",
+    message: `${id} has stopped`,
+    hint: "send the request to another server",
+    retryable: true,
+    outcome: isQuorateError(cause) ? cause.outcome : "unknown",
+  });
+}
+
+/** A watch must not go back to a state that is older than an answer that its client has. */
+function behindClient(
+  id: string,
+  details: { minIndex: number; lastApplied: number },
+): QuorateError {
+  const message =
+    `${id} is up to date at index ${details.lastApplied}, ` +
+    `but the watch requires index ${details.minIndex}`;
+  return new QuorateError({ code: "QUORATE_INDEX_NOT_REACHED", message, details });
+}

@@ -1,0 +1,91 @@
+// Applies the option `authorize` to the requests of `@quorate/client`, on both ports.
+
+import { messageOf, QuorateError } from "@quorate/contracts";
+import { decodeCall, decodeCalls, encodeFailure } from "@quorate/state";
+import { decodeRequest, encodeRequest, TABLES } from "@quorate/state/internal";
+import type { NodeAnswers, SingleRequest, Watcher, WatchRequest } from "./node-answers.ts";
+import type { Watch } from "../node/watches.ts";
+import type { Caller } from "../access/access-control.ts";
+import {
+  adminActions,
+  callActions,
+  keyOfUser,
+  type Permissions,
+  queryActions,
+} from "../access/authorization.ts";
+
+/** Resolves with the request that the node may answer. Rejects like `Permissions.require`. */
+export async function permitted(
+  permissions: Permissions,
+  request: SingleRequest,
+): Promise<SingleRequest> {
+  switch (request.type) {
+    case "write":
+      return { type: "write", request: await permittedWrite(permissions, request.request) };
+    case "query":
+      await permissions.require(queryActions(decodeCall(request.call)));
+      return request;
+    case "transfer":
+      await permissions.require(adminActions("POST /v1/cluster/leader-transfer"));
+      return request;
+    case "status":
+      return request;
+  }
+}
+
+/**
+ * Starts a watch that counts against the limits of its caller, and lasts only while it is allowed.
+ * The watcher is called only after this has returned. Throws `QUORATE_RATE_LIMITED` or
+ * `QUORATE_BYTES_MALFORMED`.
+ */
+export function watchAs(
+  caller: Caller,
+  { answers, request }: { readonly answers: NodeAnswers; readonly request: WatchRequest },
+  watcher: Watcher,
+): Watch {
+  const { permissions } = caller;
+  const actions = permissions === undefined ? [] : queryActions(decodeCall(request.call));
+  const release = caller.countWatch();
+  let watch: Watch | undefined;
+  let stopChecks: (() => void) | undefined;
+  let isOver = false;
+  const end = (): void => {
+    isOver = true;
+    release();
+    stopChecks?.();
+    watch?.end();
+  };
+  const onEnd = (failure: Uint8Array): void => {
+    if (isOver) return;
+    end();
+    watcher.onEnd(failure);
+  };
+  const start = (): void => {
+    if (isOver) return;
+    watch = answers.watch(request, { ...watcher, onEnd });
+    stopChecks = permissions?.keepChecking(actions, (error) =>
+      onEnd(encodeFailure(expired(error))),
+    );
+  };
+  if (permissions === undefined) start();
+  else permissions.require(actions).then(start, (error: unknown) => onEnd(encodeFailure(error)));
+  return { resume: () => watch?.resume(), end };
+}
+
+/** A secret protects the answers of a session, so only keys need a user. */
+async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Promise<Uint8Array> {
+  const request = decodeRequest(bytes);
+  if (request.type === "call" && request.engine !== TABLES) {
+    const message = `calls of the engine ${request.engine} cannot be authorized`;
+    throw new QuorateError({ code: "QUORATE_FORBIDDEN", message });
+  }
+  const user = await permissions.require(callActions(decodeCalls(bytes)));
+  if (request.type !== "call" || request.key === undefined) return bytes;
+  return encodeRequest({ ...request, key: keyOfUser(user, request.key) });
+}
+
+/** Retryable, because the client may have a newer token or cookie than the watch began with. */
+function expired(cause: unknown): QuorateError {
+  const message = `the permission of the watch has expired: ${messageOf(cause)}`;
+  return new QuorateError({ code: "QUORATE_AUTHORIZATION_FAILED", message, hint: "watch again" });
+}

@@ -1,0 +1,60 @@
+// `GET /metrics`: the metrics of the node and of its process in the text format of Prometheus.
+//
+// The library of Prometheus is not used: it is CommonJS, and fails in a bundle of ES modules.
+
+import { type MetricTable, metricsOf, type MetricValues, type MonitoredNode } from "@quorate/node";
+import { checkedRoute, type Route } from "../routes.ts";
+
+const processMetrics: MetricTable = {
+  process_cpu_seconds_total: [
+    "CPU time, user and system",
+    () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
+  ],
+  process_resident_memory_bytes: ["Resident memory", () => process.memoryUsage.rss()],
+  process_start_time_seconds: [
+    "Start of the process since 1970",
+    () => performance.timeOrigin / 1000,
+  ],
+  nodejs_heap_size_used_bytes: [
+    "Memory of JavaScript objects",
+    () => process.memoryUsage().heapUsed,
+  ],
+};
+
+const headers = {
+  "content-type": "text/plain; version=0.0.4; charset=utf-8",
+  "cache-control": "no-store",
+};
+
+export function metricsRoute(node: MonitoredNode, more: MetricTable): Route {
+  const operation = { summary: "Metrics for Prometheus", responses: { 200: "text/plain" } };
+  return checkedRoute(["GET", "/metrics"], operation, async () => {
+    const metrics = metricsOf(node, { ...processMetrics, ...more });
+    return new Response(metricsText(metrics), { headers });
+  });
+}
+
+export function metricsText(metrics: readonly MetricValues[]): string {
+  return metrics.map((metric) => `${linesOf(metric).join("\n")}\n`).join("\n");
+}
+
+function linesOf({ name, help, type, values }: MetricValues): readonly string[] {
+  const samples = values.map(({ metricName = name, labels, value }) => {
+    const pairs = Object.entries(labels).map(([label, text]) => `${label}=${quoted(text)}`);
+    return `${metricName}{${pairs.join(",")}} ${numberText(value)}`;
+  });
+  return [`# HELP ${name} ${escaped(help)}`, `# TYPE ${name} ${type}`, ...samples];
+}
+
+function numberText(value: number): string {
+  if (value === Infinity) return "+Inf";
+  return value === -Infinity ? "-Inf" : String(value);
+}
+
+function quoted(text: string): string {
+  return `"${escaped(text).replaceAll('"', '\\"')}"`;
+}
+
+function escaped(text: string): string {
+  return text.replaceAll("\\", "\\\\").replaceAll("\n", "\\n");
+}

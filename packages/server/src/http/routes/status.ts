@@ -1,0 +1,75 @@
+// `GET /v1/status`: one node's view of itself and of the cluster. Every node answers, with or without a leader.
+
+import type { ServerStatus } from "@quorate/client";
+import type { LoadedCertificate } from "@quorate/contracts";
+import {
+  type BrokerStatus,
+  type ElectionCompleted,
+  type Health,
+  healthOf,
+  type MemberHealth,
+} from "@quorate/node";
+import type { Service } from "../service.ts";
+import { serverStatus } from "../../node/status.ts";
+import { jsonAnswer } from "../responses/answers.ts";
+import { leaderOf } from "../responses/problem.ts";
+
+/** One member of the cluster as a node sees it. `http` is null for a member without that address. */
+export type MemberStatus = MemberHealth & { readonly http: string | null };
+
+/** The body of `GET /v1/status`. */
+export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
+  readonly votedFor: string | null;
+  readonly leader: { readonly id: string; readonly http: string } | null;
+  /** Not from the leader: the time since the last message of a leader, or since the start. */
+  readonly leaderContactMs?: number | undefined;
+  readonly members: readonly MemberStatus[];
+  readonly broker?: BrokerStatus | undefined;
+  /** By use: `peer`, `http`, `client`. Absent without TLS. */
+  readonly certificates?: Readonly<Record<string, LoadedCertificate>> | undefined;
+  readonly lastElection?: ElectionCompleted | undefined;
+  /** Why this node has no leader or is no member. */
+  readonly diagnosis?: string | undefined;
+  /** The range in use: longer than the configured one while the leader is idle or a machine is overloaded. */
+  readonly electionTimeoutMs: readonly [number, number];
+  readonly heartbeatMs: number;
+  /** This node's clock, in milliseconds since 1970. */
+  readonly timeMs: number;
+  readonly version?: string | undefined;
+};
+
+export function statusResponse(service: Service): Response {
+  const { monitor } = service.node;
+  const [minTimeoutMs, maxTimeoutMs] = monitor.timing.electionTimeoutMs;
+  const status = service.node.raft.currentStatus();
+  const { clusterId, lastApplied, term, role } = status;
+  const { members, ...health } = healthOf(service.node);
+  const body: NodeStatus = {
+    ...serverStatus(service.node),
+    votedFor: status.votedFor ?? null,
+    leader: leaderOf(service, status.leaderId),
+    leaderContactMs:
+      role === "leader"
+        ? undefined
+        : Math.round(status.leaderHeardMsAgo ?? monitor.leaderContactMs),
+    members: members.map((member) => ({
+      ...member,
+      http: service.node.addresses.of(member.id)?.http ?? null,
+    })),
+    ...health,
+    broker: monitor.broker,
+    certificates:
+      monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),
+    lastElection: monitor.lastElection,
+    diagnosis: service.explain(),
+    electionTimeoutMs: [
+      minTimeoutMs + status.contactTimeoutMs - maxTimeoutMs,
+      status.contactTimeoutMs,
+    ],
+    heartbeatMs: monitor.timing.heartbeatMs,
+    timeMs: monitor.wallClock(),
+    version: service.version,
+  };
+  const position = { index: lastApplied, term };
+  return jsonAnswer(body, { clusterId, position, consistency: "stale" });
+}

@@ -1,0 +1,152 @@
+// The change feed as server-sent events. An event is one item, and its id is the item's cursor.
+
+import { type Clock, codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import type { Call, Change, Data } from "@quorate/state";
+import { followChanges } from "@quorate/state/internal";
+import type { OpenWatches } from "../../node/watches.ts";
+import { comments, liveStream } from "./event-streams.ts";
+
+type Parts = {
+  readonly node: { readonly id: string };
+  readonly watches: OpenWatches;
+  readonly clock: Clock;
+  readonly maxStreams: number;
+};
+
+/** Selects the writes of a stream, and gives them their form. */
+export type ChangesView = {
+  /** The cursor after which the stream begins. Without it, the stream begins with a copy. */
+  readonly after?: string | undefined;
+  /** Only keys that begin with this string. */
+  readonly prefix?: string | undefined;
+  /** Returns the JSON members of a write besides `key`. It is not called for a deletion. */
+  readonly membersOf: (value: unknown) => object;
+};
+
+type Items = AsyncGenerator<Change<Data>, void>;
+
+/** How long a stream waits for a leader before each page, in ms. */
+const PATIENCE = { startMs: 4000 };
+
+const encoder = new TextEncoder();
+
+/** All change feeds of one node that are streams of events. */
+export class ChangeStreams {
+  readonly #parts: Parts;
+  /** The stream of a slow reader has no watch, so the limit of watches does not count it. */
+  #count = 0;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * Opens the feed of a table, such as `shop.orders`, and resolves when its cursor is accepted.
+   * Rejects with `QUORATE_BUSY` and the errors of a feed. A later error is the last event.
+   */
+  async open(table: string, view: ChangesView): Promise<ReadableStream<Uint8Array>> {
+    const { node, watches, clock, maxStreams } = this.#parts;
+    if (this.#count >= maxStreams) throw tooManyStreams(node.id, maxStreams);
+    const ending = new AbortController();
+    const { signal } = ending;
+    this.#count += 1;
+    signal.addEventListener("abort", () => (this.#count -= 1));
+
+    const accepted = Promise.withResolvers<void>();
+    const watch = async function* (call: Call) {
+      yield await firstPage(watches, call, { signal, onAnswer: accepted.resolve });
+    };
+    const items = followChanges(watch, table, { after: view.after, signal });
+    const first = items.next();
+    await Promise.race([accepted.promise, first]).catch((error: unknown) => {
+      ending.abort();
+      throw error;
+    });
+
+    const events = eventsOf(first, items, view);
+    return liveStream(clock, comments, ({ isReady, send, close }) => {
+      let isSending = false;
+      const sendEvents = async (): Promise<void> => {
+        isSending = true;
+        while (isReady()) {
+          const { done, value } = await events.next();
+          if (signal.aborted) return;
+          if (done === true) {
+            ending.abort();
+            return close();
+          }
+          send(encoder.encode(value));
+        }
+        isSending = false;
+      };
+      const resume = (): void => {
+        if (!isSending) void sendEvents();
+      };
+      return { resume, end: () => ending.abort() };
+    });
+  }
+}
+
+/** Returns the text of an event that reports the end of a feed. */
+export function problemEvent(error: unknown): string {
+  const code = codeOf(error) ?? "QUORATE_INTERNAL";
+  const hint = isQuorateError(error) ? error.hint : undefined;
+  return `event: problem\ndata: ${JSON.stringify({ code, detail: messageOf(error), hint })}\n\n`;
+}
+
+/** Watches until the first answer that has a page. Resolves with undefined at an abort. */
+function firstPage(
+  watches: OpenWatches,
+  call: Call,
+  { signal, onAnswer }: { readonly signal: AbortSignal; readonly onAnswer: () => void },
+): Promise<unknown> {
+  if (signal.aborted) return Promise.resolve(undefined);
+  const { promise, resolve, reject } = Promise.withResolvers<unknown>();
+  const onAbort = (): void => resolve(undefined);
+  const follower = {
+    isReady: () => true,
+    onAnswer(answer: unknown): void {
+      onAnswer();
+      if (answer !== undefined) resolve(answer);
+    },
+    onError: reject,
+  };
+  const watch = watches.follow(call, follower, PATIENCE);
+  signal.addEventListener("abort", onAbort);
+  return promise.finally(() => {
+    watch.end();
+    signal.removeEventListener("abort", onAbort);
+  });
+}
+
+async function* eventsOf(first: ReturnType<Items["next"]>, items: Items, view: ChangesView) {
+  const { after, prefix = "", membersOf } = view;
+  // A browser that reconnects during a copy gets a new one, and must discard the parts that it has.
+  let beginsCopy = after === undefined;
+  let isCopying = beginsCopy;
+  try {
+    for (let next = await first; next.done !== true; next = await items.next()) {
+      const { cursor } = next.value;
+      const writes = next.value.writes
+        .filter(({ key }) => key.startsWith(prefix))
+        .map(({ key, value }) => ({ key, ...(value !== undefined && membersOf(value)) }));
+      const id = cursor === undefined ? "" : `id: ${cursor}\n`;
+      const data = JSON.stringify({ ...(beginsCopy && { beginsCopy }), cursor, writes });
+      // An id alone is no event, but keeps the cursor of a reader with a quiet prefix from
+      // expiring.
+      yield writes.length === 0 && !isCopying ? `${id}\n` : `${id}data: ${data}\n\n`;
+      beginsCopy = false;
+      isCopying = cursor === undefined;
+    }
+  } catch (error) {
+    yield problemEvent(error);
+  }
+}
+
+function tooManyStreams(id: string, maxStreams: number): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_BUSY",
+    message: `${id} already serves ${maxStreams} change feeds.`,
+    hint: "Use another node, or raise http.maxWatches.",
+  });
+}

@@ -1,0 +1,146 @@
+// `GET /v1/events`: the recent events of the node as server-sent events, then each new one. A reader has no queue, only a position
+// in the node's history. If it falls behind that history, it receives the number of events that it missed.
+
+import { type Clock, QuorateError } from "@quorate/contracts";
+import type { NodeMonitor, RecordedEvent } from "@quorate/node";
+import { streamHeaders } from "../responses/answers.ts";
+import { comments, liveStream } from "./event-streams.ts";
+import { flag, optional } from "../requests/validators.ts";
+import { lastEventIdOf } from "../requests/parameters.ts";
+import * as responses from "../responses/schemas.ts";
+import { checkedRoute, type Route } from "../routes.ts";
+
+type EventsDropped = Pick<RecordedEvent, "sequence" | "timeMs" | "level" | "text"> & {
+  readonly type: "eventsDropped";
+  readonly count: number;
+};
+
+/** One event of `GET /v1/events`. `id` is the value for `Last-Event-ID`. */
+export type ServiceEvent = (RecordedEvent | EventsDropped) & {
+  readonly id: string;
+  readonly node: string;
+};
+
+/** The last event that a reader has received. */
+type Position = { sequence: number | undefined };
+type Parts = {
+  readonly node: { readonly id: string };
+  readonly monitor: NodeMonitor;
+  readonly clock: Clock;
+};
+
+const MAX_READERS = 64;
+
+const operation = {
+  summary: "The recent events of this node, then each new one",
+  kind: "watch",
+  query: { follow: optional(flag, "With false, the stream ends after the recent events.") },
+  responses: { 200: responses.event },
+} as const;
+
+/** Serves the events of one node. */
+export class EventFeed {
+  /** Events that readers missed because they were too slow or away for too long. */
+  dropped = 0;
+  readonly route: Route = checkedRoute(
+    ["GET", "/v1/events"],
+    operation,
+    ({ request }, { follow }) => this.#get(request, follow),
+  );
+  readonly #parts: Parts;
+  /** Ids count from the time of the start, so that those of an earlier process are recognised. */
+  readonly #firstId: number;
+  /** The functions that end the open streams. */
+  readonly #readers = new Set<() => void>();
+  #isClosed = false;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    this.#firstId = Math.floor(parts.monitor.wallClock()) * 1000;
+  }
+
+  /** Throws `QUORATE_BUSY` and `QUORATE_REQUEST_INVALID`. */
+  #get({ headers, method }: Request, follow = true): Response {
+    const follows = follow && method === "GET" && !this.#isClosed;
+    const sequence = (lastEventIdOf(headers)?.index ?? 0) - this.#firstId;
+    const isOwn = sequence > 0 && this.#parts.monitor.history.after(sequence - 1).length > 0;
+    const position = { sequence: isOwn ? sequence : undefined };
+    const body = follows ? this.#open(position) : this.#read(position);
+    return new Response(body, {
+      headers: { "content-type": "text/event-stream", ...streamHeaders },
+    });
+  }
+
+  /** Ends all streams. */
+  close(): void {
+    this.#isClosed = true;
+    for (const end of this.#readers) end();
+  }
+
+  #open(position: Position): ReadableStream<Uint8Array> {
+    const { node, monitor, clock } = this.#parts;
+    if (this.#readers.size >= MAX_READERS) {
+      const message = `${node.id} already sends its events to ${MAX_READERS} readers.`;
+      throw new QuorateError({
+        code: "QUORATE_BUSY",
+        message,
+        hint: "Close a reader, or use ?follow=false.",
+      });
+    }
+    return liveStream(clock, comments, ({ isReady, send, close }) => {
+      const resume = (): void => {
+        const text = isReady() ? this.#read(position) : "";
+        if (text !== "") send(new TextEncoder().encode(text));
+      };
+      const unsubscribe = monitor.history.subscribe(resume);
+      const end = (): void => {
+        unsubscribe();
+        this.#readers.delete(finish);
+      };
+      const finish = (): void => {
+        end();
+        close();
+      };
+      this.#readers.add(finish);
+      resume();
+      return { resume, end };
+    });
+  }
+
+  /** Returns the events after the position as text, and advances it. */
+  #read(position: Position): string {
+    const events: (RecordedEvent | EventsDropped)[] = [
+      ...this.#parts.monitor.history.after(position.sequence),
+    ];
+    const [first] = events;
+    if (first === undefined) return "";
+    const sequence = first.sequence - 1;
+    const count = sequence - (position.sequence ?? sequence);
+    const text = `this reader missed ${count} events`;
+    if (count > 0)
+      events.unshift({
+        type: "eventsDropped",
+        count,
+        sequence,
+        timeMs: first.timeMs,
+        level: "warn",
+        text,
+      });
+    this.dropped += count;
+    position.sequence = events.at(-1)?.sequence;
+    return events.map((event) => this.#format(event)).join("");
+  }
+
+  #format(event: RecordedEvent | EventsDropped): string {
+    const id = String(this.#firstId + event.sequence);
+    // The stack and the details of a failure may contain paths and data of the application. They stay in the log.
+    const data = JSON.stringify({
+      ...event,
+      id,
+      node: this.#parts.node.id,
+      stack: undefined,
+      details: undefined,
+    });
+    return `id: ${id}\ndata: ${data}\n\n`;
+  }
+}

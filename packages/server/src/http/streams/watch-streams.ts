@@ -1,0 +1,184 @@
+// The responses that carry all watches of a client over HTTP. For each watch, at most one answer
+// or failure waits for a client that reads slowly.
+
+import { hash } from "node:crypto";
+import {
+  decodeRequest,
+  encodeWatchPiece,
+  maxContentBytes,
+  maxSilenceMs,
+  maxStreamWatches,
+  type StreamedWatch,
+  streamPiece,
+  type StreamRequest,
+  watchKind,
+} from "@quorate/client/internal";
+import type { Clock } from "@quorate/contracts";
+import { encodeFailure } from "@quorate/state";
+import { DataReader } from "@quorate/state/internal";
+import type { Caller } from "../../access/access-control.ts";
+import { watchAs } from "../../client-port/permitted-requests.ts";
+import { liveStream, type Outlet } from "./event-streams.ts";
+import { type NodeAnswers, tooLarge } from "../../client-port/node-answers.ts";
+import type { Watch } from "../../node/watches.ts";
+
+/** The sender of a request, and the cluster that it requires. */
+type Sender = { readonly caller: Caller; readonly expectedClusterId: string | undefined };
+
+const emptyPieces = { bytes: streamPiece(new Uint8Array(0)), everyMs: maxSilenceMs / 3 };
+const unchanged = new Uint8Array(0);
+
+/** The streams of one node. */
+export class WatchStreams {
+  readonly #answers: NodeAnswers;
+  readonly #clock: Clock;
+  readonly #open = new Map<string, WatchStream>();
+
+  constructor(answers: NodeAnswers, clock: Clock) {
+    this.#answers = answers;
+    this.#clock = clock;
+  }
+
+  /** Returns the body of the response. It ends when it has no watch, or its token is revoked. */
+  open(request: StreamRequest, sender: Sender): ReadableStream<Uint8Array> {
+    const key = keyOf(sender, request.streamId);
+    this.#open.get(key)?.close();
+    if (request.replacedId !== undefined)
+      this.#open.get(keyOf(sender, request.replacedId))?.close();
+    return liveStream(this.#clock, emptyPieces, (outlet) => {
+      const stream = new WatchStream(this.#answers, outlet, () => this.#open.delete(key));
+      this.#open.set(key, stream);
+      stream.change(request, sender);
+      return stream;
+    });
+  }
+
+  /** Returns false if this node has no such stream, or no room in it. */
+  change(request: StreamRequest, sender: Sender): boolean {
+    return this.#open.get(keyOf(sender, request.streamId))?.change(request, sender) ?? false;
+  }
+}
+
+class WatchStream implements Watch {
+  readonly #answers: NodeAnswers;
+  readonly #outlet: Outlet;
+  readonly #onEnd: () => void;
+  /** The id in the header of the response. The client attributes all answers to this cluster. */
+  readonly #clusterId: string | undefined;
+  readonly #watches = new Map<number, Watch>();
+  /** The watches with a piece to send, in order: a busy watch must not hold up the others. */
+  readonly #waiting = new Set<number>();
+  #isOver = false;
+
+  constructor(answers: NodeAnswers, outlet: Outlet, onEnd: () => void) {
+    this.#answers = answers;
+    this.#outlet = outlet;
+    this.#onEnd = onEnd;
+    this.#clusterId = answers.clusterId;
+  }
+
+  change({ ended, started }: StreamRequest, sender: Sender): boolean {
+    for (const id of ended) this.#remove(id);
+    if (this.#watches.size + started.length > maxStreamWatches) return false;
+    for (const watch of started) {
+      this.#remove(watch.id);
+      this.#start(watch, sender);
+    }
+    // `liveStream` does not permit the end of a stream while it opens.
+    queueMicrotask(() => this.resume());
+    return true;
+  }
+
+  resume(): void {
+    for (const id of this.#waiting) {
+      if (!this.#outlet.isReady()) return;
+      this.#waiting.delete(id);
+      this.#watches.get(id)?.resume();
+    }
+    // Such a stream would hold a connection, and count against no limit of its client.
+    if (this.#watches.size === 0) this.close();
+  }
+
+  end(): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    for (const id of this.#watches.keys()) this.#remove(id);
+    this.#onEnd();
+  }
+
+  close(): void {
+    if (this.#isOver) return;
+    this.end();
+    this.#outlet.close();
+  }
+
+  #start({ id, digest: known, content }: StreamedWatch, sender: Sender): void {
+    let sentDigest = known;
+    const isReady = (): boolean => {
+      if (this.#outlet.isReady()) return true;
+      this.#waiting.add(id);
+      return false;
+    };
+    const onEnd = (failure: Uint8Array): void => {
+      this.#fail(id, failure);
+      this.resume();
+    };
+    const onAnswer = (bytes: Uint8Array): void => {
+      if (this.#clusterId !== undefined && this.#clusterId !== this.#answers.clusterId) {
+        this.close();
+        return;
+      }
+      if (bytes.length > maxContentBytes) {
+        onEnd(encodeFailure(tooLarge("answer", bytes.length, maxContentBytes)));
+        return;
+      }
+      const digest = digestOf(bytes);
+      const answer = digest === sentDigest ? unchanged : bytes;
+      sentDigest = digest;
+      this.#outlet.send(streamPiece(encodeWatchPiece({ id, digest, answer })));
+    };
+    try {
+      // A copy: a small watch would otherwise keep the whole request in memory.
+      const request = decodeRequest({ kind: watchKind, content: new Uint8Array(content) });
+      if (request.type !== "watch") return;
+      const answers = this.#answers;
+      const { caller, expectedClusterId } = sender;
+      answers.checkCluster(request, expectedClusterId);
+      const asked = { answers, request: { ...request, expectedClusterId } };
+      this.#watches.set(id, watchAs(caller, asked, { isReady, onAnswer, onEnd }));
+    } catch (error) {
+      this.#fail(id, encodeFailure(error));
+    }
+  }
+
+  /** A failure keeps the place of its watch until it is sent. That bounds unread failures. */
+  #fail(id: number, answer: Uint8Array): void {
+    this.#remove(id);
+    const resume = (): void => {
+      this.#watches.delete(id);
+      this.#outlet.send(streamPiece(encodeWatchPiece({ id, digest: undefined, answer })));
+    };
+    this.#watches.set(id, { resume, end: () => {} });
+    this.#waiting.add(id);
+  }
+
+  #remove(id: number): void {
+    this.#watches.get(id)?.end();
+    this.#watches.delete(id);
+    this.#waiting.delete(id);
+  }
+}
+
+/** A client must not add watches to a stream whose bytes count against another client's limit. */
+function keyOf({ caller }: Sender, streamId: string): string {
+  return JSON.stringify([caller.name, streamId]);
+}
+
+/** Leaves out index and term, which differ between nodes that have the same answer. */
+function digestOf(result: Uint8Array): string {
+  const reader = new DataReader(result);
+  reader.byte();
+  reader.wholeNumber(0);
+  reader.wholeNumber(0);
+  return hash("sha256", reader.rest(), "base64url").slice(0, 22);
+}

@@ -1,0 +1,41 @@
+// Refuses the requests of a caller that began with another cluster, before they have an effect.
+// Sessions, indexes and revisions of two clusters look alike: the caller would use those of others.
+
+import { clusterChanged, clusterIdHeader } from "@quorate/client/internal";
+import { QuorateError } from "@quorate/contracts";
+import type { ServiceNode } from "../http/service.ts";
+
+type Raft = Pick<ServiceNode["raft"], "clusterId" | "currentStatus">;
+
+/** Bounds the text of a caller in an error. */
+const MAX_ID_LENGTH = 128;
+
+/**
+ * Throws if the caller expects a cluster to which the node does not belong. An ephemeral node can
+ * change its cluster during any wait, so check again after each wait that precedes an effect.
+ *
+ * Only a node with a leader throws `QUORATE_CLUSTER_CHANGED`, which ends a client. Other nodes
+ * throw `QUORATE_NO_LEADER`, so that the caller tries the next node: one member with an empty or a
+ * foreign disk must not end all clients of a cluster that works.
+ */
+export function checkCluster(raft: Raft, expectedId: string | undefined): void {
+  if (expectedId === undefined || expectedId === raft.clusterId) return;
+  const { id, clusterId, leaderId } = raft.currentStatus();
+  const expectedClusterId = expectedId.slice(0, MAX_ID_LENGTH);
+  if (clusterId !== undefined && leaderId !== undefined) {
+    throw clusterChanged(id, { clusterId, expectedClusterId });
+  }
+  const own = clusterId === undefined ? "no cluster yet" : `the cluster ${clusterId}`;
+  const message = `${id} has no leader of the cluster ${expectedClusterId}: it belongs to ${own}`;
+  throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
+}
+
+/** Returns the id in the header `Raft-Cluster-Id` of a request. */
+export function expectedClusterOf({ headers }: Request): string | undefined {
+  return headers.get(clusterIdHeader) ?? undefined;
+}
+
+/** Returns the header `Raft-Cluster-Id` of a response, or none for a node without a cluster. */
+export function clusterHeaderOf({ clusterId }: Pick<Raft, "clusterId">): Record<string, string> {
+  return clusterId === undefined ? {} : { [clusterIdHeader]: clusterId };
+}

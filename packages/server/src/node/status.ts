@@ -1,0 +1,42 @@
+// The status of a node for clients and operators.
+
+import type { ServerStatus } from "@quorate/client";
+import { decodeAddress } from "@quorate/node";
+import type { ServiceNode } from "../http/service.ts";
+
+/** Returns the status of this moment: plain data. */
+export function serverStatus({
+  raft,
+  machine,
+}: Pick<ServiceNode, "raft" | "machine">): ServerStatus {
+  const status = raft.currentStatus();
+  const { voters, learners, records = [] } = status.configuration;
+  const addresses = new Map(records.map(({ id, address }) => [id, address]));
+  const progress = new Map(status.peers.map((peer) => [peer.id, peer]));
+  return {
+    cluster: status.clusterName,
+    clusterId: status.clusterId ?? null,
+    id: status.id,
+    role: status.role,
+    term: status.term,
+    leader: status.leaderId ?? null,
+    commitIndex: status.commitIndex,
+    lastApplied: status.lastApplied,
+    lastIndex: status.lastIndex,
+    firstIndex: status.firstIndex,
+    stateHash: machine.stateHash(),
+    limits: machine.limits,
+    members: [...voters, ...learners].map((id) => {
+      const peer = progress.get(id);
+      return {
+        id,
+        voter: voters.includes(id),
+        addresses: decodeAddress(addresses.get(id) ?? "") ?? {},
+        ...(peer !== undefined && {
+          matchIndex: peer.matchIndex,
+          lastContactMs: Math.round(peer.lastContactMs),
+        }),
+      };
+    }),
+  };
+}

@@ -1,0 +1,85 @@
+// The notices about a node's place in its cluster, from real nodes in virtual time.
+
+import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { type Notice, startNode } from "@quorate/node";
+import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { MembershipMonitor } from "../../src/node/membership-monitor.ts";
+import { shop } from "../support/cluster.ts";
+import { VirtualClock } from "../support/virtual-clock.ts";
+
+let clock: VirtualClock;
+let network: ReturnType<typeof memoryNetwork>;
+
+beforeEach(() => {
+  clock = new VirtualClock();
+  network = memoryNetwork();
+});
+
+async function start(id: string, listed: readonly string[], formUntil?: string) {
+  const node = await startNode({
+    cluster: "shop",
+    id,
+    members: Object.fromEntries(listed.map((each) => [each, { http: `http://${each}:8101` }])),
+    formUntil,
+    state: shop,
+    storage: memoryLogStorage(),
+    transport: network.transport(id),
+    onEvent: () => {},
+    closeTimeoutMs: 0,
+    clock,
+    wallClock: () => Date.parse("2027-01-15T08:00Z") + 100 * clock.now(),
+  });
+  const notices: Notice[] = [];
+  const monitor = new MembershipMonitor({
+    clock,
+    node: node.raft,
+    addresses: node.addresses,
+    onNotice: (notice) => notices.push(notice),
+  });
+  void monitor.follow(node.raft.events());
+  onTestFinished(async () => {
+    monitor.close();
+    await node.close();
+  });
+  return { raft: node.raft, monitor, notices };
+}
+
+test("founders that form a cluster report nothing", async () => {
+  const a = await start("a", ["a", "b"]);
+  const b = await start("b", ["a", "b"]);
+  await clock.run(4000);
+  expect([...a.notices, ...b.notices]).toEqual([]);
+  expect(b.monitor.explain()).toBeUndefined();
+});
+
+test("a node reports that it waits, has joined, was removed, and has joined again", async () => {
+  const a = await start("a", ["a"]);
+  const b = await start("b", ["a", "b"]);
+  await clock.run(4000);
+  const detail = "b waits to be added to the cluster: quorate members add b --http b:8101";
+  expect(b.notices).toEqual([{ type: "joining", detail }]);
+  expect(b.monitor.explain()).toBe(detail);
+
+  for (const type of ["addLearner", "remove", "addLearner"] as const) {
+    await clock.settle(a.raft.changeMembership([{ type, id: "b" }]));
+    await clock.run(4000);
+  }
+  expect(b.notices.map(({ type }) => type)).toEqual(["joining", "joined", "removed", "joined"]);
+  expect(b.monitor.explain()).toBeUndefined();
+});
+
+test("a founder reports the missing founders after three seconds, and only once", async () => {
+  const a = await start("a", ["a", "b"]);
+  await clock.run(2500);
+  expect(a.notices).toEqual([]);
+  await clock.run(5000);
+  const detail = expect.stringContaining("No answer: b");
+  expect(a.notices).toEqual([{ type: "noLeader", detail }]);
+});
+
+test("a node that may not form a cluster reports it once, although the suggested time moves", async () => {
+  const a = await start("a", ["a"], "2000-01-01T00:00Z");
+  await clock.run(8000);
+  const detail = expect.stringMatching(/formUntil has passed.*set "formUntil": "2027-01-15T/s);
+  expect(a.notices).toEqual([{ type: "noLeader", detail }]);
+});
