@@ -8,7 +8,7 @@ import { runInNewContext } from "node:vm";
 import { helloFrame, MessageWriter } from "@quorate/client/internal";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { hashToken } from "@quorate/server";
-import { roles } from "@quorate/server/http";
+import { roles } from "@quorate/server/internal";
 import { afterAll, expect, test } from "vitest";
 import { startService } from "../src/service.ts";
 

@@ -16,3 +16,4 @@ export type { ClientPortOptions } from "./client-port/listener.ts";
 export { defaultClientLimits } from "./client-port/limits.ts";
 export type { ClientLimits } from "./client-port/limits.ts";
 export type { DisconnectedClient } from "./client-port/connection.ts";
+export type { HttpLimits } from "./http/listener/limits.ts";

@@ -4,7 +4,6 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { codeOf, QuorateError, type ChecksummedSnapshot } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { SnapshotSource } from "@quorate/node";
 
 /** The metadata in the first line. */
@@ -25,16 +24,6 @@ const newline = 10;
 export function encodeHeader(
   of: ChecksummedSnapshot & { readonly cluster: string; readonly node: string },
 ): Uint8Array {
-  checkArgument(
-    shape.object({
-      cluster: shape.text,
-      clusterId: shape.text,
-      node: shape.text,
-      configuration: shape.anyObject,
-    }),
-    "of",
-    of,
-  );
   const { cluster, clusterId, node, index, term, configuration, sizeBytes, checksum } = of;
   const header = {
     format,
@@ -55,7 +44,6 @@ export function encodeHeader(
 export async function openSnapshotFile(
   file: string,
 ): Promise<SnapshotSource & { readonly saved: SavedSnapshot }> {
-  checkArgument(shape.text, "file", file);
   const { header, sizeBytes } = await readHeader(file);
   const saved = parseHeader(file, header);
   const start = header.byteLength + 1;

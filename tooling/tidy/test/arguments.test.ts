@@ -54,7 +54,6 @@ const acceptingAnything = [
   "contracts rootCauseOf",
   "contracts messageOf",
   "node decodeAddress",
-  "server/http accessMistake",
   "state encodeFailure",
   "state isSameData",
   "state isRefusal",

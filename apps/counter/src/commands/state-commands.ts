@@ -1,7 +1,7 @@
 // quorate counter get|add|delete|list|watch and quorate register get|ttl|set|cas|delete|list|watch
 
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import { checkName, describeInexact, findInexactInteger } from "@quorate/server/http";
+import { checkName, describeInexact, findInexactInteger } from "@quorate/server/internal";
 import { isSameData, maxPageEntries, type Page } from "@quorate/state";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ServiceState } from "../service.ts";

@@ -1,12 +1,7 @@
 // The route that watches a counter, a register, or a page of those with a prefix.
 
-import {
-  checkName,
-  optional,
-  pageQuery,
-  requestError,
-  type RouteTable,
-} from "@quorate/server/http";
+import { optional, pageQuery, requestError, type RouteTable } from "@quorate/server/http";
+import { checkName } from "@quorate/server/internal";
 import type { Page } from "@quorate/state";
 import * as v from "valibot";
 import type { Register } from "../state/registers.ts";

@@ -81,7 +81,7 @@ export function addDiskCommands(cli: Cli, snapshot: Command): void {
     )
     .action(async (path: string) => {
       if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) {
-        const { verifySnapshotFile } = await import("@quorate/server/snapshot-file");
+        const { verifySnapshotFile } = await import("@quorate/server/snapshot-file/internal");
         const saved = await verifySnapshotFile(path);
         const from = field(
           "snapshot",

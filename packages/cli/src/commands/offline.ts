@@ -2,7 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import type { Founder } from "@quorate/node";
-import { parseHostPort, parseHttpAddress, urlOf } from "@quorate/server/http";
+import { parseHostPort, parseHttpAddress, urlOf } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
 import { exitCodes } from "../program/exit-codes.ts";
 import type { NewCluster } from "../offline/new-cluster.ts";

@@ -7,7 +7,7 @@ import {
   createToken,
   type Role,
   roles,
-} from "@quorate/server/http";
+} from "@quorate/server/internal";
 import { Option } from "commander";
 import { loadRaw } from "../config/load.ts";
 import { writeOutputFile } from "../files/output-file.ts";

@@ -6,7 +6,7 @@ import {
   formatHostPort,
   isLoopback,
   roles,
-} from "@quorate/server/http";
+} from "@quorate/server/internal";
 import { InvalidArgumentError } from "commander";
 import {
   choice,

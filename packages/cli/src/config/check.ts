@@ -1,8 +1,13 @@
 // Checks the values of a configuration: addresses, and options that depend on each other. options.ts declares the bounds of each.
 
 import { networkInterfaces } from "node:os";
-import { formatHostPort, isWildcard, parseHostPort, parseHttpAddress } from "@quorate/server/http";
-import type { HostPort, HttpAddress } from "@quorate/server/http";
+import {
+  formatHostPort,
+  isWildcard,
+  parseHostPort,
+  parseHttpAddress,
+} from "@quorate/server/internal";
+import type { HostPort, HttpAddress } from "@quorate/server/internal";
 import { checkAccess } from "./access.ts";
 import { checkFormUntil } from "./forming.ts";
 import { defaultsOf, isObject, nameHint, namePattern } from "./option.ts";

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { jsonErrorPosition } from "@quorate/server/http";
+import { jsonErrorPosition } from "@quorate/server/internal";
 import { checkConfig } from "./check.ts";
 import {
   type Environment,

@@ -3,7 +3,7 @@
 
 import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/node";
 import type { ClientLimits } from "@quorate/server";
-import { defaultClientLimits, defaultHttpLimits, type HttpLimits } from "@quorate/server/http";
+import { defaultClientLimits, defaultHttpLimits, type HttpLimits } from "@quorate/server/internal";
 import type { StateLimits } from "@quorate/state";
 import { InvalidArgumentError } from "commander";
 import { accessKind } from "./access.ts";

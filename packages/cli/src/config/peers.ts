@@ -7,7 +7,7 @@ import {
   isWildcard,
   normalAddress,
   parseHostPort,
-} from "@quorate/server/http";
+} from "@quorate/server/internal";
 import type { Given } from "./options.ts";
 import { type Problems, seeExample } from "./problems.ts";
 import type { Config } from "./types.ts";

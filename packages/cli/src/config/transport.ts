@@ -1,6 +1,6 @@
 // Checks the transport in a configuration.
 
-import { formatHostPort, isLoopback, parseHostPort } from "@quorate/server/http";
+import { formatHostPort, isLoopback, parseHostPort } from "@quorate/server/internal";
 import { type Given, natsOptions, tcpOptions } from "./options.ts";
 import { type Problems, seeExample } from "./problems.ts";
 import { checkSecret } from "./secret.ts";

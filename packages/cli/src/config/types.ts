@@ -1,7 +1,7 @@
 // A node's configuration after all checks: its defaults are filled in and every address is split. options.ts declares the rest.
 
 import type { Advertised } from "@quorate/node";
-import type { HostPort, HttpAddress } from "@quorate/server/http";
+import type { HostPort, HttpAddress } from "@quorate/server/internal";
 import type { Given } from "./options.ts";
 
 /** How a member is reached. */

@@ -4,7 +4,7 @@
 
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { verifySnapshotFile } from "@quorate/server/snapshot-file";
+import { verifySnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { renameDurably } from "./output-file.ts";
 
 /** Keeps the latest `keep` backups, and the last one of each of the latest `keepDaily` days that have one. */

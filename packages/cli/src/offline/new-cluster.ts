@@ -11,7 +11,7 @@ import {
   readClusterData,
   writeNewCluster,
 } from "@quorate/node";
-import { openSnapshotFile } from "@quorate/server/snapshot-file";
+import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { inspectFileLog, type StorageType, storeFiles, storesIn } from "../service/compose.ts";
 import { renameDurably } from "../files/output-file.ts";
 

@@ -1,6 +1,6 @@
 // The exit code of every error, with the titles and remedies of those that only this service has.
 
-import { describeProblem } from "@quorate/server/http";
+import { describeProblem } from "@quorate/server/internal";
 
 /** Exit codes of the command line. */
 export const exitCodes = {

@@ -7,7 +7,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { fetchWith } from "@quorate/client/internal";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { urlOf } from "@quorate/server/http";
+import { urlOf } from "@quorate/server/internal";
 import type { Logger } from "pino";
 import { storeFiles } from "./compose.ts";
 import type { Config } from "../config/types.ts";

@@ -2,7 +2,7 @@
 
 import type { Transport } from "@quorate/contracts";
 import { type MemberAddress, type MetricTable, type NodeEvent, NodeMonitor } from "@quorate/node";
-import { formatHostPort, urlOf } from "@quorate/server/http";
+import { formatHostPort, urlOf } from "@quorate/server/internal";
 import type { State } from "@quorate/state";
 import type { DestinationStream, Logger } from "pino";
 import { AccessFiles } from "./access-files.ts";

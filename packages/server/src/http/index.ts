@@ -9,38 +9,15 @@ export { conditionHeaders, conditionsOf } from "./requests/conditions.ts";
 export type { Conditions, Tags } from "./requests/conditions.ts";
 export { changeMembers, changesQuery } from "./routes/changes.ts";
 export type { ChangesView } from "./streams/change-streams.ts";
-export { checkName } from "./requests/names.ts";
 export { refusalMembers, requestError } from "./responses/problem.ts";
-export { describeProblem } from "./responses/problem-catalogue.ts";
-export type { ProblemDescription } from "./responses/problem-catalogue.ts";
 export { decimal, optional } from "./requests/validators.ts";
 export type { Fields, InputOf, Operation } from "./requests/validators.ts";
 export { pageQuery } from "./requests/parameters.ts";
 export { answerSchema } from "./responses/schemas.ts";
-export { defaultHttpLimits } from "./listener/limits.ts";
-export type { HttpLimits } from "./listener/limits.ts";
-// Configurations list the limits of both ports.
-export { defaultClientLimits } from "../client-port/limits.ts";
-
-export { accessMistake, createToken, roles } from "../access/rules.ts";
-export type { Access, AccessLimits, AccessRules, Grant, Role } from "../access/rules.ts";
 
 export type { JsonValue } from "./requests/json-value.ts";
-export { jsonErrorPosition } from "./requests/json-position.ts";
-export { describeInexact, findInexactInteger } from "./requests/exact-integers.ts";
 
 export type { ListedMember } from "./routes/member-list.ts";
 export type { MemberStatus, NodeStatus } from "./routes/status.ts";
 export type { ServiceEvent } from "./streams/event-feed.ts";
 export type { TakenSnapshot } from "./routes/snapshot.ts";
-
-export {
-  formatHostPort,
-  isLoopback,
-  isWildcard,
-  normalAddress,
-  parseHostPort,
-  parseHttpAddress,
-  urlOf,
-} from "../sockets/addresses.ts";
-export type { HostPort, HttpAddress } from "../sockets/addresses.ts";

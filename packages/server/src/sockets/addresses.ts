@@ -1,7 +1,6 @@
 // Parses, checks and formats addresses, without network access.
 
 import { describeAddress as formatHostPort } from "@quorate/connection/internal";
-import { checkArgument, shape } from "@quorate/contracts/internal";
 
 export { formatHostPort };
 
@@ -22,7 +21,6 @@ const hostPort = /^(?:\[([0-9a-fA-F:.%]+)\]|([^\s:[\]/@]+)):(\d{1,5})$/;
 
 /** Splits `HOST:PORT` or `[IPV6]:PORT`; undefined if it is neither. `minPort` is 0 where the system may choose. */
 export function parseHostPort(text: string, minPort: 0 | 1): HostPort | undefined {
-  checkArgument(shape.string, "text", text);
   const match = hostPort.exec(text);
   const host = match?.[1] ?? match?.[2];
   const port = Number(match?.[3]);
@@ -34,7 +32,6 @@ export function parseHostPort(text: string, minPort: 0 | 1): HostPort | undefine
  * optional path. Returns undefined if it is invalid.
  */
 export function parseHttpAddress(text: string): HttpAddress | undefined {
-  checkArgument(shape.string, "text", text);
   const { scheme, rest = "", path = "" } = httpAddressParts.exec(text)?.groups ?? {};
   const defaultPort = scheme === "https" ? 443 : 80;
   const address =
@@ -46,7 +43,6 @@ export function parseHttpAddress(text: string): HttpAddress | undefined {
 
 /** The base address of an HTTP interface, in the form in which addresses are compared. */
 export function urlOf(httpAddress: HttpAddress): string {
-  checkArgument(shape.anyObject, "httpAddress", httpAddress);
   const { isTls, path = "", ...address } = httpAddress;
   return new URL(`${isTls === true ? "https" : "http"}://${formatHostPort(address)}`).origin + path;
 }
@@ -59,7 +55,6 @@ export function normalAddress(
   purpose: "peer" | "http" | "client",
   text: string,
 ): { readonly host: string; readonly text: string } | undefined {
-  checkArgument(shape.oneOf("peer", "http", "client"), "purpose", purpose);
   const address = purpose === "http" ? parseHttpAddress(text) : parseHostPort(text, 1);
   if (address === undefined) return undefined;
   const format = purpose === "http" ? urlOf : formatHostPort;
@@ -68,12 +63,10 @@ export function normalAddress(
 
 /** True for addresses that never leave the machine. */
 export function isLoopback(host: string): boolean {
-  checkArgument(shape.string, "host", host);
   return host === "localhost" || host === "::1" || /^127(?:\.\d{1,3}){3}$/.test(host);
 }
 
 /** True for addresses of all interfaces, such as 0.0.0.0: a server can listen on them, but clients cannot connect to them. */
 export function isWildcard(host: string): boolean {
-  checkArgument(shape.string, "host", host);
   return host === "0.0.0.0" || host === "::" || host === "*";
 }

@@ -1,6 +1,5 @@
 // Finds integers that change when JavaScript reads them. Owners of locks are often 64-bit numbers: rounded, two of them look alike.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
 import { requestError } from "../responses/problem.ts";
 
 /** An integer, where it begins (in UTF-16 code units, from 0), and the number that it would become. */
@@ -20,7 +19,6 @@ const stringOrLongInteger = /"(?:[^"\\]+|\\.)*"|(?<![\w.+-])-?\d{16,}(?![\d.eE])
  * floating-point numbers by their notation, and always accepted.
  */
 export function findInexactInteger(json: string): InexactInteger | undefined {
-  checkArgument(shape.string, "json", json);
   if (!longInteger.test(json)) return undefined;
   for (const { 0: source, index: position } of json.matchAll(stringOrLongInteger)) {
     const becomes = Number(source);
@@ -40,7 +38,6 @@ export function refuseInexactIntegers(json: string): void {
 
 /** The integer, how it would change, and the remedy. */
 export function describeInexact(integer: InexactInteger): string {
-  checkArgument(shape.object({ source: shape.text }), "integer", integer);
   const { source, position, becomes } = integer;
   return `The integer ${source} at position ${position} would be stored as ${becomes}. Write it as a string.`;
 }

@@ -1,15 +1,12 @@
 // Where a text stops being JSON. JavaScript's own messages name the place only sometimes, and their wording changes
 // between versions. Only called for texts that JSON.parse has refused.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
-
 const numberOrWord = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y;
 const stringPart = /[^"\\\p{Cc}]+|[\u007f-\u009f]+|\\["\\/bfnrt]|\\u[0-9a-fA-F]{4}/uy;
 const space = /[ \t\n\r]+/y;
 
 /** The position (in UTF-16 code units, from 0) of the first character that cannot belong to a JSON text. */
 export function jsonErrorPosition(text: string): number {
-  checkArgument(shape.string, "text", text);
   let position = 0;
   // Each of these functions advances over what it names, and returns false if that is not there.
   const match = (pattern: RegExp): boolean => {

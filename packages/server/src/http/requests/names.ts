@@ -1,6 +1,5 @@
 // Names of things in the replicated state, out of a path that is not trusted.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
 import { pathOf, requestError } from "../responses/problem.ts";
 
 export const maxNameBytes = 256;
@@ -24,7 +23,6 @@ export function nameInPath(url: string, position: number): string {
 
 /** A name that URLs can carry, of 1 to 256 bytes. Throws `QUORATE_NAME_INVALID`. */
 export function checkName(name: string): string {
-  checkArgument(shape.string, "name", name);
   // URLs drop such segments on the way, percent-encoded or not, so most clients could never name them.
   if (name === "." || name === "..")
     throw requestError("QUORATE_NAME_INVALID", `The name "${name}" cannot be used.`);

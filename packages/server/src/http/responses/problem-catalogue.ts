@@ -1,7 +1,6 @@
 // The HTTP status of every error, with the titles and remedies of those that only HTTP has.
 
 import { errorCatalogue } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
 
 /** How an error is described to people, whatever caused it. */
 export type ProblemDescription = {
@@ -162,7 +161,6 @@ export const problemCodes: readonly string[] = Object.keys(entries);
 
 /** Returns the description of a code, or a general one if it is a code of the application. */
 export function describeProblem(code: string): ProblemDescription {
-  checkArgument(shape.string, "code", code);
   const described = Object.hasOwn(errorCatalogue, code) ? errorCatalogue[code] : undefined;
   const own = Object.hasOwn(entries, code) ? entries[code] : undefined;
   if (described === undefined) return { ...unlisted, ...own };

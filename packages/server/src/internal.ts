@@ -1,0 +1,25 @@
+// Helpers that other Quorate packages share with the server, above all the command line. They do
+// not check their arguments and may change in any release. This module does not load the server.
+
+export { accessMistake, createToken, roles } from "./access/rules.ts";
+export type { Access, AccessLimits, AccessRules, Grant, Role } from "./access/rules.ts";
+
+export { defaultClientLimits } from "./client-port/limits.ts";
+export { defaultHttpLimits } from "./http/listener/limits.ts";
+export type { HttpLimits } from "./http/listener/limits.ts";
+
+export { describeInexact, findInexactInteger } from "./http/requests/exact-integers.ts";
+export { jsonErrorPosition } from "./http/requests/json-position.ts";
+export { checkName } from "./http/requests/names.ts";
+export { describeProblem } from "./http/responses/problem-catalogue.ts";
+
+export {
+  formatHostPort,
+  isLoopback,
+  isWildcard,
+  normalAddress,
+  parseHostPort,
+  parseHttpAddress,
+  urlOf,
+} from "./sockets/addresses.ts";
+export type { HostPort, HttpAddress } from "./sockets/addresses.ts";
