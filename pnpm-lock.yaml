@@ -470,6 +470,9 @@ importers:
         specifier: workspace:^
         version: link:../state
     devDependencies:
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -842,6 +845,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -918,6 +924,9 @@ importers:
       '@quorate/dns':
         specifier: workspace:^
         version: link:../../tooling/dns
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

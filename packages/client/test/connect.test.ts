@@ -3,11 +3,11 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { QuorateError } from "@quorate/contracts";
+import { VirtualClock } from "@quorate/memory";
 import { encodeFailure, encodeResult } from "@quorate/state";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { connect, type ConnectOptions, type StateClient } from "../src/index.ts";
 import { contentType, encodeWatchPiece, streamPiece } from "../src/internal.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 /** The type of a state, as a program gets it by `import type`. */
 type Shop = {
@@ -88,7 +88,7 @@ test("a client has at most 20,000 calls under way", async () => {
   const client = connect<Shop>({
     endpoints: ["tcp://a:1"],
     dial: () => channel,
-    clock: new VirtualClock(),
+    clock: new VirtualClock({ idleTurns: 50 }),
   });
   const read = () =>
     client.read.counters.get("hits", { consistency: "stale" }).catch((error: unknown) => error);
@@ -99,7 +99,7 @@ test("a client has at most 20,000 calls under way", async () => {
 });
 
 test("a command that waits for the session of an earlier one ends at its own deadline", async () => {
-  const clock = new VirtualClock();
+  const clock = new VirtualClock({ idleTurns: 50 });
   await using client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, clock });
   client.call.counters.add({ name: "hits", by: 1 }).catch(() => {});
   const hurried = clock.settle(
@@ -125,7 +125,7 @@ test("a command is refused at once if there is no room for the call that opens i
 });
 
 function abandonedClock(): WeakRef<VirtualClock> {
-  const clock = new VirtualClock();
+  const clock = new VirtualClock({ idleTurns: 50 });
   const client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, clock });
   void client.watch.counters.get("hits", { signal: new AbortController().signal }).next();
   return new WeakRef(clock);
@@ -156,7 +156,7 @@ test("a client does not keep a watch that was aborted between two answers", asyn
   await using client = connect<Shop>({
     endpoints: ["http://a:1"],
     fetch,
-    clock: new VirtualClock(),
+    clock: new VirtualClock({ idleTurns: 50 }),
   });
   const input = await abortedInput(client);
   await nextTurn();
@@ -167,7 +167,7 @@ test("a client does not keep a watch that was aborted between two answers", asyn
 
 describe("over HTTP", () => {
   const answering = (respond: () => Response, clusterId: string | null = "5f0c2a9e41d7b386") => {
-    const clock = new VirtualClock();
+    const clock = new VirtualClock({ idleTurns: 50 });
     const requests: string[] = [];
     const fetch = async (url: string): Promise<Response> => {
       requests.push(url);
@@ -249,7 +249,7 @@ describe("over HTTP", () => {
       const body = new Uint8Array(encodeFailure(notLeader));
       return new Response(body, { headers: { "content-type": "application/octet-stream" } });
     };
-    const clock = new VirtualClock();
+    const clock = new VirtualClock({ idleTurns: 50 });
     await using client = connect<Shop>({ endpoints: ["https://a"], fetch, clock });
     const call = clock.settle(client.call.counters.add({ name: "secret", by: 1 }));
     await expect(call).rejects.toMatchObject({ code: "QUORATE_NO_LEADER" });

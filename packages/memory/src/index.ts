@@ -16,3 +16,4 @@ export type {
   FaultyNetworkOptions,
   LinkFaults,
 } from "./faults.ts";
+export { VirtualClock, type VirtualClockOptions } from "./virtual-clock.ts";

@@ -1,54 +1,20 @@
 // The bad network: each fault by itself, and that it changes nothing without any.
 
-import type { Clock } from "@quorate/contracts";
 import { transportConformance } from "@quorate/contracts/conformance";
 import { describe, expect, test } from "vitest";
-import { faultyNetwork, type FaultyNetworkOptions, memoryNetwork } from "../src/index.ts";
-
-/** Time that passes when the test says so. */
-class ManualClock implements Clock {
-  #nowMs = 0;
-  #timers: readonly { readonly atMs: number; readonly callback: () => void }[] = [];
-
-  now(): number {
-    return this.#nowMs;
-  }
-
-  wallTime(): number {
-    return this.#nowMs;
-  }
-
-  schedule(atMs: number, callback: () => void): () => void {
-    const timer = { atMs, callback };
-    this.#timers = [...this.#timers, timer].toSorted((left, right) => left.atMs - right.atMs);
-    return () => {
-      this.#timers = this.#timers.filter((other) => other !== timer);
-    };
-  }
-
-  defer(callback: () => void): void {
-    queueMicrotask(callback);
-  }
-
-  get timers(): number {
-    return this.#timers.length;
-  }
-
-  advance(byMs: number): void {
-    this.#nowMs += byMs;
-    for (const timer of this.#timers.filter(({ atMs }) => atMs <= this.#nowMs)) {
-      this.#timers = this.#timers.filter((other) => other !== timer);
-      timer.callback();
-    }
-  }
-}
+import {
+  faultyNetwork,
+  type FaultyNetworkOptions,
+  memoryNetwork,
+  VirtualClock,
+} from "../src/index.ts";
 
 transportConformance(
   { describe, test },
   {
     name: "a faulty network without faults",
     newNetwork: () => {
-      const [network, faults] = [memoryNetwork(), faultyNetwork({ clock: new ManualClock() })];
+      const [network, faults] = [memoryNetwork(), faultyNetwork({ clock: new VirtualClock() })];
       return { transport: (nodeId) => faults.wrap(network.transport(nodeId)) };
     },
     largestDataBytes: 8 * 1024 * 1024,
@@ -58,7 +24,7 @@ transportConformance(
 
 /** Three servers on a bad network; everything that arrives is in the log of the network, in order. */
 async function makeStage(options: Partial<FaultyNetworkOptions> = {}) {
-  const clock = new ManualClock();
+  const clock = new VirtualClock();
   const faults = faultyNetwork({ clock, ...options });
   const network = memoryNetwork();
   const log: string[] = [];
@@ -123,9 +89,9 @@ describe("a faulty network", () => {
     const { clock, faults, arrived, n1 } = await makeStage({ random: () => 0.5 });
     faults.set({ from: "n1" }, { delayMs: [10, 30] });
     n1.send("n2", 1);
-    clock.advance(19);
+    clock.runSync(19);
     expect(await arrived()).toEqual([]);
-    clock.advance(1);
+    clock.runSync(1);
     expect(await arrived()).toEqual(["n1>n2 1"]);
   });
 
@@ -136,9 +102,9 @@ describe("a faulty network", () => {
     n1.send("n2", 2);
     expect(await arrived()).toEqual(["n1>n2 2", "n1>n2 1"]);
     n1.send("n2", 3);
-    clock.advance(49);
+    clock.runSync(49);
     expect(await arrived()).toEqual([]);
-    clock.advance(1);
+    clock.runSync(1);
     expect(await arrived()).toEqual(["n1>n2 3"]);
   });
 
@@ -150,7 +116,7 @@ describe("a faulty network", () => {
     n1.send("n2", 2);
     n2.send("n1", 3);
     n2.send("n3", 4);
-    clock.advance(10);
+    clock.runSync(10);
     expect(await arrived()).toEqual(["n2>n3 4"]);
     faults.heal();
     n1.send("n2", 5);
@@ -167,7 +133,7 @@ describe("a faulty network", () => {
     n1.send("n2", 2);
     n1.send("n3", 3);
     n2.send("n1", 4);
-    clock.advance(10);
+    clock.runSync(10);
     expect(await arrived()).toEqual(["n2>n1 4", "n1>n3 3"]);
     expect(faults.counts).toMatchObject({ cut: 2, dropped: 0 });
     faults.heal();
@@ -177,7 +143,7 @@ describe("a faulty network", () => {
 
   test("keeps away what arrives from beyond a partition that only the receiver knows", async () => {
     const network = memoryNetwork();
-    const faults = faultyNetwork({ clock: new ManualClock() });
+    const faults = faultyNetwork({ clock: new VirtualClock() });
     const received: unknown[] = [];
     const [n1, n2] = [network.transport("n1"), faults.wrap(network.transport("n2"))];
     const receiver = (nodeId: string) => ({
@@ -205,7 +171,7 @@ describe("a faulty network", () => {
     faults.set({}, { delayMs: [10, 10] });
     for (const round of [1, 2, 3]) n1.send("n2", round);
     expect(await arrived()).toEqual(["messagesDropped"]);
-    clock.advance(10);
+    clock.runSync(10);
     expect(await arrived()).toEqual(["n1>n2 1", "n1>n2 2"]);
     expect(faults.counts.overflowed).toBe(1);
   });
@@ -216,8 +182,8 @@ describe("a faulty network", () => {
     n1.send("n2", 1);
     n1.send("n2", 2);
     await n1.transport.close();
-    expect(clock.timers).toBe(0);
-    clock.advance(100);
+    expect(clock.dueTimesMs).toEqual([]);
+    clock.runSync(100);
     expect(await arrived()).toEqual([]);
   });
 });

@@ -201,7 +201,7 @@ test("calls that wait for the same session end by their own deadline and signal"
     node.call.counters.add(hit, options).catch((error: unknown) => errors.push(error));
   }
   controller.abort();
-  await cluster.clock.settle();
+  await cluster.clock.run(0);
   await cluster.clock.run(50);
   expect(errors).toMatchObject([
     { code: "QUORATE_ABORTED", outcome: "none" },

@@ -5,6 +5,7 @@ import { connect as connectSocket } from "node:net";
 import { Authority } from "@quorate/certificates";
 import { connect, type ConnectOptions } from "@quorate/client";
 import { fetchWith } from "@quorate/client/internal";
+import { VirtualClock } from "@quorate/memory";
 import { migratePath } from "@quorate/state/internal";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { AccessControl, type Caller } from "../src/access/access-control.ts";
@@ -17,7 +18,6 @@ import {
   type ServeOptions,
 } from "../src/index.ts";
 import { hit, longNames, type Shop } from "./support/cluster.ts";
-import { ManualClock } from "./support/manual-clock.ts";
 import { singleMember } from "./support/single-member.ts";
 
 const grant = (name: string, role: Role) => ({ name, role, hash: hashToken(`${name}-token`) });
@@ -176,16 +176,16 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
 });
 
 test("requests are limited per second and name, also over a reload", async () => {
-  const clock = new ManualClock();
+  const clock = new VirtualClock();
   const limits: AccessLimits = { requestsPerSecond: 2 };
   const control = new AccessControl({ access: { tokens, limits }, clock });
   const request = (token: string) => () => (control.identify(token) as Caller).countRequest();
-  await clock.advance(60_000);
+  await clock.run(60_000);
   expect(request("app-token")).not.toThrow();
   expect(request("app-token")).not.toThrow();
   control.replace({ tokens: [{ ...app, hash: hashToken("next"), limits }] });
   expect(request("next")).toThrow("app has reached its limit of 2 requests per second");
-  await clock.advance(500);
+  await clock.run(500);
   expect(request("next")).not.toThrow();
   expect(request("next")).toThrow("limit");
 });

@@ -1,13 +1,13 @@
 // The option `authorize`: every way to the state passes it, on both ports.
 
 import { connect } from "@quorate/client";
+import { VirtualClock } from "@quorate/memory";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
 import { answerCaller } from "../src/http/middleware/authentication.ts";
 import { type Authorization, hashToken, serve, type ServeOptions } from "../src/index.ts";
 import { Cluster, type Shop } from "./support/cluster.ts";
 import { singleMember } from "./support/single-member.ts";
-import { VirtualClock } from "./support/virtual-clock.ts";
 
 /** Each user has the counter with its name, and all share the counter `common`. */
 const ownCounters: Authorization = {
@@ -140,7 +140,7 @@ test("a misspelled authorize is refused", async () => {
 });
 
 test("server-sent events end when their permission does", async () => {
-  const clock = new VirtualClock();
+  const clock = new VirtualClock({ idleTurns: 12 });
   const caller = new AccessControl({ clock, authorize: { allow: () => false } }).identify(
     undefined,
   );

@@ -1,7 +1,7 @@
 // A served node without a disk, whose cluster is lost and forms again.
 
 import { connect, type ConnectOptions } from "@quorate/client";
-import { memoryNetwork } from "@quorate/memory";
+import { memoryNetwork, VirtualClock } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { expect, onTestFinished, test } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
@@ -11,11 +11,10 @@ import { serve } from "../src/index.ts";
 import { nodeService } from "../src/http/http-service.ts";
 import { listenClients } from "../src/client-port/listener.ts";
 import { hit, shop, type Shop } from "./support/cluster.ts";
-import { VirtualClock } from "./support/virtual-clock.ts";
 
 /** Starts two ephemeral members, of which `node` leads. */
 async function startPair() {
-  const clock = new VirtualClock();
+  const clock = new VirtualClock({ idleTurns: 12 });
   const network = memoryNetwork();
   const start = (id: string) =>
     startNode({
@@ -97,7 +96,7 @@ async function startPausing(place: "authorize" | "elsewhere") {
   };
   // This clock stands still, so a decision has no time limit.
   const authorize = place === "authorize" ? { allow: pause } : undefined;
-  const access = new AccessControl({ authorize, clock: new VirtualClock() });
+  const access = new AccessControl({ authorize, clock: new VirtualClock({ idleTurns: 12 }) });
   const service = nodeService(node, { routes }, { access });
   const port = await listenClients(node, { host: "127.0.0.1", port: 0 }, { access });
   onTestFinished(async () => {

@@ -1,46 +1,28 @@
 // Watches on queries: when they run again, when not, and how much they may do in one turn.
-import type { Clock } from "@quorate/contracts";
+import { VirtualClock } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { type ReadObserver, Watches } from "../src/internal.ts";
 import { maxReadsPerTable, ReadSet } from "../src/watches/read-set.ts";
 
-type Timer = { readonly atMs: number; readonly callback: () => void };
-
-/** A virtual clock. Each callback is one turn. */
-class ManualClock implements Clock {
-  nowMs = 0;
+/** Numbers the turns of the event loop: each timer and each deferred callback begins a new turn. */
+class TurnCountingClock extends VirtualClock {
   turn = 0;
-  readonly timers = new Set<Timer>();
-  now = () => this.nowMs;
-  wallTime = () => this.nowMs;
 
-  schedule(atMs: number, callback: () => void): () => void {
-    const timer = { atMs, callback };
-    this.timers.add(timer);
-    return () => void this.timers.delete(timer);
-  }
-
-  defer(callback: () => void): void {
-    this.schedule(this.nowMs, callback);
-  }
-
-  pass(ms: number): void {
-    const untilMs = this.nowMs + ms;
-    for (;;) {
-      const [next] = [...this.timers].toSorted((one, other) => one.atMs - other.atMs);
-      if (next === undefined || next.atMs > untilMs) break;
-      this.timers.delete(next);
-      this.nowMs = Math.max(this.nowMs, next.atMs);
+  override schedule(atMs: number, callback: () => void): () => void {
+    return super.schedule(atMs, () => {
       this.turn += 1;
-      next.callback();
-    }
-    this.nowMs = Math.max(this.nowMs, untilMs);
+      callback();
+    });
+  }
+
+  override defer(callback: () => void): void {
+    this.schedule(this.now(), callback);
   }
 }
 
 /** One table of numbers, and queries on it. */
 function watchedTable() {
-  const clock = new ManualClock();
+  const clock = new TurnCountingClock();
   const values = new Map<string, number>();
   const state = { lastApplied: 0, canRead: true };
   /** The turn of each run. */
@@ -59,10 +41,10 @@ function watchedTable() {
     },
     second(_, observer) {
       observer.onTime();
-      return Math.floor(clock.nowMs / 1000);
+      return Math.floor(clock.now() / 1000);
     },
     slow(key, observer) {
-      clock.nowMs += 20;
+      clock.skip(20);
       return get(key.slice(0, 1), observer);
     },
     even(key, observer) {
@@ -111,37 +93,37 @@ function mostInOneTurn(turns: readonly number[]): number {
 test("a watch shows the first answer and every later one that differs, with its index", () => {
   const { clock, set, watch } = watchedTable();
   const { seen, indexes, stop } = watch("get", "a");
-  clock.pass(0);
+  clock.runSync(0);
   set("a", 1);
   set("a", 2);
   expect(seen, "no query runs while a batch is applied").toEqual([undefined]);
-  clock.pass(0);
+  clock.runSync(0);
   set("a", 2);
-  clock.pass(0);
+  clock.runSync(0);
   stop();
   set("a", 3);
-  clock.pass(0);
+  clock.runSync(0);
   expect({ seen, indexes }).toEqual({ seen: [undefined, 2], indexes: [0, 2] });
 });
 
 test("a write that none of 10,000 watches reads starts no run and no timer", () => {
   const { clock, set, watch, watches } = watchedTable();
   times(10_000, (at) => watch(at % 2 === 0 ? "list" : "get", `user/${at}/`));
-  clock.pass(60_000);
+  clock.runSync(60_000);
   set("user/1/x", 1);
   set("user/", 1);
   watches.written("other table", "user/2/x");
-  expect(clock.timers.size).toBe(0);
+  expect(clock.dueTimesMs.length).toBe(0);
 });
 
 test("a write concerns the watches on each of its prefixes, at most every 100 ms", () => {
   const { clock, set, watch } = watchedTable();
   const lists = ["", "a", "a/b", "a/bc", "b"].map((prefix) => watch("list", prefix));
-  clock.pass(0);
+  clock.runSync(0);
   set("a/b", 1);
-  clock.pass(99);
+  clock.runSync(99);
   expect(lists.map(({ seen }) => seen.length)).toEqual([1, 1, 1, 1, 1]);
-  clock.pass(1);
+  clock.runSync(1);
   expect(lists.map(({ seen }) => seen.length)).toEqual([2, 2, 2, 1, 1]);
 });
 
@@ -149,44 +131,44 @@ test("only the reads of the latest run count", () => {
   const { clock, set, watch, runs } = watchedTable();
   set("pointer", 1);
   const { seen } = watch("follow", "pointer");
-  clock.pass(0);
+  clock.runSync(0);
   set("pointer", 2);
-  clock.pass(0);
+  clock.runSync(0);
   set("to-1", 10);
-  clock.pass(0);
+  clock.runSync(0);
   set("to-2", 20);
-  clock.pass(0);
+  clock.runSync(0);
   expect({ seen, runs: runs.length }).toEqual({ seen: [undefined, 20], runs: 3 });
 });
 
 test("a query that reads the time runs again without any write", () => {
   const { clock, watch } = watchedTable();
   const { seen } = watch("second");
-  clock.pass(2000);
+  clock.runSync(2000);
   expect(seen).toEqual([0, 1, 2]);
 });
 
 test("no query runs while a snapshot is installed, and all run after it", () => {
   const { clock, set, watch, state, values, watches } = watchedTable();
   const early = watch("get", "a");
-  clock.pass(0);
+  clock.runSync(0);
   set("a", 1);
   state.canRead = false;
   const late = watch("get", "b");
-  clock.pass(1000);
+  clock.runSync(1000);
   values.set("a", 5).set("b", 6);
   state.canRead = true;
   watches.replaced();
-  clock.pass(0);
+  clock.runSync(0);
   expect([early.seen, late.seen]).toEqual([[undefined, 5], [6]]);
 });
 
 test("all equal watches end with the error of their query", () => {
   const { clock, set, watch, watches } = watchedTable();
   const both = times(2, () => watch("even", "a"));
-  clock.pass(0);
+  clock.runSync(0);
   set("a", 1);
-  clock.pass(0);
+  clock.runSync(0);
   expect(both.map(({ seen }) => seen)).toEqual(times(2, () => [true, new Error("odd")]));
   expect(watches.size).toBe(0);
 });
@@ -194,7 +176,7 @@ test("all equal watches end with the error of their query", () => {
 test("equal watches share one run, and their deliveries take several turns", () => {
   const { clock, watch, runs } = watchedTable();
   const turns = times(2000, () => watch("get", "a").turns);
-  clock.pass(1000);
+  clock.runSync(1000);
   expect(runs.length).toBe(1);
   expect(turns.flat().length).toBe(2000);
   expect(mostInOneTurn(turns.flat())).toBeLessThanOrEqual(400);
@@ -213,9 +195,9 @@ test("a watcher that changes its answer or throws does not affect an equal watch
   };
   watches.add({ path: "boxed", input: "a" }, { onAnswer, onError });
   const { seen } = watch("boxed", "a");
-  clock.pass(0);
+  clock.runSync(0);
   set("a", 1);
-  clock.pass(0);
+  clock.runSync(0);
   expect({ seen, errors }).toEqual({
     seen: [{}, { value: 1 }],
     errors: [new Error("in onAnswer")],
@@ -225,10 +207,10 @@ test("a watcher that changes its answer or throws does not affect an equal watch
 test("a watch that joins during deliveries gets no answer from before it joined", () => {
   const { clock, set, watch } = watchedTable();
   times(1000, () => watch("get", "a"));
-  clock.pass(0);
+  clock.runSync(0);
   set("a", 1);
   const { seen } = watch("get", "a");
-  clock.pass(1000);
+  clock.runSync(1000);
   expect(seen).toEqual([1]);
 });
 
@@ -236,9 +218,9 @@ test("500 scans that one write concerns take many turns, even if the clock stand
   const { clock, set, watch, runs } = watchedTable();
   const key = "k".repeat(500);
   const lists = times(500, (at) => watch("list", key.slice(0, at)));
-  clock.pass(5000);
+  clock.runSync(5000);
   set(key, 1);
-  clock.pass(5000);
+  clock.runSync(5000);
   expect(lists.map(({ seen }) => seen)).toEqual(times(500, () => [[], [key]]));
   expect(mostInOneTurn(runs)).toBeLessThanOrEqual(16);
 });
@@ -247,11 +229,11 @@ test("expensive queries get a quarter of the time, in turns, and delay no cheap 
   const { clock, set, watch, runs } = watchedTable();
   const slow = times(10, (at) => watch("slow", `a${at}`));
   const cheap = watch("get", "a");
-  clock.pass(2000);
+  clock.runSync(2000);
   runs.length = 0;
-  for (let value = 0; clock.nowMs < 12_000; value += 1) {
+  for (let value = 0; clock.now() < 12_000; value += 1) {
     set("a", value);
-    clock.pass(10);
+    clock.runSync(10);
     expect(cheap.seen.at(-1)).toBe(value);
   }
   const slowRuns = slow.map(({ seen }) => seen.length - 1);
@@ -263,10 +245,10 @@ test("closing ends all watches and leaves no timer", () => {
   const { clock, watch, watches } = watchedTable();
   times(100, (at) => watch("list", `${at}`));
   watch("second");
-  clock.pass(50);
+  clock.runSync(50);
   watches.close();
   watch("second");
-  expect({ size: watches.size, timers: clock.timers.size }).toEqual({ size: 0, timers: 0 });
+  expect({ size: watches.size, timers: clock.dueTimesMs.length }).toEqual({ size: 0, timers: 0 });
 });
 
 test("too many reads of a table are kept as the prefix that they share", () => {

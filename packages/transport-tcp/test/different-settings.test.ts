@@ -1,8 +1,8 @@
 // Servers whose limits and timeouts differ, as during every change of them, keep their connections.
 
+import { VirtualClock } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { eventually } from "./eventually.ts";
-import { ManualClock } from "./manual-clock.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 
 /** The receiver needs an address of its peer, but not a connection to it. */
@@ -18,12 +18,12 @@ test("a server receives a message that exceeds its own limit, but not that of th
 
 test("a server waits for the pings of a peer that sends them less often", async () => {
   await using stage = new Stage();
-  const clock = new ManualClock();
+  const clock = new VirtualClock();
   const n2 = await stage.start("n2", { peers, clock, timeouts: { keepAliveMs: 50, idleMs: 100 } });
-  const n1 = await stage.start("n1", { peers: { n2: addressOf(n2) }, clock: new ManualClock() });
+  const n1 = await stage.start("n1", { peers: { n2: addressOf(n2) }, clock: new VirtualClock() });
   n1.transport.send(beat("n1", "n2", 1));
   await eventually(() => expect(n2.messages).toHaveLength(1));
-  for (let passedMs = 0; passedMs < 4000; passedMs += 50) clock.advance(50);
+  for (let passedMs = 0; passedMs < 4000; passedMs += 50) clock.runSync(50);
   n1.transport.send(beat("n1", "n2", 2));
   await eventually(() => expect(n2.messages).toHaveLength(2));
   expect(eventOf(n1, "peerDisconnected")).toBeUndefined();

@@ -2,9 +2,9 @@
 
 import { Socket } from "node:net";
 import type { Lane } from "@quorate/contracts";
+import { VirtualClock } from "@quorate/memory";
 import { afterEach, expect, test, vi } from "vitest";
 import { eventually } from "./eventually.ts";
-import { ManualClock } from "./manual-clock.ts";
 import { type RawPeer, RawServer } from "./raw-peer.ts";
 import { type Actor, append, beat, chunk, eventOf, Stage } from "./stage.ts";
 
@@ -168,7 +168,7 @@ test("what waits is dropped when an attempt to connect fails, so that a peer doe
 test("a turn ends with one flush per lane, whatever the number of messages", async () => {
   await using stage = new Stage();
   await using peer = await RawServer.listen("n2");
-  const clock = new ManualClock();
+  const clock = new VirtualClock();
   const n1 = await stage.start("n1", { peers: { n2: peer.address }, clock });
   await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
   using defer = vi.spyOn(process, "nextTick");

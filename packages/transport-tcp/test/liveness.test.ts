@@ -1,10 +1,10 @@
 // Connections that look open and are not: silence, slowness, and the difference from a pause of one's own.
 
+import { VirtualClock } from "@quorate/memory";
 import { describe, expect, test } from "vitest";
 import { encodeFrame } from "@quorate/connection";
 import { Cutter } from "./cutter.ts";
 import { eventually } from "./eventually.ts";
-import { ManualClock } from "./manual-clock.ts";
 import { helloBytes, messageBytes, RawPeer, RawServer } from "./raw-peer.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 
@@ -13,7 +13,7 @@ const alive = encodeFrame("alive");
 
 /** A transport with a manual clock, connected to a peer that is driven by hand. */
 async function dialledPeer(stage: Stage, peer: RawServer) {
-  const clock = new ManualClock();
+  const clock = new VirtualClock();
   const n1 = await stage.start("n1", { peers: { n2: peer.address }, clock });
   await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
   return { clock, n1 };
@@ -21,7 +21,7 @@ async function dialledPeer(stage: Stage, peer: RawServer) {
 
 /** A connection to a listening transport with a manual clock, past its handshake. */
 async function acceptedPeer(stage: Stage) {
-  const clock = new ManualClock();
+  const clock = new VirtualClock();
   const n1 = await stage.start("n1", { clock });
   stage.tell("n2", addressOf(n1));
   const peer = await RawPeer.dial(addressOf(n1));
@@ -35,9 +35,9 @@ describe("a connection that we opened", () => {
     await using stage = new Stage();
     await using peer = await RawServer.listen("n2");
     const { clock, n1 } = await dialledPeer(stage, peer);
-    clock.advance(5999);
+    clock.runSync(5999);
     expect(eventOf(n1, "peerDisconnected")).toBeUndefined();
-    clock.advance(1);
+    clock.runSync(1);
     expect(eventOf(n1, "peerDisconnected")?.detail).toMatch(
       /n2 at .* is silent: nothing was received for 6000 ms/,
     );
@@ -48,7 +48,7 @@ describe("a connection that we opened", () => {
     await using peer = await RawServer.listen("n2");
     const { clock, n1 } = await dialledPeer(stage, peer);
     for (let round = 1; round <= 10; round += 1) {
-      clock.advance(2000);
+      clock.runSync(2000);
       await eventually(() => expect(peer.lane("control")?.count("ping")).toBe(round));
       const reads = peer.connections.map((connection) => connection.socket.bytesWritten);
       for (const { socket } of peer.connections) socket.write(alive);
@@ -65,10 +65,11 @@ describe("a connection that we opened", () => {
     await using stage = new Stage();
     await using peer = await RawServer.listen("n2");
     const { clock, n1 } = await dialledPeer(stage, peer);
-    clock.stall(60_000);
-    clock.advance(5999);
+    clock.skip(60_000);
+    clock.runSync(0);
+    clock.runSync(5999);
     expect(eventOf(n1, "peerDisconnected")).toBeUndefined();
-    clock.advance(2000);
+    clock.runSync(2000);
     expect(eventOf(n1, "peerDisconnected")).toBeDefined();
   });
 });
@@ -96,26 +97,26 @@ test("connections that were opened at different times are checked at the same mo
   await using stage = new Stage();
   await using peer = await RawServer.listen("n2");
   const { clock, n1 } = await dialledPeer(stage, peer);
-  clock.advance(700);
+  clock.runSync(700);
   const accepted = await RawPeer.dial(addressOf(n1));
   accepted.socket.write(helloBytes());
   await eventually(() => expect(accepted.count("welcome")).toBe(1));
-  expect(clock.dueTimesMs).toEqual([2000]);
+  expect(new Set(clock.dueTimesMs)).toEqual(new Set([2000]));
 });
 
 describe("a connection that was opened to us", () => {
   test("is closed when the handshake is not complete in time", async () => {
     await using stage = new Stage();
-    const clock = new ManualClock();
+    const clock = new VirtualClock();
     const n1 = await stage.start("n1", { clock });
     const slow = await RawPeer.dial(addressOf(n1));
     slow.socket.write(helloBytes().subarray(0, 30));
     const other = await RawPeer.dial(addressOf(n1));
     other.socket.write(helloBytes({ clusterName: "x" }));
     await other.closed;
-    clock.advance(4999);
+    clock.runSync(4999);
     expect(eventOf(n1, "garbageReceived")).toBeUndefined();
-    clock.advance(1);
+    clock.runSync(1);
     await slow.closed;
     expect(eventOf(n1, "garbageReceived")?.detail).toBe("no complete handshake within 5000 ms");
   });
@@ -123,7 +124,7 @@ describe("a connection that was opened to us", () => {
   test("is closed when nothing arrives for the idle time", async () => {
     await using stage = new Stage();
     const { clock, peer } = await acceptedPeer(stage);
-    clock.advance(6000);
+    clock.runSync(6000);
     await peer.closed;
     expect(peer.count("refusal")).toBe(0);
   });
@@ -132,7 +133,7 @@ describe("a connection that was opened to us", () => {
     await using stage = new Stage();
     const { clock, peer } = await acceptedPeer(stage);
     for (let round = 1; round <= 5; round += 1) {
-      clock.advance(2000);
+      clock.runSync(2000);
       peer.socket.write(ping);
       await eventually(() => expect(peer.count("alive")).toBe(round));
     }
@@ -149,9 +150,9 @@ describe("a connection that was opened to us", () => {
       await eventually(() =>
         expect(peer.count("alive") + (sent === 0 ? 1 : 0)).toBeGreaterThan(known),
       );
-      clock.advance(2000);
+      clock.runSync(2000);
     }
-    clock.advance(2000);
+    clock.runSync(2000);
     await peer.closed;
     expect(eventOf(n1, "garbageReceived")?.detail).toBe(
       "a frame that was not complete after 30000 ms",

@@ -1,9 +1,9 @@
 // Peers that cannot be reached: each reason has its own words, each change of state one event, and all of them heal.
 
 import { createServer } from "node:net";
+import { VirtualClock } from "@quorate/memory";
 import { describe, expect, test } from "vitest";
 import { eventually } from "./eventually.ts";
-import { ManualClock } from "./manual-clock.ts";
 import { RawServer } from "./raw-peer.ts";
 import { addressOf, beat, eventOf, Stage } from "./stage.ts";
 
@@ -53,7 +53,7 @@ describe("dialling", () => {
     await using stage = new Stage();
     await using silent = await RawServer.listen("n2");
     silent.answer = () => {};
-    const clock = new ManualClock();
+    const clock = new VirtualClock();
     const n1 = await stage.start("n1", { peers: { n2: silent.address }, clock });
     await eventually(() =>
       expect(silent.connections.every((peer) => peer.count("hello") === 1)).toBe(true),
@@ -62,9 +62,9 @@ describe("dialling", () => {
     await eventually(() =>
       expect(silent.connections.map((peer) => peer.count("hello"))).toEqual([1, 1, 1]),
     );
-    clock.advance(4999);
+    clock.runSync(4999);
     expect(n1.events).toEqual([]);
-    clock.advance(1);
+    clock.runSync(1);
     expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
       /timed out: it accepted .* within 5000 ms/,
     );
@@ -147,7 +147,7 @@ describe("a peer's state", () => {
 
   test("is not asked for any more when nobody has talked to it for a minute", async () => {
     await using stage = new Stage();
-    const clock = new ManualClock();
+    const clock = new VirtualClock();
     let attempts = 0;
     const lookUp = () => {
       attempts += 1;
@@ -155,11 +155,11 @@ describe("a peer's state", () => {
     };
     const n1 = await stage.start("n1", { peers: lookUp, clock });
     n1.transport.send(beat("n1", "n2"));
-    clock.advance(59_000);
+    clock.runSync(59_000);
     const whileWanted = attempts;
-    clock.advance(2000);
+    clock.runSync(2000);
     const atTheEnd = attempts;
-    clock.advance(600_000);
+    clock.runSync(600_000);
     expect(whileWanted).toBeGreaterThan(100);
     expect(attempts).toBe(atTheEnd);
     n1.transport.send(beat("n1", "n2"));

@@ -23,7 +23,7 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/linearizability": { mayImport: [] },
   "packages/contracts": { mayImport: ["core"] },
   "packages/memory": { mayImport: ["contracts"] },
-  "packages/state": { mayImport: ["contracts"] },
+  "packages/state": { mayImport: ["contracts"], testsMayImport: ["memory"] },
   "packages/locks": {
     mayImport: ["contracts", "state"],
     testsMayImport: ["node", "memory", "simulator", "linearizability"],
@@ -37,7 +37,7 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/connection": { mayImport: ["contracts"], testsMayImport: ["certificates"] },
   "packages/client": {
     mayImport: ["contracts", "connection", "state"],
-    testsMayImport: ["certificates"],
+    testsMayImport: ["certificates", "memory"],
     outsideLibraries: Infinity,
   },
   "packages/server": {
@@ -110,7 +110,7 @@ const table: Readonly<Record<string, Arrows>> = {
 /** The arrows of the package in a folder; `undefined` if the folder has no place in the design yet. */
 export function arrowsOf(folder: string, packageNames: readonly string[]): Arrows | undefined {
   if (folder === "packages/transport-tcp") {
-    const testsMayImport = ["certificates", "dns"];
+    const testsMayImport = ["certificates", "dns", "memory"];
     return { ...adapter, mayImport: ["contracts", "connection"], testsMayImport };
   }
   if (folder === "packages/storage-sqlite") return { ...adapter, testsMayImport: ["programs"] };

@@ -78,7 +78,7 @@ test("a recurring event is recorded once a minute with its repeats, and a flood 
       detail: "a\nb",
     });
   }
-  cluster.clock.leap(60_000);
+  cluster.clock.skip(60_000);
   cluster.report("n1", dropped);
   const events = await cluster.events("n1");
   expect(events.filter(({ type }) => type === "messagesDropped")).toMatchObject([

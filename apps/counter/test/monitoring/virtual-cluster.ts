@@ -1,8 +1,7 @@
 // Three real nodes in virtual time, with faults that tests switch on and off. Every run is the same.
 
 import type { LogStorage, Transport, TransportEvent, TransportReceiver } from "@quorate/contracts";
-import { memoryDisk, memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { VirtualClock } from "@quorate/node/test/support/virtual-clock.ts";
+import { memoryDisk, memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
 import type { NodeStatus, ServiceEvent } from "@quorate/server/http";
 import { encodeBody } from "@quorate/state/internal";
 import { type RunningService, type ServiceOptions, startService } from "../../src/service.ts";

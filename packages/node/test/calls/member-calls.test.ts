@@ -197,7 +197,7 @@ test("a leader ends its turn between the slow calls of a bundle, and keeps their
         if (callsInTurn === 0) cluster.clock.defer(() => (callsInTurn = 0));
         callsInTurn += 1;
         mostInTurn = Math.max(mostInTurn, callsInTurn);
-        cluster.clock.leap(12);
+        cluster.clock.skip(12);
         return counters.commands.add(tables, input);
       },
     },

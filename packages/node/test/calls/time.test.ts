@@ -71,7 +71,7 @@ test.each([1, 3])(
     for (const id of ids)
       await cluster.start(id, definition as unknown as typeof counters, options);
     await cluster.settle(cluster.node("a").call.counters.add(hit));
-    cluster.clock.leap(300_000);
+    cluster.clock.skip(300_000);
     await cluster.settle(cluster.node("a").call.counters.add(hit));
     expect(Math.max(...times) - Math.min(...times)).toBeLessThan(600);
     for (const node of cluster.nodes.values()) await node.close();

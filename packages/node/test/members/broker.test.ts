@@ -1,10 +1,9 @@
 // Members on a transport that ignores their addresses, as a broker does.
 
-import { memoryDisk, memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { memoryDisk, memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startNode } from "../../src/index.ts";
 import { counters } from "../support/state-cluster.ts";
-import { VirtualClock } from "../support/virtual-clock.ts";
 
 /** Returns a cluster of a, b and c that has formed. */
 async function form() {

@@ -60,7 +60,7 @@ test("a leader whose process did not run for longer than an election takes does 
   cluster = await TestCluster.started(3);
   const node = cluster.node(await cluster.elect());
   expect(node.currentStatus().role).toBe("leader");
-  cluster.clock.leap(1_000);
+  cluster.clock.skip(1_000);
   expect(node.currentStatus(), "before the node has had a turn").toMatchObject({
     state: "running",
     ...noLeader,
@@ -70,7 +70,7 @@ test("a leader whose process did not run for longer than an election takes does 
 test("a sole voter leads on after a pause: nobody else can have been elected", async () => {
   cluster = await TestCluster.started(1);
   const node = cluster.node(await cluster.elect());
-  cluster.clock.leap(1_000);
+  cluster.clock.skip(1_000);
   expect(node.currentStatus().role).toBe("leader");
 });
 

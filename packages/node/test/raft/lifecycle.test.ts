@@ -239,7 +239,7 @@ test("a leader whose process was stopped asks a majority before it answers any r
   await expect(leader.query("all", { consistency: "lease" })).resolves.toMatchObject({
     consistency: "lease",
   });
-  cluster.clock.leap(200);
+  cluster.clock.skip(200);
   const read = leader.query("all", { consistency: "lease" });
   await cluster.clock.run(20);
   await expect(read).resolves.toMatchObject({ consistency: "linearizable" });
@@ -250,7 +250,7 @@ test("close is idempotent and leaves no timer behind", async () => {
   await cluster.elect();
   for (const id of cluster.ids)
     await Promise.all([cluster.node(id).close(), cluster.node(id).close()]);
-  expect(cluster.clock.pendingTimers).toBe(0);
+  expect(cluster.clock.dueTimesMs).toEqual([]);
 });
 
 test("P75 a peer whose connection hangs holds up nobody else", async () => {

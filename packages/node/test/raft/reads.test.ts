@@ -127,7 +127,7 @@ test("P67 a leader that is stopped while it computes a lease read does not hand 
   const machine = machines.get(id);
   if (machine !== undefined) {
     machine.query = () => {
-      cluster.clock.leap(1_000);
+      cluster.clock.skip(1_000);
       return ["old"];
     };
   }

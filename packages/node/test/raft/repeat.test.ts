@@ -1,10 +1,10 @@
 // What a caller learns when attempts are repeated.
 import { QuorateError, systemClock } from "@quorate/contracts";
+import { VirtualClock } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { LeaderChanges } from "../../src/raft/leader-changes.ts";
 import { repeat } from "../../src/raft/waiting.ts";
 import { rejectionOf } from "../support/cluster.ts";
-import { VirtualClock } from "../support/virtual-clock.ts";
 
 const options = { clock: systemClock, isOpen: () => true, leaderChanges: new LeaderChanges() };
 

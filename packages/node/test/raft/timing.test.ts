@@ -61,7 +61,7 @@ test("a follower that cannot reach its idle leader refuses a read of limited age
 
 test("an idle leader that was paused reports its role again when a majority has responded", async () => {
   const cluster = await idleCluster();
-  cluster.clock.leap(600);
+  cluster.clock.skip(600);
   const statuses = cluster.node("n1").status();
   await cluster.clock.run(5);
   await cluster.close();

@@ -1,9 +1,14 @@
 // A few nodes in one process, in virtual time, that replicate a list of words.
 
 import type { CommittedCommand, LogStorage, StateMachine } from "@quorate/contracts";
-import { type MemoryDisk, memoryDisk, memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import {
+  type MemoryDisk,
+  memoryDisk,
+  memoryLogStorage,
+  memoryNetwork,
+  VirtualClock,
+} from "@quorate/memory";
 import { RaftNode, type RaftNodeOptions } from "../../src/index.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 /** Remembers all words; answers a command with its place in the list. */
 export class WordList implements StateMachine<"all", readonly string[], number> {

@@ -9,11 +9,11 @@ import {
   memoryNetwork,
   type MemoryNetwork,
   memorySnapshotStore,
+  VirtualClock,
 } from "@quorate/memory";
 import { type NodeEvent, startNode, type StartNodeOptions } from "../../src/index.ts";
 import { WALL_START } from "./site.ts";
 import { counters, type Node } from "./state-cluster.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 export type InstanceOptions = Partial<StartNodeOptions<{ readonly counters: typeof counters }>> & {
   readonly disk?: MemoryDisk;

@@ -2,6 +2,7 @@
 // rejects it.
 
 import { type Engine, QuorateError } from "@quorate/contracts";
+import { VirtualClock } from "@quorate/memory";
 import {
   type Call,
   type CallName,
@@ -24,7 +25,6 @@ import {
 } from "@quorate/state/internal";
 import { CallLayer } from "../../src/calls/call-layer.ts";
 import type { TimeLimit } from "../../src/calls/leader/time-limit.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 const numbers = table<number>("numbers");
 const texts = table<string>("texts");
@@ -93,7 +93,7 @@ export class ScriptedLog {
     this.term += 1;
     for (const member of this.members)
       member.layer.setRole(member === leader ? this.term : undefined);
-    await this.clock.settle();
+    await this.clock.run(0);
   }
 
   /** Returns a leader that is ready to run calls. */
@@ -114,7 +114,7 @@ export class ScriptedLog {
   async commit(proposal: Proposal = this.take()): Promise<void> {
     await this.append(proposal.data, proposal.term);
     proposal.resolve(undefined);
-    await this.clock.settle();
+    await this.clock.run(0);
   }
 
   async append(data: Uint8Array, term: number = this.term): Promise<void> {
@@ -124,14 +124,14 @@ export class ScriptedLog {
   }
 
   async commitAll(): Promise<void> {
-    await this.clock.settle();
+    await this.clock.run(0);
     while (this.proposals.length > 0) await this.commit();
   }
 
   async reject(outcome: "none" | "unknown", proposal: Proposal = this.take()): Promise<Proposal> {
     const code = outcome === "none" ? "QUORATE_BUSY" : "QUORATE_PROPOSAL_TIMEOUT";
     proposal.reject(new QuorateError({ code, message: "rejected by the test" }));
-    await this.clock.settle();
+    await this.clock.run(0);
     return proposal;
   }
 
@@ -200,7 +200,7 @@ export class Member {
         attempt.error = error;
       },
     });
-    await this.#log.clock.settle();
+    await this.#log.clock.run(0);
     return attempt;
   }
 

@@ -8,10 +8,10 @@ import {
   type MemoryDisk,
   memoryLogStorage,
   memorySnapshotStore,
+  VirtualClock,
 } from "@quorate/memory";
 import { type NodeEvent, startNode, type StartNodeOptions } from "../../src/index.ts";
 import { counters, hit, type Node } from "./state-cluster.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 type Options = Partial<StartNodeOptions<{ readonly counters: typeof counters }>>;
 

@@ -2,10 +2,9 @@
 
 import type { SnapshotReader, SnapshotStore } from "@quorate/contracts";
 import type { Message, SnapshotRequest, SnapshotResponse } from "@quorate/core";
-import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
+import { memoryDisk, memorySnapshotStore, VirtualClock } from "@quorate/memory";
 import type { Input, Loop } from "../../src/raft/loop.ts";
 import { SnapshotReceiver, SnapshotSender } from "../../src/raft/snapshots/transfer.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 export const CHUNK_BYTES = 4096;
 export const HEARTBEAT_MS = 50;

@@ -1,7 +1,13 @@
 // A cluster of counters in virtual time: members that can be started, stopped and updated.
 
 import { type Message, systemClock, type Transport } from "@quorate/contracts";
-import { type MemoryDisk, memoryDisk, memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import {
+  type MemoryDisk,
+  memoryDisk,
+  memoryLogStorage,
+  memoryNetwork,
+  VirtualClock,
+} from "@quorate/memory";
 import { defineState, refusal, type State, table } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import {
@@ -12,7 +18,6 @@ import {
   type StateNode,
 } from "../../src/index.ts";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 export const counters = defineState({
   tables: { counters: table<number>("counters") },

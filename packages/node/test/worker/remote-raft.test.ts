@@ -222,5 +222,5 @@ test("closing ends the threads, and leaves no timer", async () => {
   await cluster.settle(Promise.all(members.map((id) => cluster.node(id).close())));
   expect(await adding).toMatchObject(members.map(() => ({ reason: { code: "QUORATE_CLOSED" } })));
   expect(members.map((id) => cluster.thread(id).hasEnded)).toEqual([true, true, true]);
-  expect(cluster.clock.pendingTimers).toBe(0);
+  expect(cluster.clock.dueTimesMs).toEqual([]);
 });

@@ -1,17 +1,16 @@
 // The notices about a node's place in its cluster, from real nodes in virtual time.
 
-import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
 import { type Notice, startNode } from "@quorate/node";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { MembershipMonitor } from "../../src/node/membership-monitor.ts";
 import { shop } from "../support/cluster.ts";
-import { VirtualClock } from "../support/virtual-clock.ts";
 
 let clock: VirtualClock;
 let network: ReturnType<typeof memoryNetwork>;
 
 beforeEach(() => {
-  clock = new VirtualClock();
+  clock = new VirtualClock({ idleTurns: 12 });
   network = memoryNetwork();
 });
 

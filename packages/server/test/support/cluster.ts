@@ -3,7 +3,13 @@
 import { connect, type ConnectOptions, type StateClient } from "@quorate/client";
 import type { ByteChannelEvents } from "@quorate/client/internal";
 import { locks } from "@quorate/locks";
-import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
+import {
+  memoryDisk,
+  memoryLogStorage,
+  memoryNetwork,
+  memorySnapshotStore,
+  VirtualClock,
+} from "@quorate/memory";
 import { readClusterData, startNode, type StateNode, writeNewCluster } from "@quorate/node";
 import { defineState, refusal, type StateLimits, table } from "@quorate/state";
 import { ClientPort } from "../../src/client-port/client-port.ts";
@@ -14,7 +20,6 @@ import { type ClientLimits, defaultClientLimits } from "../../src/index.ts";
 import { NodeAnswers } from "../../src/client-port/node-answers.ts";
 import { WatchStreams } from "../../src/http/streams/watch-streams.ts";
 import { type End, pipe } from "./pipe.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 export const counters = defineState({
   tables: { counters: table<number>("counters") },
@@ -70,7 +75,7 @@ type Connection = {
 export type Wire = "tcp" | "http";
 
 export class Cluster {
-  readonly clock = new VirtualClock();
+  readonly clock = new VirtualClock({ idleTurns: 12 });
   readonly members = new Map<string, Member>();
   /** All connections of clients. */
   readonly connections: Connection[] = [];

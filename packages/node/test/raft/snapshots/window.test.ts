@@ -195,7 +195,17 @@ test("chunks that probes overtake on a slow link are rarely repeated", async () 
 });
 
 test.each([1, 4])("a transport that queues %i chunks drops few", async (queueChunks) => {
-  const link = await SnapshotLink.started({ chunks: 200, chunkMs: 2, queueChunks });
+  // Each read from the sender's disk takes a millisecond.
+  const reader = (inner: SnapshotReader): SnapshotReader => ({
+    ...inner,
+    async read(offsetBytes, lengthBytes) {
+      await new Promise<void>((resolve) => link.clock.schedule(link.clock.now() + 1, resolve));
+      return inner.read(offsetBytes, lengthBytes);
+    },
+  });
+  const link = new SnapshotLink({ chunks: 200, chunkMs: 2, queueChunks, reader });
+  await link.startReceiver();
+  await link.startSender();
   expect(await link.run()).toBeLessThan(200 * (ROUND_TRIP_MS + 2));
   expect(link.isComplete).toBe(true);
   expect(link.chunks.length).toBeLessThan(250);
