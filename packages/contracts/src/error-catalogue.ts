@@ -157,19 +157,19 @@ const descriptions = {
     "The certificate expires soon",
     "Replace it. Running nodes load the new file.",
   ),
-  QUORATE_NATS_UNAVAILABLE: retryable(
+  QUORATE_BROKER_UNAVAILABLE: retryable(
     "The NATS server does not respond",
     "Check that it runs, and that its address is correct.",
   ),
-  QUORATE_NATS_REFUSED: permanent(
+  QUORATE_BROKER_REFUSED: permanent(
     "The NATS server denies access",
     "Correct the credentials and permissions.",
   ),
-  QUORATE_NATS_PAYLOAD_LIMIT: permanent(
+  QUORATE_BROKER_PAYLOAD_LIMIT: permanent(
     "The NATS server accepts only small messages",
     "Raise max_payload of the NATS server.",
   ),
-  QUORATE_NATS_SERVER_MISSING: permanent(
+  QUORATE_BROKER_MISSING: permanent(
     "The program nats-server cannot be started",
     "Install it, or set its path.",
   ),

@@ -16,8 +16,8 @@ import {
 import {
   alreadyInitialised,
   checkBase,
+  checkStorageKind,
   checkWrite,
-  refuseOtherLogStorage,
   StoreLifecycle,
 } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex } from "./entry-index.ts";
@@ -31,7 +31,7 @@ import {
 } from "./file-system.ts";
 import { hexOf, LOG_ID_BYTES } from "./format.ts";
 import { HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
-import { identityFileName, readIdentity, refuseOtherLog, writeIdentity } from "./identity-file.ts";
+import { readIdentity, refuseOtherLog, storageKind, writeIdentity } from "./identity-file.ts";
 import { readEntries } from "./log-reader.ts";
 import { LogWriter } from "./log-writer.ts";
 import { NotesFile } from "./notes-file.ts";
@@ -175,7 +175,7 @@ class FileLogStorage implements LogStorage {
   async #load(locked: LockedPlace): Promise<LoadedLog> {
     const { fileSystem, directory } = locked;
     const names = await fileSystem.list(directory);
-    refuseOtherLogStorage({ directory, names, own: identityFileName });
+    checkStorageKind({ directory, names, kind: storageKind });
     const identity = await readIdentity(locked, names);
     const recovery = new Recovery(locked, names);
     const slot = await readHardStateSlots(locked, names);

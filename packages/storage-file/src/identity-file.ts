@@ -4,14 +4,15 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { StoreIdentity } from "@quorate/contracts";
-import { formatUnsupported, logCorrupt } from "@quorate/contracts/adapter-kit";
+import { formatUnsupported, logCorrupt, markerFileName } from "@quorate/contracts/adapter-kit";
 import { createFile, failedTo, type Place, readFile } from "./file-system.ts";
 import { hexOf } from "./format.ts";
 import type { RecoveredLog } from "./recovery.ts";
 import { segmentPath } from "./segment-files.ts";
 
-/** Other storage adapters recognise the directory by this name: see `logStorageFiles`. */
-export const identityFileName = "identity.json";
+export const storageKind = "file";
+/** The identity is also the marker by which other storages recognise the directory. */
+const identityFileName = markerFileName(storageKind);
 const IDENTITY_VERSION = 1;
 
 /** An identity and the id of its log, in hexadecimal digits. */

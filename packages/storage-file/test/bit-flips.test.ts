@@ -106,7 +106,7 @@ describe("a flipped bit is detected or harmless", () => {
     const total = sizes.reduce((sum, size) => sum + size, 0);
     expect([...disk.fileNames].toSorted()).toEqual([
       "hard-state.bin",
-      "identity.json",
+      "raft-log.file",
       "segment-0000000002.log",
       "segment-0000000003.log",
       "snapshot-0000000000000020.bin",
@@ -129,7 +129,7 @@ describe("a flipped bit is detected or harmless", () => {
   });
 
   test("wherever it is in the identity", async () => {
-    const { detected } = await flipEveryBit("identity.json", findOn, 8);
+    const { detected } = await flipEveryBit("raft-log.file", findOn, 8);
     expect(new Set(detected.keys())).toEqual(
       new Set(["QUORATE_FORMAT_UNSUPPORTED", "QUORATE_LOG_CORRUPT"]),
     );

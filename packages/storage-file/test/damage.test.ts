@@ -229,15 +229,15 @@ describe("segments", () => {
 
   test("with the identity of another log are refused", async () => {
     const disk = damaged(large, (copy) =>
-      copy.replace("identity.json", small.bytesOf("identity.json").slice()),
+      copy.replace("raft-log.file", small.bytesOf("raft-log.file").slice()),
     );
     expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_LOG_CORRUPT");
   });
 
   test("with a damaged identity are refused", async () => {
-    const text = new TextDecoder().decode(small.bytesOf("identity.json"));
+    const text = new TextDecoder().decode(small.bytesOf("raft-log.file"));
     const disk = damaged(small, (copy) =>
-      copy.replace("identity.json", new TextEncoder().encode(text.replace("n1", "n2"))),
+      copy.replace("raft-log.file", new TextEncoder().encode(text.replace("n1", "n2"))),
     );
     expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_LOG_CORRUPT");
   });

@@ -31,7 +31,7 @@ test("a directory is made with those above it, and holds an identity, term and v
   await storage.close();
   expect(readdirSync(directory).toSorted()).toEqual([
     "hard-state.bin",
-    "identity.json",
+    "raft-log.file",
     "segment-0000000001.log",
   ]);
   expect(statSync(join(directory, "segment-0000000001.log")).size).toBe(8 * 1024 * 1024);
@@ -74,7 +74,7 @@ test("foreign files are left alone, and what a crash left unfinished is removed"
     "segment-1.log",
     "segment-0000000002.log.bak",
     "lock-1.sock",
-    "identity.json.old",
+    "raft-log.file.old",
   ];
   for (const name of foreign) writeFileSync(join(directory, name), name);
   mkdirSync(join(directory, "segments"));

@@ -123,7 +123,7 @@ test("the same writes give the same bytes in a segment", async () => {
   await writeAll(disk);
   expect(usedBytes(disk)).toBe(toLines([goldenBytes("segment-v2.hex")]));
   const golden = readFileSync(join(import.meta.dirname, "golden", "identity-v1.json"), "utf8");
-  expect(new TextDecoder().decode(disk.bytesOf("identity.json"))).toBe(golden);
+  expect(new TextDecoder().decode(disk.bytesOf("raft-log.file"))).toBe(golden);
 });
 
 test("the same terms and votes give the same slots", async () => {
@@ -155,7 +155,7 @@ test("the same compactions give the same bytes", async () => {
 test("an identity of version 1 is read", async () => {
   const disk = goldenDisk();
   disk.replace(
-    "identity.json",
+    "raft-log.file",
     readFileSync(join(import.meta.dirname, "golden", "identity-v1.json")),
   );
   const storage = storageOn(disk);

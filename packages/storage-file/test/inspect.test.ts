@@ -157,11 +157,11 @@ describe("damage", () => {
   });
 
   test("of the identity is reported even if the log is intact", async () => {
-    disk.bytesOf("identity.json").fill(0x20, 40, 60);
+    disk.bytesOf("raft-log.file").fill(0x20, 40, 60);
     const { report } = await inspectLogOn("/disk", disk.fileSystem);
     expect(report.damage).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
-      file: "/disk/identity.json",
+      file: "/disk/raft-log.file",
     });
     expect(report.last.index).toBe(40);
   });

@@ -2,22 +2,22 @@
 
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { logStorageFiles } from "@quorate/contracts/adapter-kit";
+import { checkStorageKind } from "@quorate/contracts/adapter-kit";
 import { expect, test } from "vitest";
 import { fileLogStorage } from "../src/index.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
 test("the log of another storage is refused, and nothing is written beside it", async () => {
   const directory = temporaryDirectory();
-  writeFileSync(join(directory, "log.sqlite"), "");
+  writeFileSync(join(directory, "raft-log.other"), "");
   const storage = fileLogStorage({ directory });
   await expect(storage.load()).rejects.toMatchObject({
     code: "QUORATE_STORAGE_MISMATCH",
-    message: expect.stringContaining("@quorate/storage-sqlite"),
+    message: expect.stringContaining('the storage "other"'),
     hint: expect.stringContaining("empty directory"),
   });
   await storage.close();
-  expect(readdirSync(directory)).toEqual(["log.sqlite"]);
+  expect(readdirSync(directory)).toEqual(["raft-log.other"]);
 });
 
 test("other storages recognise a directory of this one by its identity", async () => {
@@ -26,6 +26,8 @@ test("other storages recognise a directory of this one by its identity", async (
   await storage.load();
   await storage.initialise({ clusterName: "c1", nodeId: "n1", incarnation: "i1" });
   await storage.close();
-  const marks = readdirSync(directory).filter((name) => Object.hasOwn(logStorageFiles, name));
-  expect(marks.map((name) => logStorageFiles[name])).toEqual(["@quorate/storage-file"]);
+  const names = readdirSync(directory);
+  expect(() => checkStorageKind({ directory, names, kind: "other" })).toThrow(
+    'a log of the storage "file"',
+  );
 });

@@ -1,7 +1,12 @@
 // The formats of both databases. Each has a table of texts with checksums, and one table for its content.
 
 import type { QuorateError } from "@quorate/contracts";
-import { type DamageFacts, logCorrupt, snapshotCorrupt } from "@quorate/contracts/adapter-kit";
+import {
+  type DamageFacts,
+  logCorrupt,
+  markerFileName,
+  snapshotCorrupt,
+} from "@quorate/contracts/adapter-kit";
 
 export type DatabaseKind = {
   readonly fileName: string;
@@ -16,8 +21,11 @@ export type DatabaseKind = {
 export const stateTable =
   "CREATE TABLE state (id INTEGER PRIMARY KEY, content TEXT NOT NULL, checksum INTEGER NOT NULL) STRICT";
 
+export const storageKind = "sqlite";
+
 export const logDatabase: DatabaseKind = {
-  fileName: "log.sqlite",
+  // The database is also the marker by which other storages recognise the directory.
+  fileName: markerFileName(storageKind),
   // "QrtL"
   applicationId: 0x5172744c,
   formatVersion: 1,

@@ -17,14 +17,14 @@ import {
   alreadyInitialised,
   checkBase,
   checkRange,
+  checkStorageKind,
   checkWrite,
   queueFull,
-  refuseOtherLogStorage,
   StoreLifecycle,
   writeTooLarge,
 } from "@quorate/contracts/adapter-kit";
 import { check, shape } from "@quorate/contracts/internal";
-import { logDatabase } from "./formats.ts";
+import { logDatabase, storageKind } from "./formats.ts";
 import type { LogEngine } from "./log-engine.ts";
 import { LogOutline } from "./log-outline.ts";
 import {
@@ -137,11 +137,8 @@ class SqliteLogStorage implements LogStorage {
     const { link, stored } = await this.#lifecycle.load(async () => {
       const { directory } = this.#start;
       // Opening the database creates a missing directory, and reports an unreadable one.
-      refuseOtherLogStorage({
-        directory,
-        names: await readdir(directory).catch(() => []),
-        own: logDatabase.fileName,
-      });
+      const names = await readdir(directory).catch(() => []);
+      checkStorageKind({ directory, names, kind: storageKind });
       const worker: Link = new WorkerLink(this.#start);
       const { hasLeftovers, ...found } = await worker.load();
       this.#identity = found.identity;

@@ -3,9 +3,11 @@
 
 import { existsSync } from "node:fs";
 import { Worker } from "node:worker_threads";
-import { QuorateError } from "@quorate/contracts";
+import { codeOf, QuorateError } from "@quorate/contracts";
 import { storageFailed } from "@quorate/contracts/adapter-kit";
 import type { WorkerAnswer, WorkerRequest, WorkerStart } from "./worker.ts";
+
+const nodeTooOld = "Use Node 22.13 or later: earlier versions support SQLite only with a flag.";
 
 type Method = (...parameters: never[]) => unknown;
 
@@ -21,7 +23,8 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
     this.#worker.unref();
     this.#worker.on("message", (answer: WorkerAnswer) => this.#onAnswer(answer));
     const onEnd = (cause: unknown): void => {
-      this.#end ??= storageFailed({ action: "use", path: start.file, cause });
+      const remedy = codeOf(cause) === "ERR_UNKNOWN_BUILTIN_MODULE" ? nodeTooOld : undefined;
+      this.#end ??= storageFailed({ action: "use", path: start.file, cause, remedy });
       for (const { reject } of this.#waiting.splice(0)) reject(this.#end);
     };
     this.#worker.on("error", onEnd);

@@ -57,7 +57,7 @@ function look(directory: string): string {
     const entries = lastIndex > base.index ? engine.run([read]).reads.map(unpackEntries) : [];
     return JSON.stringify({ found, entries });
   } catch (error) {
-    const file = join(directory, "log.sqlite");
+    const file = join(directory, "raft-log.sqlite");
     const damaged = (found: string) => logCorrupt({ file, expected: "a sound database", found });
     return translateError(error, { action: "open", file, damaged }).code;
   } finally {
@@ -78,7 +78,7 @@ function flipBits(directory: string, name: string, step: number): ReadonlyMap<st
 
 describe("a flipped bit", () => {
   test("of a closed log is refused, or it is harmless", () => {
-    const outcomes = flipBits(closedLog, "log.sqlite", 331);
+    const outcomes = flipBits(closedLog, "raft-log.sqlite", 331);
     const allowed = new Set([
       look(copyOf(closedLog)),
       "QUORATE_LOG_CORRUPT",
@@ -91,7 +91,7 @@ describe("a flipped bit", () => {
   test("of the first hundred bytes, which SQLite rules itself by, is refused, or it is harmless", () => {
     const whole = look(copyOf(closedLog));
     for (let bit = 0; bit < 800; bit += 3) {
-      const outcome = look(copyWith(closedLog, "log.sqlite", (bytes) => flipped(bytes, bit)));
+      const outcome = look(copyWith(closedLog, "raft-log.sqlite", (bytes) => flipped(bytes, bit)));
       expect([whole, "QUORATE_LOG_CORRUPT", "QUORATE_FORMAT_UNSUPPORTED"], `bit ${bit}`).toContain(
         outcome,
       );
@@ -99,7 +99,7 @@ describe("a flipped bit", () => {
   });
 
   test("of the write-ahead log is refused before its last two commits, and never changes an older one", () => {
-    const name = "log.sqlite-wal";
+    const name = "raft-log.sqlite-wal";
     const bytes = readFileSync(join(crashedLog, name));
     const frameBytes = 24 + 4096;
     const frames = (bytes.length - 32) / frameBytes;
@@ -143,7 +143,7 @@ describe("rows", () => {
   ];
   test.each(changes)("are refused with $what", ({ sql }) => {
     const copy = copyOf(closedLog);
-    const database = new DatabaseSync(join(copy, "log.sqlite"));
+    const database = new DatabaseSync(join(copy, "raft-log.sqlite"));
     database.exec(sql);
     database.close();
     expect(look(copy)).toBe("QUORATE_LOG_CORRUPT");
@@ -158,8 +158,8 @@ describe("rows", () => {
     await storage.write({ entries: [command(1, 1, 3000), command(2, 1)] });
     await storage.close();
     const copy = copyOf(closedLog);
-    const database = new DatabaseSync(join(copy, "log.sqlite"));
-    database.exec(`ATTACH '${join(other, "log.sqlite")}' AS other`);
+    const database = new DatabaseSync(join(copy, "raft-log.sqlite"));
+    database.exec(`ATTACH '${join(other, "raft-log.sqlite")}' AS other`);
     database.exec(
       "UPDATE entries SET checksum = (SELECT checksum FROM other.entries WHERE entry_index = 2) WHERE entry_index = 2",
     );
@@ -169,7 +169,7 @@ describe("rows", () => {
 
   test("that rot while the log is open are not read as data, and end the store", async () => {
     const copy = copyOf(closedLog);
-    const database = new DatabaseSync(join(copy, "log.sqlite"));
+    const database = new DatabaseSync(join(copy, "raft-log.sqlite"));
     database.exec("UPDATE entries SET data = zeroblob(100) WHERE entry_index = 4");
     database.close();
     const engine = new LogEngine({ directory: copy });
@@ -182,7 +182,7 @@ describe("rows", () => {
 describe("a healthy log is not called damaged", () => {
   const context = {
     action: "open",
-    file: "log.sqlite",
+    file: "raft-log.sqlite",
     damaged: () => logCorrupt({ file: "", expected: "", found: "" }),
   };
 
@@ -231,33 +231,35 @@ function sqliteError(errcode: number): Error {
 
 describe("the write-ahead log of a crashed process", () => {
   test("is whole, and is found to be", async () => {
-    expect(findWalDamage(join(crashedLog, "log.sqlite-wal"))).toBeUndefined();
+    expect(findWalDamage(join(crashedLog, "raft-log.sqlite-wal"))).toBeUndefined();
     expect(
       (await findIn(sqliteLogStorage({ directory: copyOf(crashedLog) }))).entries,
     ).toHaveLength(4);
   });
 
   test("is dropped from its torn end on", () => {
-    const bytes = readFileSync(join(crashedLog, "log.sqlite-wal"));
+    const bytes = readFileSync(join(crashedLog, "raft-log.sqlite-wal"));
     const outcomes = new Set<string>();
     for (let cut = bytes.length; cut > bytes.length - 2 * 4120; cut -= 257) {
-      const found = look(copyWith(crashedLog, "log.sqlite-wal", (whole) => whole.subarray(0, cut)));
+      const found = look(
+        copyWith(crashedLog, "raft-log.sqlite-wal", (whole) => whole.subarray(0, cut)),
+      );
       outcomes.add(/"lastIndex":(\d+)/.exec(found)?.[1] ?? found);
     }
     expect(outcomes).toEqual(new Set(["5", "4"]));
   });
 
   test("is refused, and stays as it is, if its header or its database is gone", async () => {
-    const name = "log.sqlite-wal";
+    const name = "raft-log.sqlite-wal";
     const headless = copyWith(crashedLog, name, (bytes) => bytes.fill(0, 0, 32));
     const bytes = readFileSync(join(headless, name));
     const error = await rejectionOf(sqliteLogStorage({ directory: headless }).load());
     expect(error).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
-      message: expect.stringContaining("log.sqlite-wal"),
+      message: expect.stringContaining("raft-log.sqlite-wal"),
     });
     expect(readFileSync(join(headless, name))).toEqual(bytes);
-    const orphaned = copyWith(crashedLog, "log.sqlite", () => new Uint8Array(0));
+    const orphaned = copyWith(crashedLog, "raft-log.sqlite", () => new Uint8Array(0));
     expect(await codeOfRejection(sqliteLogStorage({ directory: orphaned }).load())).toBe(
       "QUORATE_LOG_CORRUPT",
     );
@@ -269,7 +271,7 @@ test("a quiet log is sealed by itself: everything is in the database, and its wr
   const storage = sqliteLogStorage({ directory, sealAfterMs: 1 });
   await storage.load();
   await storage.write({ entries: [command(1, 1)] });
-  const wal = join(directory, "log.sqlite-wal");
+  const wal = join(directory, "raft-log.sqlite-wal");
   await expect.poll(() => readFileSync(wal).length, { timeout: 20_000 }).toBe(0);
   await storage.write({ entries: [command(2, 1)] });
   await storage.close();

@@ -44,7 +44,7 @@ describe("a full disk", () => {
       expect(error).toMatchObject({
         code: "QUORATE_STORAGE_FAILED",
         outcome: "unknown",
-        message: expect.stringMatching(/log\.sqlite: ENOSPC/),
+        message: expect.stringMatching(/raft-log\.sqlite: ENOSPC/),
         hint: expect.stringContaining("Free space"),
       });
     }
@@ -89,7 +89,7 @@ describe("a place that cannot be used is refused with a remedy:", () => {
     const error = await rejectionOf(sqliteLogStorage({ directory: "/sys" }).load());
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
-      message: expect.stringMatching(/Could not open \/sys\/log\.sqlite: (EACCES|EROFS)/),
+      message: expect.stringMatching(/Could not open \/sys\/raft-log\.sqlite: (EACCES|EROFS)/),
       hint: expect.stringMatching(/read and write|mounted writable/),
     });
   });
@@ -104,7 +104,7 @@ describe("a place that cannot be used is refused with a remedy:", () => {
 
   test("a directory in the database's place", async () => {
     const directory = temporaryDirectory();
-    mkdirSync(join(directory, "log.sqlite"));
+    mkdirSync(join(directory, "raft-log.sqlite"));
     const error = await rejectionOf(sqliteLogStorage({ directory }).load());
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
@@ -117,16 +117,16 @@ describe("a file that is not ours", () => {
   test("but has our name is refused and left as it is", async () => {
     const directory = temporaryDirectory();
     const text = "Not a database at all. ".repeat(300);
-    writeFileSync(join(directory, "log.sqlite"), text);
+    writeFileSync(join(directory, "raft-log.sqlite"), text);
     expect(await codeOfRejection(sqliteLogStorage({ directory }).load())).toBe(
       "QUORATE_LOG_CORRUPT",
     );
-    expect(readFileSync(join(directory, "log.sqlite"), "utf8")).toBe(text);
+    expect(readFileSync(join(directory, "raft-log.sqlite"), "utf8")).toBe(text);
   });
 
   test("a database of another program is refused and left as it is", async () => {
     const directory = temporaryDirectory();
-    const file = join(directory, "log.sqlite");
+    const file = join(directory, "raft-log.sqlite");
     const other = new DatabaseSync(file);
     other.exec("CREATE TABLE songs (title TEXT)");
     other.close();
@@ -143,7 +143,10 @@ describe("a file that is not ours", () => {
     const snapshots = sqliteSnapshotStore({ directory });
     await snapshots.load();
     await snapshots.close();
-    writeFileSync(join(directory, "log.sqlite"), readFileSync(join(directory, "snapshots.sqlite")));
+    writeFileSync(
+      join(directory, "raft-log.sqlite"),
+      readFileSync(join(directory, "snapshots.sqlite")),
+    );
     expect(await codeOfRejection(sqliteLogStorage({ directory }).load())).toBe(
       "QUORATE_LOG_CORRUPT",
     );
@@ -154,7 +157,7 @@ describe("a file that is not ours", () => {
     const storage = sqliteLogStorage({ directory });
     await storage.load();
     await storage.close();
-    const database = new DatabaseSync(join(directory, "log.sqlite"));
+    const database = new DatabaseSync(join(directory, "raft-log.sqlite"));
     database.exec("PRAGMA user_version = 2");
     database.close();
     expect(await rejectionOf(sqliteLogStorage({ directory }).load())).toMatchObject({
@@ -237,7 +240,7 @@ test("compacted rows are deleted in the background, a thousand at a time, and th
     )
     .toBe(1);
   await before.close();
-  const database = new DatabaseSync(join(directory, "log.sqlite"));
+  const database = new DatabaseSync(join(directory, "raft-log.sqlite"));
   expect(database.prepare("SELECT count(*) AS rows FROM entries").get()?.["rows"]).toBeLessThan(
     5001,
   );

@@ -15,12 +15,9 @@ const content = new TextEncoder().encode("the state after entry 3; ".repeat(200)
 /** A copy of the golden databases: opening one may write to it. */
 function goldenDirectory(): string {
   const directory = temporaryDirectory();
-  for (const name of ["log", "snapshots"]) {
-    cpSync(
-      join(import.meta.dirname, "golden", `${name}-v1.sqlite`),
-      join(directory, `${name}.sqlite`),
-    );
-  }
+  const golden = join(import.meta.dirname, "golden");
+  cpSync(join(golden, "log-v1.sqlite"), join(directory, "raft-log.sqlite"));
+  cpSync(join(golden, "snapshots-v1.sqlite"), join(directory, "snapshots.sqlite"));
   return directory;
 }
 

@@ -90,7 +90,7 @@ test("nothing is left open: the write-ahead log is gone, and no thread is left",
   await Promise.all([storage.load(), snapshots.load()]);
   await storage.write({ entries: [command(1, 1)] });
   await Promise.all([storage.close(), snapshots.close()]);
-  expect(readdirSync(directory).toSorted()).toEqual(["log.sqlite", "snapshots.sqlite"]);
+  expect(readdirSync(directory).toSorted()).toEqual(["raft-log.sqlite", "snapshots.sqlite"]);
   const refused = sqliteLogStorage({ directory: "/dev/null" });
   expect(await codeOfRejection(refused.load())).toBe("QUORATE_STORAGE_FAILED");
   await refused.close();

@@ -2,7 +2,7 @@
 
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { logStorageFiles } from "@quorate/contracts/adapter-kit";
+import { checkStorageKind } from "@quorate/contracts/adapter-kit";
 import { expect, test } from "vitest";
 import { sqliteLogStorage } from "../src/index.ts";
 import { rejectionOf } from "./logs.ts";
@@ -10,15 +10,15 @@ import { temporaryDirectory } from "./temporary-directory.ts";
 
 test("the log of another storage is refused, and nothing is written beside it", async () => {
   const directory = temporaryDirectory();
-  writeFileSync(join(directory, "identity.json"), "{}");
+  writeFileSync(join(directory, "raft-log.other"), "{}");
   const storage = sqliteLogStorage({ directory });
   expect(await rejectionOf(storage.load())).toMatchObject({
     code: "QUORATE_STORAGE_MISMATCH",
-    message: expect.stringContaining("@quorate/storage-file"),
+    message: expect.stringContaining('the storage "other"'),
     hint: expect.stringContaining("empty directory"),
   });
   await storage.close();
-  expect(readdirSync(directory)).toEqual(["identity.json"]);
+  expect(readdirSync(directory)).toEqual(["raft-log.other"]);
 });
 
 test("other storages recognise a directory of this one by its database", async () => {
@@ -26,6 +26,8 @@ test("other storages recognise a directory of this one by its database", async (
   const storage = sqliteLogStorage({ directory });
   await storage.load();
   await storage.close();
-  const marks = readdirSync(directory).filter((name) => Object.hasOwn(logStorageFiles, name));
-  expect(marks.map((name) => logStorageFiles[name])).toEqual(["@quorate/storage-sqlite"]);
+  const names = readdirSync(directory);
+  expect(() => checkStorageKind({ directory, names, kind: "other" })).toThrow(
+    'a log of the storage "sqlite"',
+  );
 });

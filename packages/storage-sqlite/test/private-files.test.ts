@@ -15,7 +15,7 @@ test("no other user can read the directory and the files that a store makes", as
   await storage.write({ entries: [command(1, 1)] });
   await snapshots.load();
   const names = readdirSync(directory);
-  expect(names).toContain("log.sqlite-wal");
+  expect(names).toContain("raft-log.sqlite-wal");
   expect(
     [".", ...names].filter((name) => (statSync(join(directory, name)).mode & 0o077) !== 0),
   ).toEqual([]);

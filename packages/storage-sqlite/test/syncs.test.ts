@@ -41,7 +41,9 @@ describe.runIf(process.platform === "linux")("flushes", () => {
     const synced = calls
       .slice(0, loaded)
       .flatMap((call) => (call.type === "sync" ? call.name : []));
-    expect(synced).toEqual(expect.arrayContaining(["log.sqlite-wal", "log.sqlite", directoryName]));
+    expect(synced).toEqual(
+      expect.arrayContaining(["raft-log.sqlite-wal", "raft-log.sqlite", directoryName]),
+    );
   });
 
   test("the parent of an existing directory is synced: the process that created it may have ended before", async () => {

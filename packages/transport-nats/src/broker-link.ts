@@ -65,7 +65,7 @@ export class BrokerLink {
     this.#running =
       "connection" in reach ? this.#use(reach.connection) : this.#keepConnected(reach);
     const obstacle = await within(this.#first.promise, timeouts.startMs);
-    if (obstacle === undefined || obstacle.failure.code === "QUORATE_NATS_UNAVAILABLE") return;
+    if (obstacle === undefined || obstacle.failure.code === "QUORATE_BROKER_UNAVAILABLE") return;
     throw startError(obstacle.failure, limits.maxMessageBytes, obstacle.cause);
   }
 
@@ -194,7 +194,7 @@ export class BrokerLink {
     }
     // A refused login while reconnecting; everything else is followed by a disconnect.
     const failure = this.#describe(error);
-    if (failure.code === "QUORATE_NATS_REFUSED" && !this.#isUp)
+    if (failure.code === "QUORATE_BROKER_REFUSED" && !this.#isUp)
       this.#fail({ failure, cause: error });
   }
 
@@ -216,7 +216,7 @@ export class BrokerLink {
   #lose(reason: string): void {
     this.epoch += 1;
     const detail = `lost ${this.#broker} for ${this.#owner.inbox}: ${reason}`;
-    if (this.#isUp) this.#drop({ code: "QUORATE_NATS_UNAVAILABLE", detail });
+    if (this.#isUp) this.#drop({ code: "QUORATE_BROKER_UNAVAILABLE", detail });
   }
 
   #drop(failure: Failure): void {
@@ -235,12 +235,12 @@ export class BrokerLink {
     const brokerBytes = connection.info?.max_payload ?? neededBytes;
     if (brokerBytes >= neededBytes) return undefined;
     const detail = `${this.#broker} carries messages of at most ${brokerBytes} bytes (max_payload), this server sends up to ${neededBytes}`;
-    return { failure: { code: "QUORATE_NATS_PAYLOAD_LIMIT", detail } };
+    return { failure: { code: "QUORATE_BROKER_PAYLOAD_LIMIT", detail } };
   }
 
   #notPermitted(action: string): Failure {
     return {
-      code: "QUORATE_NATS_REFUSED",
+      code: "QUORATE_BROKER_REFUSED",
       detail: `${this.#broker} does not permit this user to ${action}`,
     };
   }

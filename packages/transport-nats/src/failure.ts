@@ -15,14 +15,14 @@ export function describeBrokerError(
     error instanceof Error && /^(Authorization|UserAuthenticationExpired)Error$/.test(error.name);
   const problem = `for ${inbox}: ${reasonOf(error)}`;
   if (isRefusal)
-    return { code: "QUORATE_NATS_REFUSED", detail: `${broker} refused the login ${problem}` };
-  return { code: "QUORATE_NATS_UNAVAILABLE", detail: `cannot reach ${broker} ${problem}` };
+    return { code: "QUORATE_BROKER_REFUSED", detail: `${broker} refused the login ${problem}` };
+  return { code: "QUORATE_BROKER_UNAVAILABLE", detail: `cannot reach ${broker} ${problem}` };
 }
 
 /** A refusal or a payload limit that ends `start`, with the remedy. */
 export function startError({ code, detail }: Failure, neededBytes: number, cause: unknown): Error {
   const hint =
-    code === "QUORATE_NATS_PAYLOAD_LIMIT"
+    code === "QUORATE_BROKER_PAYLOAD_LIMIT"
       ? `Set max_payload to at least ${neededBytes} in the broker's configuration, or limits.maxMessageBytes to at most what the broker carries, on every server.`
       : "Check user, password and permissions in the broker's configuration; the README lists what is needed.";
   return new QuorateError({ code, message: `${detail}.`, hint, cause });

@@ -37,8 +37,8 @@ export type NatsTransport = Transport & {
  * Makes a transport that carries messages over the subjects of a NATS server.
  *
  * `start` waits for the first answer of a broker, at most `timeouts.startMs`. It resolves without one: the broker is
- * reported as `brokerUnreachable`, and this server joins when it is there. It rejects with `QUORATE_NATS_PAYLOAD_LIMIT` if
- * the broker carries less than `maxMessageBytes`, with `QUORATE_NATS_REFUSED` if it refuses the login or the subscription,
+ * reported as `brokerUnreachable`, and this server joins when it is there. It rejects with `QUORATE_BROKER_PAYLOAD_LIMIT` if
+ * the broker carries less than `maxMessageBytes`, with `QUORATE_BROKER_REFUSED` if it refuses the login or the subscription,
  * and with `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject. Delivery is at most once and unordered;
  * messages that could not be sent while the broker was away are dropped.
  *

@@ -39,7 +39,7 @@ export class NatsServer {
 
   /**
    * Starts the program that the environment variable `NATS_SERVER` names, or else `nats-server` from the `PATH`. Resolves when it
-   * accepts connections; rejects with `QUORATE_NATS_SERVER_MISSING` if it cannot be started.
+   * accepts connections; rejects with `QUORATE_BROKER_MISSING` if it cannot be started.
    */
   static async start(options: NatsServerOptions = {}): Promise<NatsServer> {
     checkArgument(shape.object({ config: shape.optional(shape.string) }), "options", options);
@@ -199,7 +199,7 @@ const installHint =
   "Install nats-server (Debian and Ubuntu: apt-get install nats-server; macOS: brew install nats-server), or set NATS_SERVER to the path of its program.";
 
 function notStarted(message: string, hint: string, cause?: unknown): QuorateError {
-  return new QuorateError({ code: "QUORATE_NATS_SERVER_MISSING", message, hint, cause });
+  return new QuorateError({ code: "QUORATE_BROKER_MISSING", message, hint, cause });
 }
 
 /** On a busy machine, threads continue for a while after SIGSTOP. Always false on other systems than Linux. */

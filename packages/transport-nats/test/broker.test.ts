@@ -16,7 +16,7 @@ test("a server starts while the broker is down, says so once, and joins when the
     {
       type: "brokerUnreachable",
       broker: stage.broker.url,
-      code: "QUORATE_NATS_UNAVAILABLE",
+      code: "QUORATE_BROKER_UNAVAILABLE",
       detail: `cannot reach ${stage.broker.url} for raft.c-1.n1.*: the connection was refused, no broker listens there (ECONNREFUSED)`,
     },
     { type: "brokerConnected", broker: stage.broker.url },
@@ -46,7 +46,7 @@ test("traffic goes on after the broker was killed and restarted, five times over
   expect(eventsOf(n1, "brokerConnected").length).toBe(6);
   expect(eventsOf(n1, "brokerDisconnected")[0]).toMatchObject({
     broker: stage.broker.url,
-    code: "QUORATE_NATS_UNAVAILABLE",
+    code: "QUORATE_BROKER_UNAVAILABLE",
   });
 });
 
@@ -135,7 +135,7 @@ test("a broker that carries less than this server sends ends the start, naming b
   await using stage = await Stage.open("max_payload: 65536");
   const n1 = stage.prepare("n1");
   await expect(n1.start()).rejects.toMatchObject({
-    code: "QUORATE_NATS_PAYLOAD_LIMIT",
+    code: "QUORATE_BROKER_PAYLOAD_LIMIT",
     message: `${stage.broker.url} carries messages of at most 65536 bytes (max_payload), this server sends up to 1048576.`,
     hint: expect.stringContaining("Set max_payload to at least 1048576"),
   });
@@ -149,7 +149,7 @@ test("a broker that comes back with too small a limit is not used until it is co
   await stage.broker.restart();
   await eventually(() =>
     expect(eventsOf(n1, "brokerUnreachable").at(-1)).toMatchObject({
-      code: "QUORATE_NATS_PAYLOAD_LIMIT",
+      code: "QUORATE_BROKER_PAYLOAD_LIMIT",
     }),
   );
   n1.transport.send(beat("n1", "n2", 1));

@@ -113,7 +113,7 @@ test("a given connection whose broker carries less than a control message ends t
   await expect(
     transport.start({ identity, onMessage: () => {}, onEvent: () => {} }),
   ).rejects.toMatchObject({
-    code: "QUORATE_NATS_PAYLOAD_LIMIT",
+    code: "QUORATE_BROKER_PAYLOAD_LIMIT",
     message: expect.stringContaining(
       "at most 8192 bytes (max_payload), this server sends up to 16384",
     ),

@@ -51,7 +51,7 @@ test("a server with another one's login cannot listen, and its start says what i
   await using stage = await Stage.open(config);
   const n1 = stage.prepare("n1", { servers: serversFor(stage, "n2") });
   await expect(n1.start()).rejects.toMatchObject({
-    code: "QUORATE_NATS_REFUSED",
+    code: "QUORATE_BROKER_REFUSED",
     message: `${stage.broker.url} does not permit this user to subscribe to raft.c-1.n1.*.`,
     cause: expect.objectContaining({ name: "PermissionViolationError" }),
   });
@@ -62,7 +62,7 @@ test("a wrong password ends the start with a clear refusal that does not repeat 
   const n1 = stage.prepare("n1", { servers: `nats://n1:guess@127.0.0.1:${stage.broker.port}` });
   const error = await n1.start().catch((reason: unknown) => reason);
   expect(error).toMatchObject({
-    code: "QUORATE_NATS_REFUSED",
+    code: "QUORATE_BROKER_REFUSED",
     message: expect.stringContaining(`${stage.broker.url} refused the login for raft.c-1.n1.*: `),
     cause: expect.objectContaining({ name: "AuthorizationError" }),
   });
@@ -76,7 +76,7 @@ test("a login that is refused after a restart is told once, and tried again unti
   await stage.broker.configure(config.replaceAll("secret-of-", "other-secret-of-"));
   await stage.broker.restart();
   await eventually(() =>
-    expect(eventsOf(n1, "brokerUnreachable")).toMatchObject([{ code: "QUORATE_NATS_REFUSED" }]),
+    expect(eventsOf(n1, "brokerUnreachable")).toMatchObject([{ code: "QUORATE_BROKER_REFUSED" }]),
   );
   await stage.broker.configure(config);
   await stage.broker.restart();
@@ -94,7 +94,7 @@ test("what a server may not publish is told with the peer it was for", async () 
     expect(eventsOf(n1, "peerUnreachable")).toMatchObject([
       {
         peer: "n2",
-        code: "QUORATE_NATS_REFUSED",
+        code: "QUORATE_BROKER_REFUSED",
         detail: expect.stringContaining("raft.c-1.n2.n1"),
       },
     ]),

@@ -160,7 +160,7 @@ describe("log verify", () => {
   test.each([
     ["notes.bin", "is missing", (file: string) => rmSync(file)],
     ["notes.bin", "is damaged", (file: string) => writeFileSync(file, "rot")],
-    ["identity.json", "is missing", (file: string) => rmSync(file)],
+    ["raft-log.file", "is missing", (file: string) => rmSync(file)],
   ])("finds that %s %s, without which no node starts", async (name, _, spoil) => {
     spoil(join(directory, name));
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
@@ -232,7 +232,7 @@ describe("snapshot inspect", () => {
   test("says that it does not look into SQLite, instead of finding nothing there", async () => {
     const other = mkdtempSync(join(tmpdir(), "quorate-disk-"));
     onTestFinished(() => rmSync(other, { recursive: true, force: true }));
-    writeFileSync(join(other, "log.sqlite"), "");
+    writeFileSync(join(other, "raft-log.sqlite"), "");
     const { exitCode, stderr } = await run(["snapshot", "inspect", other], {});
     expect(exitCode).toBe(2);
     expect(stderr).toContain("contains SQLite databases");

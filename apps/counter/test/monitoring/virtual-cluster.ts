@@ -177,7 +177,7 @@ export function eventsIn(text: string): ServiceEvent[] {
 export const brokerDown = {
   type: "brokerUnreachable",
   broker: "nats://b",
-  code: "QUORATE_NATS_UNAVAILABLE",
+  code: "QUORATE_BROKER_UNAVAILABLE",
   detail: "refused",
 } as const;
 export const dropped = {

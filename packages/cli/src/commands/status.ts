@@ -28,7 +28,7 @@ const problemNames: Readonly<Record<string, string>> = {
   QUORATE_STORAGE_FULL: "disk full",
   QUORATE_STATE_FULL: "state full",
   QUORATE_STATE_DIVERGED: "state differs",
-  QUORATE_NATS_UNAVAILABLE: "broker unreachable",
+  QUORATE_BROKER_UNAVAILABLE: "broker unreachable",
 };
 
 export function addStatusCommand(cli: Cli): void {

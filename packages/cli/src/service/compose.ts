@@ -3,7 +3,7 @@
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { LogStorage, SnapshotStore, Transport } from "@quorate/contracts";
-import { logStorageFiles } from "@quorate/contracts/adapter-kit";
+import { markerFileName } from "@quorate/contracts/adapter-kit";
 import { type FileLogEvent, fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
 import { type TcpAddress, tcpTransport } from "@quorate/transport-tcp";
@@ -19,11 +19,11 @@ export const filesOfStorage: Readonly<
   Record<StorageType, { readonly identity: string; readonly names: RegExp }>
 > = {
   file: {
-    identity: identityOf("@quorate/storage-file"),
+    identity: markerFileName("file"),
     names:
-      /^(identity\.json|hard-state\.bin|notes\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp))/,
+      /^(raft-log\.file|hard-state\.bin|notes\.bin|segment-\d+\.log|snapshot-\d+[\d-]*\.(bin|tmp))/,
   },
-  sqlite: { identity: identityOf("@quorate/storage-sqlite"), names: /^(log|snapshots)\.sqlite/ },
+  sqlite: { identity: markerFileName("sqlite"), names: /^(raft-log|snapshots)\.sqlite/ },
 };
 
 /** Identifies files of the log and the snapshots in a data directory. A store without one of the `identities` is unused. */
@@ -99,10 +99,4 @@ function addressOf(address: TcpAddress | undefined): TcpAddress {
   if (address === undefined)
     throw new Error("a configuration without peer addresses was accepted for TCP");
   return address;
-}
-
-function identityOf(adapter: string): string {
-  const file = Object.keys(logStorageFiles).find((name) => logStorageFiles[name] === adapter);
-  if (file === undefined) throw new Error(`logStorageFiles does not list ${adapter}`);
-  return file;
 }

@@ -10,13 +10,13 @@ test("files of the store become private, other files and the directory stay as t
   const directory = mkdtempSync(join(tmpdir(), "quorate-private-"));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   chmodSync(directory, 0o755);
-  for (const name of ["identity.json", "log.sqlite-wal", "notes.txt"]) {
+  for (const name of ["raft-log.file", "raft-log.sqlite-wal", "notes.txt"]) {
     writeFileSync(join(directory, name), "");
     chmodSync(join(directory, name), 0o644);
   }
-  expect(await makeStoreFilesPrivate(directory)).toEqual(["identity.json", "log.sqlite-wal"]);
+  expect(await makeStoreFilesPrivate(directory)).toEqual(["raft-log.file", "raft-log.sqlite-wal"]);
   expect(await makeStoreFilesPrivate(directory)).toEqual([]);
-  const modes = ["identity.json", "notes.txt", "."].map(
+  const modes = ["raft-log.file", "notes.txt", "."].map(
     (name) => statSync(join(directory, name)).mode & 0o777,
   );
   expect(modes).toEqual([0o600, 0o644, 0o755]);

@@ -19,10 +19,10 @@ const damage = new QuorateError({
 });
 const files = [
   "hard-state.bin",
-  "identity.json",
+  "raft-log.file",
   "segment-0000000001.log",
   "snapshot-0000000000000007.bin",
-  "log.sqlite-wal",
+  "raft-log.sqlite-wal",
 ];
 
 let data: string;
@@ -48,7 +48,7 @@ function configWith(onCorruption: "halt" | "rebuild", http: string): Config {
 /** A start that fails with this error as long as the identity is there. */
 function startThatFailsWith(error: Error): () => Promise<string> {
   return async () => {
-    if (existsSync(join(data, "identity.json"))) throw error;
+    if (existsSync(join(data, "raft-log.file"))) throw error;
     return "running";
   };
 }

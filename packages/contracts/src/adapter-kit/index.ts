@@ -31,7 +31,7 @@ export {
   writeTooLarge,
 } from "./store-errors.ts";
 export * from "./log-content.ts";
-export { logStorageFiles, refuseOtherLogStorage } from "./other-storage.ts";
+export { checkStorageKind, markerFileName, type StorageDirectory } from "./storage-kind.ts";
 export { crc32 } from "./crc32.ts";
 
 // Transports

@@ -15,8 +15,6 @@ const remedies: Readonly<Record<string, string>> = {
   EROFS: "Mount the file system writable, or choose a directory on another one.",
   ENOTDIR: "Choose another directory: a part of this path is a file.",
   EISDIR: "Remove or rename the directory that has the name of this file.",
-  ERR_UNKNOWN_BUILTIN_MODULE:
-    "Use Node 22.13 or later: earlier versions support SQLite only with a flag.",
   EMFILE: "Raise the limit of open files (ulimit -n), then restart the server.",
   ENFILE: "Raise the system's limit of open files, then restart the server.",
   EIO: "Check the disk: the system could not complete the operation. Replace the disk or the server if it is failing.",
@@ -31,6 +29,7 @@ export type FailureFacts = {
   readonly path: string;
   readonly cause?: unknown;
   readonly reason?: string;
+  readonly remedy?: string | undefined;
 };
 
 /** The location of damage, and the expected and found data. `offset` counts bytes. */
@@ -45,6 +44,7 @@ export type DamageFacts = {
 export function storageFailed(facts: FailureFacts): QuorateError {
   const { action, path, cause, reason = codeOf(cause) ?? messageOf(cause) } = facts;
   const remedy =
+    facts.remedy ??
     remedies[reason] ??
     "Repair the disk or the directory according to the cause, then restart the server.";
   const hint = `${remedy} The store rejects all further calls until it is opened again.`;

@@ -1,0 +1,69 @@
+// Keeps a log storage from opening a directory that another kind of storage has written.
+//
+// A storage reads only its own files, so the directory of another storage would look empty. The
+// server would then start without the votes and entries that it has promised to keep.
+//
+// Every log storage that uses a directory therefore names one of its files `raft-log.<kind>`. The
+// marker is a file that the storage needs anyway, so no crash can separate it from the data.
+
+import { QuorateError } from "../errors.ts";
+import * as shape from "../internal/shape.ts";
+
+/** A directory that a log storage is about to open. */
+export type StorageDirectory = {
+  /** The path of the directory, for the error message. */
+  readonly directory: string;
+  /** The names of all files in the directory. */
+  readonly names: readonly string[];
+  /** The kind of the storage that opens the directory, as passed to `markerFileName`. */
+  readonly kind: string;
+};
+
+const markerPattern = /^raft-log\.([a-z\d]+)$/;
+
+const kindShape = shape.is(
+  "a string of lowercase letters and digits",
+  (value) => typeof value === "string" && markerPattern.test(`raft-log.${value}`),
+);
+const directoryShape = shape.object<StorageDirectory>({
+  directory: shape.text,
+  names: shape.listOf(shape.text),
+  kind: kindShape,
+});
+
+/**
+ * Returns `raft-log.<kind>`, the name of the file by which other storages recognise a directory.
+ *
+ * The file may have any content. It must exist by the time `initialise` resolves.
+ *
+ * @param kind Lowercase letters and digits that no other storage uses.
+ */
+export function markerFileName(kind: string): string {
+  shape.checkArgument(kindShape, "kind", kind);
+  return `raft-log.${kind}`;
+}
+
+/**
+ * Throws `QUORATE_STORAGE_MISMATCH` if the directory has the marker file of another kind of
+ * storage. Call it in `load`, before the storage creates or changes any data.
+ */
+export function checkStorageKind(options: StorageDirectory): void {
+  shape.checkArgument(directoryShape, "options", options);
+  const { directory, names, kind } = options;
+  for (const file of names) {
+    const storage = markerPattern.exec(file)?.[1];
+    if (storage === undefined || storage === kind) continue;
+    throw new QuorateError({
+      code: "QUORATE_STORAGE_MISMATCH",
+      message:
+        `${directory} holds a log of the storage "${storage}" (${file}), ` +
+        `which the storage "${kind}" cannot read.`,
+      hint:
+        `Nothing was changed. Open the directory with the storage "${storage}". ` +
+        "To change the storage of a member, convert its data " +
+        "(quorate start --storage-convert, or copyStores of @quorate/node), " +
+        "or start it with an empty directory while a majority runs.",
+      details: { directory, file, storage },
+    });
+  }
+}
