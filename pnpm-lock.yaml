@@ -87,6 +87,9 @@ catalogs:
     ioredis:
       specifier: 6.2.0
       version: 6.2.0
+    leven:
+      specifier: ^4.1.0
+      version: 4.1.0
     msgpackr:
       specifier: ^2.1.3
       version: 2.1.3
@@ -429,18 +432,27 @@ importers:
       '@quorate/transport-tcp':
         specifier: workspace:^
         version: link:../transport-tcp
+      '@valibot/to-json-schema':
+        specifier: 'catalog:'
+        version: 1.8.1(valibot@1.5.0(typescript@7.0.2))
       close-with-grace:
         specifier: 'catalog:'
         version: 2.5.0
       commander:
         specifier: 'catalog:'
         version: 15.1.0
+      leven:
+        specifier: 'catalog:'
+        version: 4.1.0
       node-forge:
         specifier: 'catalog:'
         version: 1.4.3
       pino:
         specifier: 'catalog:'
         version: 10.4.0
+      valibot:
+        specifier: 'catalog:'
+        version: 1.5.0(typescript@7.0.2)
     devDependencies:
       '@quorate/certificates':
         specifier: workspace:^
@@ -2224,6 +2236,10 @@ packages:
   launch-editor@2.14.2:
     resolution: {integrity: sha512-NHJEb30MGBCkmZXLZwz25t37QR4aY03ZzPYUJXOJaOa92uWwExI9SBQUuIznBYc1xkD7cJNGX7oc3Nl3sq2kQQ==}
 
+  leven@4.1.0:
+    resolution: {integrity: sha512-KZ9W9nWDT7rF7Dazg8xyLHGLrmpgq2nVNFUckhqdW3szVP6YhCpp/RAnpmVExA9JvrMynjwSLVrEj3AepHR6ew==}
+    engines: {node: ^12.20.0 || ^14.13.1 || >=16.0.0}
+
   lightningcss-android-arm64@1.33.0:
     resolution: {integrity: sha512-gEpRTalKdosp4Bb8qWtc2iOgE5SeIHlpS1up9bFq2wAyYhl1UdTObYiHe98zEM9SQvSoqQZ1IQD0JNpg3Ml5pg==}
     engines: {node: '>= 12.0.0'}
@@ -3579,6 +3595,8 @@ snapshots:
     dependencies:
       picocolors: 1.1.1
       shell-quote: 1.12.0
+
+  leven@4.1.0: {}
 
   lightningcss-android-arm64@1.33.0:
     optional: true

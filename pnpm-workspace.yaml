@@ -27,6 +27,7 @@ catalog:
   fast-check: ^4.10.2
   hono: ^4.13.19
   ioredis: 6.2.0
+  leven: ^4.1.0
   msgpackr: ^2.1.3
   node-cron: 4.6.0
   node-forge: ^1.4.3

@@ -1,4 +1,5 @@
-// Access as operators use it: the configuration, its reload, and the credentials of the command line.
+// Access as operators use it: the configuration, its reload, and the credentials of the command
+// line.
 
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -44,7 +45,7 @@ test.each([
   ],
   ["members.n1.http: must begin with https://", { http: { tls } }],
   ["access.tokens[0].role: must be", { access: { tokens: [{ ...tokens[0], role: "root" }] } }],
-  ["access.token: must be one of the keys tokens", { access: { token: tokens } }],
+  ['access: unknown key "token"; did you mean "tokens"?', { access: { token: tokens } }],
   ['access: must be "open" or an object', { access: true }],
   ["access.certificates: needs an authority", { access: { certificates } }],
 ])("a node does not start if %s", (message, config) => {

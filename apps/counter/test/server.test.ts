@@ -18,7 +18,7 @@ import { connect } from "@quorate/client";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { ServiceState } from "../src/index.ts";
 import { checkConfig } from "@quorate/cli/src/config/check.ts";
-import type { Unchecked } from "@quorate/cli/src/config/flags.ts";
+import type { Unchecked } from "@quorate/cli/src/config/json.ts";
 import { type RunningServer, startServer } from "@quorate/cli/src/service/server.ts";
 import { definition } from "../src/service.ts";
 import { initTls } from "@quorate/cli/src/tls/init.ts";

@@ -4,11 +4,7 @@
 /** For each test file, the files and folders that it reads. Paths are relative to the root. */
 export const readers: Readonly<Record<string, readonly string[]>> = {
   "apps/counter/test/cli/restore-steps.test.ts": ["deploy/BACKUP.md"],
-  "packages/cli/test/config/documents.test.ts": [
-    "apps/counter/LIMITS.md",
-    "apps/counter/README.md",
-    "packages/node/README.md",
-  ],
+  "packages/cli/test/config/documents.test.ts": ["apps/counter/LIMITS.md", "packages/cli/KEYS.md"],
   "apps/counter/test/deploy/files.test.ts": ["deploy/", "packages/create-quorate/templates/app/"],
   "apps/counter/test/monitoring/metrics.test.ts": ["deploy/monitoring/", "docs/monitoring.md"],
   "apps/counter/test/operator-day.test.ts": [

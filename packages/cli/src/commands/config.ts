@@ -1,11 +1,11 @@
-// quorate start, and quorate config check|schema: the commands that take the configuration of a node.
+// The commands that take the configuration of a node: start, config check and config schema.
 
 import type { Command } from "commander";
-import { configOptions, type Unchecked } from "../config/flags.ts";
+import { configOptions } from "../config/flags.ts";
 import { describeForming } from "../config/forming.ts";
+import type { Unchecked } from "../config/json.ts";
+import { fileJsonSchema } from "../config/keys.ts";
 import { loadConfigs } from "../config/load.ts";
-import { optional, schemaOf, text } from "../config/option.ts";
-import { options } from "../config/options.ts";
 import type { Cli } from "../program/cli.ts";
 import { addOutputOption } from "../program/options.ts";
 
@@ -29,26 +29,34 @@ export function addConfigCommands(cli: Cli): void {
     .description("check a configuration, or print its JSON schema");
   addConfigOptions(addOutputOption(config.command("check [file]")))
     .description(
-      "check the configuration and the certificates of a node; without an id, the configuration of all",
+      "check the configuration and the certificates of a node; " +
+        "without an id, the configuration of all",
     )
-    .action(async (file: string | undefined, flags: Flags) => {
-      const { checked, isShared } = loadConfigs(file ?? fileOf(cli, flags), flags, cli.io.env);
-      const { checkCertificates } = await import("../config/certificates.ts");
-      // The certificates of a node are only on its own machine.
-      const expiries = isShared
-        ? []
-        : await Promise.all(checked.map((one) => checkCertificates(one.config)));
-      const nodes = checked.flatMap((one) => one.config.id ?? []);
-      const warnings = [...new Set(checked.flatMap((one) => one.warnings)), ...expiries.flat()];
-      for (const warning of warnings) cli.io.stderr(`warning: ${warning}\n`);
-      const { mayForm, line } = describeForming(checked[0]?.config ?? {});
-      const verdict = `The configuration is valid for ${nodes.join(", ") || "any instance"}.\n`;
-      cli.report({ nodes, warnings, mayForm }, verdict + line);
-    });
+    .action((file: string | undefined, flags: Flags) => check(cli, file, flags));
   config
     .command("schema")
     .description("print the JSON schema of the configuration file, for editors")
-    .action(() => cli.io.stdout(`${JSON.stringify(fileSchema(), undefined, 2)}\n`));
+    .action(() => cli.io.stdout(`${JSON.stringify(fileJsonSchema(), undefined, 2)}\n`));
+}
+
+async function check(cli: Cli, file: string | undefined, flags: Flags): Promise<void> {
+  const { checked, isShared } = loadConfigs(file ?? fileOf(cli, flags), flags, cli.io.env);
+  const configs = checked.map(({ config }) => config);
+  const warnings = [...new Set(checked.flatMap((each) => each.warnings))];
+  // Each node has its certificates on its own machine, so a shared file is checked without them.
+  if (!isShared) {
+    const { checkCertificates } = await import("../config/certificates.ts");
+    for (const config of configs) {
+      warnings.push(...(await checkCertificates(config)));
+    }
+  }
+  for (const warning of warnings) {
+    cli.io.stderr(`warning: ${warning}\n`);
+  }
+  const nodes = configs.flatMap(({ id }) => id ?? []);
+  const { mayForm, line } = describeForming(configs[0] ?? {});
+  const verdict = `The configuration is valid for ${nodes.join(", ") || "any instance"}.\n`;
+  cli.report({ nodes, warnings, mayForm }, verdict + line);
 }
 
 function fileOf({ io }: Cli, flags: Flags): string | undefined {
@@ -56,16 +64,8 @@ function fileOf({ io }: Cli, flags: Flags): string | undefined {
 }
 
 function addConfigOptions(command: Command): Command {
-  for (const option of configOptions()) command.addOption(option);
+  for (const option of configOptions()) {
+    command.addOption(option);
+  }
   return command.addHelpText("after", variablesHelp);
-}
-
-function fileSchema(): object {
-  return {
-    $schema: "http://json-schema.org/draft-07/schema#",
-    title: "Configuration of quorate start",
-    ...schemaOf({ $schema: optional(text("url"), "location of this schema"), ...options }),
-    // Flags and variables may supply them.
-    required: [],
-  };
 }

@@ -1,44 +1,46 @@
-// Checks the certificate files that a configuration names, with the same code that loads them at the start.
+// Checks the certificate files of a configuration for `config check`. It uses the same code that
+// loads them when a node starts.
 
 import { CertificateFiles, certificateIdentity } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
 import type { Config } from "./types.ts";
 
-/** Resolves with warnings, such as of a certificate that expires soon. Rejects with `QUORATE_TLS_UNUSABLE`. */
-export async function checkCertificates({
-  cluster,
-  id,
-  transport,
-  client,
-  http,
-}: Config): Promise<readonly string[]> {
+type FileOptions = ConstructorParameters<typeof CertificateFiles>[0];
+
+/**
+ * Resolves with warnings, for example about a certificate that expires soon. Rejects with
+ * `QUORATE_TLS_UNUSABLE`.
+ */
+export async function checkCertificates(config: Config): Promise<readonly string[]> {
+  const { cluster, id, transport } = config;
   const warnings: string[] = [];
-  const identity = id && certificateIdentity({ clusterName: cluster, nodeId: id });
-  const sets = {
-    "transport.tls": transport.type === "tcp" ? transport.tls : undefined,
-    "client.tls": client.tls,
-    "http.tls": http.tls,
-  };
-  for (const [name, files] of Object.entries(sets)) {
-    if (files === undefined) continue;
-    const isForPeers = name === "transport.tls";
-    const loader = new CertificateFiles(
-      { name, files, ...(!isForPeers && { uses: ["serverAuth"] }) },
-      {
-        check: ({ identities }) => {
-          if (!isForPeers || identity === undefined || identities.includes(identity)) return;
-          const message = `${name}.cert (${files.cert}) does not name ${identity}`;
-          throw new QuorateError({
-            code: "QUORATE_TLS_UNUSABLE",
-            message,
-            hint: `Use the certificate of ${id}.`,
-          });
-        },
-        onLoaded: () => {},
-        onWarning: ({ detail }) => warnings.push(detail),
+
+  /** Loads the files once. `identity` is the node that the certificate must name. */
+  const load = async (options: FileOptions, identity?: string): Promise<void> => {
+    const loader = new CertificateFiles(options, {
+      check: ({ identities }) => {
+        if (identity === undefined || identities.includes(identity)) return;
+        throw new QuorateError({
+          code: "QUORATE_TLS_UNUSABLE",
+          message: `${options.name}.cert (${options.files.cert}) does not name ${identity}`,
+          hint: `Use the certificate of ${id}.`,
+        });
       },
-    );
+      onLoaded: () => {},
+      onWarning: ({ detail }) => warnings.push(detail),
+    });
     await loader.start().finally(() => loader.close());
+  };
+
+  if (transport.type === "tcp" && transport.tls !== undefined) {
+    const identity = id && certificateIdentity({ clusterName: cluster, nodeId: id });
+    await load({ name: "transport.tls", files: transport.tls }, identity);
+  }
+  for (const port of ["client", "http"] as const) {
+    const files = config[port].tls;
+    if (files !== undefined) {
+      await load({ name: `${port}.tls`, files, uses: ["serverAuth"] });
+    }
   }
   return warnings;
 }

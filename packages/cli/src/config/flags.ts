@@ -1,141 +1,184 @@
-// Every option as a flag and as an environment variable. Their names are the path of its key: raft.heartbeatMs is --raft-heartbeat-ms
-// and QUORATE_RAFT_HEARTBEAT_MS. Key by key, flags override variables, and variables override the file.
+// Makes every key of the configuration a flag and an environment variable. Both are named after the
+// key: raft.heartbeatMs is --raft-heartbeat-ms and QUORATE_RAFT_HEARTBEAT_MS.
 
-import { Option as Flag, InvalidArgumentError } from "commander";
-import { boolean, isObject, type Option } from "./option.ts";
+import { InvalidArgumentError, Option } from "commander";
+import { isObject, type Unchecked, valueAt, withValue } from "./json.ts";
+import { type ConfigKey, configKeys } from "./keys.ts";
 import { nearest, Problems } from "./problems.ts";
-import { listOptions, type ListedOption, valueAt } from "./read.ts";
 
-/** A configuration as it was written: its types are not checked yet. */
-export type Unchecked = { [key: string]: unknown };
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Returns the flags, in the order of the help text. */
-export function configOptions(): readonly Flag[] {
+/** Parses the argument of a flag. `previous` is the value so far, if the flag is repeated. */
+type Parser = (text: string, previous: unknown) => unknown;
+
+const VARIABLE_PREFIX = "QUORATE_";
+
+/** The parsers of the keys whose type does not determine how to write them in one word. */
+const specialParsers: Readonly<Record<string, Parser>> = {
+  members: parseMember,
+  peers: parsePeers,
+  access: parseAccess,
+};
+
+/** Returns the flags of a command that takes a configuration, in the order of the help text. */
+export function configOptions(): readonly Option[] {
   return [
-    new Flag("--config <file>", "configuration file in JSON (default: QUORATE_CONFIG)"),
-    ...listOptions().map(flagOf),
-    new Flag(
+    new Option("--config <file>", "configuration file in JSON (default: QUORATE_CONFIG)"),
+    ...configKeys.map(flagOf),
+    new Option(
       "--rebuild",
       "if this node's files are damaged, set them aside and copy all data from the other nodes",
     ),
   ];
 }
 
-/** Returns `file` with the values of variables and of flags, as commander collects them. Throws `QUORATE_CONFIG_INVALID`. */
+/**
+ * Merges the three sources of a configuration. Key by key, a flag overrides a variable, and a
+ * variable overrides the file. Throws `QUORATE_CONFIG_INVALID` if a variable cannot be parsed.
+ */
 export function override(file: Unchecked, env: Environment, flags: Unchecked): Unchecked {
-  const problems = new Problems();
+  const problems = new Problems("environment");
   let merged = file;
-  for (const listed of listOptions()) {
-    const value = flags[flagOf(listed).attributeName()] ?? readVariable(listed, env, problems);
+  for (const key of configKeys) {
+    const value = flags[flagOf(key).attributeName()] ?? readVariable(key, env, problems);
     if (value === undefined) continue;
-    // The keys of the file's transport do not apply to another one. The type is listed before the other keys.
-    const isOtherTransport =
-      listed.path.join(".") === "transport.type" && value !== (valueAt(file, listed.path) ?? value);
-    merged = withValue(
-      isOtherTransport ? { ...merged, transport: {} } : merged,
-      listed.path,
-      value,
-    );
+    // The keys of the file's transport do not apply to another transport. This drops no flag or
+    // variable, because `type` is the first key of its section.
+    const valueInFile = valueAt(file, key.path);
+    if (key.name === "transport.type" && valueInFile !== undefined && valueInFile !== value) {
+      merged = { ...merged, transport: {} };
+    }
+    merged = withValue(merged, key.path, value);
   }
-  problems.throwIfAny("environment");
-  return flags["rebuild"] === true
-    ? withValue(merged, ["storage", "onCorruption"], "rebuild")
-    : merged;
+  problems.throwIfAny();
+  if (flags["rebuild"] === true) {
+    return withValue(merged, ["storage", "onCorruption"], "rebuild");
+  }
+  return merged;
 }
 
 /**
- * Replaces `{id}` in the names of files and directories, so that all nodes can share one
- * configuration. Throws `QUORATE_CONFIG_INVALID` with `peers`, whose ids are stored in those files.
+ * Returns a warning for each variable that resembles the variable of a key. Other unknown variables
+ * cause no warning, because they may belong to another command or to Kubernetes.
  */
-export function fillInId(config: Unchecked, source: string): Unchecked {
-  const problems = new Problems();
-  let filled = config;
-  for (const { path, option } of listOptions()) {
-    const name = valueAt(config, path);
-    const isPath = option.argument === "file" || option.argument === "directory";
-    if (!isPath || typeof name !== "string" || !name.includes("{id}")) continue;
-    if (config["peers"] !== undefined) {
-      const hint =
-        "Write the path itself. Instances on one machine need a flag or a variable each.";
-      problems.add(path.join("."), "contains {id}, but with peers the id is random", hint);
-    }
-    filled = withValue(filled, path, name.replaceAll("{id}", String(config["id"])));
-  }
-  problems.throwIfAny(source);
-  return filled;
-}
-
-/** Warns of variables that resemble an option. Other unknown ones may belong to another command, or to Kubernetes. */
 export function misspelledVariables(env: Environment): readonly string[] {
-  const known = listOptions().flatMap(({ path }) => namesOf(path));
+  const flagNames = configKeys.flatMap(flagNamesOf);
   return Object.keys(env).flatMap((variable) => {
-    // The variable for --cert-file of the other commands resembles that for --secret-file.
-    if (!variable.startsWith("QUORATE_") || variable === variableOf("cert-file")) return [];
-    const meant = nearest(variable.slice("QUORATE_".length).replaceAll("_", "-"), known);
+    // Other commands read QUORATE_CERT_FILE, which resembles QUORATE_SECRET_FILE.
+    if (!variable.startsWith(VARIABLE_PREFIX) || variable === variableOf("cert-file")) return [];
+    const meant = nearest(variable.slice(VARIABLE_PREFIX.length).replaceAll("_", "-"), flagNames);
     if (meant === undefined || variableOf(meant) === variable) return [];
     return [`the variable ${variable} is ignored; did you mean ${variableOf(meant)}?`];
   });
 }
 
-/** `storage` is short for `storage-type`. */
-function namesOf(path: readonly string[]): readonly string[] {
+/** Returns the flag of a key, with its help text and its parser. */
+export function flagOf(key: ConfigKey): Option {
+  const { description = "", argument = key.schema.enum?.map(String).join("|") } = key.schema;
+  const names = `--${flagNamesOf(key).join(", --")}`;
+  if (argument === undefined && key.schema.type === "boolean") {
+    return new Option(names, description);
+  }
+  // Commander does not get the default: it would override the file and the variable.
+  const shownDefault = JSON.stringify(key.schema.default ?? "").replaceAll(/["[\]]/g, "");
+  const help = shownDefault === "" ? description : `${description} (default: ${shownDefault})`;
+  return new Option(`${names} <${argument ?? "value"}>`, help).argParser(parserOf(key));
+}
+
+/** Returns the names without dashes in front. `storage` is short for `storage-type`. */
+function flagNamesOf({ path }: ConfigKey): readonly string[] {
   const name = path.join("-").replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   return path.at(-1) === "type" ? [name.replace(/-type$/, ""), name] : [name];
 }
 
-function variableOf(name: string): string {
-  return `QUORATE_${name.toUpperCase().replaceAll("-", "_")}`;
+function variableOf(flagName: string): string {
+  return VARIABLE_PREFIX + flagName.toUpperCase().replaceAll("-", "_");
 }
 
-function flagOf({ path, option }: ListedOption): Flag {
-  const names = `--${namesOf(path).join(", --")}`;
-  const { argument, help, parse } = option;
-  if (argument === undefined) return new Flag(names, help);
-  const value = JSON.stringify(option.default ?? "").replaceAll(/["[\]]/g, "");
-  const flag = new Flag(
-    `${names} <${argument}>`,
-    value === "" ? help : `${help} (default: ${value})`,
-  );
-  return parse === undefined ? flag : flag.argParser(parse);
-}
-
-/** An empty variable counts as absent: templates produce them. */
-function readVariable(
-  { path, option }: ListedOption,
-  env: Environment,
-  problems: Problems,
-): unknown {
-  const variables = namesOf(path).map(variableOf);
+/** An empty variable counts as absent, because templates produce empty variables. */
+function readVariable(key: ConfigKey, env: Environment, problems: Problems): unknown {
+  const variables = flagNamesOf(key).map(variableOf);
   const variable = variables.findLast((name) => (env[name] ?? "") !== "");
   if (variable === undefined) return undefined;
   try {
-    return parseVariable(option, env[variable] ?? "");
+    return parseVariable(key, env[variable] ?? "");
   } catch (error) {
-    // The value is not repeated: it may contain a password.
-    problems.add(
-      variable,
-      "is invalid",
-      error instanceof InvalidArgumentError ? error.message : "Correct its JSON.",
-    );
+    // The message omits the value, which may contain a password.
+    const hint = error instanceof InvalidArgumentError ? error.message : "Correct its JSON.";
+    problems.add({ path: variable, message: "is invalid", hint });
     return undefined;
   }
 }
 
-/** Accepts the argument of the flag. Arrays and objects may also be JSON; the arguments of a repeated flag are separated by blanks. */
-function parseVariable({ argument, parse, schema }: Option, text: string): unknown {
-  if (argument === undefined) return boolean.parse?.(text, undefined);
-  if (schema["type"] !== "string" && /^\s*[[{]/.test(text)) return JSON.parse(text);
-  if (parse === undefined) return text;
-  const parts = schema["type"] === "object" ? text.trim().split(/\s+/) : [text];
-  return parts.reduce<unknown>((previous, part) => parse(part, previous), undefined);
+/**
+ * A variable takes the argument of its flag, or JSON for an array or an object. The arguments of a
+ * repeated flag are separated by white space.
+ */
+function parseVariable(key: ConfigKey, text: string): unknown {
+  const { type } = key.schema;
+  if (type !== "string" && /^\s*[[{]/.test(text)) {
+    return JSON.parse(text);
+  }
+  const parse = parserOf(key);
+  const words = type === "object" ? text.trim().split(/\s+/) : [text];
+  return words.reduce<unknown>((previous, word) => parse(word, previous), undefined);
 }
 
-function withValue(
-  parent: unknown,
-  [key = "", ...rest]: readonly string[],
-  value: unknown,
-): Unchecked {
-  const object = isObject(parent) ? parent : {};
-  return { ...object, [key]: rest.length === 0 ? value : withValue(object[key], rest, value) };
+function parserOf({ name, schema }: ConfigKey): Parser {
+  const special = specialParsers[name];
+  if (special !== undefined) return special;
+  switch (schema.type) {
+    case "boolean":
+      return parseBoolean;
+    case "integer":
+    case "number":
+      return parseNumber;
+    case "array":
+      // Tuples hold numbers, and other arrays hold strings.
+      return Array.isArray(schema.items) ? parseNumbers : (text) => text.split(",");
+    default:
+      return (text) => text;
+  }
+}
+
+function parseBoolean(text: string): boolean {
+  if (text === "true" || text === "false") return text === "true";
+  throw new InvalidArgumentError("It must be true or false.");
+}
+
+function parseNumber(text: string): number {
+  const value = Number(text);
+  if (text.trim() === "" || Number.isNaN(value)) {
+    throw new InvalidArgumentError("It must be a number.");
+  }
+  return value;
+}
+
+function parseNumbers(text: string): readonly number[] {
+  return text.split(",").map(parseNumber);
+}
+
+/** Adds one member to the members that earlier flags have given. */
+function parseMember(text: string, previous: unknown): Unchecked {
+  const match = /^([^=,]+)=([^=,]+),([^=,]+)(?:,([^=,]+))?$/.exec(text);
+  if (match === null) {
+    throw new InvalidArgumentError(
+      "Write it as ID=PEER,HTTP or ID=PEER,HTTP,CLIENT: n1=127.0.0.1:7101,127.0.0.1:8101.",
+    );
+  }
+  const [, id = "", peer, http, client] = match;
+  const earlierMembers = isObject(previous) ? previous : {};
+  return { ...earlierMembers, [id]: { peer, http, client } };
+}
+
+/** A single name stays a string: it is looked up in DNS, which may return several instances. */
+function parsePeers(text: string): string | readonly string[] {
+  return text.includes(",") ? text.split(",").map((name) => name.trim()) : text;
+}
+
+function parseAccess(text: string): "open" {
+  if (text === "open") return text;
+  throw new InvalidArgumentError(
+    "It must be open. List tokens in the file, or as JSON in QUORATE_ACCESS.",
+  );
 }

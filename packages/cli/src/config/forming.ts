@@ -1,4 +1,4 @@
-// The option formUntil: whether it is a valid time, and whether it lets empty nodes form a cluster.
+// Checks `formUntil`, and describes whether it lets empty nodes form a cluster now.
 
 import { formingPermission, type Permission } from "@quorate/node";
 import type { Problems } from "./problems.ts";
@@ -13,24 +13,30 @@ const descriptions: Readonly<Record<Permission, string>> = {
 export function checkFormUntil(formUntil: string | undefined, problems: Problems): void {
   if (formUntil === undefined) return;
   try {
+    // Only the parsing matters here, so any current time will do.
     formingPermission(formUntil, 0);
   } catch {
-    const hint = 'Write a date and a time with a zone, such as "2027-01-15T12:00Z".';
-    problems.add("formUntil", `"${formUntil}" is not a valid time`, hint);
+    problems.add({
+      path: "formUntil",
+      message: `"${formUntil}" is not a valid time`,
+      hint: 'Write a date and a time with a zone, such as "2027-01-15T12:00Z".',
+    });
   }
 }
 
-/** Returns whether empty nodes may form a cluster now, and a line about `formUntil` if set. */
+/** Returns whether empty nodes may form a cluster now, and a line that explains it, if needed. */
 export function describeForming({ formUntil, peers, ephemeral }: Partial<Config>): {
   readonly mayForm: boolean;
   readonly line: string;
 } {
-  if (formUntil === undefined && typeof peers?.names === "string" && ephemeral !== true) {
+  if (formUntil !== undefined) {
+    const permission = formingPermission(formUntil, Date.now());
+    const line = `formUntil ${formUntil} ${descriptions[permission]}.\n`;
+    return { mayForm: permission === "granted", line };
+  }
+  if (typeof peers?.names === "string" && ephemeral !== true) {
     const line = "formUntil is not set: with a DNS name in peers, empty nodes form no cluster.\n";
     return { mayForm: false, line };
   }
-  if (formUntil === undefined) return { mayForm: true, line: "" };
-  const permission = formingPermission(formUntil, Date.now());
-  const line = `formUntil ${formUntil} ${descriptions[permission]}.\n`;
-  return { mayForm: permission === "granted", line };
+  return { mayForm: true, line: "" };
 }

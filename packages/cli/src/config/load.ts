@@ -1,54 +1,42 @@
-// Loads a configuration from a file, environment variables and flags, and checks it.
+// The entry to the configuration. Loading has three steps:
+//
+// 1. flags.ts merges the file, the environment variables and the flags.
+// 2. parse.ts checks each key against the schema in schema.ts, and fills in the defaults.
+// 3. check.ts applies the rules that involve several keys, and parses the addresses.
 
 import { readFileSync } from "node:fs";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { jsonErrorPosition } from "@quorate/server/internal";
 import { checkConfig } from "./check.ts";
-import {
-  type Environment,
-  fillInId,
-  misspelledVariables,
-  override,
-  type Unchecked,
-} from "./flags.ts";
-import { isObject } from "./option.ts";
-import { seeExample } from "./problems.ts";
+import { type Environment, misspelledVariables, override } from "./flags.ts";
+import { isObject, type Unchecked, valueAt, withValue } from "./json.ts";
+import { configKeys } from "./keys.ts";
+import { Problems, seeExample } from "./problems.ts";
 import type { CheckedConfig } from "./types.ts";
 
-/** Reads and checks the configuration of one node. Throws `QUORATE_CONFIG_INVALID` and the other codes of `checkConfig`. */
+/** Reads and checks the configuration of one node. Throws the errors of `checkConfig`. */
 export function loadConfig(
   file: string | undefined,
   flags: Unchecked,
   env: Environment = process.env,
 ): CheckedConfig {
-  const load = (): CheckedConfig => check(override(loadRaw(file), env, flags), file, env);
-  return { ...load(), ...(file !== undefined && { source: { file, load } }) };
+  const load = (): CheckedConfig => checkMerged(override(loadRaw(file), env, flags), file, env);
+  return file === undefined ? load() : { ...load(), source: { file, load } };
 }
 
-/** Like `loadConfig`. If no id is set, the configuration is shared, and is checked for each member. */
+/**
+ * Reads a configuration that all members may share. If it has members but no id, `isShared` is true
+ * and `checked` has the configuration of each member. Throws the errors of `checkConfig`.
+ */
 export function loadConfigs(file: string | undefined, flags: Unchecked, env: Environment) {
-  const raw = override(loadRaw(file), env, flags);
-  const ids =
-    raw["id"] === undefined && isObject(raw["members"]) ? Object.keys(raw["members"]) : [];
-  const isShared = ids.length > 0;
-  return {
-    checked: (isShared ? ids : [raw["id"]]).map((id) => check({ ...raw, id }, file, env)),
-    isShared,
-  };
+  const merged = override(loadRaw(file), env, flags);
+  const memberIds = isObject(merged["members"]) ? Object.keys(merged["members"]) : [];
+  const isShared = merged["id"] === undefined && memberIds.length > 0;
+  const ids = isShared ? memberIds : [merged["id"]];
+  return { checked: ids.map((id) => checkMerged({ ...merged, id }, file, env)), isShared };
 }
 
-function check(
-  { $schema: _forEditors, ...raw }: Unchecked,
-  file: string | undefined,
-  env: Environment,
-): CheckedConfig {
-  const hasVariables = Object.keys(override({}, env, {})).length > 0;
-  const source = `${file ?? "command line"}${hasVariables ? " and QUORATE_… variables" : ""}`;
-  const checked = checkConfig(fillInId(raw, source), source);
-  return { ...checked, warnings: [...checked.warnings, ...misspelledVariables(env)] };
-}
-
-/** Reads a file without checking more than that it is a JSON object. Throws `QUORATE_CONFIG_INVALID`. */
+/** Reads a file and checks only that it is a JSON object. Throws `QUORATE_CONFIG_INVALID`. */
 export function loadRaw(file: string | undefined): Unchecked {
   if (file === undefined) return {};
   const text = readText(file);
@@ -56,38 +44,72 @@ export function loadRaw(file: string | undefined): Unchecked {
   try {
     value = JSON.parse(text);
   } catch {
-    const hint = "Correct the file; JSON has no comments and no trailing commas.";
-    throw invalid(`${file}: ${describeJsonError(text)}`, hint);
+    throw new QuorateError<string>({
+      code: "QUORATE_CONFIG_INVALID",
+      message: `${file}: not JSON: ${describeJsonError(text)}`,
+      hint: "Correct the file; JSON has no comments and no trailing commas.",
+    });
   }
   if (isObject(value)) return value;
-  throw invalid(`${file}: must be a JSON object`, seeExample);
+  const message = `${file}: must be a JSON object`;
+  throw new QuorateError<string>({ code: "QUORATE_CONFIG_INVALID", message, hint: seeExample });
 }
 
+function checkMerged(merged: Unchecked, file: string | undefined, env: Environment): CheckedConfig {
+  const { $schema: _forEditors, ...unchecked } = merged;
+  const hasVariables = Object.keys(override({}, env, {})).length > 0;
+  const source = `${file ?? "command line"}${hasVariables ? " and QUORATE_… variables" : ""}`;
+  const { config, warnings } = checkConfig(fillInId(unchecked, source), source);
+  return { config, warnings: [...warnings, ...misspelledVariables(env)] };
+}
+
+/**
+ * Replaces `{id}` in the paths of files and directories, so that all nodes can share one file.
+ *
+ * With `peers`, `{id}` is an error: a node reads its random id from its data directory, so the path
+ * of that directory cannot depend on the id.
+ */
+function fillInId(unchecked: Unchecked, source: string): Unchecked {
+  const problems = new Problems(source);
+  let filled = unchecked;
+  for (const { path, name, schema } of configKeys) {
+    const value = valueAt(unchecked, path);
+    const isPath = schema.argument === "file" || schema.argument === "directory";
+    if (!isPath || typeof value !== "string" || !value.includes("{id}")) continue;
+    if (unchecked["peers"] !== undefined) {
+      problems.add({
+        path: name,
+        message: "contains {id}, but with peers the id is random",
+        hint: "Write the path itself. Instances on one machine need a flag or a variable each.",
+      });
+    }
+    filled = withValue(filled, path, value.replaceAll("{id}", String(unchecked["id"])));
+  }
+  problems.throwIfAny();
+  return filled;
+}
+
+/** Reads a file without its byte order mark, which `JSON.parse` would reject. */
 function readText(file: string): string {
   try {
     return readFileSync(file, "utf8").replace(/^\uFEFF/, "");
   } catch (cause) {
-    const code = codeOf(cause);
-    const reason =
-      code === "ENOENT" ? "there is no such file" : `cannot be read (${code ?? String(cause)})`;
-    throw invalid(
-      `${file}: ${reason}`,
-      "Set the path of the configuration file with --config FILE.",
+    const code = codeOf(cause) ?? String(cause);
+    const reason = code === "ENOENT" ? "there is no such file" : `cannot be read (${code})`;
+    throw new QuorateError<string>({
+      code: "QUORATE_CONFIG_INVALID",
+      message: `${file}: ${reason}`,
+      hint: "Set the path of the configuration file with --config FILE.",
       cause,
-    );
+    });
   }
 }
 
+/** The message of `JSON.parse` is not used: it may quote a part of the file with a secret. */
 function describeJsonError(text: string): string {
   const position = jsonErrorPosition(text);
-  const before = text.slice(0, position).split("\n");
-  const line = before.length;
-  const column = (before.at(-1)?.length ?? 0) + 1;
-  const found =
-    position < text.length ? `unexpected ${JSON.stringify(text[position])}` : "unexpected end";
-  return `not JSON: ${found} at line ${line} column ${column}`;
-}
-
-function invalid(message: string, hint: string, cause?: unknown): QuorateError {
-  return new QuorateError({ code: "QUORATE_CONFIG_INVALID", message, hint, cause });
+  const linesBefore = text.slice(0, position).split("\n");
+  const column = (linesBefore.at(-1)?.length ?? 0) + 1;
+  const found = position < text.length ? JSON.stringify(text[position]) : "end";
+  return `unexpected ${found} at line ${linesBefore.length} column ${column}`;
 }

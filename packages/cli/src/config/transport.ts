@@ -1,114 +1,121 @@
-// Checks the transport in a configuration.
+// Checks `transport`. Plain TCP may leave this machine only if the operator has set `insecure`.
 
 import { formatHostPort, isLoopback, parseHostPort } from "@quorate/server/internal";
-import { type Given, natsOptions, tcpOptions } from "./options.ts";
 import { type Problems, seeExample } from "./problems.ts";
+import type { Settings } from "./schema.ts";
 import { checkSecret } from "./secret.ts";
 import type { Config } from "./types.ts";
 
 const brokerPattern =
   /^(?<scheme>nats|tls):\/\/(?:[^\s@/]+@)?(?<host>\[[0-9a-fA-F:.]+\]|[^\s:/@[\]]+)(?::\d{1,5})?$/;
-const prefixPattern = /^[A-Za-z0-9_-]+(?:\.[A-Za-z0-9_-]+)*$/;
 const risk = "any device in that network can read and change the data";
 const protectionHint =
-  'Set "secret" (openssl rand -base64 32), or "tls" in "transport" (quorate tls init makes ' +
-  'certificates), or "insecure": true if any device in that network may read and change your data.';
+  'Set "secret" (openssl rand -base64 32), ' +
+  'or "tls" in "transport" (quorate tls init makes certificates), ' +
+  'or "insecure": true if any device in that network may read and change your data.';
 
 export function checkTransport(
-  raw: Given,
+  settings: Settings,
   members: Config["members"],
   problems: Problems,
 ): Config["transport"] {
-  if (problems.has("transport.type")) return { type: "tcp", insecure: false, tls: undefined };
-  const isNats = raw.transport?.type === "nats";
-  const [other, otherOptions] = isNats ? ["tcp", tcpOptions] : ["nats", natsOptions];
-  for (const key of Object.keys(raw.transport ?? {}).filter((name) => name in otherOptions)) {
-    problems.add(
-      `transport.${key}`,
-      `belongs to the transport "${other}"`,
-      "Remove it, or change the type.",
-    );
+  if (problems.has("transport.type")) {
+    // The rules of a transport that the operator did not choose would only add confusing errors.
+    return { type: "tcp", insecure: false, tls: undefined };
   }
-  return isNats ? checkNats(raw, problems) : checkTcp(raw, members, problems);
+  if (settings.transport.type === "nats") {
+    return checkNats(settings.transport, problems);
+  }
+  return checkTcp(settings, members, problems);
 }
 
-function checkTcp(raw: Given, members: Config["members"], problems: Problems): Config["transport"] {
-  const { transport, listen } = raw;
-  const { insecure = false, tls } = transport ?? {};
-  const secrets = checkSecret(raw, problems);
-  const peers = Object.entries(members).flatMap(([id, { peer }]) => {
-    if (peer === undefined)
-      problems.add(`members.${id}.peer`, "is missing, must be a string", seeExample);
-    return peer === undefined ? [] : { id, ...peer };
-  });
-  if (insecure) problems.warnings.push(`plain TCP between the nodes: ${risk}`);
+function checkTcp(
+  settings: Settings,
+  members: Config["members"],
+  problems: Problems,
+): Config["transport"] {
+  const { insecure = false, tls } = settings.transport;
+  const secrets = checkSecret(settings, problems);
+  for (const [id, { peer }] of Object.entries(members)) {
+    if (peer === undefined) {
+      const message = "is missing, must be a string";
+      problems.add({ path: `members.${id}.peer`, message, hint: seeExample });
+    }
+  }
+
+  // At most one of `insecure`, `tls` and `secret` may be set.
+  const hint = "Remove one of them.";
   if (insecure && tls !== undefined) {
-    problems.add(
-      "transport.insecure",
-      "cannot be combined with transport.tls",
-      "Remove one of them.",
-    );
+    const message = "cannot be combined with transport.tls";
+    problems.add({ path: "transport.insecure", message, hint });
   }
   if (secrets !== undefined && (insecure || tls !== undefined)) {
-    const other = insecure ? "transport.insecure" : "transport.tls";
-    problems.add("secret", `cannot be combined with ${other}`, "Remove one of them.");
-  } else if (raw.peers !== undefined && tls !== undefined) {
-    const hint = 'A certificate names its node, but peers draws random ids. Set "secret" instead.';
-    problems.add("transport.tls", "cannot be combined with peers", hint);
+    const otherKey = insecure ? "transport.insecure" : "transport.tls";
+    problems.add({ path: "secret", message: `cannot be combined with ${otherKey}`, hint });
+  } else if (settings.peers !== undefined && tls !== undefined) {
+    problems.add({
+      path: "transport.tls",
+      message: "cannot be combined with peers",
+      hint: 'A certificate names its node, but with peers ids are random. Set "secret" instead.',
+    });
   }
-  if (insecure || (tls ?? secrets) !== undefined) return { type: "tcp", insecure, tls, secrets };
-  const names = [raw.peers ?? []].flat();
-  const remote = names.find((name) => !isLoopback(parseHostPort(name, 1)?.host ?? name));
-  if (remote !== undefined) {
-    const hint = 'Set "secret" or QUORATE_SECRET. Create one with openssl rand -base64 32.';
-    problems.add("secret", `is missing, and plain TCP would send all data to ${remote}`, hint);
+
+  if (insecure) {
+    problems.warn(`plain TCP between the nodes: ${risk}`);
+  } else if (tls === undefined && secrets === undefined) {
+    requireLoopback(settings, members, problems);
   }
-  const exposed = peers.find(({ host }) => !isLoopback(host));
-  if (exposed !== undefined) {
-    const message = `plain TCP would send unencrypted data to ${exposed.id} at ${formatHostPort(exposed)}`;
-    problems.add("transport", message, protectionHint);
-  }
-  const own = listen?.peer === undefined ? undefined : parseHostPort(listen.peer, 0);
-  if (own !== undefined && !isLoopback(own.host)) {
-    const message = `plain TCP would accept unauthenticated connections at ${listen?.peer}`;
-    problems.add("listen.peer", message, protectionHint);
-  }
-  return { type: "tcp", insecure, tls };
+  return { type: "tcp", insecure, tls, secrets };
 }
 
-function checkNats(raw: Given, problems: Problems): Config["transport"] {
-  const { transport } = raw;
-  for (const key of ["peers", "secret", "secretFile"] as const) {
-    if (raw[key] === undefined) continue;
-    const hint = "NATS needs named members, and the accounts of the broker protect it.";
-    problems.add(key, 'cannot be combined with the transport "nats"', hint);
+/** Reports the addresses through which unprotected TCP would leave or enter this machine. */
+function requireLoopback(settings: Settings, members: Config["members"], problems: Problems): void {
+  const peerNames = [settings.peers ?? []].flat();
+  const remoteName = peerNames.find((name) => !isLoopback(parseHostPort(name, 1)?.host ?? name));
+  if (remoteName !== undefined) {
+    problems.add({
+      path: "secret",
+      message: `is missing, and plain TCP would send all data to ${remoteName}`,
+      hint: 'Set "secret" or QUORATE_SECRET. Create one with openssl rand -base64 32.',
+    });
   }
-  const { servers = [], subjectPrefix = natsOptions.subjectPrefix.default } = transport ?? {};
+  for (const [id, { peer }] of Object.entries(members)) {
+    if (peer === undefined || isLoopback(peer.host)) continue;
+    const message = `plain TCP would send unencrypted data to ${id} at ${formatHostPort(peer)}`;
+    problems.add({ path: "transport", message, hint: protectionHint });
+    break;
+  }
+  const listenAddress = parseHostPort(settings.listen.peer ?? "", 0);
+  if (listenAddress !== undefined && !isLoopback(listenAddress.host)) {
+    const message = `plain TCP would accept unauthenticated connections at ${settings.listen.peer}`;
+    problems.add({ path: "listen.peer", message, hint: protectionHint });
+  }
+}
+
+function checkNats(transport: Settings["transport"], problems: Problems): Config["transport"] {
+  const { servers = [], subjectPrefix } = transport;
   if (servers.length === 0) {
-    problems.add(
-      "transport.servers",
-      "is empty",
-      'Add at least one broker, such as ["nats://127.0.0.1:4222"].',
-    );
+    const hint = 'Add at least one broker, such as ["nats://127.0.0.1:4222"].';
+    problems.add({ path: "transport.servers", message: "is empty", hint });
   }
-  let isExposed = false;
   for (const [position, server] of servers.entries()) {
-    const { scheme, host = "" } = brokerPattern.exec(server)?.groups ?? {};
-    isExposed ||= scheme === "nats" && !isLoopback(host.replaceAll(/[[\]]/g, ""));
-    if (scheme !== undefined) continue;
-    // Not repeated: there may be a password in it.
-    const hint =
-      "Write brokers as nats://HOST:PORT or tls://HOST:PORT, with USER:PASSWORD@ before the host if needed.";
-    problems.add(`transport.servers[${position}]`, "is not the address of a NATS server", hint);
+    if (brokerPattern.test(server)) continue;
+    // The message omits the address, which may contain a password.
+    problems.add({
+      path: `transport.servers[${position}]`,
+      message: "is not the address of a NATS server",
+      hint:
+        "Write brokers as nats://HOST:PORT or tls://HOST:PORT, " +
+        "with USER:PASSWORD@ before the host if needed.",
+    });
   }
-  if (isExposed) problems.warnings.push(`NATS without tls:// beyond this machine: ${risk}`);
-  if (!prefixPattern.test(subjectPrefix)) {
-    const hint = "Use letters, digits, '_' and '-', with dots between.";
-    problems.add(
-      "transport.subjectPrefix",
-      `"${subjectPrefix}" is not a valid subject prefix`,
-      hint,
-    );
+  if (servers.some(isRemoteWithoutTls)) {
+    problems.warn(`NATS without tls:// beyond this machine: ${risk}`);
   }
   return { type: "nats", servers, subjectPrefix };
+}
+
+function isRemoteWithoutTls(server: string): boolean {
+  const { scheme, host = "" } = brokerPattern.exec(server)?.groups ?? {};
+  return scheme === "nats" && !isLoopback(host.replaceAll(/[[\]]/g, ""));
 }

@@ -1,74 +1,73 @@
-// A node's configuration after all checks: its defaults are filled in and every address is split. options.ts declares the rest.
+// The configuration of a node after all checks. It differs from the `Settings` of schema.ts only in
+// the keys that the checks parse or combine. All other keys pass through unchanged.
 
 import type { Advertised } from "@quorate/node";
-import type { HostPort, HttpAddress } from "@quorate/server/internal";
-import type { Given } from "./options.ts";
+import type { Access, HostPort, HttpAddress } from "@quorate/server/internal";
+import type { Settings } from "./schema.ts";
 
-/** How a member is reached. */
+/** A checked configuration, and the risks in it that do not prevent the start. */
+export type CheckedConfig = {
+  readonly config: Config;
+  readonly warnings: readonly string[];
+  /** The file of the configuration. `load` reads it again, with the same flags and variables. */
+  readonly source?: { readonly file: string; readonly load: () => CheckedConfig };
+};
+
+/** Everything that a node needs to start. */
+export type Config = Derived &
+  Readonly<Omit<Settings, keyof Derived | "secret" | "secretFile" | "advertise">>;
+
+/** The addresses of a member. */
 export type Member = {
-  /** Other members connect here; undefined only if the transport needs no address of its own. */
+  /** The address for other members. Undefined if the transport needs none, as with NATS. */
   readonly peer: HostPort | undefined;
-  /** Clients send HTTP requests here. */
   readonly http: HttpAddress;
-  /** Address for the binary protocol; undefined if the member does not serve it. */
+  /** The address for the binary protocol. Undefined if the member does not serve it. */
   readonly client: HostPort | undefined;
 };
 
-type Group<Key extends keyof Given> = NonNullable<Given[Key]>;
+type Derived = {
+  /** Empty if `peers` is set. */
+  readonly members: Readonly<Record<string, Member>>;
+  /** Set instead of `id` and `members`. */
+  readonly peers?: Peers | undefined;
+  readonly listen: Omit<Member, "http"> & { readonly http: HostPort };
+  readonly transport: TcpTransport | NatsTransport;
+  readonly access?: Access | undefined;
+  readonly client: {
+    readonly tls: Settings["client"]["tls"];
+    readonly limits: Omit<Settings["client"], "tls">;
+  };
+  readonly http: {
+    /** In lower case. */
+    readonly hosts: readonly string[];
+    readonly tls: Settings["http"]["tls"];
+    readonly limits: Omit<Settings["http"], "hosts" | "tls">;
+  };
+  readonly raft: Settings["raft"] & { readonly adaptive: boolean };
+};
 
-/** The way between the nodes. */
-type TransportConfig =
-  | {
-      readonly type: "tcp";
-      /** Plain TCP through any network. */
-      readonly insecure: boolean;
-      /** Paths of PEM files; undefined: plain TCP. */
-      readonly tls: Group<"transport">["tls"];
-      /** The node presents the first secret, and accepts all. Never print them. */
-      readonly secrets?: readonly string[] | undefined;
-    }
-  | { readonly type: "nats"; readonly servers: readonly string[]; readonly subjectPrefix: string };
-
-/** The place of a node with a random id. */
+/** How a node with a random id finds the other nodes, and how they reach it. */
 type Peers = {
+  /** A name to look up in DNS, or the addresses of all instances. */
   readonly names: string | readonly string[];
-  /** Its address for other nodes; undefined if the node detects it. */
+  /** This node's address for other nodes. Undefined if the node detects the address. */
   readonly address: string | undefined;
   readonly advertise: Advertised;
 };
 
-/** Everything that `quorate start` needs to know. */
-export type Config = Pick<Given, "cluster" | "id" | "data" | "voters" | "ephemeral"> & {
-  /** Present instead of `id` and `members`. */
-  readonly peers?: Peers | undefined;
-  readonly formUntil?: string | undefined;
-  /** Empty with `peers`. */
-  readonly members: Readonly<Record<string, Member>>;
-  readonly listen: Omit<Member, "http"> & { readonly http: HostPort };
-  readonly transport: TransportConfig;
-  /** How the binary protocol is served, where there is an address to listen on. Limits that are not given have their defaults. */
-  readonly client: {
-    readonly tls: Group<"client">["tls"];
-    readonly limits: Omit<Group<"client">, "tls">;
-  };
-  /** How HTTP requests are served. Limits that are not given have their defaults. */
-  readonly http: {
-    readonly hosts: readonly string[];
-    readonly tls: Group<"http">["tls"];
-    readonly limits: Omit<Group<"http">, "hosts" | "tls">;
-  };
-  readonly access?: Given["access"] | undefined;
-  readonly storage: Required<Group<"storage">>;
-  readonly log: Required<Group<"log">>;
-  readonly raft: Required<Group<"raft">>;
-  readonly snapshots: Group<"snapshots">;
-  readonly limits: Group<"limits">;
+type TcpTransport = {
+  readonly type: "tcp";
+  /** True if plain TCP may leave this machine. */
+  readonly insecure: boolean;
+  /** The paths of PEM files. */
+  readonly tls: Settings["transport"]["tls"];
+  /** The node presents the first secret and accepts all of them. Never print them. */
+  readonly secrets?: readonly string[] | undefined;
 };
 
-/** A checked configuration and what its owner should know nevertheless. */
-export type CheckedConfig = {
-  readonly config: Config;
-  readonly warnings: readonly string[];
-  /** The file of the configuration, and a function that loads it again with the same flags and variables. */
-  readonly source?: { readonly file: string; readonly load: () => CheckedConfig };
+type NatsTransport = {
+  readonly type: "nats";
+  readonly servers: readonly string[];
+  readonly subjectPrefix: string;
 };

@@ -1,7 +1,7 @@
 // The options that several commands share.
 
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { nameHint, namePattern } from "../config/option.ts";
+import { nameHint, namePattern } from "../config/values.ts";
 import { UsageError } from "./cli.ts";
 
 /** The values of `addAddresses`. */

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync } from "node:fs";
 import { certificateIdentity } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { nameHint, namePattern } from "../config/option.ts";
+import { nameHint, namePattern } from "../config/values.ts";
 import {
   createAuthority,
   filesOf,

@@ -1,8 +1,9 @@
-// Settings that are numbers or choices: what is given reaches the node as it is, what cannot be meant is named.
+// Numbers and choices: a valid value reaches the node unchanged, and an error names an invalid
+// value.
 
 import { expect, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
-import type { Unchecked } from "../../src/config/flags.ts";
+import type { Unchecked } from "../../src/config/json.ts";
 
 function check(settings: Unchecked) {
   const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
@@ -10,7 +11,7 @@ function check(settings: Unchecked) {
     .config;
 }
 
-test("what is given is kept, also 0 where nothing may stay, and the rest is left to the node", () => {
+test("given values are kept, including 0, and missing limits are left to the node", () => {
   const config = check({
     raft: { diskStallMs: 250, readmission: "manual" },
     snapshots: { everyEntries: 1, retainEntries: 0, retainBytes: 0 },

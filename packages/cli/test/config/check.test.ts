@@ -1,11 +1,12 @@
-// Configurations that cannot work, each with the exact text that its owner reads.
+// Valid configurations with their defaults, and invalid configurations with their exact errors.
 
 import { Command } from "commander";
 import { expect, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
-import { override, configOptions, type Unchecked } from "../../src/config/flags.ts";
+import { configOptions, override } from "../../src/config/flags.ts";
+import type { Unchecked } from "../../src/config/json.ts";
 
-const surroundings = { candidateHosts: () => ["192.0.2.7", "2001:db8::7"] };
+const machine = { candidateHosts: () => ["192.0.2.7", "2001:db8::7"] };
 
 function valid(): Unchecked {
   return {
@@ -20,7 +21,7 @@ function valid(): Unchecked {
   };
 }
 
-/** The valid configuration with the value at a path replaced; undefined removes the key. */
+/** Returns the valid configuration with another value at a path. Undefined removes the key. */
 function withValue(path: readonly string[], value: unknown): Unchecked {
   const config = valid();
   let target: Unchecked = config;
@@ -35,7 +36,7 @@ function withValue(path: readonly string[], value: unknown): Unchecked {
 }
 
 function check(config: unknown) {
-  return checkConfig(config, "n1.json", surroundings);
+  return checkConfig(config, "n1.json", machine);
 }
 
 test("a minimal configuration gets every default", () => {
@@ -63,19 +64,32 @@ test("a minimal configuration gets every default", () => {
 });
 
 test("the published sample, with every key, is accepted as it is", () => {
-  const sample = JSON.parse(`{ "cluster": "demo", "id": "n1", "data": "./data/n1",
-  "members": { "n1": { "peer": "127.0.0.1:7101", "http": "127.0.0.1:8101", "client": "127.0.0.1:8201" },
-               "n2": { "peer": "127.0.0.1:7102", "http": "127.0.0.1:8102", "client": "127.0.0.1:8202" },
-               "n3": { "peer": "127.0.0.1:7103", "http": "127.0.0.1:8103", "client": "127.0.0.1:8203" } },
-  "listen": { "peer": "127.0.0.1:7101", "http": "127.0.0.1:8101", "client": "127.0.0.1:8201" },
-  "transport": { "type": "tcp" }, "storage": { "type": "file" },
-  "raft": { "electionTimeoutMs": [150, 300], "heartbeatMs": 50, "preVote": true, "leaderLease": true, "checkQuorum": true } }`);
+  const sample = {
+    cluster: "demo",
+    id: "n1",
+    data: "./data/n1",
+    members: {
+      n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101", client: "127.0.0.1:8201" },
+      n2: { peer: "127.0.0.1:7102", http: "127.0.0.1:8102", client: "127.0.0.1:8202" },
+      n3: { peer: "127.0.0.1:7103", http: "127.0.0.1:8103", client: "127.0.0.1:8203" },
+    },
+    listen: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101", client: "127.0.0.1:8201" },
+    transport: { type: "tcp" },
+    storage: { type: "file" },
+    raft: {
+      electionTimeoutMs: [150, 300],
+      heartbeatMs: 50,
+      preVote: true,
+      leaderLease: true,
+      checkQuorum: true,
+    },
+  };
   const { config, warnings } = check(sample);
   expect(config.listen.client).toEqual({ host: "127.0.0.1", port: 8201 });
   expect(warnings).toEqual([]);
 });
 
-test("client addresses are accepted where they are given, and listened on unless something else is said", () => {
+test("a node listens on its client address, unless listen.client is set", () => {
   const config = withValue(["members", "n1", "client"], "127.0.0.1:8201");
   expect(check(config).config).toMatchObject({
     members: { n1: { client: { host: "127.0.0.1", port: 8201 } }, n2: { client: undefined } },
@@ -109,7 +123,7 @@ test("the complete form is accepted", () => {
 });
 
 test.each([["--rebuild"], ["--storage-on-corruption", "rebuild"]])(
-  "%s asks to be rebuilt if files are damaged",
+  "%s makes a node rebuild damaged files",
   (...flags) => {
     const command = new Command();
     for (const option of configOptions()) command.addOption(option);
@@ -168,7 +182,11 @@ const bad: readonly {
     path: ["memebers"],
     value: {},
     text: 'n1.json: unknown key "memebers"; did you mean "members"?',
-    hint: "Keys of a configuration: cluster, id, data, members, peers, voters, secret, secretFile, ephemeral, formUntil, listen, advertise, transport, access, client, http, storage, raft, snapshots, limits, log.",
+    hint:
+      "Keys of a configuration: " +
+      "cluster, id, data, members, peers, voters, secret, secretFile, ephemeral, formUntil, " +
+      "listen, advertise, transport, access, client, http, storage, raft, snapshots, limits, " +
+      "log.",
   },
   { path: ["zzzzzz"], value: 1, text: 'n1.json: unknown key "zzzzzz"' },
   {
@@ -186,12 +204,35 @@ const bad: readonly {
     value: "my cluster",
     text: 'n1.json: cluster: "my cluster" is not a valid name',
   },
+  { path: ["raft"], value: [], text: "n1.json: raft: must be an object, found []" },
+  {
+    path: ["members", "constructor"],
+    value: { peer: "127.0.0.1:7104", http: "127.0.0.1:8104" },
+    text: 'n1.json: members.constructor: "constructor" is a reserved name',
+  },
+  {
+    path: ["transport"],
+    value: { type: "nats", servers: "nats://n1:password@h:4222" },
+    text: 'n1.json: transport.servers: must be an array of strings, found "...@h:4222"',
+  },
+  {
+    path: ["access"],
+    value: { tokens: ["quorate_token"] },
+    text: "n1.json: access.tokens[0]: must be an object",
+  },
+  {
+    path: ["access"],
+    value: { certificates: [{ name: "a", role: "read", limit: {} }] },
+    text: 'n1.json: access.certificates[0]: unknown key "limit"; did you mean "limits"?',
+  },
   { path: ["data"], value: "", text: "n1.json: data: is empty" },
   {
     path: ["id"],
     value: "n4",
     text: 'n1.json: id: "n4" is not a member; did you mean "n1"?',
-    hint: "The members are n1, n2, n3. To add this node to their running cluster, list it with its addresses too.",
+    hint:
+      "The members are n1, n2, n3. " +
+      "To add this node to their running cluster, list it with its addresses too.",
   },
   { path: ["id"], value: "elsewhere", text: 'n1.json: id: "elsewhere" is not a member' },
   { path: ["members"], value: {}, text: "n1.json: members: is empty" },
@@ -219,8 +260,17 @@ const bad: readonly {
   {
     path: ["members", "n1", "peer"],
     value: "0.0.0.0:7101",
-    text: 'n1.json: 2 mistakes\n  members.n1.peer: "0.0.0.0:7101" cannot be reached by the other nodes\n  transport: plain TCP would send unencrypted data to n1 at 0.0.0.0:7101',
-    hint: 'Advertise an address of the node itself; to listen on all interfaces, set "listen" instead. This machine\'s addresses: 192.0.2.7:7101, [2001:db8::7]:7101.\nSet "secret" (openssl rand -base64 32), or "tls" in "transport" (quorate tls init makes certificates), or "insecure": true if any device in that network may read and change your data.',
+    text:
+      "n1.json: 2 mistakes\n" +
+      '  members.n1.peer: "0.0.0.0:7101" cannot be reached by the other nodes\n' +
+      "  transport: plain TCP would send unencrypted data to n1 at 0.0.0.0:7101",
+    hint:
+      "Advertise an address of the node itself; " +
+      'to listen on all interfaces, set "listen" instead. ' +
+      "This machine's addresses: 192.0.2.7:7101, [2001:db8::7]:7101.\n" +
+      'Set "secret" (openssl rand -base64 32), ' +
+      'or "tls" in "transport" (quorate tls init makes certificates), or "insecure": ' +
+      "true if any device in that network may read and change your data.",
     code: "QUORATE_ADVERTISE_INVALID",
   },
   {
@@ -258,7 +308,10 @@ const bad: readonly {
     path: ["members", "n3", "peer"],
     value: "10.0.0.3:7101",
     text: "n1.json: transport: plain TCP would send unencrypted data to n3 at 10.0.0.3:7101",
-    hint: 'Set "secret" (openssl rand -base64 32), or "tls" in "transport" (quorate tls init makes certificates), or "insecure": true if any device in that network may read and change your data.',
+    hint:
+      'Set "secret" (openssl rand -base64 32), ' +
+      'or "tls" in "transport" (quorate tls init makes certificates), or "insecure": ' +
+      "true if any device in that network may read and change your data.",
   },
   {
     path: ["transport"],
@@ -281,7 +334,9 @@ const bad: readonly {
     path: ["transport"],
     value: { type: "nats", servers: ["nats://n1:secret@h:4222", "n1:secret@h"] },
     text: "n1.json: transport.servers[1]: is not the address of a NATS server",
-    hint: "Write brokers as nats://HOST:PORT or tls://HOST:PORT, with USER:PASSWORD@ before the host if needed.",
+    hint:
+      "Write brokers as nats://HOST:PORT or tls://HOST:PORT, " +
+      "with USER:PASSWORD@ before the host if needed.",
   },
   {
     path: ["transport"],
@@ -312,7 +367,9 @@ const bad: readonly {
   {
     path: ["listen"],
     value: { peer: "0.0.0.0:7101" },
-    text: "n1.json: listen.peer: plain TCP would accept unauthenticated connections at 0.0.0.0:7101",
+    text:
+      "n1.json: listen.peer: " +
+      "plain TCP would accept unauthenticated connections at 0.0.0.0:7101",
   },
   {
     path: ["transport"],
@@ -328,14 +385,18 @@ const bad: readonly {
   {
     path: ["raft"],
     value: { heartbeatMs: 100 },
-    text: "n1.json: raft: electionTimeoutMs begins at 150 ms, less than 3 heartbeats of 100 ms: one lost heartbeat could cause an election",
+    text:
+      "n1.json: raft: electionTimeoutMs begins at 150 ms, less than 3 heartbeats of 100 ms: " +
+      "one lost heartbeat could cause an election",
     hint: "Use heartbeatMs 50 or less, or electionTimeoutMs [300, 600] or more.",
     code: "QUORATE_TIMEOUTS_UNSAFE",
   },
   {
     path: ["raft"],
     value: { electionTimeoutMs: [300, 300] },
-    text: "n1.json: raft.electionTimeoutMs: must be [minimum, maximum] with minimum < maximum, found [300, 300]",
+    text:
+      "n1.json: raft.electionTimeoutMs: " +
+      "must be [minimum, maximum] with minimum < maximum, found [300, 300]",
   },
   {
     path: ["raft"],
@@ -345,7 +406,9 @@ const bad: readonly {
   {
     path: ["raft"],
     value: { leaseReads: true, leaderLease: false },
-    text: "n1.json: raft.leaseReads: needs raft.leaderLease, which is false: the others could elect a new leader while this one still answers reads",
+    text:
+      "n1.json: raft.leaseReads: needs raft.leaderLease, which is false: " +
+      "the others could elect a new leader while this one still answers reads",
     hint: "Set raft.leaderLease to true on every node, or raft.leaseReads to false.",
   },
   {
@@ -356,7 +419,9 @@ const bad: readonly {
   ...[1, -0.1, 7].map((value) => ({
     path: ["raft", "maxClockDrift"],
     value,
-    text: `n1.json: raft.maxClockDrift: must be a share of elapsed time from 0 to below 1, found ${value}`,
+    text:
+      "n1.json: raft.maxClockDrift: " +
+      `must be a share of elapsed time from 0 to below 1, found ${value}`,
   })),
   {
     path: ["raft", "maxClockDrift"],
@@ -390,14 +455,27 @@ test.each([0, 0.5, 0.999])(
   },
 );
 
-test.each([[null], [[]], ["x"], [7]])("%j is no configuration", (config) => {
+test.each([[null], [[]], ["x"], [7]])("%j is not a configuration", (config) => {
   expect(() => check(config)).toThrow(/^n1\.json: (?:must be an object, found|is missing)/);
 });
 
-test("all mistakes are told at once", () => {
+test("all mistakes are reported at once", () => {
   const config = { ...valid(), id: "n9", data: "", storage: { type: "tape" } };
   expect(() => check(config)).toThrow(
-    'n1.json: 3 mistakes\n  data: is empty\n  id: "n9" is not a member; did you mean "n1"?\n  storage.type: "tape" is unknown',
+    'n1.json: 3 mistakes\n  data: is empty\n  storage.type: "tape" is unknown\n' +
+      '  id: "n9" is not a member; did you mean "n1"?',
+  );
+});
+
+test("all unknown keys of an object are reported, together with values out of bounds", () => {
+  const config = { ...valid(), raft: { heartbeatMs: 0, prevote: true, adaptiv: true } };
+  expect(() => check(config)).toThrow(
+    [
+      "n1.json: 3 mistakes",
+      "raft.heartbeatMs: must be a whole number from 1, found 0",
+      'raft: unknown key "prevote"; did you mean "preVote"?',
+      'raft: unknown key "adaptiv"; did you mean "adaptive"?',
+    ].join("\n  "),
   );
 });
 
@@ -429,7 +507,7 @@ test("insecure TCP is accepted beyond loopback, with warnings", () => {
   ]);
 });
 
-test("NATS needs no peer addresses, and takes them if they are there", () => {
+test("NATS accepts members with and without peer addresses", () => {
   const transport = {
     type: "nats",
     servers: ["nats://n1:secret@127.0.0.1:4222", "tls://b.example"],
@@ -445,7 +523,7 @@ test("NATS needs no peer addresses, and takes them if they are there", () => {
   });
 });
 
-test("NATS in the clear is accepted beyond loopback, with a warning", () => {
+test("NATS without TLS is accepted beyond loopback, with a warning", () => {
   const config = {
     ...valid(),
     transport: { type: "nats", servers: ["nats://10.0.0.9"], subjectPrefix: "prod.raft" },
@@ -453,7 +531,8 @@ test("NATS in the clear is accepted beyond loopback, with a warning", () => {
   expect(check(config)).toMatchObject({
     config: { transport: { subjectPrefix: "prod.raft" } },
     warnings: [
-      "NATS without tls:// beyond this machine: any device in that network can read and change the data",
+      "NATS without tls:// beyond this machine: " +
+        "any device in that network can read and change the data",
     ],
   });
 });

@@ -1,68 +1,54 @@
-// The tables of the documents have every option with its default, and no others.
+// KEYS.md is generated from the schema. After a change of the schema, run
+// `vitest run documents -u`.
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { listOptions } from "../../src/config/read.ts";
+import { flagOf } from "../../src/config/flags.ts";
+import { type ConfigKey, configKeys } from "../../src/config/keys.ts";
 
-type Row = { readonly keys: readonly string[]; readonly defaults: string; readonly text: string };
+const introduction = `# Configuration keys
 
-/** The rows of all tables that have the columns `key` or `option`, and `default`. */
-function rowsOf(document: string): readonly Row[] {
-  // A row without a key continues the one above.
-  const text = readFileSync(new URL(document, import.meta.url), "utf8").replaceAll("|\n| | ", "");
-  const tables = text.matchAll(/^\| (?:key|option) .*\| default \|.*\n.*\n((?:\|.*\n)+)/gm);
-  return [...tables].flatMap(([, rows = ""]) => rows.trim().split("\n").map(rowOf));
+<!-- Generated from src/config/schema.ts by test/config/documents.test.ts. -->
+
+This page lists every key of a node's configuration. A dot separates a section from its key:
+\`raft.heartbeatMs\` is \`{"raft": {"heartbeatMs": 50}}\` in the file.
+
+Each key is also a flag and a variable: \`--raft-heartbeat-ms\` and \`QUORATE_RAFT_HEARTBEAT_MS\`.
+[CONFIGURATION.md](../../apps/counter/CONFIGURATION.md) explains how to combine them.
+
+The keys of \`snapshots\` and \`limits\` have the defaults of [\`@quorate/node\`](../node#options),
+or those in [LIMITS.md](../../apps/counter/LIMITS.md#state-and-log).
+`;
+
+function tableOf([section, keys = []]: [string, ConfigKey[] | undefined]): string {
+  const head = "| Key | Flag | Default | Meaning |\n| --- | --- | --- | --- |\n";
+  return `\n## ${section}\n\n${head}${keys.map(rowOf).join("")}`;
 }
 
-function rowOf(text: string): Row {
-  const [names = "", defaults = ""] = text.slice(2).split(" | ");
-  const keys = [...names.matchAll(/`([\w.]+)`/g)].map(([, key = ""]) => key);
-  // `listen.peer`, `.http` is short for listen.peer and listen.http.
-  const group = keys[0]?.split(".")[0] ?? "";
-  return { keys: keys.map((key) => (key.startsWith(".") ? group + key : key)), defaults, text };
+function rowOf(key: ConfigKey): string {
+  const { default: defaultValue, description } = key.schema;
+  const flag = flagOf(key).flags.replaceAll("|", "\\|");
+  const shownDefault = defaultValue === undefined ? "" : `\`${JSON.stringify(defaultValue)}\``;
+  return `| \`${key.name}\` | \`${flag}\` | ${shownDefault} | ${description} |\n`;
 }
 
-const rows = [
-  ...rowsOf("../../../../apps/counter/README.md"),
-  ...rowsOf("../../../../apps/counter/LIMITS.md"),
-];
-// The README refers to this table for snapshots.… and limits.….
-const nodeRows = rowsOf("../../../node/README.md").filter(({ text }) =>
-  /^\| `(snapshots|limits)\./.test(text),
-);
-
-const options = listOptions().map(({ path, option }) => {
-  const key = path.join(".");
-  const row = [...rows, ...nodeRows].find(({ keys }) => keys.includes(key));
-  return {
-    key,
-    name: path.at(-1),
-    parent: path.slice(0, -1).join("."),
-    row,
-    value: option.default,
-  };
+test("KEYS.md lists every key with its flag, its default and its description", async () => {
+  const sections = Object.groupBy(configKeys, ({ path }) =>
+    path.length === 1 ? "Top level" : `\`${path[0]}\``,
+  );
+  const document = introduction + Object.entries(sections).map(tableOf).join("");
+  await expect(document).toMatchFileSnapshot("../../KEYS.md");
 });
 
-test.each(options.filter(({ row }) => row === undefined))(
-  "$key is in the row of $parent",
-  ({ name, parent, value }) => {
-    const shown = value === undefined ? `"${name}":` : `"${name}":${JSON.stringify(value)}`;
-    const around = rows.filter(({ keys }) =>
-      keys.some((key) => parent === key || parent.startsWith(`${key}.`)),
-    );
-    expect(around.map(({ text }) => text).join("\n")).toContain(shown);
-  },
-);
+const limits = readFileSync(new URL("../../../../apps/counter/LIMITS.md", import.meta.url), "utf8");
+const rows = Array.from(limits.matchAll(/^\| `(\w+\.\w+)` \| (.*?) \|/gm), ([, name, shown]) => ({
+  name,
+  shown,
+}));
 
-test.each(options.filter(({ row, value }) => row !== undefined && value !== undefined))(
-  "$key has the default $value in its row",
-  ({ key, row, value }) => {
-    const shown = JSON.parse(`[${row?.defaults.replaceAll(/`| ms/g, "")}]`) as readonly unknown[];
-    expect(shown[shown.length === 1 ? 0 : (row?.keys.indexOf(key) ?? 0)]).toEqual(value);
-  },
-);
-
-test("the tables have no other keys", () => {
-  const known = options.flatMap(({ key, parent }) => [key, parent]);
-  expect(rows.flatMap(({ keys }) => keys).filter((key) => !known.includes(key))).toEqual([]);
+test.each(rows)("$name in LIMITS.md is a key, and has its default", ({ name, shown }) => {
+  const key = configKeys.find((each) => each.name === name);
+  expect(key).toBeDefined();
+  // The defaults of the section `limits` are not in the schema.
+  expect(shown).toBe(JSON.stringify(key?.schema.default) ?? shown);
 });

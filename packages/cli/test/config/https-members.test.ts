@@ -1,4 +1,4 @@
-// Members behind proxies that end TLS: their HTTP address begins with https://, and the node listens elsewhere.
+// A member behind a proxy advertises the URL of the proxy, and listens on another address.
 
 import { expect, test } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
@@ -33,7 +33,7 @@ test.each([
   ["https://user@n1.example", /is not an address/],
   ["ftp://n1.example", /is not an address/],
   ["https://0.0.0.0:1", /cannot be reached by the other nodes/],
-])("%s is not", (http, message) => {
+])("%s is not an address of a member", (http, message) => {
   expect(() => check(http, { http: "127.0.0.1:8101" })).toThrow(message);
 });
 

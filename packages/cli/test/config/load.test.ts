@@ -1,8 +1,9 @@
-// Files and flags: flags win, and a broken file is described by line and column.
+// Loading from a file and from flags. Flags override the file, and a syntax error has a position.
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { defaultClientLimits, defaultHttpLimits } from "@quorate/server/internal";
 import { Command } from "commander";
 import { afterAll, expect, test } from "vitest";
 import { configOptions } from "../../src/config/flags.ts";
@@ -42,17 +43,22 @@ test("a byte order mark at the beginning of the file does no harm", () => {
 
 const everyFlag = [
   "--cluster demo --id n2 --data ./d",
-  "--members n1=10.0.0.1:7101,10.0.0.1:8101 --members n2=10.0.0.2:7101,https://10.0.0.2:8101,10.0.0.2:8201",
+  "--members n1=10.0.0.1:7101,10.0.0.1:8101 " +
+    "--members n2=10.0.0.2:7101,https://10.0.0.2:8101,10.0.0.2:8201",
   "--listen-peer 0.0.0.0:7101 --listen-http 127.0.0.1:8101 --listen-client 127.0.0.1:8201",
   "--client-tls-cert c.pem --client-tls-key k.pem --client-tls-ca a.pem",
   "--transport-type tcp --transport-insecure --storage sqlite",
   "--raft-election-timeout-ms 300,900 --raft-heartbeat-ms 60 --raft-adaptive true",
   "--raft-pre-vote false --raft-leader-lease false --raft-check-quorum false",
-  "--raft-lease-reads false --raft-max-clock-drift 0.25 --raft-disk-stall-ms 700 --raft-readmission manual",
+  "--raft-lease-reads false --raft-max-clock-drift 0.25 --raft-disk-stall-ms 700 " +
+    "--raft-readmission manual",
   "--snapshots-every-entries 1 --snapshots-retain-entries 0 --snapshots-retain-bytes 4",
-  "--snapshots-pinned-bytes 5 --limits-max-command-bytes 6 --limits-max-uncommitted-bytes 7 --limits-max-pending-reads 8",
-  "--limits-max-inflight-messages 9 --limits-max-inflight-bytes 10 --limits-max-promotion-lag 11 --limits-max-state-bytes 12",
-  "--http-hosts quorate.example,Proxy --http-max-connections 512 --http-max-watches 13 --client-max-watches 14",
+  "--snapshots-pinned-bytes 5 --limits-max-command-bytes 6 " +
+    "--limits-max-uncommitted-bytes 7 --limits-max-pending-reads 8",
+  "--limits-max-inflight-messages 9 --limits-max-inflight-bytes 10 " +
+    "--limits-max-promotion-lag 11 --limits-max-state-bytes 12",
+  "--http-hosts quorate.example,Proxy --http-max-connections 512 --http-max-watches 13 " +
+    "--client-max-watches 14",
   "--form-until 2027-01-15T12:00Z --access open --http-tls-cert h.pem --http-tls-key k.pem",
 ].join(" ");
 
@@ -81,15 +87,18 @@ test("every key can be a flag, and no file is needed", () => {
       http: { host: "127.0.0.1", port: 8101 },
       client: { host: "127.0.0.1", port: 8201 },
     },
-    client: { tls: { cert: "c.pem", key: "k.pem", ca: "a.pem" }, limits: { maxWatches: 14 } },
+    client: {
+      tls: { cert: "c.pem", key: "k.pem", ca: "a.pem" },
+      limits: expect.objectContaining({ maxWatches: 14, frameMs: defaultClientLimits.frameMs }),
+    },
     http: {
       hosts: ["quorate.example", "proxy"],
       tls: { cert: "h.pem", key: "k.pem" },
-      limits: { maxConnections: 512, maxWatches: 13 },
+      limits: { ...defaultHttpLimits, maxConnections: 512, maxWatches: 13 },
     },
     transport: { type: "tcp", insecure: true, tls: undefined },
     storage: { type: "sqlite", convert: false, onCorruption: "halt" },
-    raft: {
+    raft: expect.objectContaining({
       electionTimeoutMs: [300, 900],
       heartbeatMs: 60,
       adaptive: true,
@@ -100,7 +109,7 @@ test("every key can be a flag, and no file is needed", () => {
       maxClockDrift: 0.25,
       diskStallMs: 700,
       readmission: "manual",
-    },
+    }),
     snapshots: { everyEntries: 1, retainEntries: 0, retainBytes: 4, pinnedBytes: 5 },
     limits: {
       maxCommandBytes: 6,
@@ -118,7 +127,9 @@ test("every key can be a flag, and no file is needed", () => {
 test("the brokers of a cluster can be flags", () => {
   const file = fileWith("nats.json", JSON.stringify(minimal));
   const servers = "nats://127.0.0.1:1,nats://127.0.0.1:2";
-  const line = `--transport-type nats --transport-servers ${servers} --transport-subject-prefix raft.test`;
+  const line =
+    `--transport-type nats --transport-servers ${servers} ` +
+    "--transport-subject-prefix raft.test";
   const given = flags(...line.split(" "));
   expect(loadConfig(file, given).config.transport).toEqual({
     type: "nats",
@@ -155,7 +166,7 @@ test("lease reads can be switched on by a flag, and their condition covers file 
   );
 });
 
-test("a flag's mistake is described like a file's", () => {
+test("a mistake in a flag is reported like a mistake in the file", () => {
   const file = fileWith("flag.json", JSON.stringify(minimal));
   expect(() => loadConfig(file, flags("--raft-heartbeat-ms", "99"))).toThrow(
     expect.objectContaining({ code: "QUORATE_TIMEOUTS_UNSAFE" }),
@@ -167,7 +178,7 @@ test.each([
   { text: "{ cluster: 1 }", place: 'unexpected "c" at line 1 column 3' },
   { text: '{"a": 1', place: "unexpected end at line 1 column 8" },
   { text: "", place: "unexpected end at line 1 column 1" },
-])("$text is described by its place", ({ text, place }) => {
+])("the syntax error in $text is reported with its position", ({ text, place }) => {
   const file = fileWith("broken.json", text);
   expect(() => loadConfig(file, {})).toThrow(`${file}: not JSON: ${place}`);
 });
@@ -177,7 +188,7 @@ test("a missing file is named", () => {
   expect(() => loadConfig(file, {})).toThrow(`${file}: there is no such file`);
 });
 
-test("a file that holds something else than an object is refused", () => {
+test("a file that holds something other than an object is refused", () => {
   const file = fileWith("list.json", "[]");
   expect(() => loadConfig(file, {})).toThrow(`${file}: must be a JSON object`);
 });

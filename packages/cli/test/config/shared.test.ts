@@ -6,8 +6,11 @@ import { join } from "node:path";
 import { Ajv } from "ajv";
 import { afterAll, expect, test } from "vitest";
 import { override } from "../../src/config/flags.ts";
+import { valueAt, withValue } from "../../src/config/json.ts";
+import { configKeys, fileJsonSchema } from "../../src/config/keys.ts";
 import { loadConfig } from "../../src/config/load.ts";
-import { listOptions, valueAt } from "../../src/config/read.ts";
+import { parseSettings } from "../../src/config/parse.ts";
+import { Problems } from "../../src/config/problems.ts";
 import { run } from "../support/run.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-shared-"));
@@ -48,7 +51,7 @@ test("another transport than that of the file replaces its keys, and the same on
   expect(override({ transport }, { QUORATE_TRANSPORT: "tcp" }, {})).toEqual({ transport });
 });
 
-test("a node without an id gets both ways to set one", () => {
+test("the error for a missing id names the flag and the variable", () => {
   const hint = expect.stringContaining("--id ID or QUORATE_ID");
   expect(() => loadConfig(file, {}, {})).toThrow(expect.objectContaining({ hint }));
 });
@@ -60,10 +63,9 @@ const samples: Record<string, unknown> = {
   boolean: false,
   array: [1],
 };
-const listed = listOptions().map((one) => ({ ...one, key: one.path.join(".") }));
 
-test.each(listed)("$key has a variable", ({ path, option }) => {
-  const value = samples[String(option.schema["type"])] ?? { a: 1 };
+test.each(configKeys)("$name has a variable", ({ path, schema }) => {
+  const value = samples[String(schema.type)] ?? { a: 1 };
   const name = `QUORATE_${path.join("_").replaceAll(/[A-Z]/g, "_$&").toUpperCase()}`;
   const env = { [name]: typeof value === "string" ? value : JSON.stringify(value) };
   expect(valueAt(override({}, env, {}), path)).toEqual(value);
@@ -141,24 +143,15 @@ test("the schema accepts a shared file, and refuses unknown keys and incomplete 
   expect(files.map((one) => accepts(one))).toEqual([true, false, false]);
 });
 
-test.each(listed)("the schema and the check of $key agree", ({ option }) => {
-  const values = [
-    option.default ?? null,
-    -1,
-    0,
-    0.5,
-    1,
-    3_600_001,
-    2 ** 53,
-    true,
-    "file",
-    ["a"],
-    [1, 2],
-    [0, 2],
-    [1],
-  ];
-  const accepted = values.filter(
-    (value) => option.accepts(value) && option.fault?.(value) === undefined,
-  );
-  expect(values.filter((value) => ajv.validate(option.schema, value))).toEqual(accepted);
+test.each(configKeys)("the JSON schema and the check of $name agree", ({ path, name, schema }) => {
+  const numbers = [-1, 0, 0.5, 1, 3_600_001, 2 ** 53];
+  const values = [schema.default ?? null, ...numbers, true, "file", ["a"], [1, 2], [0, 2], [1]];
+  const passesCheck = (value: unknown): boolean => {
+    const problems = new Problems("test");
+    parseSettings(withValue({}, path, value), problems);
+    return !problems.has(name);
+  };
+  const pathInSchema = path.flatMap((key) => ["properties", key]);
+  const passesSchema = ajv.compile(valueAt(fileJsonSchema(), pathInSchema) as object);
+  expect(values.filter((value) => passesSchema(value))).toEqual(values.filter(passesCheck));
 });

@@ -1,0 +1,83 @@
+// Reports keys that require or exclude each other. These rules read the configuration as it was
+// written, because a default must not count as a key that the operator has set.
+
+import { isObject, type Unchecked, valueAt } from "./json.ts";
+import { type Problems, seeExample } from "./problems.ts";
+import { transportEntries } from "./schema.ts";
+
+export function checkCombinations(unchecked: Unchecked, problems: Problems): void {
+  const need = (key: string, { type, hint }: { type: string; hint: string }): void => {
+    if (unchecked[key] === undefined) {
+      problems.add({ path: key, message: `is missing, must be ${type}`, hint });
+    }
+  };
+  const refuse = (keys: string[], { beside, hint }: { beside: string; hint: string }): void => {
+    for (const key of keys.filter((each) => unchecked[each] !== undefined)) {
+      problems.add({ path: key, message: `cannot be combined with ${beside}`, hint });
+    }
+  };
+
+  // A node finds its cluster through `id` and `members`, or through `peers`.
+  if (unchecked["peers"] === undefined) {
+    need("id", { type: "a string", hint: "Select one of the members with --id ID or QUORATE_ID." });
+    need("members", {
+      type: "an object",
+      hint: `Set "members", or "peers" instead of "id". ${seeExample}`,
+    });
+    refuse(["advertise"], {
+      beside: "members",
+      hint: "A node advertises its own entry in members.",
+    });
+  } else {
+    need("voters", {
+      type: "a number",
+      hint: "Set it to the number of instances that vote, usually 3.",
+    });
+    refuse(["id", "members"], {
+      beside: "peers",
+      hint: "With peers, each node has a random id. Remove id and members.",
+    });
+  }
+
+  // A node keeps its data in a directory, or in memory.
+  if (unchecked["ephemeral"] === true) {
+    refuse(["data", "storage", "formUntil"], {
+      beside: "ephemeral",
+      hint: "An ephemeral node has no files, and may always form a cluster. Remove the key.",
+    });
+  } else {
+    need("data", { type: "a string", hint: seeExample });
+  }
+
+  if (valueAt(unchecked, ["transport", "type"]) === "nats") {
+    refuse(["peers", "secret", "secretFile"], {
+      beside: 'the transport "nats"',
+      hint: "NATS needs named members, and the accounts of the broker protect it.",
+    });
+  }
+  refuseKeysOfOtherTransport(unchecked["transport"], problems);
+  refuseReservedIds(unchecked["members"], problems);
+}
+
+function refuseKeysOfOtherTransport(transport: unknown, problems: Problems): void {
+  if (!isObject(transport) || problems.has("transport.type")) return;
+  const otherType = transport["type"] === "nats" ? "tcp" : "nats";
+  for (const key of Object.keys(transportEntries[otherType])) {
+    if (transport[key] === undefined) continue;
+    problems.add({
+      path: `transport.${key}`,
+      message: `belongs to the transport "${otherType}"`,
+      hint: "Remove it, or change the type.",
+    });
+  }
+}
+
+/** Valibot drops these keys from a record. The member would be missing without any error. */
+function refuseReservedIds(members: unknown, problems: Problems): void {
+  for (const id of ["__proto__", "constructor", "prototype"]) {
+    if (isObject(members) && Object.hasOwn(members, id)) {
+      const message = `"${id}" is a reserved name`;
+      problems.add({ path: `members.${id}`, message, hint: "Choose another id." });
+    }
+  }
+}
