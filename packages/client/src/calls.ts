@@ -1,57 +1,72 @@
-// What the calls and watches of a client share: the id of their cluster, the connections, the order
-// in which nodes are asked, and one timer.
+// The state that all calls and watches of a client share: the cluster id, the connections, the
+// order of the endpoints, and one timer for all deadlines.
 
-import { type Clock, QuorateError, type Random } from "@quorate/contracts";
+import type { Clock, QuorateError, Random } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
 import type { CallResult } from "@quorate/state";
+import { tooManyCalls } from "./call-errors.ts";
+import { Endpoints } from "./endpoints.ts";
 import { Connection } from "./links/connection.ts";
 import { post } from "./links/http.ts";
 import { isClientPort, type Receiver, type Sent } from "./links/link.ts";
 import { WatchStream } from "./links/watch-stream.ts";
 import type { ConnectSettings } from "./options.ts";
-import type { CallKind, PendingCall } from "./pending-call.ts";
 import { clusterChanged } from "./protocol/cluster-changed.ts";
 import { type EncodedRequest, watchKind } from "./protocol/requests.ts";
 import { WatchRetries } from "./watch-retries.ts";
 
-/** The precision of deadlines and pauses, in ms. */
+/** The precision of deadlines and pauses. */
 const TICK_MS = 25;
-/** Calls that may be under way. */
+/** The most calls that may be pending. */
 const MAX_CALLS = 20_000;
-/** Calls that may search for a leader in one tick, while the one that they have asked may still answer. */
+/** The most calls that may search for a new leader in one tick. */
 const MAX_SEARCHES = 4;
 
-/** The calls of one client. */
+/** The part of a `PendingCall` that the shared timer and `close` use. */
+type TrackedCall = {
+  number: number;
+  readonly wakeAtMs: number;
+  wake(nowMs: number): void;
+  onNewLeader(): void;
+  onClientClosed(): void;
+  end(error: unknown): void;
+};
 export class ClientCalls {
   readonly clock: Clock;
   readonly random: Random;
   readonly endpoints: Endpoints;
-  /** The functions that end the open watches. Not `AbortSignal.any`: Node would keep a dropped client in memory. */
+  /**
+   * The functions that end the open watches. With `AbortSignal.any` instead, Node would keep a
+   * dropped client in memory.
+   */
   readonly watches: Set<() => void> = new Set();
   readonly watchRetries: WatchRetries;
   /** Carries the watches at HTTP endpoints. */
   readonly watchStream: WatchStream;
   /** The cluster of the first result. Every later request requires it. */
   clusterId: string | undefined;
-  /** `QUORATE_CLUSTER_CHANGED`, once the client has met another cluster. It then stays closed. */
+  /** `QUORATE_CLUSTER_CHANGED`, once the client has reached another cluster and closed itself. */
   failure: QuorateError | undefined;
-  /** The highest index of the log in any result. */
+  /** The highest log index in any result. */
   lastIndex = 0;
   /** The highest term in any result. */
   lastTerm = 0;
   /** The shortest window of idempotency keys that a node has reported over HTTP, in ms. */
   keyWindowMs: number | undefined;
-  /** Since the last tick, another node than before has answered as the leader. */
+  /** True if a different node has responded as the leader since the last tick. */
   hasNewLeader = false;
   isClosed = false;
   readonly #settings: ConnectSettings;
   readonly #closing = new AbortController();
-  /** At most one to each client port, made when it is needed. */
+  /** The connections by endpoint. Each is opened at its first use. */
   readonly #connections = new Map<string, Connection>();
-  readonly #pending = new RecentMap<PendingCall>();
+  readonly #pending = new RecentMap<TrackedCall>();
   #nextNumber = 0;
   #searches = 0;
-  /** Since the last tick. A leader that answers other commands is only slow, and a search would add to the load. */
+  /**
+   * True if a command has had a result since the last tick. The leader is then only slow, and a
+   * search for another leader would add to the load.
+   */
   #hasLeaderAnswered = false;
   #cancelTick: (() => void) | undefined;
 
@@ -70,18 +85,21 @@ export class ClientCalls {
     return this.#closing.signal;
   }
 
-  /** Takes a call that begins, or ends it if the client is closed or has too many calls. */
-  add(call: PendingCall): void {
+  /** Registers a new call. Ends the call if the client is closed or has too many calls. */
+  add(call: TrackedCall): void {
     call.number = this.#nextNumber;
     this.#nextNumber += 1;
     this.#pending.set(call.number, call);
-    if (this.isClosed) call.onClientClosed();
-    else if (this.#pending.size > MAX_CALLS)
-      call.end(tooManyCalls(`${MAX_CALLS} calls of this client are under way`));
-    else this.#scheduleTick();
+    if (this.isClosed) {
+      call.onClientClosed();
+    } else if (this.#pending.size > MAX_CALLS) {
+      call.end(tooManyCalls(`${MAX_CALLS} calls of this client are pending`));
+    } else {
+      this.#scheduleTick();
+    }
   }
 
-  remove(call: PendingCall): void {
+  remove(call: TrackedCall): void {
     this.#pending.delete(call.number);
   }
 
@@ -104,8 +122,10 @@ export class ClientCalls {
   }
 
   /**
-   * Keeps the cluster id of the first result. Throws `QUORATE_CLUSTER_CHANGED` for a result of
-   * another cluster: requests that left before the first result arrived required no cluster.
+   * Stores the cluster id of the first result. Throws `QUORATE_CLUSTER_CHANGED` for a result of
+   * another cluster.
+   *
+   * Nodes check the id too, but they cannot check requests that were sent before the first result.
    */
   checkCluster(clusterId: string | undefined, endpoint: string): void {
     if (clusterId === undefined || clusterId === this.clusterId) return;
@@ -116,28 +136,30 @@ export class ClientCalls {
     for (const connection of this.#connections.values()) connection.requireCluster(clusterId);
   }
 
-  /** Closes the client with this error, because the node at `endpoint` is of another cluster. */
+  /** Closes the client with this error, because the node at `endpoint` is in another cluster. */
   onClusterChanged(error: QuorateError, endpoint: string): void {
     if (this.isClosed) return;
     this.failure = error;
     this.isClosed = true;
-    // That node refuses all commands of its connection, so their outcome is known.
+    // That node refuses all commands on this connection, so they have had no effect there.
     this.#connections.get(endpoint)?.abandon(error);
     this.close();
   }
 
-  onResult({ index, term }: CallResult, { effect }: CallKind): void {
-    if (effect === "once") this.#hasLeaderAnswered = true;
+  onResult({ index, term }: CallResult, isCommand: boolean): void {
+    if (isCommand) this.#hasLeaderAnswered = true;
     if (index > this.lastIndex) this.lastIndex = index;
     if (term > this.lastTerm) this.lastTerm = term;
   }
 
-  /** Counts a search for the leader. Returns false if there are enough at this moment. */
+  /** Returns true if one more call may search for a new leader in this tick, and counts it. */
   maySearch(): boolean {
-    return !this.#hasLeaderAnswered && (this.#searches += 1) <= MAX_SEARCHES;
+    if (this.#hasLeaderAnswered) return false;
+    this.#searches += 1;
+    return this.#searches <= MAX_SEARCHES;
   }
 
-  /** Ends all watches and calls, also later ones. */
+  /** Ends all watches and calls. Later calls end as soon as they begin. */
   close(): void {
     if (this.signal.aborted) return;
     // Listeners may send a last request, such as the end of the session.
@@ -169,42 +191,10 @@ export class ClientCalls {
     this.#searches = 0;
     this.hasNewLeader = false;
     for (const call of this.#pending.values()) {
-      if (hasNewLeader) call.onLeader();
+      if (hasNewLeader) call.onNewLeader();
       if (nowMs >= call.wakeAtMs) call.wake(nowMs);
     }
     this.#hasLeaderAnswered = false;
     if (this.#pending.size > 0) this.#scheduleTick();
   }
-}
-
-/** The order in which nodes are asked. */
-export class Endpoints {
-  /** The configured endpoints, never empty. Those that failed come last. */
-  order: readonly string[];
-  /** The node that answered as the leader. It need not be a configured one. */
-  leader: string | undefined;
-
-  constructor(configured: readonly string[]) {
-    this.order = configured;
-  }
-
-  /** Returns the endpoint at which a request begins. */
-  first(needsLeader: boolean): string {
-    return (needsLeader ? this.leader : undefined) ?? this.order[0] ?? "";
-  }
-
-  /** Puts a configured endpoint behind all others: it has failed, or it is another one's turn. */
-  putLast(endpoint: string): void {
-    if (this.order.includes(endpoint))
-      this.order = [...this.order.filter((other) => other !== endpoint), endpoint];
-  }
-}
-
-/** The error for a caller that does not wait for its earlier calls. */
-export function tooManyCalls(message: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_BUSY",
-    message,
-    hint: "await some calls before you begin more",
-  });
 }

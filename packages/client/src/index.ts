@@ -12,5 +12,5 @@ export type {
 } from "./options.ts";
 export type { ServerStatus, Transferred } from "./protocol/status.ts";
 export type { TlsOptions } from "./links/sockets.ts";
-export type { FetchFunction } from "./links/http.ts";
+export type { FetchFunction } from "./links/link.ts";
 export type { ByteChannel, ByteChannelEvents, Dial } from "./protocol/channel.ts";

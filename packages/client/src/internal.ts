@@ -3,7 +3,8 @@
 
 export { searchLeader } from "./leader-search.ts";
 export { fetchWith } from "./links/credentials.ts";
-export { type FetchFunction, isUntrusted, wasNotSent } from "./links/http.ts";
+export { isUntrusted, wasNotSent } from "./links/http.ts";
+export type { FetchFunction } from "./links/link.ts";
 export { type ByteChannel, type ByteChannelEvents, channelOf } from "./protocol/channel.ts";
 export { clusterChanged } from "./protocol/cluster-changed.ts";
 export * from "./protocol/frames.ts";

@@ -1,27 +1,30 @@
-// The options of `connect`, and those of calls and queries. They are checked before anything is sent.
+// The options of `connect` and of each kind of call, with their checks and defaults.
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
 import type { CallResult, ChangesOptions, WatchOptions } from "@quorate/state";
 import { keyShape } from "@quorate/state/internal";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
-import type { FetchFunction } from "./links/http.ts";
-import { baseOf, isClientPort } from "./links/link.ts";
+import { baseOf, type FetchFunction, isClientPort } from "./links/link.ts";
 import { socketDial, type TlsOptions } from "./links/sockets.ts";
 import type { Dial } from "./protocol/channel.ts";
-import type { ReadConditions } from "./protocol/requests.ts";
+import { consistencies, type ReadConditions } from "./protocol/requests.ts";
 
 /** Options of `connect`. */
 export type ConnectOptions = Credentials & {
   /**
-   * Addresses of one or more nodes: `tcp://127.0.0.1:8201` or `tls://…` for their client ports,
-   * `http://127.0.0.1:8101` or `https://…` where only HTTP is available, as in browsers. An HTTP
-   * address may have a path. In a page, a path alone, such as `/quorate`, is one of its origin.
+   * The addresses of one or more nodes.
+   *
+   * - Client ports: `tcp://127.0.0.1:8201` or `tls://…`.
+   * - HTTP, as in browsers: `http://127.0.0.1:8101` or `https://…`, with or without a path.
+   * - In a page, a path such as `/quorate` refers to the origin of the page.
    */
   readonly endpoints: readonly string[];
   /**
-   * The only cluster that this client may use: the `clusterId` of an earlier client, whose indexes,
-   * revisions or idempotency keys this one uses. Default: the cluster of the first result.
+   * The only cluster that this client may use. Default: the cluster of the first result.
+   *
+   * Set it to the `clusterId` of an earlier client if you reuse that client's indexes, revisions or
+   * idempotency keys.
    */
   readonly clusterId?: string | undefined;
   /** Time for a call with all its attempts, in ms. Default 10 000. */
@@ -42,19 +45,20 @@ export type ConnectSettings = Required<Omit<ConnectOptions, keyof Credentials | 
   readonly credentials: Credentials;
 };
 
-/** When a client gives up. */
+/** The options that every request has. */
 export type ClientRequestOptions = {
-  /** Time for the call with all its attempts, in ms. Default: that of the client. */
+  /** Time for the call with all its attempts, in ms. Default: `timeoutMs` of `connect`. */
   readonly timeoutMs?: number;
   /** Rejects the call with `QUORATE_ABORTED`. A command may still take effect. */
   readonly signal?: AbortSignal;
 };
 
-/** Options of a call. */
+/** Options of a command or a batch. */
 export type ClientCallOptions = ClientRequestOptions & {
   /**
-   * Recognizes the call if another process repeats it, for the time `keyWindowMs` of the state's
-   * limits: a string of 1 to 128 bytes. `call` needs none for its own repetitions.
+   * A string of 1 to 128 bytes, by which the cluster recognizes the call if your program repeats
+   * it. The key is valid for `keyWindowMs` of the state's limits. The client's own retries need no
+   * key.
    */
   readonly idempotencyKey?: string;
   /**
@@ -100,7 +104,9 @@ const {
   wholeNumber,
 } = shape;
 
-const connectOptions = object<Omit<ConnectOptions, "token">>({
+const connectOptions = exactObject<ConnectOptions>({
+  // `tokenFor` checks the token, because the error of a shape would contain it.
+  token: () => undefined,
   insecure: optional(flag),
   endpoints: listOf(text),
   clusterId: optional(
@@ -124,13 +130,13 @@ const connectOptions = object<Omit<ConnectOptions, "token">>({
 const bounds = { timeoutMs: optional(duration), signal: optional(signal) };
 const readOptions = exactObject<ClientReadOptions>({
   ...bounds,
-  consistency: optional(oneOf("linearizable", "lease", "stale")),
+  consistency: optional(oneOf(...consistencies)),
   forward: optional(flag),
   minIndex: optional(wholeNumber({ from: 0 })),
   maxAgeMs: optional(duration),
 });
 
-/** The arguments of a client's functions. Each may be undefined. */
+/** The shapes of the arguments of a client's functions. Each argument may be undefined. */
 export const argumentShapes: Readonly<
   Record<"call" | "read" | "bounds" | "watch" | "changes" | "memberId", shape.Shape>
 > = {
@@ -151,12 +157,15 @@ export const argumentShapes: Readonly<
   ),
 };
 
-/** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_TLS_REQUIRED`. */
+/**
+ * Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_TLS_REQUIRED`.
+ */
 export function completeConnectOptions(options: ConnectOptions): ConnectSettings {
   check(connectOptions, { name: "", value: options, hint: "correct this option of connect" });
   const endpoints = [...new Set(options.endpoints.map(endpointOf))];
-  if (endpoints.length === 0)
+  if (endpoints.length === 0) {
     throw invalid("endpoints is empty", "give the address of at least one node");
+  }
   const {
     timeoutMs = 10_000,
     clock = systemClock,
@@ -164,6 +173,7 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
     tls,
     dial = socketDial(tls),
   } = options;
+  // Report a malformed token or a missing TLS now, and not at the first call.
   for (const endpoint of endpoints) tokenFor(endpoint, options);
   return {
     endpoints,
@@ -177,7 +187,10 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
   };
 }
 
-/** Returns an endpoint in the form in which endpoints are compared. Throws `QUORATE_OPTIONS_INVALID`. */
+/**
+ * Returns the normal form of an address, in which endpoints are compared. Throws
+ * `QUORATE_OPTIONS_INVALID`.
+ */
 export function endpointOf(address: string): string {
   const page: Record<string, string | undefined> = Object(Reflect.get(globalThis, "location"));
   const url = URL.parse(address, address.startsWith("/") ? page["href"] : undefined);
@@ -194,8 +207,9 @@ export function endpointOf(address: string): string {
   if (isClientPort(endpoint) && !/^\/?$/.test(url.pathname)) {
     throw invalid(`${subject} has a path`, `write ${url.protocol}//${url.host}`);
   }
-  if (isClientPort(endpoint) && url.port === "")
+  if (isClientPort(endpoint) && url.port === "") {
     throw invalid(`${subject} has no port`, `write ${endpoint}:PORT`);
+  }
   return endpoint;
 }
 

@@ -1,16 +1,28 @@
-// One call of a client. Asks one node after the other until one answers. If an attempt takes long,
-// it continues while another node is asked as well: a command has a name, and takes effect once.
+// One request of a client, from its first attempt to its result. Tries one node after the other,
+// follows redirects to the leader, and pauses between rounds. `links/` sends each attempt.
+//
+// A slow attempt stays open while the next node is tried as well (a hedged request). That is safe
+// for a command, because the leader recognizes its identity: see `commands.ts`.
 
 import { backoffMs } from "@quorate/connection/internal";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { type CallResult, decodeResult } from "@quorate/state";
-import { type CallRequest, dependsOnRelease, errorOf, markRetry } from "@quorate/state/internal";
-import type { ClientCalls, Endpoints } from "./calls.ts";
+import { dependsOnRelease, errorOf, markRetry } from "@quorate/state/internal";
+import {
+  asNeverSent,
+  missingClusterId,
+  tooLarge,
+  unreadableAnswer,
+  withOutcomeNone,
+  withUnknownOutcome,
+} from "./call-errors.ts";
+import type { ClientCalls } from "./calls.ts";
+import type { Endpoints } from "./endpoints.ts";
 import { baseOf, type Receiver, type Sent } from "./links/link.ts";
 import { maxContentBytes } from "./protocol/frames.ts";
 import { type ClientRequest, type EncodedRequest, encodeRequest } from "./protocol/requests.ts";
 
-/** How a request may be sent. */
+/** The properties of a request that decide where it is sent, and whether it may be retried. */
 export type CallKind = {
   /** Names the request in errors, such as `counters.add`. */
   readonly name: string;
@@ -18,7 +30,7 @@ export type CallKind = {
   readonly needsLeader: boolean;
   /** How often it takes effect if it is sent several times. */
   readonly effect: "none" | "once" | "each time";
-  /** The nodes that can answer it. Default: those of the client. */
+  /** The nodes that can answer the request. Default: the endpoints of the client. */
   readonly endpoints?: Endpoints;
   /** True if nodes of any cluster answer it. Its result does not bind the client to a cluster. */
   readonly isForAnyCluster?: boolean;
@@ -26,37 +38,35 @@ export type CallKind = {
   readonly isRetry?: boolean;
 };
 
-/** The encoded call, batch or bundle, and the idempotency key that the caller has given. */
-export type Command = Pick<CallRequest, "body" | "key" | "isBundle" | "isRetry">;
-
-/** Gives a command the name by which a leader recognizes its repetitions: a number, or a key. */
-export type Naming = {
-  /** False if the name was chosen by the caller. */
-  readonly canRename: boolean;
-  /** How long after an attempt that may have taken effect another one is safe, in ms. */
-  readonly repeatWithinMs: number;
-  /** Sends the command under a new name. */
+/** The sequence number or idempotency key by which a leader recognizes the retry of a command. */
+export type Identity = {
+  /** True if the command may be sent under a new identity. False if the caller chose the key. */
+  readonly canRenew: boolean;
+  /** How long a retry is safe after an attempt that may have taken effect. */
+  readonly retryWithinMs: number;
+  /** Sends the command under a new identity. */
   send(): void;
-  /** Returns the request for a further attempt, if it differs from that of the last attempt. */
+  /** Returns the request for the next attempt, if it differs from the previous request. */
   updatedRequest?(): ClientRequest | undefined;
-  /** Gives up the name. Idempotent. */
+  /** Releases the current identity. Idempotent. */
   release(hasSessionEnded: boolean): void;
 };
 
 /** When a call gives up. */
 export type CallBounds = { readonly timeoutMs: number; readonly signal?: AbortSignal | undefined };
 
-/** When a node has not answered for this long, another one is asked as well. Requests get 1 ms more for each KiB. */
+/** If a node has not responded after this time, plus 1 ms for each KiB, another node is tried. */
 const HEDGE_MS = 200;
-/** Pauses after all nodes were asked. Those beside an attempt that is still open are short: an election takes some 300 ms. */
+/** The bounds of the pause after a round in which all nodes were tried. */
 const PAUSE = { minMs: 25, maxMs: 500 };
+/** The longest pause while an attempt is open. An election takes only about 300 ms. */
 const MAX_SEARCH_PAUSE_MS = 100;
-/** The first rounds of a search follow at the next tick, because the election is about to end. Not for large requests. */
+/** The first rounds of a small request have no pause, because an election may be about to end. */
 const QUICK = { rounds: 10, maxBytes: 64 * 1024 };
 
-/** The node works, but does not lead, or not any longer. */
+/** Errors of a node that responds but is not the leader. */
 const aboutLeader = new Set(["QUORATE_NO_LEADER", "QUORATE_NOT_LEADER", "QUORATE_CLOSED"]);
-/** The node works, but has too much to do: others cannot help. */
+/** Errors of an overloaded node. The call pauses, because no other node could take it. */
 const overloaded = new Set([
   "QUORATE_BUSY",
   "QUORATE_RATE_LIMITED",
@@ -64,33 +74,32 @@ const overloaded = new Set([
   "QUORATE_SESSION_WINDOW",
 ]);
 
-/** A call from its beginning to its end. */
 export class PendingCall {
-  /** Rejects with the error of the node that decided, or with one that describes all attempts. */
+  /** Rejects with the final error of a node, or with an error that describes all attempts. */
   readonly result: Promise<CallResult>;
-  /** When the call began, when it gives up, and when `wake` is due, in ms of the clock. */
   readonly startedAtMs: number;
   readonly deadlineMs: number;
+  /** When the client's timer must call `wake`. */
   wakeAtMs: number;
-  /** Its key among the calls of the client. */
+  /** The key of this call in `ClientCalls`. */
   number = 0;
   /** True if the call has a result or an error. */
   isOver = false;
-  /** The call whose result this one needs before it can be sent. */
+  /** The prerequisite whose result this call needs before it can be sent. */
   waitsFor: PendingCall | undefined;
-  /** Present for commands. */
-  naming: Naming | undefined;
+  /** Only commands have an identity. */
+  identity: Identity | undefined;
   readonly #calls: ClientCalls;
   readonly #endpoints: Endpoints;
   readonly #kind: CallKind;
   readonly #signal: AbortSignal | undefined;
   #resolve: ((result: CallResult) => void) | undefined;
   #reject: ((error: unknown) => void) | undefined;
-  /** Undefined until it is sent, and while the call waits for a new name. */
+  /** Undefined before `send`, and while the command waits for a new identity. */
   #request: EncodedRequest | undefined;
   /** Attempts without an answer. */
   #open: Attempt[] = [];
-  /** Endpoints whose attempts have failed in this round. */
+  /** The endpoints that have failed in this round. Created at the first failure. */
   #failed: Set<string> | undefined;
   /** The last error of each endpoint. */
   #errors: Map<string, QuorateError> | undefined;
@@ -99,9 +108,9 @@ export class PendingCall {
   #quickRounds = 0;
   /** True if a failed attempt may have taken effect. */
   #mayHaveEffect = false;
-  /** The ended attempts that a node may have received, and has not answered. */
+  /** The number of ended attempts that a node may have received but has not answered. */
   #lostAttempts = 0;
-  /** The last time at which the call had certainly no effect. */
+  /** The latest time at which the call had certainly not taken effect. */
   #withoutEffectAtMs = 0;
 
   constructor(calls: ClientCalls, kind: CallKind, { timeoutMs, signal }: CallBounds) {
@@ -121,7 +130,7 @@ export class PendingCall {
     else if (!this.isOver) signal?.addEventListener("abort", this);
   }
 
-  /** Begins to send, and returns `result`. Call it once for each name. */
+  /** Starts the first attempt, and returns `result`. Call it once for each identity. */
   send(request: ClientRequest): Promise<CallResult> {
     const { name, needsLeader } = this.#kind;
     this.#request = encodeRequest(request);
@@ -130,11 +139,11 @@ export class PendingCall {
     if (this.isOver) return this.result;
     if (needsLeader && sizeBytes <= QUICK.maxBytes) this.#quickRounds = QUICK.rounds;
     const first = this.#endpoints.first(needsLeader);
-    // Only a call that has waited reads the clock again.
+    // Reading the clock is costly, so a call that has not waited uses its start time.
     const hasWaited = this.waitsFor !== undefined || this.#attempts > 0;
     this.#ask(first, hasWaited ? undefined : this.startedAtMs);
     this.waitsFor = undefined;
-    // Queries that any node answers are spread over all.
+    // Spread the queries that any node can answer over all nodes.
     if (!needsLeader) this.#endpoints.putLast(first);
     return this.result;
   }
@@ -144,56 +153,55 @@ export class PendingCall {
     return this.deadlineMs - this.#calls.clock.now();
   }
 
-  /** The time of `wakeAtMs` has come. */
+  /** Ends the call at its deadline. Before that, starts the next attempt. */
   wake(nowMs: number): void {
-    // The result or error of the call that it waits for is about to reach this one.
+    // The prerequisite has ended, and is about to continue or end this call.
     if (this.waitsFor?.isOver === true) return;
-    if (nowMs >= this.deadlineMs) return this.end((this.waitsFor ?? this).#timedOut(nowMs));
+    if (nowMs >= this.deadlineMs) {
+      const unanswered = this.waitsFor ?? this;
+      this.end(unanswered.#timedOut(nowMs));
+      return;
+    }
     this.wakeAtMs = this.deadlineMs;
-    if (this.#request === undefined) this.naming?.send();
+    if (this.#request === undefined) this.identity?.send();
     else if (this.#mayAskAgain) this.#askNext({ isSearch: this.#open.length > 0 });
   }
 
-  /** Another node leads than before: the call goes there without waiting for the answers of others. */
-  onLeader(): void {
+  /** Sends the call to the new leader, without waiting for its open attempts. */
+  onNewLeader(): void {
     const leader = this.#endpoints.first(true);
     if (this.#kind.needsLeader && this.#mayAskAgain && !this.#isOpenAt(leader)) this.#ask(leader);
   }
 
-  /** The signal was aborted: the call itself is its listener, which saves a function for each call. */
+  /**
+   * Handles the abort of the signal. The call is its own listener, which saves a closure per call.
+   */
   handleEvent(): void {
     this.#cancel("QUORATE_ABORTED", this.#signal?.reason);
   }
 
-  /** Ends the call because its client was closed, or has met another cluster. */
+  /** Ends the call because its client was closed, or has reached another cluster. */
   onClientClosed(): void {
     const { failure } = this.#calls;
     if (failure === undefined) this.#cancel("QUORATE_CLOSED");
     else this.end(this.#isUnknown ? withUnknownOutcome(failure) : failure);
   }
 
-  /** Ends the call because its caller does not wait any longer. */
   #cancel(code: "QUORATE_ABORTED" | "QUORATE_CLOSED", cause?: unknown): void {
-    const message = `${this.#kind.name} was ${code === "QUORATE_CLOSED" ? "ended: the client is closed" : "aborted"}`;
+    const reason = code === "QUORATE_CLOSED" ? "ended: the client is closed" : "aborted";
+    const message = `${this.#kind.name} was ${reason}`;
+    const outcome = this.#isUnknown ? "unknown" : "none";
     const hint = this.#isUnknown
       ? "it may still take effect: read back before you repeat it"
       : "it has no effect";
-    this.end(
-      new QuorateError({
-        code,
-        message,
-        hint,
-        outcome: this.#isUnknown ? "unknown" : "none",
-        cause,
-      }),
-    );
+    this.end(new QuorateError({ code, message, hint, outcome, cause }));
   }
 
   /** Ends the call without a result. */
   end(error: unknown): void {
     if (this.isOver) return;
     this.#release();
-    this.#reject?.(this.#request === undefined ? withoutEffect(error) : error);
+    this.#reject?.(this.#request === undefined ? asNeverSent(error) : error);
   }
 
   onAnswer(attempt: Attempt, answer: Uint8Array, clusterId: string | undefined): void {
@@ -203,29 +211,32 @@ export class PendingCall {
       result = decodeResult(answer);
       this.#checkCluster(clusterId, attempt.endpoint);
     } catch (error) {
-      return this.onFailure(
-        attempt,
-        isQuorateError(error) ? error : unreadable(attempt.endpoint, error),
-      );
+      const failure = isQuorateError(error) ? error : unreadableAnswer(attempt.endpoint, error);
+      this.onFailure(attempt, failure);
+      return;
     }
-    // Without a message, the command itself has refused the call. That is final, whatever its code.
+    // A refusal without a message comes from the command itself. It is final, whatever its code.
     const rejection =
       result.type === "refused" && result.message !== undefined ? errorOf(result) : undefined;
     // The leader does not record these refusals, so an earlier attempt may still take effect.
     if (rejection !== undefined && overloaded.has(rejection.code)) {
-      return this.onFailure(attempt, rejection);
+      this.onFailure(attempt, rejection);
+      return;
     }
-    this.#calls.onResult(result, this.#kind);
+    this.#calls.onResult(result, this.#kind.effect === "once");
     if (this.#kind.needsLeader && this.#endpoints.first(true) !== attempt.endpoint) {
       this.#endpoints.leader = attempt.endpoint;
       this.#calls.hasNewLeader = true;
     }
     if (rejection?.code === "QUORATE_SESSION_UNKNOWN") {
-      return this.#onSessionEnded(attempt, rejection);
+      this.#onSessionEnded(attempt, rejection);
+      return;
     }
-    // The refusal is recorded under the name of the call. A later leader may accept a new one.
-    if (rejection !== undefined && dependsOnRelease(result) && this.naming?.canRename) {
-      return this.#renameAfterPause(attempt, rejection);
+    // This leader's release lacks the command, but a later leader may have it. The refusal is
+    // recorded under the current identity, so the retry needs a new identity.
+    if (rejection !== undefined && dependsOnRelease(result) && this.identity?.canRenew) {
+      this.#renewAfterPause(attempt, rejection);
+      return;
     }
     this.#release();
     this.#resolve?.(result);
@@ -240,14 +251,20 @@ export class PendingCall {
     if (this.isOver) return;
     const { endpoint } = attempt;
     this.#open = this.#open.filter((other) => other !== attempt);
-    (this.#failed ??= new Set()).add(endpoint);
-    (this.#errors ??= new Map()).set(endpoint, error);
+    this.#failed ??= new Set();
+    this.#failed.add(endpoint);
+    this.#errors ??= new Map();
+    this.#errors.set(endpoint, error);
     if (this.#kind.effect !== "none" && error.outcome === "unknown") this.#mayHaveEffect = true;
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
-    if (this.#isFinal(error)) return this.end(this.#isUnknown ? withUnknownOutcome(error) : error);
+    if (this.#isFinal(error)) {
+      this.end(this.#isUnknown ? withUnknownOutcome(error) : error);
+      return;
+    }
     if (overloaded.has(error.code)) {
       this.#quickRounds = 0;
-      return this.#pause();
+      this.#pause();
+      return;
     }
     // Another call may have found a newer leader meanwhile.
     if (this.#endpoints.leader === endpoint) this.#endpoints.leader = undefined;
@@ -262,7 +279,7 @@ export class PendingCall {
     return this.#mayHaveEffect || (this.#kind.effect !== "none" && this.#open.length > 0);
   }
 
-  /** False if the request could take effect once more beside an open attempt. */
+  /** False if another attempt could take effect in addition to an open attempt. */
   get #mayAskAgain(): boolean {
     return this.#kind.effect !== "each time" || this.#open.length === 0;
   }
@@ -275,26 +292,26 @@ export class PendingCall {
     return this.#isOpenAt(endpoint) || this.#failed?.has(endpoint) === true;
   }
 
-  /** True if another attempt would have the same end, or is not permitted. */
+  /** Returns true if a retry would fail in the same way, or could take effect a second time. */
   #isFinal(error: QuorateError): boolean {
-    return (
-      !error.retryable ||
-      (this.#kind.effect === "each time" && (this.#mayHaveEffect || isDecision(error)))
-    );
+    if (!error.retryable) return true;
+    return this.#kind.effect === "each time" && (this.#mayHaveEffect || isDecision(error));
   }
 
   #onSessionEnded(attempt: Attempt, error: QuorateError): void {
-    this.naming?.release(true);
-    // The answer to an earlier attempt has ended with the session.
+    this.identity?.release(true);
+    // If an earlier attempt took effect, its answer was discarded with the session.
     const isUnknown = this.#mayHaveEffect || this.#open.length > 1;
-    if (isUnknown || this.naming === undefined) this.end(error);
-    else this.#renameAfterPause(attempt, withOutcomeNone(error));
+    if (isUnknown || this.identity === undefined) this.end(error);
+    else this.#renewAfterPause(attempt, withOutcomeNone(error));
   }
 
-  /** Call it only if no attempt under the present name can take effect. */
-  #renameAfterPause({ endpoint }: Attempt, refusal: QuorateError): void {
+  /**
+   * Retries under a new identity. No attempt under the current identity may be able to take effect.
+   */
+  #renewAfterPause({ endpoint }: Attempt, refusal: QuorateError): void {
     this.#discardAttempts();
-    this.naming?.release(false);
+    this.identity?.release(false);
     this.#request = undefined;
     this.#failed = undefined;
     this.#errors = new Map([[endpoint, refusal]]);
@@ -310,49 +327,61 @@ export class PendingCall {
   #ask(endpoint: string, nowMs = this.#calls.clock.now()): void {
     if (this.#request === undefined) return;
     if (!this.#isUnknown) this.#withoutEffectAtMs = nowMs;
-    if (nowMs - this.#withoutEffectAtMs > (this.naming?.repeatWithinMs ?? Infinity)) {
+    if (nowMs - this.#withoutEffectAtMs > (this.identity?.retryWithinMs ?? Infinity)) {
       if (this.#open.length === 0) this.end(this.#timedOut(nowMs));
       return;
     }
-    const updated = this.naming?.updatedRequest?.();
+    const updated = this.identity?.updatedRequest?.();
     if (updated !== undefined) this.#request = encodeRequest(updated);
     const { kind, content } = this.#request;
-    // The command may have stopped the silent node, so the next leader runs it with precautions.
+    // The command may have crashed or blocked the node that did not respond. The mark makes the
+    // next leader run it under a time limit.
     const unanswered = this.#lostAttempts + this.#open.length;
     const wasLostTwice = unanswered + Number(this.#kind.isRetry === true) >= 2;
-    const isRetry = this.naming !== undefined && unanswered > 0;
+    const isRetry = this.identity !== undefined && unanswered > 0;
     const request = isRetry ? { kind, content: markRetry(content, wasLostTwice) } : this.#request;
     const attempt = new Attempt(this, endpoint);
     this.#attempts += 1;
-    // Most calls have one attempt, and `push` would reserve room for 17.
+    // Most calls have one attempt, and `push` would reserve room for 17 elements.
     this.#open = this.#open.length === 0 ? [attempt] : [...this.#open, attempt];
     this.#wakeIn(HEDGE_MS + Math.floor(content.length / 1024), nowMs);
     try {
       attempt.sent = this.#calls.send(endpoint, request, attempt);
     } catch (error) {
-      this.end(error); // the platform has no sockets
+      // The platform has no sockets.
+      this.end(error);
     }
   }
 
-  /** Asks the next node. `isSearch`: while another one may still answer. */
+  /** Tries the next node. `isSearch` is true if an open attempt may still be answered. */
   #askNext({ isSearch }: { readonly isSearch: boolean }): void {
     const { needsLeader } = this.#kind;
     const first = this.#endpoints.first(needsLeader);
-    if (!this.#hasTried(first)) return this.#ask(first);
+    if (!this.#hasTried(first)) {
+      this.#ask(first);
+      return;
+    }
     const next = this.#endpoints.order.find((endpoint) => !this.#hasTried(endpoint));
-    if (next === undefined) return this.#pause();
-    // If all calls to a leader that hangs searched for the next one, they would flood the others. One that finds it wakes all.
-    if (isSearch && needsLeader && !this.#calls.maySearch())
-      return this.#wakeIn(MAX_SEARCH_PAUSE_MS);
+    if (next === undefined) {
+      this.#pause();
+      return;
+    }
+    // If every call to a hanging leader searched for its successor, the calls would flood the other
+    // nodes. So only a few search, and the first that finds the leader wakes the rest.
+    if (isSearch && needsLeader && !this.#calls.maySearch()) {
+      this.#wakeIn(MAX_SEARCH_PAUSE_MS);
+      return;
+    }
     this.#ask(next);
   }
 
-  /** All nodes were asked, or have too much to do. */
+  /** Ends a round, because all nodes were tried or the leader is overloaded. */
   #pause(): void {
     this.#failed = undefined;
     if (this.#quickRounds > 0 && this.#calls.maySearch()) {
       this.#quickRounds -= 1;
-      return this.#wakeIn(0);
+      this.#wakeIn(0);
+      return;
     }
     const maxMs = this.#open.length > 0 ? MAX_SEARCH_PAUSE_MS : PAUSE.maxMs;
     this.#wakeIn(backoffMs(this.#rounds, { ...PAUSE, maxMs, random: this.#calls.random }));
@@ -368,11 +397,12 @@ export class PendingCall {
     this.#discardAttempts();
     this.#signal?.removeEventListener("abort", this);
     this.#calls.remove(this);
-    this.naming?.release(false);
+    this.identity?.release(false);
   }
 
   #discardAttempts(): void {
-    // Emptied in place: a list in V8's old generation would keep this call alive.
+    // The array is emptied in place. A discarded array in V8's old generation would keep its
+    // attempts, and so this call, in memory.
     while (this.#open.length > 0) this.#open.pop()?.sent?.discard();
   }
 
@@ -380,9 +410,10 @@ export class PendingCall {
   #checkCluster(clusterId: string | undefined, endpoint: string): void {
     const { needsLeader, isForAnyCluster = false } = this.#kind;
     if (isForAnyCluster) return;
-    // A leader always has a cluster id. Without it, no command of this client would be protected.
+    // A leader always has a cluster id. If a proxy removes it, the client cannot detect a replaced
+    // cluster.
     if (needsLeader && (clusterId ?? this.#calls.clusterId) === undefined) {
-      throw withoutClusterId(endpoint);
+      throw missingClusterId(endpoint);
     }
     this.#calls.checkCluster(clusterId, endpoint);
   }
@@ -396,8 +427,9 @@ export class PendingCall {
     const message = `${this.#kind.name} had no result within ${effort}: ${reasons}`;
     const facts = { message, details: { attempts: this.#attempts }, cause: errors.at(-1) };
     const hint = "read back before you repeat it, or give it an idempotency key";
-    if (this.#isUnknown)
+    if (this.#isUnknown) {
       return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...facts });
+    }
     const code = errors.some((error) => aboutLeader.has(error.code))
       ? "QUORATE_NO_LEADER"
       : "QUORATE_UNREACHABLE";
@@ -425,64 +457,19 @@ class Attempt implements Receiver {
   }
 }
 
-/** True for an error that is more precise than a missing node or leader, for example that a limit was reached. */
+/**
+ * Returns true if an error says more than that a node or the leader is missing, for example that a
+ * limit was reached.
+ */
 function isDecision({ code }: QuorateError): boolean {
   return code !== "QUORATE_UNREACHABLE" && !aboutLeader.has(code);
 }
 
-/** Returns the endpoint of the leader that a node names, reached in the way in which that node was. */
+/** Returns the endpoint of the leader that an error names, with the protocol of `asked`. */
 function leaderIn({ code, details }: QuorateError, asked: string): string | undefined {
-  const address = code === "QUORATE_NOT_LEADER" ? details["address"] : undefined;
-  const url =
-    typeof address === "string" ? URL.parse(`${new URL(asked).protocol}//${address}`) : null;
+  if (code !== "QUORATE_NOT_LEADER") return undefined;
+  const address = details["address"];
+  if (typeof address !== "string") return undefined;
+  const url = URL.parse(`${new URL(asked).protocol}//${address}`);
   return url === null ? undefined : baseOf(url);
-}
-
-/** The error of a node for a call that was sent to other nodes as well. */
-function withUnknownOutcome(cause: QuorateError): QuorateError {
-  if (cause.outcome === "unknown") return cause;
-  const { code, hint, details } = cause;
-  const message = `${cause.message}; an earlier attempt of the same call may have taken effect`;
-  return new QuorateError({ code, message, hint, outcome: "unknown", details, cause });
-}
-
-/** The error for a call that was never sent. It may be the error of the call that it waited for. */
-function withoutEffect(cause: unknown): unknown {
-  return isQuorateError(cause) && cause.outcome !== "none" ? withOutcomeNone(cause) : cause;
-}
-
-function withOutcomeNone(cause: QuorateError): QuorateError {
-  const { code, message, hint, retryable, details } = cause;
-  return new QuorateError({ code, message, hint, retryable, outcome: "none", details, cause });
-}
-
-function unreadable(endpoint: string, cause: unknown): QuorateError {
-  const message = `the answer of ${endpoint} cannot be read`;
-  const hint = "use a client and servers of compatible versions";
-  return new QuorateError({
-    code: "QUORATE_ANSWER_INVALID",
-    message,
-    hint,
-    outcome: "unknown",
-    cause,
-  });
-}
-
-function withoutClusterId(endpoint: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_ANSWER_INVALID",
-    message: `the answer of ${endpoint} does not contain the id of its cluster`,
-    hint: "let proxies pass the header Raft-Cluster-Id of requests and responses",
-    retryable: false,
-    outcome: "none",
-  });
-}
-
-function tooLarge(name: string, sizeBytes: number): QuorateError {
-  const message = `${name} has ${sizeBytes} bytes, the limit is ${maxContentBytes}`;
-  return new QuorateError({
-    code: "QUORATE_TOO_LARGE",
-    message,
-    hint: "nothing was sent; use a smaller input",
-  });
 }

@@ -1,5 +1,5 @@
-// A request whose answer other calls need before they can be sent, such as the number of a session.
-// One request serves all calls that wait.
+// A request that must be answered before other calls can be sent, such as the request that opens a
+// session. All waiting calls share one such request.
 
 import { answerOf } from "@quorate/state";
 import type { ClientCalls } from "./calls.ts";
@@ -8,7 +8,7 @@ import type { ClientRequest } from "./protocol/requests.ts";
 
 type PrerequisiteParts = {
   readonly kind: CallKind;
-  /** Returns the request, which may wait for `timeoutMs` at a node. */
+  /** Returns the request. `timeoutMs` is how long a node may take to answer it. */
   readonly request: (timeoutMs: number) => ClientRequest;
   /** Called before the waiting calls continue. */
   readonly onAnswer?: (answer: unknown) => void;
@@ -18,7 +18,7 @@ export class Prerequisite {
   readonly #calls: ClientCalls;
   readonly #parts: PrerequisiteParts;
   #inFlight: PendingCall | undefined;
-  /** The calls that wait, each with the function that continues it. */
+  /** The waiting calls, each with the function that continues it. */
   readonly #waiting = new Map<PendingCall, () => void>();
 
   constructor(calls: ClientCalls, parts: PrerequisiteParts) {
@@ -27,8 +27,10 @@ export class Prerequisite {
   }
 
   /**
-   * Calls `retry` after the answer, or ends the call with the error of the request. If the request
-   * has timed out and the call has more time, `retry` is called too, and must wait again.
+   * Calls `retry` when the request is answered, or ends `pending` with the error of the request.
+   *
+   * `retry` is also called if the request has timed out and `pending` has time left. It must then
+   * call `wait` again.
    */
   wait(pending: PendingCall, retry: () => void): void {
     this.#waiting.set(pending, retry);

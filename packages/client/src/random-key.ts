@@ -1,4 +1,4 @@
-// Names that other clients cannot guess: idempotency keys, and the ids of streams.
+// Random strings that other clients cannot guess, for idempotency keys and the ids of streams.
 
 /** Returns 128 random bits. `randomUUID` does not exist in pages without HTTPS. */
 export function randomKey(): string {

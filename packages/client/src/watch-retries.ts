@@ -5,10 +5,10 @@ import { backoffMs } from "@quorate/connection/internal";
 import type { Clock, Random } from "@quorate/contracts";
 
 const PAUSE = { minMs: 25, maxMs: 500 };
-/** After so many attempts, the outage is no failover, and the pauses grow further. */
+/** After this many attempts, the outage is longer than a failover, and the pauses grow further. */
 const LONG_OUTAGE = { attempts: 40, maxMs: 2000 };
 
-/** `lateMs`: how late the timer was, for example because the device has slept. */
+/** `lateMs` is how late the timer fired, for example because the device has slept. */
 type Retry = (lateMs: number) => void;
 
 export class WatchRetries {
@@ -22,7 +22,10 @@ export class WatchRetries {
     this.#random = random;
   }
 
-  /** Calls `retry` after a pause that grows with the failed `attempts`, or with earlier watches. */
+  /**
+   * Calls `retry` after a pause that grows with the number of failed `attempts`. If other watches
+   * are retried sooner, `retry` is called together with them.
+   */
   add(retry: Retry, attempts: number): { readonly atMs: number; readonly cancel: () => void } {
     this.#waiting.add(retry);
     if (this.#timer === undefined || attempts < this.#timer.attempts) {

@@ -1,4 +1,5 @@
-// What a client refuses before it sends anything, and what it makes of answers that do not come from a node.
+// The checks of a client before it sends anything, and its handling of responses that do not come
+// from a node.
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -42,6 +43,7 @@ test("an async function can return the functions of a client", async () => {
 });
 
 test.each<[string, unknown, RegExp]>([
+  ["a misspelled option", { endpoints: ["tcp://node:1"], timeout: 5 }, /timeout/],
   ["no options", undefined, /^the argument with the options must be an object, not undefined/],
   ["no endpoints", { endpoints: [] }, /^endpoints is empty/],
   [
@@ -84,7 +86,7 @@ const channel = {
   bufferedBytes: () => 0,
 };
 
-test("a client has at most 20,000 calls under way", async () => {
+test("a client has at most 20,000 pending calls", async () => {
   const client = connect<Shop>({
     endpoints: ["tcp://a:1"],
     dial: () => channel,
@@ -140,7 +142,10 @@ test("an open watch does not keep a client in memory that nothing else refers to
   expect(clock.deref()).toBeUndefined();
 });
 
-/** Reads one answer, aborts the watch and does not ask for its end. Returns the input, which only the watch refers to. */
+/**
+ * Reads one answer, aborts the watch and does not ask for its end. Returns the input, which only
+ * the watch refers to.
+ */
 async function abortedInput(client: StateClient<Shop>): Promise<WeakRef<object>> {
   const input = {};
   const leaving = new AbortController();
@@ -183,7 +188,7 @@ describe("over HTTP", () => {
     return { client, requests, clock };
   };
 
-  test("a page that is no answer of a node ends the call, whose outcome is unknown if the page is a success", async () => {
+  test("a response that is not from a node ends the call, with an unknown outcome if its status is a success", async () => {
     const { client, requests } = answering(() => new Response("<h1>Log in</h1>"));
     const error = {
       code: "QUORATE_ANSWER_INVALID",
@@ -194,7 +199,7 @@ describe("over HTTP", () => {
     expect(requests).toEqual(["http://a/v1/client"]);
   });
 
-  test("a status that refuses promises that the call had no effect", async () => {
+  test("a rejecting status guarantees that the call had no effect", async () => {
     const { client } = answering(() => new Response("", { status: 403 }));
     const error = { code: "QUORATE_ANSWER_INVALID", outcome: "none" };
     await expect(client.call.counters.add({ name: "hits", by: 1 })).rejects.toMatchObject(error);

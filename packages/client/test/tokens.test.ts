@@ -1,4 +1,5 @@
-// A token follows the client to the leader, but never over an unencrypted connection to another machine.
+// A token follows the client to the leader, but never over an unencrypted connection to another
+// machine.
 
 import { QuorateError } from "@quorate/contracts";
 import { encodeFailure, encodeResult } from "@quorate/state";
@@ -6,7 +7,10 @@ import { expect, test } from "vitest";
 import { connect, type ConnectOptions } from "../src/index.ts";
 import { clusterIdHeader, contentType } from "../src/internal.ts";
 
-/** Returns the result of a request to a follower whose leader is on another machine, and the credentials that this leader received. */
+/**
+ * Returns the result of a request to a follower whose leader is on another machine, and the
+ * credentials that this leader received.
+ */
 async function askFollower(options: ConnectOptions): Promise<readonly unknown[]> {
   const redirect = new QuorateError({
     code: "QUORATE_NOT_LEADER",

@@ -12,24 +12,29 @@ import {
   visitFields,
 } from "@quorate/contracts/adapter-kit";
 
-/** Options of {@link jsonCodec}. The bytes of entries take a third more as text. */
+/** Options of {@link jsonCodec}. As base64, the bytes of entries are a third larger. */
 export type JsonCodecOptions = CodecOptions;
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** The field `v` of every envelope. Readers reject all others. */
+/** The field `v` of every envelope. `decode` rejects other versions. */
 const version = 1;
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const tables: Readonly<Record<string, Fields>> = messageFields;
 
 /**
- * Makes a codec that writes each message as one line of JSON, with the bytes of entries as base64.
+ * Creates a codec that writes each message as one line of JSON, with the bytes of entries as
+ * base64.
  *
- * `encode` throws `QUORATE_TOO_LARGE` for an envelope over `maxBytes` and `QUORATE_ENCODE_FAILED` for an id that cannot be
- * written. `decode` throws `QUORATE_DECODE_FAILED`, with `details.field` where it applies, for everything that is not a
- * well-formed envelope. The entries of a decoded message are copies.
+ * `encode` throws `QUORATE_TOO_LARGE` for an envelope over `maxBytes`, and `QUORATE_ENCODE_FAILED`
+ * for an id that cannot be written.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` is not a whole number of at least 1 KiB.
+ * `decode` throws `QUORATE_DECODE_FAILED` for any input that is not a well-formed envelope.
+ * `details.field` names the wrong field, if there is one. The entries of a decoded message are
+ * copies.
+ *
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` is not a whole number of at least 1
+ *   KiB.
  */
 export function jsonCodec(options: JsonCodecOptions = {}): Codec {
   return createCodec({ name: "json", version, write, read }, options);
@@ -51,11 +56,13 @@ function write(envelope: Envelope): Uint8Array {
 
 function read(bytes: Uint8Array): unknown {
   // JSON allows space around a value. This format does not, so that additional bytes are rejected.
-  if (bytes.at(0) !== 0x7b || bytes.at(-1) !== 0x7d)
+  if (bytes.at(0) !== 0x7b || bytes.at(-1) !== 0x7d) {
     throw decodeFailed("does not begin with { and end with }");
+  }
   const envelope: Values = JSON.parse(utf8.decode(bytes));
-  if (envelope["v"] !== version)
+  if (envelope["v"] !== version) {
     throw decodeFailed(`only version ${version} is known`, { field: "v" });
+  }
   return {
     ...convert(envelope, envelopeFields, fromBase64),
     message: readMessage(envelope["message"]),
@@ -74,7 +81,10 @@ function readMessage(message: unknown): unknown {
   };
 }
 
-/** Copies the known fields and converts bytes. Other fields are skipped: a later minor version may add some. */
+/**
+ * Copies the known fields, and converts their bytes. Unknown fields are skipped, because a later
+ * minor version may add some.
+ */
 function convert(
   source: object,
   fields: Fields,
@@ -95,8 +105,9 @@ function convert(
           data: convertBytes(entry["data"]),
         };
       });
-    } else if (value !== undefined)
+    } else if (value !== undefined) {
       converted[field] = kind === "bytes" ? convertBytes(value) : value;
+    }
     return value;
   });
   return converted;
@@ -107,7 +118,7 @@ function toBase64(value: unknown): unknown {
   return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString("base64");
 }
 
-/** Returns other values than canonical base64 unchanged. They are not bytes, so validation rejects them. */
+/** Decodes canonical base64. Returns any other value unchanged, so that validation rejects it. */
 function fromBase64(value: unknown): unknown {
   if (typeof value !== "string") return value;
   const bytes = Buffer.from(value, "base64");

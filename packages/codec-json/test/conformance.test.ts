@@ -1,4 +1,4 @@
-// The codec keeps the contract that every codec keeps.
+// Runs the conformance suite for codecs.
 import { codecConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
 import { jsonCodec } from "../src/index.ts";

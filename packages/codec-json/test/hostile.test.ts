@@ -1,4 +1,5 @@
-// What a broken or hostile peer may send: each is refused with its reason and its place, whatever the library would forgive.
+// Input from a broken or hostile peer is rejected with the reason and the field, even if
+// `JSON.parse` accepts it.
 
 import { type Message, QuorateError } from "@quorate/contracts";
 import { sampleEnvelopes } from "@quorate/contracts/conformance";
@@ -31,7 +32,7 @@ const messages: Readonly<Record<string, Message>> = {
   },
 };
 
-/** The written form of a message, as an object to be changed. */
+/** Returns the encoded form of a message as a mutable object. */
 function looseEnvelope(
   name: string,
 ): { message: Record<string, unknown> } & Record<string, unknown> {
@@ -51,7 +52,7 @@ function refusalOf(bytes: Uint8Array): QuorateError {
   throw new Error("it was accepted");
 }
 
-/** The refusal of an envelope in which some fields, by their path, are replaced; undefined removes a field. */
+/** Replaces fields by their paths, and returns the error of `decode`. Undefined removes a field. */
 function refusalWith(name: string, changes: Readonly<Record<string, unknown>>): QuorateError {
   const envelope = looseEnvelope(name);
   for (const [path, value] of Object.entries(changes)) {
@@ -121,14 +122,14 @@ test("refuses text that is not UTF-8", () => {
   expect(refusalOf(Uint8Array.of(0x7b, 0x22, 0xc3, 0x28, 0x22, 0x7d)).message).toMatch(/utf-8/);
 });
 
-test("refuses nesting that has no end without running out of stack", () => {
+test("refuses endless nesting without running out of stack", () => {
   expect(refusalOf(utf8(`{"v":${"[".repeat(1_000_000)}}`)).code).toBe("QUORATE_DECODE_FAILED");
   expect(refusalOf(utf8(`{"v":${"[".repeat(500_000)}${"]".repeat(500_000)}}`)).code).toBe(
     "QUORATE_DECODE_FAILED",
   );
 });
 
-test("a name of an object's ancestors is a field like any other, and changes nothing", () => {
+test("a field named like a property of Object.prototype has no effect", () => {
   const text = JSON.stringify(looseEnvelope("heartbeat")).replace(
     '"round":12',
     '"round":12,"__proto__":{"granted":true},"constructor":1,"new":[1,{"x":null}]',

@@ -1,4 +1,5 @@
-// Hostile input in bulk: a million cases in CI, a tenth of that elsewhere, or as many as QUORATE_FUZZ_RUNS sets.
+// Hostile input in bulk: a million cases in CI, a tenth of that elsewhere, or as many as
+// QUORATE_FUZZ_RUNS sets.
 
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -16,7 +17,7 @@ let collectGarbage: () => void;
 beforeAll(() => {
   setFlagsFromString("--expose_gc");
   collectGarbage = runInNewContext("gc") as () => void;
-  // Most inputs end in an error; nobody reads where it came from.
+  // Most inputs cause an error, and stack traces would dominate the time.
   Error.stackTraceLimit = 0;
 });
 
@@ -31,7 +32,7 @@ test(`${runs} hostile inputs (seed ${seed}) are refused or understood at once, a
   fuzzCodec({ codec, runs: 2000, seed });
   const before = keptBytes();
   const report = fuzzCodec({ codec, runs, seed });
-  // Compiled code and the like; a few bytes kept of each input would be far more.
+  // The margin is for compiled code. A leak of a few bytes for each input would exceed it.
   expect(keptBytes() - before).toBeLessThan(4 * megabyte);
   expect(report.refused).toBeGreaterThan(report.understood);
   expect(report.understood).toBeGreaterThan(0);

@@ -1,5 +1,6 @@
-// The format: two bytes that identify it, then one MessagePack array with the fields of the envelope and its message, in the
-// order of the table in @quorate/core/internal. Message types, entry kinds and refusals are written as their positions.
+// The format: two bytes that identify it, and then one MessagePack array. The array holds the
+// fields of the envelope and its message, in the order of the table `messageFields`. Message types,
+// entry kinds and vote refusals are written as their positions in their lists.
 
 import type { Codec, Entry, Envelope } from "@quorate/contracts";
 import {
@@ -23,7 +24,7 @@ export type MsgpackCodecOptions = CodecOptions;
 
 /** First byte of every envelope: "Q". */
 const magic = 0x51;
-/** Second byte of every envelope. Readers reject all others. */
+/** Second byte of every envelope. `decode` rejects other versions. */
 const version = 1;
 /** Entries of this size are encoded as fast as they are copied, so their bytes are not cached. */
 const largeEntryBytes = 1024;
@@ -31,14 +32,17 @@ const largeEntryBytes = 1024;
 const types = Object.keys(messageFields) as readonly Envelope["message"]["type"][];
 
 /**
- * Makes a codec that writes each message as one MessagePack array.
+ * Creates a codec that writes each message as one MessagePack array.
  *
- * `encode` throws `QUORATE_TOO_LARGE` for an envelope over `maxBytes` and `QUORATE_ENCODE_FAILED` for an id that cannot be
- * written. `decode` throws `QUORATE_DECODE_FAILED`, with `details.offset` or `details.field`, for everything that is not a
- * well-formed envelope; its work and memory are proportional to the size of its input. The entries of a decoded message are
- * views into that input.
+ * `encode` throws `QUORATE_TOO_LARGE` for an envelope over `maxBytes`, and `QUORATE_ENCODE_FAILED`
+ * for an id that cannot be written.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` is not a whole number of at least 1 KiB.
+ * `decode` throws `QUORATE_DECODE_FAILED`, with `details.offset` or `details.field`, for any input
+ * that is not a well-formed envelope. Its time and memory are proportional to the size of the
+ * input. The entries of a decoded message are views into the input.
+ *
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` is not a whole number of at least 1
+ *   KiB.
  */
 export function msgpackCodec(options: MsgpackCodecOptions = {}): Codec {
   const writer = new EnvelopeWriter();
@@ -52,7 +56,10 @@ class EnvelopeWriter {
   readonly #out = new Writer();
   readonly #listOut = new Writer();
   #elements = 0;
-  /** A leader sends the same list to every peer in turn. A list never changes after hand-over. */
+  /**
+   * The most recently encoded list of entries. A leader sends the same list to every peer in turn,
+   * and never changes it.
+   */
   #latestList: { readonly entries: readonly Entry[]; readonly bytes: Uint8Array } | undefined;
 
   write(envelope: Envelope): Uint8Array {
@@ -60,7 +67,7 @@ class EnvelopeWriter {
     this.#out.clear();
     this.#out.byte(magic);
     this.#out.byte(version);
-    // The number of elements is known at the end. It is below 256.
+    // 0xff is a placeholder. The number of elements is below 256, and replaces it at the end.
     this.#out.array(0xff);
     this.#elements = 1;
     this.#writeFields(envelope, envelopeFields);
@@ -87,15 +94,19 @@ class EnvelopeWriter {
       else if (Array.isArray(value)) this.#writeEntries(value);
       else if (value === undefined) this.#out.nil();
       else this.#out.flag(value === true);
-      if (typeof kind === "object")
+      if (typeof kind === "object") {
         this.#writeFields(values, value === true ? kind.true : kind.false);
+      }
     }
   }
 
   #writeEntries(entries: readonly Entry[]): void {
     if (this.#latestList?.entries !== entries) {
       const dataBytes = entries.reduce((sum, { data }) => sum + data.length, 0);
-      if (dataBytes >= largeEntryBytes * entries.length) return writeEntries(this.#out, entries);
+      if (dataBytes >= largeEntryBytes * entries.length) {
+        writeEntries(this.#out, entries);
+        return;
+      }
       this.#listOut.clear();
       writeEntries(this.#listOut, entries);
       this.#latestList = { entries, bytes: this.#listOut.take() };
@@ -115,10 +126,14 @@ function writeEntries(out: Writer, entries: readonly Entry[]): void {
   }
 }
 
-/** Returns the envelope that the bytes describe. Skips additional elements at the end: a later minor version may add some. */
+/**
+ * Returns the decoded envelope, which `createCodec` then validates. Skips extra elements at the
+ * end, because a later minor version may add some.
+ */
 function read(bytes: Uint8Array): unknown {
-  if (bytes[0] !== magic)
+  if (bytes[0] !== magic) {
     throw decodeFailed("does not begin with the byte 0x51 (Q)", { offset: 0 });
+  }
   if (bytes[1] !== version) {
     throw decodeFailed(`format version ${bytes[1]}, but only version ${version} is known`, {
       offset: 1,
@@ -138,10 +153,12 @@ function read(bytes: Uint8Array): unknown {
   };
   const envelope = readFields(envelopeFields, {});
   const type = remaining === 0 ? undefined : reader.word(types);
-  if (type === undefined)
+  if (type === undefined) {
     throw decodeFailed("type is not a known type of message", { field: "type" });
+  }
   remaining -= 1;
-  envelope["message"] = readFields(messageFields[type], readFields(headerFields, { type }));
+  const header = readFields(headerFields, { type });
+  envelope["message"] = readFields(messageFields[type], header);
   reader.skip(remaining);
   reader.end();
   return envelope;
@@ -150,11 +167,11 @@ function read(bytes: Uint8Array): unknown {
 function readValue(reader: Reader, kind: FieldKind): unknown {
   if (kind === "entries") return readEntries(reader);
   if (kind !== "refusal?") return reader.value();
-  // Null is no refusal, so validation rejects it.
+  // An unknown refusal becomes null, which validation rejects.
   return reader.nil() ? undefined : (reader.word(voteRefusals) ?? null);
 }
 
-/** Returns a list whose elements may be anything: they are validated with the message. */
+/** Returns the entries without checking them. They are validated with the message. */
 function readEntries(reader: Reader): unknown {
   const length = reader.array();
   if (length === undefined) return reader.value();
@@ -163,7 +180,7 @@ function readEntries(reader: Reader): unknown {
   return entries;
 }
 
-/** Skips additional elements: a later minor version may add some. */
+/** Reads one entry. Skips extra elements, because a later minor version may add some. */
 function readEntry(reader: Reader): unknown {
   const length = reader.array();
   if (length === undefined) return reader.value();

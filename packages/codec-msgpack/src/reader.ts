@@ -1,13 +1,19 @@
-// Reads MessagePack values one after the other. Supports what this format uses: arrays, text, bytes, booleans, nil, and numbers
-// as unsigned integers up to 32 bits or as float64. Its work is bounded by the size of the input.
+// Reads MessagePack values one after the other. Its work is bounded by the size of the input.
+//
+// It supports only the types of this format: arrays, strings, bytes, booleans, nil, unsigned
+// integers of up to 32 bits, and float64. https://github.com/msgpack/msgpack/blob/master/spec.md
+// defines the first byte of each type.
 
 import { decodeFailed } from "@quorate/contracts/adapter-kit";
 import { decodeName } from "./recent-names.ts";
 
-/** All text is names of up to 256 characters. */
+/** Every string of this format is a name of at most 256 characters. */
 const maxTextBytes = 1024;
 
-/** A position in MessagePack bytes. Every method throws `QUORATE_DECODE_FAILED` for what this format does not use. */
+/**
+ * A cursor in MessagePack bytes. Its methods throw `QUORATE_DECODE_FAILED` for malformed bytes and
+ * unsupported types.
+ */
 export class Reader {
   readonly #bytes: Uint8Array;
   #offset: number;
@@ -17,12 +23,16 @@ export class Reader {
     this.#offset = offset;
   }
 
-  /** Enters an array and returns its length. Returns undefined, and stays, if the next value is not an array. */
+  /**
+   * Enters an array and returns its length. If the next value is not an array, returns undefined
+   * and does not advance.
+   */
   array(): number | undefined {
     const offset = this.#offset;
     const head = this.#bytes[offset];
-    if (head === undefined || head < 0x90 || (head > 0x9f && head !== 0xdc && head !== 0xdd))
-      return undefined;
+    if (head === undefined) return undefined;
+    const isArray = (head >= 0x90 && head <= 0x9f) || head === 0xdc || head === 0xdd;
+    if (!isArray) return undefined;
     this.#offset += 1;
     const length = head <= 0x9f ? head & 0x0f : this.#unsigned(head === 0xdc ? 2 : 4);
     // Each element has at least one byte.
@@ -32,28 +42,33 @@ export class Reader {
     });
   }
 
-  /** Skips nil and returns true, or stays and returns false. */
+  /** Skips the next value and returns true if it is nil. Otherwise returns false. */
   nil(): boolean {
     if (this.#bytes[this.#offset] !== 0xc0) return false;
     this.#offset += 1;
     return true;
   }
 
-  /** Returns the word whose position is the next value, or undefined if there is none. */
+  /**
+   * Reads a position, and returns the word at that position. Returns undefined for any other value.
+   */
   word<Word extends string>(words: readonly Word[]): Word | undefined {
     const position = this.value();
     return typeof position === "number" ? words[position] : undefined;
   }
 
-  /** Returns the next value: undefined for nil, and an empty array for every array. Bytes are views into the input. */
+  /**
+   * Returns the next value. Nil becomes undefined, and bytes are views into the input. An array is
+   * skipped, and returned as an empty array.
+   */
   value(): unknown {
     const offset = this.#offset;
     const head = this.#bytes[offset];
     if (head === undefined) throw decodeFailed("a value is missing at the end", { offset });
     this.#offset += 1;
-    if (head <= 0x7f) return head;
-    if (head >= 0xe0) return head - 0x100;
-    if (head >= 0xa0 && head <= 0xbf) return this.#text(head & 0x1f);
+    if (head <= 0x7f) return head; // positive fixint
+    if (head >= 0xe0) return head - 0x100; // negative fixint
+    if (head >= 0xa0 && head <= 0xbf) return this.#text(head & 0x1f); // fixstr
     switch (head) {
       case 0xc0:
         return undefined;
@@ -61,19 +76,20 @@ export class Reader {
         return false;
       case 0xc3:
         return true;
-      case 0xc4:
+      case 0xc4: // bin 8, 16 and 32
       case 0xc5:
       case 0xc6:
         return this.#data(this.#unsigned(1 << (head - 0xc4)));
+      // float 64
       case 0xcb: {
         const start = this.#take(8);
         return new DataView(this.#bytes.buffer, this.#bytes.byteOffset + start, 8).getFloat64(0);
       }
-      case 0xcc:
+      case 0xcc: // uint 8, 16 and 32
       case 0xcd:
       case 0xce:
         return this.#unsigned(1 << (head - 0xcc));
-      case 0xd9:
+      case 0xd9: // str 8, 16 and 32
       case 0xda:
       case 0xdb:
         return this.#text(this.#unsigned(1 << (head - 0xd9)));
@@ -107,7 +123,7 @@ export class Reader {
 
   #data(length: number): Uint8Array {
     const start = this.#take(length);
-    // Not `subarray`, which returns a Buffer for a Buffer.
+    // `subarray` would return a Buffer if the input is a Buffer.
     return new Uint8Array(this.#bytes.buffer, this.#bytes.byteOffset + start, length);
   }
 
@@ -119,12 +135,15 @@ export class Reader {
     return decodeName(this.#bytes, start, start + length);
   }
 
-  /** A big-endian number. Multiplied, not shifted, so that 2^31 and above stay positive. */
+  /**
+   * Reads a big-endian number. It multiplies, because a shift would make 2^31 and above negative.
+   */
   #unsigned(sizeBytes: number): number {
     const start = this.#take(sizeBytes);
     let value = 0;
-    for (let offset = start; offset < start + sizeBytes; offset += 1)
+    for (let offset = start; offset < start + sizeBytes; offset += 1) {
       value = value * 256 + (this.#bytes[offset] ?? 0);
+    }
     return value;
   }
 

@@ -1,5 +1,6 @@
-// Every message repeats the same few names: of the cluster, the servers and their incarnations.
-// Building a new string for each costs more than the rest of a short message.
+// A cache of decoded names. Every message repeats the same few names: of the cluster, the servers
+// and their incarnations. Building a new string for each name would cost more than the rest of a
+// short message.
 
 const PLACES = 256;
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
@@ -19,7 +20,7 @@ export function decodeName(bytes: Uint8Array, start: number, end: number): strin
 function isAsciiAt(bytes: Uint8Array, start: number, name: string): boolean {
   for (let at = 0; at < name.length; at += 1) {
     const unit = name.charCodeAt(at);
-    // Beyond ASCII, a byte that equals a code unit stands for another character.
+    // Only in ASCII does an equal byte mean an equal character.
     if (unit >= 0x80 || unit !== bytes[start + at]) return false;
   }
   return true;

@@ -2,7 +2,10 @@
 
 import { BytePool } from "@quorate/contracts/internal";
 
-/** First bytes by size: values below `shortEnd` are part of the first byte, others follow it in one, two or four bytes. */
+/**
+ * The first bytes of one MessagePack type. A value below `shortEnd` is added to `short`. A larger
+ * value follows a byte of `sized`, in one, two or four bytes.
+ */
 type Heads = {
   readonly short: number;
   readonly shortEnd: number;
@@ -13,19 +16,22 @@ const integerHeads: Heads = { short: 0, shortEnd: 0x80, sized: [0xcc, 0xcd, 0xce
 const binaryHeads: Heads = { short: 0, shortEnd: 0, sized: [0xc4, 0xc5, 0xc6] };
 const textHeads: Heads = { short: 0xa0, shortEnd: 0x20, sized: [0xd9, 0xda, 0xdb] };
 const utf8 = new TextEncoder();
-/** Bytes of this size bypass the buffer, so they are copied once. For fewer, the bookkeeping costs more than a second copy. */
+/**
+ * Byte arrays of this size bypass the buffer, so they are copied only once. For smaller arrays, the
+ * bookkeeping costs more than a second copy.
+ */
 const largeBytes = 4096;
 const initialBytes = 1024;
 /** A larger buffer is released after use. */
 const maxKeptBytes = 4 * 1024 * 1024;
 
-/** Collects values in a buffer that grows and is used again after `clear`. */
+/** Collects values in a growing buffer, which is reused after `clear`. */
 export class Writer {
   #buffer = new Uint8Array(initialBytes);
   #length = 0;
   /** A buffer for each short message would cost more than encoding it. */
   readonly #pool = new BytePool();
-  /** Large values, each with the place in the buffer at which it belongs. */
+  /** Large values, each with the offset in the buffer at which it belongs. */
   #large: { readonly offset: number; readonly bytes: Uint8Array }[] = [];
 
   byte(value: number): void {
@@ -44,7 +50,10 @@ export class Writer {
     }
   }
 
-  /** A whole number from 0 on; as float64 above 32 bits, as other implementations for JavaScript do. */
+  /**
+   * Writes a whole number that is not negative. Above 32 bits it uses float64, as other JavaScript
+   * implementations do.
+   */
   count(value: number): void {
     this.#reserve(9);
     if (value < 2 ** 32) this.#head(value, integerHeads);
@@ -76,6 +85,7 @@ export class Writer {
     for (let position = 0; position < value.length; position += 1) {
       const unit = value.charCodeAt(position);
       if (unit >= 0x80) {
+        // The string is not ASCII, so its length in bytes differs. Start again with UTF-8.
         this.#length = start;
         const bytes = utf8.encode(value);
         this.#reserve(5 + bytes.length);
@@ -97,14 +107,14 @@ export class Writer {
     }
   }
 
-  /** Returns a copy of everything that was written, and clears. */
+  /** Returns a copy of everything that was written, and clears the writer. */
   take(): Uint8Array {
     const taken = this.#large.length === 0 ? this.#copied() : this.#joined();
     this.clear();
     return taken;
   }
 
-  /** Forgets everything that was written. */
+  /** Discards everything that was written. */
   clear(): void {
     this.#length = 0;
     if (this.#large.length > 0) this.#large = [];
@@ -132,17 +142,24 @@ export class Writer {
   }
 
   #head(value: number, { short, shortEnd, sized }: Heads): void {
-    if (value < shortEnd) this.#buffer[this.#length++] = short + value;
-    else {
-      const power = value < 0x100 ? 0 : value < 0x1_0000 ? 1 : 2;
-      this.#buffer[this.#length++] = sized[power];
-      this.#unsigned(value, 1 << power);
+    if (value < shortEnd) {
+      this.#buffer[this.#length++] = short + value;
+    } else if (value < 0x100) {
+      this.#buffer[this.#length++] = sized[0];
+      this.#unsigned(value, 1);
+    } else if (value < 0x1_0000) {
+      this.#buffer[this.#length++] = sized[1];
+      this.#unsigned(value, 2);
+    } else {
+      this.#buffer[this.#length++] = sized[2];
+      this.#unsigned(value, 4);
     }
   }
 
   #unsigned(value: number, sizeBytes: number): void {
-    for (let shift = 8 * (sizeBytes - 1); shift >= 0; shift -= 8)
+    for (let shift = 8 * (sizeBytes - 1); shift >= 0; shift -= 8) {
       this.#buffer[this.#length++] = value >>> shift;
+    }
   }
 
   #reserve(sizeBytes: number): void {

@@ -1,4 +1,4 @@
-// Makes envelopes by hand, so that tests can put on the wire what the codec itself would never write.
+// Builds envelopes with msgpackr, so that tests can decode bytes that the codec would never write.
 
 import { type Codec, type Envelope, QuorateError } from "@quorate/contracts";
 import { Packr } from "msgpackr";
@@ -10,7 +10,7 @@ export function envelopeBytes(elements: readonly unknown[]): Uint8Array {
   return Uint8Array.of(0x51, 1, ...packr.pack(elements));
 }
 
-/** The error that decoding these bytes ends with; fails the test if it is of another kind. */
+/** Returns the error of decoding these bytes. Fails the test for any other kind of error. */
 export function catchDecodeError(codec: Codec, bytes: Uint8Array): QuorateError {
   try {
     codec.decode(bytes);

@@ -1,4 +1,5 @@
-// The format does not change by accident: golden.txt has the bytes of every sample. `vitest run -u` records them again.
+// Detects accidental changes of the format. golden.txt has the encoding of every sample message,
+// and `vitest run -u` records it again.
 
 import { sampleEnvelopes } from "@quorate/contracts/conformance";
 import { expect, test } from "vitest";

@@ -1,5 +1,5 @@
-// What an attacker or a broken peer may put on the wire: each forged input is refused with its reason and its place,
-// and none of them costs more than its own length.
+// Input from a broken or hostile peer is rejected with the reason and the position. The work is
+// bounded by the length of the input.
 
 import { Packr } from "msgpackr";
 import { describe, expect, test } from "vitest";
@@ -46,7 +46,7 @@ describe("structure", () => {
     expect(catchDecodeError(codec, bytes).message).toMatch(/declares 1 elements/);
   });
 
-  test("says how many bytes follow the end", () => {
+  test("reports how many bytes follow the end", () => {
     const bytes = Uint8Array.of(...codec.encode(fieldsOf.heartbeat.envelope), 0xc0, 0xc0);
     expect(catchDecodeError(codec, bytes).message).toMatch(/2 bytes after its end/);
   });
@@ -63,7 +63,7 @@ describe("structure", () => {
 });
 
 describe("version", () => {
-  test("says which version it was given and which it knows", () => {
+  test("reports the received and the supported version", () => {
     const bytes = codec.encode(fieldsOf.heartbeat.envelope);
     bytes[1] = 2;
     expect(catchDecodeError(codec, bytes).message).toMatch(/version 2, but only version 1/);
@@ -120,7 +120,7 @@ describe("shape", () => {
     expect(error.message).toMatch(/the vote is granted/);
   });
 
-  test("refuses a reason that nobody knows", () => {
+  test("refuses an unknown reason", () => {
     const error = catchDecodeError(
       codec,
       envelopeBytes(["c", 0, "i", 3, "n1", "n2", 7, null, false, 9]),
@@ -165,7 +165,7 @@ describe("size", () => {
     );
   });
 
-  test("encodes the same list of entries once, whoever it goes to", () => {
+  test("encodes a list of entries once for all peers", () => {
     const { envelope } = fieldsOf.append;
     let reads = 0;
     const data = Uint8Array.of(1);
@@ -203,7 +203,7 @@ describe("size", () => {
     }
   });
 
-  test("needs nothing but plain MessagePack to be read by others", () => {
+  test("writes plain MessagePack that a library can read", () => {
     const bytes = codec.encode(fieldsOf.heartbeat.envelope);
     expect(new Packr({ useRecords: false }).unpack(bytes.subarray(2))).toEqual(
       fieldsOf.heartbeat.fields,

@@ -1,5 +1,5 @@
-// Pauses between attempts. They grow with every failure and are random, so that clients that failed together do not retry
-// together.
+// Exponential backoff with jitter. The pauses are random, so that clients that failed together do
+// not retry together.
 
 import type { Random } from "@quorate/contracts";
 
@@ -10,7 +10,11 @@ export type PauseBounds = {
   readonly random: Random;
 };
 
-/** The pause after `failures` earlier failures in a row: between half of and all of `minMs * 2^failures`, at most `maxMs`. */
+/**
+ * Returns the pause after this many earlier consecutive failures. Its limit is
+ * `minMs * 2^failures`, at most `maxMs`. The pause is a random value between half the limit and the
+ * limit.
+ */
 export function backoffMs(failures: number, bounds: PauseBounds): number {
   const { minMs, maxMs, random } = bounds;
   return Math.min(maxMs, minMs * 2 ** failures) * (0.5 + random() / 2);
@@ -25,14 +29,17 @@ export class Backoff {
     this.#bounds = bounds;
   }
 
-  /** The pause after one more failure. */
+  /** Counts a failure, and returns the pause before the next attempt. */
   nextMs(): number {
     const ms = backoffMs(this.#failures, this.#bounds);
     this.#failures = Math.min(this.#failures + 1, 30);
     return ms;
   }
 
-  /** Records the end of a connection. One that ends immediately counts as a failure, so that the next attempt is delayed. */
+  /**
+   * Records the end of a connection, and resets the pauses if it lasted for `maxMs`. Otherwise a
+   * peer that accepts and then closes every connection would be dialled at the highest rate.
+   */
   ended(lastedMs: number): void {
     if (lastedMs >= this.#bounds.maxMs) this.#failures = 0;
   }

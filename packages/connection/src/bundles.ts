@@ -1,17 +1,17 @@
-// Arranges the certificates of `ca` and `cert` for TLS, so that their order in the files does not
+// Orders the certificates of `ca` and `cert` for TLS, so that their order in the files does not
 // matter. A renewal often leaves the old certificate in the file, before or after the new one.
 //
-// OpenSSL takes the first certificate of `cert` as the own one. It also prefers an expired
-// authority in `ca` to a valid certificate of the same name that the peer presents.
+// OpenSSL depends on the order. It presents the first certificate of `cert`. It also prefers an
+// expired authority in `ca` to a valid certificate of the same name that the peer presents.
 
 import { certificatesIn, privateKeyIn, unusable } from "./pem.ts";
 
 /** PEM strings, or their names in errors. */
-type Texts = { readonly ca?: string; readonly cert?: string; readonly key?: string };
+type PemStrings = { readonly ca?: string; readonly cert?: string; readonly key?: string };
 
 /** The options `ca`, `cert` and `key` of `node:tls`. Each is present if its string was given. */
 export type ArrangedBundles = {
-  /** The authorities that are valid. If none is, all of them: TLS then reports their expiry. */
+  /** The valid authorities. If none is valid, all authorities, so that TLS reports their expiry. */
   readonly ca?: string[];
   /** The best certificate of the key, followed by the intermediate certificates. */
   readonly cert?: string;
@@ -35,8 +35,10 @@ export class CertificateBundles {
   readonly #key: string | undefined;
   #latest: { readonly validity: string; readonly arranged: ArrangedBundles } | undefined;
 
-  /** `sources` names the strings in errors. Throws `QUORATE_TLS_UNUSABLE` if one is unreadable. */
-  constructor(texts: Texts, sources: Texts = {}) {
+  /**
+   * `sources` names the strings in errors. Throws `QUORATE_TLS_UNUSABLE` if a string is unreadable.
+   */
+  constructor(texts: PemStrings, sources: PemStrings = {}) {
     const { ca, cert, key } = texts;
     const names = { ...defaultSources, ...sources };
     this.#key = key === undefined ? undefined : privateKeyIn(key, names.key);
@@ -46,18 +48,17 @@ export class CertificateBundles {
   }
 
   /**
-   * Returns the arrangement for a time, in ms since 1970. The result is the same object until a
-   * certificate in a bundle of several expires or becomes valid.
+   * Returns the TLS options for a time, in ms since 1970. The result is the same object until a
+   * certificate expires or becomes valid. A bundle of only one certificate never changes.
    */
   at(nowMs: number): ArrangedBundles {
     const all = [...(this.#authorities ?? []), ...(this.#chain ?? [])];
     const validity = all.map((each) => isValid(each, nowMs)).join();
     if (this.#latest?.validity !== validity) {
-      const arranged = {
-        ...(this.#authorities && { ca: arrangeAuthorities(this.#authorities, nowMs) }),
-        ...(this.#chain && { cert: arrangeChain(this.#chain, nowMs) }),
-        ...(this.#key !== undefined && { key: this.#key }),
-      };
+      const arranged: { ca?: string[]; cert?: string; key?: string } = {};
+      if (this.#authorities) arranged.ca = arrangeAuthorities(this.#authorities, nowMs);
+      if (this.#chain) arranged.cert = arrangeChain(this.#chain, nowMs);
+      if (this.#key !== undefined) arranged.key = this.#key;
       this.#latest = { validity, arranged };
     }
     return this.#latest.arranged;
@@ -70,16 +71,16 @@ function arrangeAuthorities(all: readonly Certificate[], nowMs: number): string[
 }
 
 function arrangeChain(all: readonly Certificate[], nowMs: number): string {
-  // Without a certificate of the key, the order stays, and TLS reports the mismatch.
+  // If no certificate matches the key, `own` is empty, and TLS reports the mismatch.
   const own = bestFirst(all, nowMs).filter(({ isOwn }) => isOwn);
   const others = all.filter(({ isOwn }) => !isOwn);
-  // Some peers take the first issuer that they find.
+  // Valid issuers come first, because some peers use the first issuer that they find.
   const valid = others.filter((each) => isValid(each, nowMs));
   const invalid = others.filter((each) => !isValid(each, nowMs));
   return [...own.slice(0, 1), ...valid, ...invalid].map(({ pem }) => `${pem}\n`).join("");
 }
 
-/** Sorts valid certificates first, and among equals the one that ends last. */
+/** Sorts valid certificates first, and then by expiry, the latest first. */
 function bestFirst(all: readonly Certificate[], nowMs: number): readonly Certificate[] {
   return all.toSorted(
     (a, b) =>
@@ -93,7 +94,7 @@ function isValid({ fromMs, untilMs }: Certificate, nowMs: number): boolean {
   return fromMs <= nowMs && nowMs <= untilMs;
 }
 
-/** Returns each certificate once. */
+/** Parses the certificates of a bundle, and removes duplicates. */
 function readBundle(
   text: string,
   { source, key }: { readonly source: string; readonly key?: string | undefined },

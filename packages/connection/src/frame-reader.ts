@@ -1,5 +1,8 @@
-// Splits a byte stream into frames. Frames within one chunk are not copied. Others are collected in a buffer that grows with
-// the received bytes, not with the length that a header declares.
+// Splits a byte stream into frames. A frame that lies within one chunk is not copied. Other frames
+// are collected in a buffer.
+//
+// That buffer grows with the received bytes, and not with the length that the header declares.
+// Otherwise a peer could reserve megabytes by sending 20 bytes.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import {
@@ -12,24 +15,27 @@ import {
 } from "./frame.ts";
 
 const smallestBufferBytes = 1024;
-/** Pieces of this size wait in their chunks, so that a large frame is copied once and not whenever the buffer grows. */
+/**
+ * Pieces of at least this size stay in their chunks for now, so that a large frame is not copied
+ * each time the buffer grows.
+ */
 const largePieceBytes = 32 * 1024;
 
 /** Reads the stream of one connection. */
 export class FrameReader {
-  /** The frames that are acceptable now; changes when the handshake ends. */
+  /** The frame types and sizes that are acceptable now. Replace them when the handshake ends. */
   limits: FrameLimits;
   readonly #onFrame: (type: FrameType, payload: Uint8Array) => void;
   #partial = new Uint8Array(0);
   #copiedBytes = 0;
-  /** The rest of the received bytes of the frame. */
+  /** The received bytes of the frame that are not yet copied to `#partial`. */
   #pieces: Uint8Array[] = [];
   #filledBytes = 0;
   #header: FrameHeader | undefined;
   #isStopped = false;
   #framesRead = 0;
 
-  /** `onFrame` owns the payload: it is not written to again. */
+  /** `onFrame` may keep the payload, because the reader never writes to it again. */
   constructor(limits: FrameLimits, onFrame: (type: FrameType, payload: Uint8Array) => void) {
     checkArgument(shape.anyObject, "limits", limits);
     checkArgument(shape.callback, "onFrame", onFrame);
@@ -42,18 +48,23 @@ export class FrameReader {
     return this.#filledBytes > 0;
   }
 
-  /** Frames that were handed out. */
+  /** The number of frames that were passed to `onFrame`. */
   get framesRead(): number {
     return this.#framesRead;
   }
 
-  /** Ignores everything from now on, also the rest of the chunk that is being read. */
+  /** Ignores all further bytes, including the rest of the current chunk. */
   stop(): void {
     this.#isStopped = true;
     this.#clear();
   }
 
-  /** @throws QuorateError as `readHeader` and `checkPayload`; the stream cannot be read on after it. */
+  /**
+   * Reads a chunk, and calls `onFrame` for each frame that it completes.
+   *
+   * @throws QuorateError `QUORATE_DECODE_FAILED` or `QUORATE_VERSION_MISMATCH`. Close the
+   *   connection then, because the rest of the stream cannot be read.
+   */
   push(chunk: Uint8Array): void {
     let offset = 0;
     while (offset < chunk.length && !this.#isStopped) {
@@ -62,41 +73,48 @@ export class FrameReader {
     }
   }
 
-  /** Hands out a frame that is complete in the chunk, or begins to gather one that is not. Returns the new offset. */
+  /**
+   * Delivers a frame that is complete in the chunk, or begins to collect an incomplete frame.
+   * Returns the new offset.
+   */
   #readWhole(chunk: Uint8Array, offset: number): number {
     const restBytes = chunk.length - offset;
     if (restBytes < headerBytes) return this.#readPart(chunk, offset);
     const header = readHeader(chunk.subarray(offset, offset + headerBytes), this.limits);
     const frameBytes = headerBytes + header.payloadBytes;
     if (restBytes < frameBytes) return this.#readPart(chunk, offset);
-    // A plain view: decoders hand parts of it to users, who expect no Buffer.
-    this.#handOut(
+    // `subarray` would return a Buffer. Decoders pass parts of the payload to users, who expect a
+    // plain Uint8Array.
+    this.#deliver(
       header,
       new Uint8Array(chunk.buffer, chunk.byteOffset + offset + headerBytes, header.payloadBytes),
     );
     return offset + frameBytes;
   }
 
-  /** Adds to the frame that is being gathered: first its header, then the rest. Returns the new offset. */
+  /**
+   * Adds bytes to the incomplete frame: first its header, then its payload. Returns the new offset.
+   */
   #readPart(chunk: Uint8Array, offset: number): number {
     const wantedBytes = headerBytes + (this.#header?.payloadBytes ?? 0);
     const takenBytes = Math.min(wantedBytes - this.#filledBytes, chunk.length - offset);
     this.#pieces.push(chunk.subarray(offset, offset + takenBytes));
     this.#filledBytes += takenBytes;
-    if (takenBytes < largePieceBytes || this.#filledBytes === wantedBytes)
+    if (takenBytes < largePieceBytes || this.#filledBytes === wantedBytes) {
       this.#copyPieces(wantedBytes);
+    }
     if (this.#filledBytes === headerBytes) this.#header ??= readHeader(this.#partial, this.limits);
     const header = this.#header;
     if (header !== undefined && this.#filledBytes === headerBytes + header.payloadBytes) {
       const payload = this.#partial.subarray(headerBytes, this.#filledBytes);
-      // The frame is handed over with its memory: the next one gets its own.
+      // The receiver keeps this buffer, so the next frame needs a new buffer.
       this.#clear();
-      this.#handOut(header, payload);
+      this.#deliver(header, payload);
     }
     return offset + takenBytes;
   }
 
-  #handOut(header: FrameHeader, payload: Uint8Array): void {
+  #deliver(header: FrameHeader, payload: Uint8Array): void {
     checkPayload(header, payload);
     this.#framesRead += 1;
     this.#onFrame(header.type, payload);

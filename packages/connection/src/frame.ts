@@ -1,4 +1,4 @@
-// The frame around everything on a connection. Header of 20 bytes, numbers big-endian:
+// Everything on a connection is sent in frames. The header has 20 bytes, with big-endian numbers:
 //
 //   0  "QRFT"                      8  payload length, 4 bytes
 //   4  version, 1 byte            12  CRC-32 of the payload
@@ -9,7 +9,10 @@ import { QuorateError } from "@quorate/contracts";
 import { crc32 as portableCrc32 } from "@quorate/contracts/adapter-kit";
 import { BytePool, checkArgument, shape } from "@quorate/contracts/internal";
 
-/** The content of a frame: messages flow between servers, requests and answers between clients and servers. */
+/**
+ * The type of a frame. Members send `message` frames to each other. Clients send `requests`, and
+ * receive `answers`.
+ */
 export type FrameType = (typeof frameTypes)[number];
 
 /** The number of a type is its position plus one. */
@@ -24,9 +27,8 @@ const frameTypes = [
   "answers",
 ] as const;
 
-/** Version of the frame and of everything that is agreed on in the handshake. */
+/** The version of the frame format and of the handshake. */
 export const protocolVersion = 1;
-/** Length of the header. */
 export const headerBytes = 20;
 
 const magic = 0x51_52_46_54;
@@ -37,14 +39,14 @@ const pool = new BytePool();
 const crc32: (bytes: Uint8Array) => number =
   globalThis.process?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
 
-/** The header to send before a payload. */
+/** Returns the header for a payload that is sent separately. */
 export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
   const header = pool.allocate(headerBytes);
   fillHeader(header, type, payload);
   return header;
 }
 
-/** A whole frame in one piece, for the small ones. */
+/** Returns a complete frame: the header, and a copy of the payload. */
 export function encodeFrame(type: FrameType, payload: Uint8Array = empty): Uint8Array {
   checkArgument(shape.text, "type", type);
   checkArgument(shape.bytes, "payload", payload);
@@ -54,15 +56,14 @@ export function encodeFrame(type: FrameType, payload: Uint8Array = empty): Uint8
   return frame;
 }
 
-/** Writes the header into the first bytes of `frame`, whose payload is in place already. */
+/** Writes the header into the first bytes of `frame`. The payload must already follow them. */
 export function writeHeader(frame: Uint8Array, type: FrameType): void {
   fillHeader(frame, type, frame.subarray(headerBytes));
 }
 
-/** The largest payload of each type that is acceptable now; a type that is absent is not. */
+/** The largest acceptable payload of each frame type, in bytes. Absent types are rejected. */
 export type FrameLimits = Readonly<Partial<Record<FrameType, number>>>;
 
-/** The contents of a header. */
 export type FrameHeader = {
   readonly type: FrameType;
   readonly payloadBytes: number;
@@ -70,7 +71,7 @@ export type FrameHeader = {
 };
 
 /**
- * Reads a header and compares it with the limits, before anything is kept or allocated for its payload.
+ * Reads a header and checks it against the limits, before any memory is allocated for the payload.
  *
  * @throws QuorateError `QUORATE_VERSION_MISMATCH` or `QUORATE_DECODE_FAILED`.
  */
@@ -83,24 +84,30 @@ export function readHeader(bytes: Uint8Array, limits: FrameLimits): FrameHeader 
       "QUORATE_VERSION_MISMATCH",
     );
   }
-  if (uint32(bytes, 16) !== crc32(bytes.subarray(0, 16)))
+  if (uint32(bytes, 16) !== crc32(bytes.subarray(0, 16))) {
     throw notAFrame("its header's checksum is wrong");
+  }
   const number = bytes[5] ?? 0;
   const type = frameTypes[number - 1];
   const limit = type === undefined ? undefined : limits[type];
-  if (type === undefined || limit === undefined)
+  if (type === undefined || limit === undefined) {
     throw notAFrame(`type ${number} is not expected now`);
+  }
   if (bytes[6] !== 0 || bytes[7] !== 0) throw notAFrame("reserved bytes are set");
   const payloadBytes = uint32(bytes, 8);
-  if (payloadBytes > limit)
+  if (payloadBytes > limit) {
     throw notAFrame(`${type} declares ${payloadBytes} bytes, at most ${limit} are allowed`);
+  }
   return { type, payloadBytes, payloadCrc: uint32(bytes, 12) };
 }
 
-/** @throws QuorateError `QUORATE_DECODE_FAILED` unless the payload has the checksum in its header. */
+/**
+ * @throws QuorateError `QUORATE_DECODE_FAILED` unless the payload has the checksum in its header.
+ */
 export function checkPayload(header: FrameHeader, payload: Uint8Array): void {
-  if (crc32(payload) !== header.payloadCrc)
+  if (crc32(payload) !== header.payloadCrc) {
     throw notAFrame(`the checksum of a ${header.type} is wrong`);
+  }
 }
 
 function fillHeader(header: Uint8Array, type: FrameType, payload: Uint8Array): void {
@@ -127,7 +134,8 @@ function setUint32(bytes: Uint8Array, at: number, value: number): void {
 
 function notAFrame(problem: string, code = "QUORATE_DECODE_FAILED"): QuorateError {
   const hint =
-    "Check that only servers and clients of this cluster, in compatible versions, connect to this port.";
+    "Check that only servers and clients of this cluster, in compatible versions, " +
+    "connect to this port.";
   return new QuorateError({
     code,
     message: `Not a frame of this protocol: ${problem}.`,

@@ -1,19 +1,21 @@
-// The first frames of a connection: JSON of at most 1 KiB, so that a capture of the wire can be read and later versions can add
-// fields; unknown fields are skipped. The side that dials sends a hello. The other side answers with a welcome, or with a
-// refusal and the end of the connection. Each protocol adds its own fields to hello and welcome.
+// The first frames of a connection. The dialling side sends a hello. The other side responds with a
+// welcome, or sends a refusal and closes the connection.
+//
+// All three are JSON of at most 1 KiB, so that a packet capture is readable. Each protocol defines
+// its own fields. Unknown fields are ignored, so later versions can add some.
 
 import { QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { shape } from "@quorate/contracts/internal";
 import { encodeFrame, protocolVersion } from "./frame.ts";
 
-/** Largest payload of a frame of the handshake. */
+/** The largest payload of a hello, welcome or refusal. */
 export const maxHandshakeBytes = 1024;
 const maxDetailLength = 150;
 
 type HandshakeType = "hello" | "welcome" | "refusal";
 
-/** The answer that ends a connection, also later on. */
+/** The last frame before a server closes a connection. It may also be sent after the handshake. */
 export type Refusal = {
   readonly code: string;
   /** The reason, as a sentence. */
@@ -23,18 +25,24 @@ export type Refusal = {
   readonly nodeId: string;
 };
 
-/** A frame of the handshake. @throws QuorateError `QUORATE_OPTIONS_INVALID` if the names in it are too long. */
+/**
+ * Returns a hello, welcome or refusal as a frame.
+ *
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the names in it are too long.
+ */
 export function handshakeFrame(type: HandshakeType, content: object): Uint8Array {
   const payload = new TextEncoder().encode(JSON.stringify(content));
   if (payload.length <= maxHandshakeBytes) return encodeFrame(type, payload);
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `The names of this cluster and its servers are too long: a ${type} takes ${payload.length} of ${maxHandshakeBytes} bytes.`,
+    message:
+      "The names of this cluster and its servers are too long: " +
+      `a ${type} takes ${payload.length} of ${maxHandshakeBytes} bytes.`,
     hint: "Use shorter names: 64 characters are plenty.",
   });
 }
 
-/** The frame that refuses; a detail that is too long for it is cut. */
+/** Returns a refusal as a frame. A long `detail` is truncated. */
 export function refusalFrame(refusal: Refusal): Uint8Array {
   return handshakeFrame("refusal", {
     ...refusal,
@@ -59,12 +67,14 @@ export function readHandshake<Content>(
   throw new QuorateError({
     code: "QUORATE_DECODE_FAILED",
     message: `Not a handshake of this protocol: ${field} of the ${type} is missing or wrong.`,
-    hint: "Check that servers connect to peer ports and clients to client ports, in compatible versions.",
+    hint:
+      "Check that servers connect to peer ports and clients to client ports, " +
+      "in compatible versions.",
     details: { field },
   });
 }
 
-/** Reads a refusal, with texts that are fit for a log. Throws as `readHandshake`. */
+/** Reads a refusal, and makes its strings safe to log. Throws `QUORATE_DECODE_FAILED`. */
 export function readRefusal(payload: Uint8Array): Refusal {
   const { code, detail, clusterName, nodeId } = readHandshake<Refusal>("refusal", payload, {
     code: shape.string,
@@ -76,7 +86,7 @@ export function readRefusal(payload: Uint8Array): Refusal {
   return { code: printable(code), detail: printable(detail), ...sender };
 }
 
-/** The highest version that both sides support, or undefined. */
+/** Returns the highest version that both sides support, or undefined if there is none. */
 export function chooseVersion(versions: readonly number[]): number | undefined {
   return versions.includes(protocolVersion) ? protocolVersion : undefined;
 }

@@ -5,21 +5,23 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 /** A host name or IP address, and a port. */
 export type Address = { readonly host: string; readonly port: number };
 
-/** `HOST:PORT`, with brackets around IPv6 addresses. */
+/** Returns `HOST:PORT`, with brackets around an IPv6 address. */
 export function describeAddress({ host, port }: Address): string {
   return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
 /**
- * The error for a system error of `listen`: `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE`. `option` is the setting that
- * contains the address.
+ * Converts a system error of `listen` into `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE`.
+ * `option` names the setting that contains the address.
  */
 export function listenError(cause: unknown, address: Address, option: string): QuorateError {
   const at = `Cannot listen on ${describeAddress(address)} (${option})`;
   const code = codeOf(cause);
   if (code === "EADDRINUSE") {
     const message = `${at}: another process does.`;
-    const hint = `Stop the other process, or choose another port in ${option}. Is this server running twice?`;
+    const hint =
+      `Stop the other process, or choose another port in ${option}. ` +
+      "Is this server running twice?";
     return new QuorateError({
       code: "QUORATE_ADDRESS_IN_USE",
       message,

@@ -1,17 +1,21 @@
-// Closes a connection if its handshake or a frame takes too long, or if it is silent. Each connection has one timer.
+// Detects a connection whose handshake or frame takes too long, or that has become silent. Each
+// connection has one timer.
 
 import type { Clock } from "@quorate/contracts";
 import type { FrameReader } from "./frame-reader.ts";
 
 /** How long the other end may take, in ms. */
 export type LivenessTimeouts = {
-  /** From the beginning to `opened`. */
+  /** From the creation of the connection until `opened`. */
   readonly handshakeMs: number;
-  /** The time between two checks of an open connection: the precision of `frameMs` and `idleMs`. */
+  /**
+   * The interval between checks of an open connection. It is the precision of `frameMs` and
+   * `idleMs`.
+   */
   readonly keepAliveMs: number;
   /** From the first byte of a frame to its last. */
   readonly frameMs: number;
-  /** From the last byte that has arrived. */
+  /** From the last received byte until the connection counts as silent. */
   readonly idleMs: number;
 };
 
@@ -24,21 +28,22 @@ type LivenessParts = {
   readonly reader: FrameReader;
   /**
    * Checks at multiples of `keepAliveMs`, so that an idle process wakes once for all connections.
-   * Not for thousands of connections, whose checks would block the process. Default false.
+   * Do not use it for thousands of connections, whose checks together would block the process.
+   * Default false.
    */
   readonly isAligned?: boolean;
-  /** Called at every check at which the connection is alive: time for a ping. */
+  /** Called after each check that the connection passes. The owner can send a ping here. */
   readonly onCheck: () => void;
-  /** Called once; the connection is to be ended. */
+  /** Called once, when a limit is exceeded. The owner must close the connection. */
   readonly onOverdue: (what: Overdue) => void;
 };
 
-/** Watches one connection, from its beginning. */
+/** Watches one connection. Create it together with the connection. */
 export class Liveness {
   readonly #parts: LivenessParts;
   #cancel: () => void;
   #isStopped = false;
-  #heardMs = 0;
+  #lastDataMs = 0;
   #minIdleMs = 0;
   #frame: { readonly number: number; readonly sinceMs: number } | undefined;
 
@@ -57,20 +62,21 @@ export class Liveness {
   opened(pingIntervalMs = 0): void {
     this.#minIdleMs = 3 * pingIntervalMs;
     this.#cancel();
-    this.#heardMs = this.#parts.clock.now();
+    this.#lastDataMs = this.#parts.clock.now();
     if (!this.#isStopped) this.#checkLater();
   }
 
-  /** The reader has read a chunk. */
+  /** Call this after each chunk that the reader has read. */
   onData(): void {
     const { isInsideFrame, framesRead } = this.#parts.reader;
-    this.#heardMs = this.#parts.clock.now();
+    this.#lastDataMs = this.#parts.clock.now();
     if (!isInsideFrame) this.#frame = undefined;
-    else if (this.#frame?.number !== framesRead)
-      this.#frame = { number: framesRead, sinceMs: this.#heardMs };
+    else if (this.#frame?.number !== framesRead) {
+      this.#frame = { number: framesRead, sinceMs: this.#lastDataMs };
+    }
   }
 
-  /** Idempotent. */
+  /** Stops the timer. Idempotent. */
   stop(): void {
     this.#isStopped = true;
     this.#cancel();
@@ -88,12 +94,17 @@ export class Liveness {
   #check(dueMs: number): void {
     const { keepAliveMs, idleMs, frameMs } = this.#parts.timeouts;
     const nowMs = this.#parts.clock.now();
-    // This process was paused itself: bytes that arrived meanwhile are still to be read, so silence proves nothing.
-    if (nowMs - dueMs > keepAliveMs) this.#heardMs = nowMs;
-    if (nowMs - this.#heardMs >= Math.max(idleMs, this.#minIdleMs))
-      return this.#parts.onOverdue("silence");
-    if (this.#frame !== undefined && nowMs - this.#frame.sinceMs >= frameMs)
-      return this.#parts.onOverdue("frame");
+    // A late timer means that this process was paused. Bytes may have arrived that are not read
+    // yet, so the silence does not count.
+    if (nowMs - dueMs > keepAliveMs) this.#lastDataMs = nowMs;
+    if (nowMs - this.#lastDataMs >= Math.max(idleMs, this.#minIdleMs)) {
+      this.#parts.onOverdue("silence");
+      return;
+    }
+    if (this.#frame !== undefined && nowMs - this.#frame.sinceMs >= frameMs) {
+      this.#parts.onOverdue("frame");
+      return;
+    }
     this.#parts.onCheck();
     if (!this.#isStopped) this.#checkLater();
   }

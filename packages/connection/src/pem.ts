@@ -1,4 +1,5 @@
-// Reads PEM texts completely: skipping an unreadable part could silently omit a certificate.
+// Splits PEM strings into their blocks. Every part must be readable, because skipping a damaged
+// part could silently omit a certificate.
 
 import { QuorateError } from "@quorate/contracts";
 
@@ -13,9 +14,11 @@ const companionPattern = /(?:PRIVATE KEY|PARAMETERS)$/;
 type Block = { readonly label: string; readonly pem: string };
 
 /**
- * Returns the certificates in a text, each as a PEM text of its own. `source` is the text's name in errors.
+ * Returns each certificate of a PEM string as a string of its own. `source` names the input in
+ * errors.
  *
- * @throws QuorateError `QUORATE_TLS_UNUSABLE` if the text has no certificate or a part of it cannot be read.
+ * @throws QuorateError `QUORATE_TLS_UNUSABLE` if the input has no certificate, or a part of it
+ *   cannot be read.
  */
 export function certificatesIn(text: string, source: string): readonly string[] {
   const blocks = blocksIn(text, source);
@@ -23,27 +26,29 @@ export function certificatesIn(text: string, source: string): readonly string[] 
   const unread = blocks.find(
     ({ label }) => label !== "CERTIFICATE" && !companionPattern.test(label),
   );
-  if (unread !== undefined)
+  if (unread !== undefined) {
     throw unusable(source, `it contains a block "${unread.label}", which is not read`);
+  }
   if (certificates.length === 0) throw unusable(source, "there is no certificate in it");
   return certificates.map(({ pem }) => pem);
 }
 
 /**
- * Returns the private key in a text, which may also hold certificates.
+ * Returns the private key of a PEM string, which may also contain certificates.
  *
- * @throws QuorateError `QUORATE_TLS_UNUSABLE` if the text has no key, the key is encrypted, or a part of the text cannot be
- * read.
+ * @throws QuorateError `QUORATE_TLS_UNUSABLE` if there is no key, the key is encrypted, or a part
+ *   of the input cannot be read.
  */
 export function privateKeyIn(text: string, source: string): string {
   const key = blocksIn(text, source).find(({ label }) => keyPattern.test(label));
   if (key === undefined) throw unusable(source, "there is no private key in it");
-  if (key.pem.includes("ENCRYPTED"))
+  if (key.pem.includes("ENCRYPTED")) {
     throw unusable(source, "its private key is encrypted; store it decrypted");
+  }
   return key.pem;
 }
 
-/** The error for PEM texts that cannot be used. */
+/** Returns the error for a PEM file or string that cannot be used. */
 export function unusable(source: string, reason: string, cause?: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_TLS_UNUSABLE",
@@ -56,7 +61,7 @@ export function unusable(source: string, reason: string, cause?: unknown): Quora
 
 function blocksIn(text: string, source: string): readonly Block[] {
   const blocks: Block[] = [];
-  // Blocks leave their line ends behind, so that the rest keeps its line numbers.
+  // Each block is replaced by its line breaks, so that the remaining text keeps its line numbers.
   const rest = text.replace(blockPattern, (pem: string, label: string) => {
     blocks.push({ label, pem });
     return pem.replaceAll(/[^\n]/g, "");

@@ -1,4 +1,4 @@
-// Pauses before another attempt.
+// The pauses between attempts to connect.
 
 import { Backoff } from "@quorate/connection/internal";
 import { describe, expect, test } from "vitest";

@@ -1,4 +1,5 @@
-// The options of the watcher of certificate files. The tests of transport-tcp cover reloading and expiry.
+// The options of the watcher of certificate files. The tests of transport-tcp cover reloading and
+// expiry.
 
 import { X509Certificate } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

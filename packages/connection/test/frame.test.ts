@@ -1,4 +1,4 @@
-// Frames on their own: what a header must say, and that it does not matter how the stream is cut.
+// Frames are validated, and are read correctly however the stream is split into chunks.
 
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -34,8 +34,9 @@ describe("a frame", () => {
   });
 
   test("is not handed out before its last byte", () => {
-    for (let cut = 0; cut < bytes.length; cut += 1)
+    for (let cut = 0; cut < bytes.length; cut += 1) {
       expect(read([bytes.subarray(0, cut)])).toEqual([]);
+    }
   });
 
   test("hands its payload over: later frames do not write to it", () => {
@@ -69,7 +70,7 @@ describe("a header", () => {
     return frame.subarray(0, 20);
   }
 
-  /** The same with a header checksum that fits, as an attacker would write it. */
+  /** Returns a changed header with a matching checksum, as an attacker would write it. */
   async function forged(changes: {
     readonly offset: number;
     readonly bytes: readonly number[];

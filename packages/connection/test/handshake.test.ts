@@ -1,4 +1,4 @@
-// The fields of a handshake: each that is missing or wrong is named, and no frame is larger than the other side accepts.
+// Errors name the missing or wrong field of a handshake, and no frame exceeds the size limit.
 
 import {
   handshakeFrame,

@@ -1,4 +1,4 @@
-// Every part of a PEM text is read, or the error says which is not.
+// A PEM string is read completely, or the error names the part that cannot be read.
 
 import { Authority } from "@quorate/certificates";
 import { certificatesIn, privateKeyIn } from "@quorate/connection/internal";

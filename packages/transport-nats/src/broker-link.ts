@@ -1,5 +1,5 @@
-// The connection to the broker. It counts as connected only when the broker responds, accepts the subscription, and supports
-// the size of the messages.
+// The connection to the broker. The link is up only if the broker responds, accepts the
+// subscription, and supports the size of the messages.
 
 import { setTimeout as delay } from "node:timers/promises";
 import {
@@ -11,10 +11,13 @@ import {
 } from "@nats-io/transport-node";
 import type { TransportEvent } from "@quorate/contracts";
 import { describeBrokerError, type Failure, startError } from "./failure.ts";
-import type { OwnReach, Settings } from "./options.ts";
+import type { BrokerOptions, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
 
-/** The callbacks run in the user's context, never inside another call. */
+/**
+ * The callbacks run outside `OwnedSockets`, so sockets that they open are not destroyed with the
+ * link.
+ */
 type LinkOwner = {
   readonly settings: Settings;
   /** The subject that this server listens on. */
@@ -23,29 +26,29 @@ type LinkOwner = {
   readonly clientName: string;
   /** Receives the events about the broker. `brokerUnreachable` is reported once per reason. */
   onEvent(event: TransportEvent): void;
-  /** The broker discarded something that was published. */
+  /** Called if the broker's permissions do not allow publishing on a subject. */
   onPublishRefused(subject: string, failure: Failure): void;
   onMessage(subject: string, data: Uint8Array): void;
 };
 
-/** Why the link is not up, and the error behind it if there is one. */
+/** The reason why the link is down, and the error behind it if there is one. */
 type Obstacle = { readonly failure: Failure; readonly cause?: unknown };
 
-/** Keeps the way to the broker open. */
+/** Connects to the broker, and reconnects until `close`. */
 export class BrokerLink {
-  /** Counts connections, to detect callbacks of an earlier one. */
+  /** Counts lost connections, so that callbacks of an earlier connection can be ignored. */
   epoch = 0;
   readonly #owner: LinkOwner;
   readonly #sockets = new OwnedSockets();
   /** Ends every pause, so that `close` does not wait for a timer. */
   readonly #closing = new AbortController();
-  /** Settled by the first answer: undefined if the link is up. */
+  /** Resolves with the outcome of the first attempt: undefined if the link is up. */
   readonly #first = Promise.withResolvers<Obstacle | undefined>();
   #running: Promise<void> = Promise.resolve();
   #connection: NatsConnection | undefined;
   #statuses: ReturnType<NatsConnection["status"]> | undefined;
   #subscription: Subscription | undefined;
-  /** The broker does not let this server subscribe. */
+  /** Set if the broker refuses the subscription. */
   #refusal: Obstacle | undefined;
   #reported: string | undefined;
   #isUp = false;
@@ -54,51 +57,64 @@ export class BrokerLink {
     this.#owner = owner;
   }
 
-  /** False while the library reconnects: it would send messages that are published now much later. */
+  /** False while the library reconnects. It would buffer new messages, and send them much later. */
   get isUp(): boolean {
     return this.#isUp && this.#connection?.info !== undefined;
   }
 
-  /** Resolves after the first answer of a broker, or without one; rejects if the broker refuses this server. */
+  /**
+   * Resolves after the first attempt to connect, or after `startMs`. Rejects if the broker refuses
+   * this server.
+   */
   async start(): Promise<void> {
-    const { reach, timeouts, limits } = this.#owner.settings;
+    const { connectTo, timeouts, limits } = this.#owner.settings;
     this.#running =
-      "connection" in reach ? this.#use(reach.connection) : this.#keepConnected(reach);
+      "connection" in connectTo ? this.#use(connectTo.connection) : this.#keepConnected(connectTo);
     const obstacle = await within(this.#first.promise, timeouts.startMs);
     if (obstacle === undefined || obstacle.failure.code === "QUORATE_BROKER_UNAVAILABLE") return;
     throw startError(obstacle.failure, limits.maxMessageBytes, obstacle.cause);
   }
 
-  /** Hands a message to the connection. Only while the link is up; the bytes must not be changed afterwards. */
+  /**
+   * Publishes a message. Call it only while the link is up, and do not change the bytes afterwards.
+   */
   publish(subject: string, bytes: Uint8Array): void {
     try {
       this.#connection?.publish(subject, bytes);
     } catch {
-      // Its owner is draining it, or the broker has just lowered its limit: lost like anything else on the way.
+      // The owner of the connection is draining it, or the broker has just lowered its size limit.
+      // The message is lost, which Raft tolerates.
     }
   }
 
-  /** Resolves when the broker has taken everything published so far; rejects if the connection is lost before. */
+  /**
+   * Resolves when the broker has received everything published so far. Rejects if the connection is
+   * lost first.
+   */
   async confirm(): Promise<void> {
     await this.#connection?.flush();
   }
 
-  /** Lets the broker take what was published, within a limit, then leaves nothing behind. Called once. */
+  /**
+   * Waits up to `closeMs` for the broker to receive the published messages. Then releases all
+   * sockets and timers. Call it once.
+   */
   async close(): Promise<void> {
     const wasUp = this.isUp;
-    const { reach, timeouts } = this.#owner.settings;
+    const { connectTo, timeouts } = this.#owner.settings;
     const { closeMs } = timeouts;
     this.#isUp = false;
     this.#closing.abort();
-    // A given connection outlives this link: its list of statuses then has no end of its own.
+    // A connection from the caller outlives this link, so its status iterator would never end.
     const statuses = this.#statuses;
-    if (statuses !== undefined && "stop" in statuses && typeof statuses.stop === "function")
+    if (statuses !== undefined && "stop" in statuses && typeof statuses.stop === "function") {
       statuses.stop();
+    }
     const connection = this.#connection;
     if (connection !== undefined && !connection.isClosed()) {
       if (wasUp) await within(connection.flush().catch(ignore), closeMs);
       if (!connection.isClosed()) this.#subscription?.unsubscribe();
-      if (!("connection" in reach)) await within(connection.close().catch(ignore), closeMs);
+      if (!("connection" in connectTo)) await within(connection.close().catch(ignore), closeMs);
     }
     this.#sockets.close();
     await within(this.#running, closeMs);
@@ -109,10 +125,10 @@ export class BrokerLink {
     return this.#closing.signal.aborted;
   }
 
-  async #keepConnected(reach: OwnReach): Promise<void> {
+  async #keepConnected(connectTo: BrokerOptions): Promise<void> {
     while (!this.#isClosed) {
       try {
-        const connection = await this.#sockets.run(() => connect(this.#connectOptions(reach)));
+        const connection = await this.#sockets.run(() => connect(this.#connectOptions(connectTo)));
         if (this.#isClosed) await connection.close();
         else await this.#use(connection);
       } catch (cause) {
@@ -123,43 +139,50 @@ export class BrokerLink {
     }
   }
 
-  /** Watches a connection until it is closed for good. */
+  /** Follows the status of a connection until the connection is finally closed. */
   async #use(connection: NatsConnection): Promise<void> {
     this.#connection = connection;
     this.#subscription = undefined;
     this.#statuses = connection.status();
-    if (connection.info !== undefined) void this.#settle(connection);
+    if (connection.info !== undefined) void this.#establish(connection);
     let isSilent = false;
     for await (const status of this.#statuses) {
       if (this.#isClosed) break;
       if (status.type === "staleConnection") isSilent = true;
-      if (status.type === "disconnect")
+      if (status.type === "disconnect") {
         this.#lose(isSilent ? "it does not answer" : "the connection was lost");
+      }
       if (status.type === "error") this.#onError(status.error);
       if (status.type === "reconnect") {
         isSilent = false;
-        void this.#settle(connection);
+        void this.#establish(connection);
       }
     }
     if (!this.#isClosed) this.#lose("the connection was closed");
   }
 
-  /** Checks a new connection for obstacles, and again from time to time while there is one. */
-  async #settle(connection: NatsConnection): Promise<void> {
+  /**
+   * Subscribes on a new connection, and reports the link as up. Retries while the broker refuses.
+   */
+  async #establish(connection: NatsConnection): Promise<void> {
     const epoch = this.epoch;
     const isCurrent = () => !this.#isClosed && !connection.isClosed() && this.epoch === epoch;
     while (isCurrent()) {
       try {
         this.#refusal = undefined;
         this.#subscription ??= this.#subscribe(connection);
-        // The broker refuses a subscription before it answers this.
+        // If the broker refuses the subscription, the refusal arrives before `flush` resolves.
         await connection.flush();
       } catch {
-        return; // lost again: the next connection settles anew
+        // The connection was lost. This method runs again after the reconnect.
+        return;
       }
       if (!isCurrent()) return;
       const obstacle = this.#obstacle(connection);
-      if (obstacle === undefined) return this.#succeed();
+      if (obstacle === undefined) {
+        this.#succeed();
+        return;
+      }
       this.#fail(obstacle);
       await this.#pause();
     }
@@ -171,31 +194,35 @@ export class BrokerLink {
       callback: (error: Error | null, message: Msg) => {
         if (this.#isClosed) return;
         if (error === null) {
-          return OwnedSockets.outside(() => this.#owner.onMessage(message.subject, message.data));
+          OwnedSockets.outside(() => this.#owner.onMessage(message.subject, message.data));
+          return;
         }
         const failure = this.#notPermitted(`subscribe to ${inbox}`);
         this.#refusal = { failure, cause: error };
         this.#subscription = undefined;
         if (!this.#isUp) return;
-        // The right was taken away from a link that was up: ask for it again.
+        // The permission was revoked while the link was up. Try to subscribe again.
         this.#drop(failure);
-        void this.#settle(connection);
+        void this.#establish(connection);
       },
     });
   }
 
   #onError(error: Error): void {
     if (error.name === "PermissionViolationError" && "subject" in error && "operation" in error) {
-      if (error.operation !== "publish") return; // the callback of the subscription receives it too
+      // A refused subscription is handled in `#subscribe`.
+      if (error.operation !== "publish") return;
       const subject = String(error.subject);
       const failure = this.#notPermitted(`publish to ${subject}`);
       OwnedSockets.outside(() => this.#owner.onPublishRefused(subject, failure));
       return;
     }
-    // A refused login while reconnecting; everything else is followed by a disconnect.
+    // Report only a login that is refused during a reconnect. Other errors are followed by a
+    // disconnect, which is reported.
     const failure = this.#describe(error);
-    if (failure.code === "QUORATE_BROKER_REFUSED" && !this.#isUp)
+    if (failure.code === "QUORATE_BROKER_REFUSED" && !this.#isUp) {
       this.#fail({ failure, cause: error });
+    }
   }
 
   #succeed(): void {
@@ -234,7 +261,9 @@ export class BrokerLink {
     const neededBytes = this.#owner.settings.limits.maxMessageBytes;
     const brokerBytes = connection.info?.max_payload ?? neededBytes;
     if (brokerBytes >= neededBytes) return undefined;
-    const detail = `${this.#broker} carries messages of at most ${brokerBytes} bytes (max_payload), this server sends up to ${neededBytes}`;
+    const detail =
+      `${this.#broker} carries messages of at most ${brokerBytes} bytes (max_payload), ` +
+      `this server sends up to ${neededBytes}`;
     return { failure: { code: "QUORATE_BROKER_PAYLOAD_LIMIT", detail } };
   }
 
@@ -249,12 +278,12 @@ export class BrokerLink {
     return describeBrokerError(error, { broker: this.#broker, inbox: this.#owner.inbox });
   }
 
-  /** Where the broker is, for people. */
+  /** The address of the broker, for events and errors. */
   get #broker(): string {
-    const { reach } = this.#owner.settings;
+    const { connectTo } = this.#owner.settings;
     const connected = this.#connection?.getServer() ?? "";
-    if (connected !== "" || "connection" in reach) return `nats://${connected}`;
-    return reach.servers.map((address) => `nats://${address}`).join(", ");
+    if (connected !== "" || "connection" in connectTo) return `nats://${connected}`;
+    return connectTo.servers.map((address) => `nats://${address}`).join(", ");
   }
 
   #pause(): Promise<void> {
@@ -266,11 +295,11 @@ export class BrokerLink {
     return minMs + Math.random() * (maxMs - minMs);
   }
 
-  #connectOptions(reach: OwnReach): ConnectionOptions {
+  #connectOptions(connectTo: BrokerOptions): ConnectionOptions {
     const { connectMs, pingMs } = this.#owner.settings.timeouts;
     return {
-      ...reach,
-      servers: [...reach.servers],
+      ...connectTo,
+      servers: [...connectTo.servers],
       name: this.#owner.clientName,
       noEcho: true,
       timeout: connectMs,
@@ -285,7 +314,7 @@ export class BrokerLink {
   }
 }
 
-/** The promise's value, or undefined if it does not come within `ms`. */
+/** Resolves with the value of the promise, or with undefined after `ms`. */
 function within<Value>(promise: Promise<Value>, ms: number): Promise<Value | undefined> {
   const expiry = Promise.withResolvers<undefined>();
   const timer = setTimeout(() => expiry.resolve(undefined), ms);

@@ -1,5 +1,5 @@
-// Authenticates the sender of a message. The broker has checked who may publish on a subject; this file compares the
-// sender in the envelope with the one in the subject.
+// Authenticates the sender of a message. The broker has checked who may publish on a subject; this
+// file compares the sender in the envelope with the one in the subject.
 
 import {
   type Codec,
@@ -10,17 +10,20 @@ import {
 } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { Failure } from "./failure.ts";
-import { tokenOf } from "./subjects.ts";
+import { subjectToken } from "./subjects.ts";
 
-/** Returns the envelope, or the reason for dropping it. `sender` is the token in the subject. Never throws. */
-export function readArrival(
+/**
+ * Returns the envelope, or the reason for dropping it. `sender` is the token in the subject. Never
+ * throws.
+ */
+export function readMessage(
   { sender, data }: { readonly sender: string; readonly data: Uint8Array },
   { clusterName, nodeId }: TransportIdentity,
   codec: Codec,
 ): Envelope | Failure {
   let envelope: Envelope;
   try {
-    // A plain view of the library's Buffer.
+    // The codec gets a plain Uint8Array, so that the decoded entries are not Buffers.
     envelope = codec.decode(new Uint8Array(data.buffer, data.byteOffset, data.byteLength));
   } catch (error) {
     return garbage(codeOf(error) ?? "QUORATE_DECODE_FAILED", messageOf(error));
@@ -30,7 +33,7 @@ export function readArrival(
     const detail = `a message of cluster ${envelope.clusterName}, this is cluster ${clusterName}`;
     return garbage("QUORATE_CLUSTER_MISMATCH", detail);
   }
-  if (tokenOf(from) !== sender || from === nodeId) {
+  if (subjectToken(from) !== sender || from === nodeId) {
     return garbage("QUORATE_SENDER_FORGED", `a message from ${from}, published as ${sender}`);
   }
   return to === nodeId

@@ -3,11 +3,11 @@
 export { natsTransport } from "./nats-transport.ts";
 export type { NatsTransport } from "./nats-transport.ts";
 export type {
-  GivenConnection,
+  NatsSharedConnection,
   NatsLimits,
   NatsReconnect,
   NatsTimeouts,
   NatsTransportOptions,
-  OwnConnection,
+  NatsOwnConnection,
 } from "./options.ts";
-export { tokenOf } from "./subjects.ts";
+export { subjectToken } from "./subjects.ts";

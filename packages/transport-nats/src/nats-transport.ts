@@ -1,4 +1,5 @@
-// The transport as a whole: one connection to the broker, one subject to listen on, one subject per peer to publish on.
+// The NATS transport. It has one connection to the broker, subscribes to one subject, and publishes
+// on one subject for each peer.
 
 import {
   codeOf,
@@ -14,7 +15,7 @@ import {
 import { laneOf, alreadyStarted, printable, ReportThrottle } from "@quorate/contracts/adapter-kit";
 import { BrokerLink } from "./broker-link.ts";
 import type { Failure } from "./failure.ts";
-import { readArrival } from "./inbox.ts";
+import { readMessage } from "./inbox.ts";
 import {
   maxControlBytes,
   type NatsTransportOptions,
@@ -26,21 +27,23 @@ import { Subjects } from "./subjects.ts";
 
 /** A transport over NATS. `await using` closes it. */
 export type NatsTransport = Transport & {
-  /** Whether the broker answers, lets this server in, and carries messages as large as it sends. */
+  /** True if the broker responds, accepts this server, and supports the size of its messages. */
   readonly isConnected: boolean;
-  /** Bytes that are held for a peer: waiting, or not yet taken by the broker on the control lane. */
+  /** Returns the bytes for a peer that are queued, or unconfirmed on the control lane. */
   queuedBytes(peer: string): number;
   [Symbol.asyncDispose](): Promise<void>;
 };
 
 /**
- * Makes a transport that carries messages over the subjects of a NATS server.
+ * Creates a transport that sends messages through a NATS server. Delivery is at most once and
+ * unordered. Messages are dropped while the broker is unreachable.
  *
- * `start` waits for the first answer of a broker, at most `timeouts.startMs`. It resolves without one: the broker is
- * reported as `brokerUnreachable`, and this server joins when it is there. It rejects with `QUORATE_BROKER_PAYLOAD_LIMIT` if
- * the broker carries less than `maxMessageBytes`, with `QUORATE_BROKER_REFUSED` if it refuses the login or the subscription,
- * and with `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject. Delivery is at most once and unordered;
- * messages that could not be sent while the broker was away are dropped.
+ * `start` waits up to `timeouts.startMs` for a broker. If none responds, it emits
+ * `brokerUnreachable` and resolves, and the transport connects later. `start` rejects with:
+ *
+ * - `QUORATE_BROKER_PAYLOAD_LIMIT` if the broker's `max_payload` is below `maxMessageBytes`,
+ * - `QUORATE_BROKER_REFUSED` if the broker refuses the login or the subscription,
+ * - `QUORATE_OPTIONS_INVALID` if a name cannot be part of a subject.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range.
  */
@@ -59,9 +62,11 @@ class RunningTransport implements NatsTransport {
   readonly maxMessageBytes: number;
   readonly #settings: Settings;
   readonly #reports = new ReportThrottle(systemClock);
-  /** Separate, because unknown senders can fill it and would then suppress the other reports. */
+  /**
+   * Separate from `#reports`, because unknown senders could fill it and suppress the other reports.
+   */
   readonly #garbageReports = new ReportThrottle(systemClock);
-  /** Subjects by peer; a name that cannot be part of one is remembered as undefined. */
+  /** The subject for each peer. It is undefined if the peer's name cannot be part of a subject. */
   readonly #outboxes: Map<string, string | undefined> = new Map();
   /** The servers to which messages are sent. Before the first `setPeers`, all servers. */
   #peers: ReadonlySet<string> | undefined;
@@ -83,8 +88,9 @@ class RunningTransport implements NatsTransport {
   }
 
   async start(receiver: TransportReceiver): Promise<void> {
-    if (this.#parts !== undefined || this.#closing !== undefined)
+    if (this.#parts !== undefined || this.#closing !== undefined) {
       throw alreadyStarted("natsTransport");
+    }
     const { clusterName, nodeId } = receiver.identity;
     const settings = this.#settings;
     const subjects = new Subjects({ prefix: settings.subjectPrefix, clusterName, nodeId });
@@ -132,17 +138,18 @@ class RunningTransport implements NatsTransport {
     if (to === nodeId || this.#peers?.has(to) === false) return;
     if (!this.#outboxes.has(to)) this.#outboxes.set(to, subjects.outbox(to));
     const subject = this.#outboxes.get(to);
-    if (subject === undefined) return this.#reportDrop(to, "control", "notEncodable");
+    if (subject === undefined) {
+      this.#reportDrop(to, "control", "notEncodable");
+      return;
+    }
     const lane = laneOf[message.type];
     let bytes: Uint8Array;
     try {
       bytes = this.#settings.codec.encode({ clusterName, groupId: 0, incarnation, message });
     } catch (error) {
-      return this.#reportDrop(
-        to,
-        lane,
-        codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable",
-      );
+      const reason = codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable";
+      this.#reportDrop(to, lane, reason);
+      return;
     }
     const maxBytes = lane === "control" ? maxControlBytes : this.maxMessageBytes;
     if (bytes.length > maxBytes) this.#reportDrop(to, lane, "tooLarge");
@@ -172,12 +179,15 @@ class RunningTransport implements NatsTransport {
   #onArrival(parts: Parts, subject: string, data: Uint8Array): void {
     if (this.#closing !== undefined) return;
     const { receiver, subjects } = parts;
-    const found = readArrival(
+    const found = readMessage(
       { sender: subjects.senderToken(subject), data },
       receiver.identity,
       this.#settings.codec,
     );
-    if (!("message" in found)) return this.#reportGarbage(printable(subject), found);
+    if (!("message" in found)) {
+      this.#reportGarbage(printable(subject), found);
+      return;
+    }
     receiver.onMessage(found.message, found.incarnation);
   }
 

@@ -1,4 +1,4 @@
-// The options with their units, defaults and bounds, and the check that rejects invalid ones before anything is opened.
+// The options, with units, defaults and bounds. They are checked before any connection is opened.
 
 import type {
   Authenticator,
@@ -9,42 +9,50 @@ import type {
 import { type Codec, QuorateError } from "@quorate/contracts";
 import { check, shape, wholeNumbersOf } from "@quorate/contracts/internal";
 
-/** Bounds of what the transport holds and sends. */
+/** Size limits of messages and queues. Messages that exceed a limit are dropped. */
 export type NatsLimits = {
   /**
-   * Largest encoded message in bytes, 16 KiB to 64 MiB, the same on all servers. The broker's `max_payload` must not be
-   * below it. Default: 1 MiB, the default of nats-server; of a given connection that is open, its `max_payload`, at most
-   * 8 MiB.
+   * The largest encoded message, 16 KiB to 64 MiB. The broker's `max_payload` must be at least as
+   * large.
+   *
+   * Default: 1 MiB, the default of nats-server. With an open `connection`, the default is its
+   * `max_payload`, at most 8 MiB.
    */
   readonly maxMessageBytes?: number;
-  /** Bytes per peer on the control lane that the broker has not taken yet; more are dropped. Default 1 MiB. */
+  /** Bytes per peer on the control lane that the broker has not confirmed yet. Default 1 MiB. */
   readonly controlInFlightBytes?: number;
-  /** Bytes per peer that wait on the append lane; more are dropped. At least `maxMessageBytes`. Default 16 MiB. */
+  /** The queue per peer on the append lane. At least `maxMessageBytes`. Default 16 MiB. */
   readonly appendQueueBytes?: number;
-  /** Bytes per peer that wait on the snapshot lane; more are dropped. At least `maxMessageBytes`. Default 8 MiB. */
+  /** The queue per peer on the snapshot lane. At least `maxMessageBytes`. Default 8 MiB. */
   readonly snapshotQueueBytes?: number;
-  /** Bytes that wait on both lanes for all peers together. At least `appendQueueBytes`. Default 64 MiB. */
+  /**
+   * The append and snapshot queues of all peers together. At least `appendQueueBytes`. Default 64
+   * MiB.
+   */
   readonly totalQueueBytes?: number;
   /**
-   * Bytes of both lanes, all peers together, that are given to the connection before the broker has confirmed them.
-   * Everything in this window is sent before the next heartbeat. At least 64 KiB. Default 1 MiB.
+   * Bytes on the append and snapshot lanes of all peers that are published but not yet confirmed by
+   * the broker. A heartbeat may have to wait behind them. At least 64 KiB. Default 1 MiB.
    */
   readonly windowBytes?: number;
 };
 
-/** How long the transport waits, in ms. Ignored for a given connection, but for `closeMs` and `startMs`. */
+/** Timeouts in ms. With the option `connection`, only `startMs` and `closeMs` apply. */
 export type NatsTimeouts = {
   /** One attempt to connect to one broker. Default 2000. */
   readonly connectMs?: number;
-  /** How long `start` waits for the first answer of a broker before it goes on without. Default 2000. */
+  /** How long `start` waits for a broker before it resolves without one. Default 2000. */
   readonly startMs?: number;
-  /** A connection is checked this often; it is given up when two checks stay without answer. Default 1000. */
+  /**
+   * The interval of pings. After two pings without a response, the connection is closed.
+   * Default 1000.
+   */
   readonly pingMs?: number;
-  /** How long `close` waits for the broker to take what was sent. Default 1000. */
+  /** How long `close` waits for the broker to receive the published messages. Default 1000. */
   readonly closeMs?: number;
 };
 
-/** The pause before the next attempt to connect: `minMs` to `maxMs`, at random. */
+/** The bounds of the random pause before the next attempt to connect. */
 export type NatsReconnect = {
   /** Default 100. */
   readonly minMs?: number;
@@ -54,41 +62,48 @@ export type NatsReconnect = {
 
 type CommonOptions = {
   readonly codec: Codec;
-  /** First tokens of every subject: letters, digits, "_" and "-", with dots between. Default `raft`. */
+  /**
+   * First tokens of every subject: letters, digits, "_" and "-", with dots between. Default `raft`.
+   */
   readonly subjectPrefix?: string;
   readonly limits?: NatsLimits;
   readonly timeouts?: NatsTimeouts;
   readonly reconnect?: NatsReconnect;
 };
 
-/** A connection of its own, kept up for as long as the transport lives. */
-export type OwnConnection = {
+/** Options for a connection that the transport opens, keeps open and closes. */
+export type NatsOwnConnection = {
   /**
-   * One or more brokers, such as `nats://10.0.0.5:4222`. A login may precede the host, `user:password@` or
-   * `token@`; `tls://` requires encryption.
+   * One or more brokers, such as `nats://10.0.0.5:4222`. A login may precede the host,
+   * `user:password@` or `token@`; `tls://` requires encryption.
    */
   readonly servers: string | readonly string[];
-  /** Login by key or credentials file, see `nkeyAuthenticator` and `credsAuthenticator` of `@nats-io/transport-node`. */
+  /**
+   * Login by key or credentials file, see `nkeyAuthenticator` and `credsAuthenticator` of
+   * `@nats-io/transport-node`.
+   */
   readonly authenticator?: Authenticator;
   readonly tls?: TlsOptions;
   readonly connection?: never;
 };
 
-/** A connection that the caller made, shares, and closes. It should reconnect for ever. */
-export type GivenConnection = {
+/** A connection that the caller opens and closes. It should reconnect without limit. */
+export type NatsSharedConnection = {
   readonly connection: NatsConnection;
   readonly servers?: never;
 };
 
 /** Options of `natsTransport`. */
-export type NatsTransportOptions = CommonOptions & (OwnConnection | GivenConnection);
+export type NatsTransportOptions = CommonOptions & (NatsOwnConnection | NatsSharedConnection);
 
 /** The options of the client library that say where the brokers are and how to log in. */
-export type OwnReach = Omit<ConnectionOptions, "servers"> & { readonly servers: readonly string[] };
+export type BrokerOptions = Omit<ConnectionOptions, "servers"> & {
+  readonly servers: readonly string[];
+};
 
 /** Options with every default filled in. */
 export type Settings = {
-  readonly reach: { readonly connection: NatsConnection } | OwnReach;
+  readonly connectTo: { readonly connection: NatsConnection } | BrokerOptions;
   readonly codec: Codec;
   readonly subjectPrefix: string;
   readonly limits: Required<NatsLimits>;
@@ -100,12 +115,12 @@ const defaultPort = 4222;
 const KiB = 1024;
 const MiB = 1024 * KiB;
 
-/** Control messages are small by nature; a larger one is a mistake. */
+/** The largest control message. Real control messages are much smaller. */
 export const maxControlBytes: number = 16 * KiB;
 
 const { object, optional, port } = shape;
 
-/** Types alone: bounds are checked where their defaults are known, and how the broker is reached by `readOwnConnection`. */
+/** Checks only the types. The functions below check the bounds and the addresses. */
 const transportOptions = object<CommonOptions>({
   codec: port("a codec", "encode", "decode"),
   subjectPrefix: optional(shape.text),
@@ -114,9 +129,9 @@ const transportOptions = object<CommonOptions>({
   reconnect: optional(object({})),
 });
 
-const hint = "Correct this option of natsTransport; the other options were not looked at yet.";
+const hint = "Correct this option of natsTransport. The other options are not checked yet.";
 
-/** Fills in defaults and refuses what cannot work, with `QUORATE_OPTIONS_INVALID` and the option's name. */
+/** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID`, which names the option. */
 export function readOptions(options: NatsTransportOptions): Settings {
   check(transportOptions, { name: "", value: options, hint });
   if ("secret" in options) {
@@ -128,7 +143,7 @@ export function readOptions(options: NatsTransportOptions): Settings {
   }
   const carriedBytes = options.connection?.info?.max_payload ?? MiB;
   return {
-    reach:
+    connectTo:
       options.connection === undefined
         ? readOwnConnection(options)
         : { connection: options.connection },
@@ -174,11 +189,15 @@ function readReconnect(given: NatsReconnect = {}): Required<NatsReconnect> {
 }
 
 /**
- * Splits the URLs of `servers` into addresses, which contain nothing secret, and the login.
+ * Splits the URLs of `servers` into the login and addresses that are safe to log.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` naming the URL without its password.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID`, which never contains a password.
  */
-export function readOwnConnection({ servers, authenticator, tls }: OwnConnection): OwnReach {
+export function readOwnConnection({
+  servers,
+  authenticator,
+  tls,
+}: NatsOwnConnection): BrokerOptions {
   const texts = typeof servers === "string" ? [servers] : servers;
   if (texts.length === 0) throw invalid("servers is empty.");
   const urls = texts.map(readUrl);
@@ -191,8 +210,8 @@ export function readOwnConnection({ servers, authenticator, tls }: OwnConnection
   return {
     servers: urls.map((url) => `${url.hostname}:${url.port === "" ? defaultPort : url.port}`),
     ...login,
-    ...(authenticator !== undefined && { authenticator }),
-    ...(isTls && { tls: tls ?? {} }),
+    ...(authenticator === undefined ? {} : { authenticator }),
+    ...(isTls ? { tls: tls ?? {} } : {}),
   };
 }
 
@@ -201,14 +220,15 @@ function readUrl(text: string, position: number): URL {
   const url = URL.canParse(full) ? new URL(full) : undefined;
   const isBroker =
     url !== undefined && ["nats:", "tls:"].includes(url.protocol) && url.hostname !== "";
-  if (isBroker && ["", "/"].includes(url.pathname) && url.search === "" && url.hash === "")
+  if (isBroker && ["", "/"].includes(url.pathname) && url.search === "" && url.hash === "") {
     return url;
+  }
   throw invalid(
     `servers[${position}] is not an address of the form nats://HOST:PORT or tls://HOST:PORT.`,
   );
 }
 
-function loginOf(url: URL): Pick<OwnReach, "user" | "pass" | "token"> {
+function loginOf(url: URL): Pick<BrokerOptions, "user" | "pass" | "token"> {
   if (url.username === "") return {};
   const user = decodeURIComponent(url.username);
   return url.password === "" ? { token: user } : { user, pass: decodeURIComponent(url.password) };

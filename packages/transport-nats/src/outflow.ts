@@ -1,56 +1,59 @@
-// Limits the bytes in flight to the broker, because the client library buffers without limit. Appends and snapshots wait
-// here until the broker has confirmed earlier bytes. Messages that exceed the queue are dropped.
+// Limits the bytes in flight to the broker, because the client library buffers without limit.
+// Appends and snapshots wait here until the broker has confirmed earlier bytes. Messages that
+// exceed the queue are dropped.
 
 import type { DropReason, Lane } from "@quorate/contracts";
 import type { BrokerLink } from "./broker-link.ts";
 import type { NatsLimits } from "./options.ts";
 
 /** One encoded message. */
-export type Parcel = { readonly subject: string; readonly bytes: Uint8Array };
+export type Publication = { readonly subject: string; readonly bytes: Uint8Array };
 
-/** The messages that wait for one peer on one bulk lane. */
-type Queue = { readonly parcels: Parcel[]; bytes: number };
+/** The messages that wait for one peer, on the append or the snapshot lane. */
+type Queue = { readonly publications: Publication[]; bytes: number };
 
 /** `controlBytes` were published on the control lane and are not confirmed. */
 type Peer = { readonly append: Queue; readonly snapshot: Queue; controlBytes: number };
 
-type Facts = {
+type OutflowOptions = {
   readonly link: Pick<BrokerLink, "isUp" | "epoch" | "publish" | "confirm">;
   readonly limits: Required<NatsLimits>;
   readonly onDropped: (peer: string, lane: Lane, reason: DropReason) => void;
 };
 
-/** Bounds what is between this server and the broker, per peer and in all. */
+/** Bounds the queued and unconfirmed bytes, for each peer and in total. */
 export class Outflow {
-  readonly #facts: Facts;
+  readonly #options: OutflowOptions;
   readonly #peers: Map<string, Peer> = new Map();
-  /** Queues with something in them; the first is served next. So a snapshot takes turns with the log, and peers do too. */
+  /** The queues that are not empty, in round-robin order. Lanes and peers take turns. */
   readonly #waiting: Set<Queue> = new Set();
   #queuedBytes = 0;
-  /** On the lanes of bulk, published and not confirmed. */
+  /** The bytes of the append and snapshot lanes that are published and not confirmed. */
   #windowBytes = 0;
   #isConfirming = false;
   #epoch = 0;
 
-  constructor(facts: Facts) {
-    this.#facts = facts;
+  constructor(options: OutflowOptions) {
+    this.#options = options;
   }
 
-  /** Bytes that are held for a peer: waiting, or not confirmed on the control lane. */
+  /** Returns the bytes for a peer that are queued, or unconfirmed on the control lane. */
   heldBytes(name: string): number {
     const peer = this.#peers.get(name);
     return peer === undefined ? 0 : peer.append.bytes + peer.snapshot.bytes + peer.controlBytes;
   }
 
   /** Publishes, queues or drops a message. While the link is down, everything is dropped. */
-  send(name: string, lane: Lane, parcel: Parcel): void {
-    const { link } = this.#facts;
+  send(name: string, lane: Lane, publication: Publication): void {
+    const { link } = this.#options;
     if (!link.isUp) return;
     if (link.epoch !== this.#epoch) this.clear();
     const peer = this.#peer(name);
     const isTaken =
-      lane === "control" ? this.#sendControl(peer, parcel) : this.#queue(peer, lane, parcel);
-    if (!isTaken) this.#facts.onDropped(name, lane, "queueFull");
+      lane === "control"
+        ? this.#sendControl(peer, publication)
+        : this.#queue(peer, lane, publication);
+    if (!isTaken) this.#options.onDropped(name, lane, "queueFull");
   }
 
   /** Drops the queue of a peer. Messages that were already published are still delivered. */
@@ -63,32 +66,37 @@ export class Outflow {
     this.#peers.delete(name);
   }
 
-  /** Forgets everything: the connection is gone, and what was meant for it must not be sent on the next one. */
+  /**
+   * Discards all queues after a lost connection, so that the next connection sends no outdated
+   * messages.
+   */
   clear(): void {
     this.#peers.clear();
     this.#waiting.clear();
     this.#queuedBytes = 0;
     this.#windowBytes = 0;
     this.#isConfirming = false;
-    this.#epoch = this.#facts.link.epoch;
+    this.#epoch = this.#options.link.epoch;
   }
 
-  #sendControl(peer: Peer, parcel: Parcel): boolean {
-    if (peer.controlBytes + parcel.bytes.length > this.#facts.limits.controlInFlightBytes)
+  #sendControl(peer: Peer, publication: Publication): boolean {
+    if (peer.controlBytes + publication.bytes.length > this.#options.limits.controlInFlightBytes) {
       return false;
-    peer.controlBytes += parcel.bytes.length;
-    this.#publish(parcel);
+    }
+    peer.controlBytes += publication.bytes.length;
+    this.#publish(publication);
     return true;
   }
 
-  #queue(peer: Peer, lane: Exclude<Lane, "control">, parcel: Parcel): boolean {
-    const { limits } = this.#facts;
+  #queue(peer: Peer, lane: Exclude<Lane, "control">, publication: Publication): boolean {
+    const { limits } = this.#options;
     const queue = peer[lane];
-    const size = parcel.bytes.length;
+    const size = publication.bytes.length;
     const maxBytes = lane === "append" ? limits.appendQueueBytes : limits.snapshotQueueBytes;
-    if (queue.bytes + size > maxBytes || this.#queuedBytes + size > limits.totalQueueBytes)
+    if (queue.bytes + size > maxBytes || this.#queuedBytes + size > limits.totalQueueBytes) {
       return false;
-    queue.parcels.push(parcel);
+    }
+    queue.publications.push(publication);
     queue.bytes += size;
     this.#queuedBytes += size;
     this.#waiting.add(queue);
@@ -96,37 +104,45 @@ export class Outflow {
     return true;
   }
 
-  /** Fills the window from the queues, one message of each in turn. A message larger than the window goes alone. */
+  /**
+   * Fills the window with one message from each queue in turn. A message that is larger than the
+   * window is sent when the window is empty.
+   */
   #pump(): void {
     for (const queue of this.#waiting) {
-      const [parcel] = queue.parcels;
-      const size = parcel?.bytes.length ?? 0;
-      if (this.#windowBytes > 0 && this.#windowBytes + size > this.#facts.limits.windowBytes)
+      const [publication] = queue.publications;
+      const size = publication?.bytes.length ?? 0;
+      if (this.#windowBytes > 0 && this.#windowBytes + size > this.#options.limits.windowBytes) {
         return;
+      }
       this.#waiting.delete(queue);
-      if (parcel === undefined) continue;
-      queue.parcels.shift();
+      if (publication === undefined) continue;
+      queue.publications.shift();
       queue.bytes -= size;
       this.#queuedBytes -= size;
       this.#windowBytes += size;
-      // Behind the others: the loop comes to it again when they have had their turn.
-      if (queue.parcels.length > 0) this.#waiting.add(queue);
-      this.#publish(parcel);
+      // Adding the queue again moves it to the end, where this loop reaches it again.
+      if (queue.publications.length > 0) this.#waiting.add(queue);
+      this.#publish(publication);
     }
   }
 
-  #publish(parcel: Parcel): void {
+  #publish(publication: Publication): void {
     if (!this.#isConfirming) {
       this.#isConfirming = true;
-      // At the end of this turn, and before the library writes: its question goes out in the same write.
+      // This microtask runs before the library writes, so the ping shares one write with the
+      // messages.
       queueMicrotask(() => void this.#confirm());
     }
-    this.#facts.link.publish(parcel.subject, parcel.bytes);
+    this.#options.link.publish(publication.subject, publication.bytes);
   }
 
-  /** Asks the broker whether it has taken everything that was published until now; never twice at a time. */
+  /**
+   * Waits until the broker has received everything published so far, and then frees the window.
+   * Only one confirmation is in flight at a time.
+   */
   async #confirm(): Promise<void> {
-    const { link } = this.#facts;
+    const { link } = this.#options;
     const epoch = this.#epoch;
     if (link.epoch !== epoch || !link.isUp) return;
     const windowBytes = this.#windowBytes;
@@ -137,7 +153,8 @@ export class Outflow {
     try {
       await link.confirm();
     } catch {
-      return; // the connection is lost, and with it everything that was counted
+      // The connection was lost, and `clear` resets the counters.
+      return;
     }
     if (this.#epoch !== epoch || link.epoch !== epoch) return;
     this.#windowBytes -= windowBytes;
@@ -158,8 +175,8 @@ export class Outflow {
     const known = this.#peers.get(name);
     if (known !== undefined) return known;
     const peer = {
-      append: { parcels: [], bytes: 0 },
-      snapshot: { parcels: [], bytes: 0 },
+      append: { publications: [], bytes: 0 },
+      snapshot: { publications: [], bytes: 0 },
       controlBytes: 0,
     };
     this.#peers.set(name, peer);

@@ -1,6 +1,7 @@
-// The client library does not close a socket whose broker never sends its greeting, for example because it is paused, and
-// such a socket keeps the process alive. So the sockets opened on behalf of one transport are remembered, and destroyed with
-// it.
+// Tracks the sockets that the client library opens for one transport, to destroy them at `close`.
+//
+// The library does not close a socket whose broker never sends its greeting, for example because
+// the broker is paused. Such a socket would keep the process alive.
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
@@ -8,7 +9,7 @@ import type { Socket } from "node:net";
 
 const channel = "net.client.socket";
 
-/** On whose behalf code runs; it follows promises and timers into the library. */
+/** The owner of the running code. It follows promises and timers into the library. */
 const owner = new AsyncLocalStorage<OwnedSockets | undefined>();
 
 /** Every socket that was opened inside `run`. */
@@ -21,7 +22,7 @@ export class OwnedSockets {
     const { socket } = message as { socket: Socket };
     for (const known of this.#sockets) if (known.destroyed) this.#sockets.delete(known);
     this.#sockets.add(socket);
-    // Deferred: the library has not attached its listeners yet.
+    // The library has not attached its listeners yet, so the socket is destroyed later.
     if (this.#isClosed) setImmediate(() => socket.destroy());
   };
 
@@ -29,29 +30,29 @@ export class OwnedSockets {
     subscribe(channel, this.#onSocket);
   }
 
-  /** Runs the library's code: the sockets that it opens, now or later, are remembered. */
+  /** Runs code of the library, and tracks the sockets that it opens now or later. */
   run<Result>(work: () => Result): Result {
     return owner.run(this, work);
   }
 
-  /** Runs the user's code when the library calls back: its sockets are not ours. */
+  /** Runs the user's code from a callback of the library, without tracking its sockets. */
   static outside(work: () => void): void {
     owner.run(undefined, work);
   }
 
-  /** Destroys what is open. */
+  /** Destroys the open sockets. */
   destroyAll(): void {
     for (const socket of this.#sockets) socket.destroy();
     this.#sockets.clear();
   }
 
-  /** Destroys what is open and whatever is still opened. */
+  /** Destroys the open sockets, and every socket that is opened later. */
   close(): void {
     this.#isClosed = true;
     this.destroyAll();
   }
 
-  /** Call when the library opens no further sockets. */
+  /** Stops tracking. Call it when the library opens no further sockets. */
   release(): void {
     this.close();
     unsubscribe(channel, this.#onSocket);

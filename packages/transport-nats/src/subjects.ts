@@ -1,5 +1,5 @@
-// Names become tokens of subjects: <prefix>.<cluster>.<to>.<from>. A name must never
-// add a token, be a wildcard, or be read as another name, because brokers grant permissions by subject.
+// Encodes names as tokens of subjects: <prefix>.<cluster>.<to>.<from>. Brokers grant permissions by
+// subject, so a name must never add a token, act as a wildcard, or collide with another name.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
@@ -19,17 +19,20 @@ export class Subjects {
     readonly clusterName: string;
     readonly nodeId: string;
   }) {
-    const cluster = tokenOf(facts.clusterName);
-    const self = tokenOf(facts.nodeId);
+    const cluster = subjectToken(facts.clusterName);
+    const self = subjectToken(facts.nodeId);
     if (!prefixPattern.test(facts.prefix)) {
       throw invalid(
-        `subjectPrefix "${facts.prefix}" is not made of letters, digits, "_" and "-", with dots between.`,
+        `subjectPrefix "${facts.prefix}" is not made of letters, digits, "_" and "-", ` +
+          "with dots between.",
       );
     }
-    if (cluster === undefined)
+    if (cluster === undefined) {
       throw invalid(`The cluster's name "${facts.clusterName}" is empty or not text.`);
-    if (self === undefined)
+    }
+    if (self === undefined) {
       throw invalid(`The server's name "${facts.nodeId}" is empty or not text.`);
+    }
     this.#root = `${facts.prefix}.${cluster}`;
     this.#self = self;
     if (`${this.inbox}${self}`.length > maxSubjectBytes) {
@@ -42,9 +45,12 @@ export class Subjects {
     return `${this.#root}.${this.#self}.*`;
   }
 
-  /** Where this server publishes what is for a peer; undefined if the peer's name cannot be part of a subject. */
+  /**
+   * Returns the subject for messages to a peer, or undefined if the peer's name cannot be part of a
+   * subject.
+   */
   outbox(peer: string): string | undefined {
-    const token = tokenOf(peer);
+    const token = subjectToken(peer);
     if (token === undefined) return undefined;
     const subject = `${this.#root}.${token}.${this.#self}`;
     return subject.length > maxSubjectBytes ? undefined : subject;
@@ -57,10 +63,12 @@ export class Subjects {
 }
 
 /**
- * A name as one token: letters, digits, "_" and "-" stay, every other byte of its UTF-8 becomes "=" and two hexadecimal
- * digits. Different names have different tokens. Undefined for the empty name and for text that UTF-8 cannot express.
+ * Encodes a name as one token of a subject. Different names have different tokens.
+ *
+ * Letters, digits, "_" and "-" are unchanged. Every other UTF-8 byte becomes "=" and two
+ * hexadecimal digits. Returns undefined if the name is empty or not well-formed Unicode.
  */
-export function tokenOf(name: string): string | undefined {
+export function subjectToken(name: string): string | undefined {
   checkArgument(shape.string, "name", name);
   if (name === "" || !name.isWellFormed()) return undefined;
   const escape = (character: string) =>

@@ -1,5 +1,5 @@
-// A real broker for tests and demos: a nats-server process on a free loopback port that can be killed, stopped in its
-// tracks and started again at the same address, and that never outlives this process, even if that is killed.
+// A real broker for tests and demos: a nats-server process on a free loopback port. Tests can kill,
+// pause and restart it. It ends with this process, even if this process is killed.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
@@ -13,14 +13,16 @@ import { checkArgument, shape } from "@quorate/contracts/internal";
 
 /** How to start a broker. */
 export type NatsServerOptions = {
-  /** Text of a configuration file, such as `max_payload: 65536`; the port is set besides it. */
+  /**
+   * The contents of a configuration file, such as `max_payload: 65536`. The port is set separately.
+   */
   readonly config?: string;
 };
 
 const readyWithinMs = 20_000;
 /**
- * Below the range from which systems take the local ports of outgoing connections: a client that dials a port of that
- * range while the broker is away may be connected to itself.
+ * The broker's port is below the range of ephemeral ports. A client that dials an ephemeral port
+ * while the broker is down may connect to itself.
  */
 const lowestPort = 15_000;
 const highestPort = 31_999;
@@ -38,8 +40,9 @@ export class NatsServer {
   }
 
   /**
-   * Starts the program that the environment variable `NATS_SERVER` names, or else `nats-server` from the `PATH`. Resolves when it
-   * accepts connections; rejects with `QUORATE_BROKER_MISSING` if it cannot be started.
+   * Starts the program that the environment variable `NATS_SERVER` names, or else `nats-server`
+   * from the `PATH`. Resolves when it accepts connections; rejects with
+   * `QUORATE_BROKER_MISSING` if it cannot be started.
    */
   static async start(options: NatsServerOptions = {}): Promise<NatsServer> {
     checkArgument(shape.object({ config: shape.optional(shape.string) }), "options", options);
@@ -62,12 +65,12 @@ export class NatsServer {
     return `nats://127.0.0.1:${this.#port}`;
   }
 
-  /** Replaces the configuration; it counts from the next start on. */
+  /** Replaces the configuration. It takes effect at the next `restart`. */
   async configure(config: string): Promise<void> {
     await writeFile(join(this.#directory, "nats.conf"), `${config}\n`);
   }
 
-  /** Ends the process with SIGKILL, or as given, and resolves when it has ended. */
+  /** Sends a signal, by default SIGKILL, and resolves when the process has ended. */
   async kill(signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
     const child = this.#child;
     if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
@@ -76,17 +79,18 @@ export class NatsServer {
     await ended;
   }
 
-  /** Starts it again at the same address; resolves when it accepts connections. */
+  /** Starts the broker again at the same address. Resolves when it accepts connections. */
   async restart(): Promise<void> {
     await this.kill();
     await this.#run();
   }
 
-  /** Stops it in the middle of whatever it does: connections stay open, nothing moves. */
+  /** Freezes the broker with SIGSTOP. Its connections stay open, but it does not respond. */
   async pause(): Promise<void> {
     this.#child?.kill("SIGSTOP");
-    while (await hasRunningThread(this.#child?.pid))
+    while (await hasRunningThread(this.#child?.pid)) {
       await new Promise((next) => setTimeout(next, 1));
+    }
   }
 
   resume(): void {
@@ -160,26 +164,30 @@ export class NatsServer {
   }
 }
 
-/** A line calls the guard off; the end of its input without one means that the parent is gone. */
+/**
+ * The guard kills the child if its input ends without a line, which means that the parent has died.
+ */
 const guardScript = 'read -r line || kill -KILL "$1"';
 
 const living = new Set<ChildProcess>();
 
-/** An orderly end of this process kills the children at once, even if there is no shell. */
+/** Kills the children when this process exits normally. This works even without a shell. */
 function killLiving(): void {
   for (const child of living) child.kill("SIGKILL");
 }
 
 /**
- * Kills a child that was just started when this process ends, also after SIGKILL: the system then closes a pipe, and a small
- * shell that reads from it kills the child.
+ * Kills a child process when this process ends, even by SIGKILL. Call it right after `spawn`.
+ *
+ * A small shell, the guard, reads from a pipe of this process. When the system closes that pipe,
+ * the guard kills the child.
  */
 export function killWithParent(child: ChildProcess): void {
   checkArgument(shape.port("a child process", "kill"), "child", child);
   if (child.pid === undefined) return;
   if (living.size === 0) process.on("exit", killLiving);
   living.add(child);
-  // In a session of its own: a Ctrl-C at the terminal is not for the guard.
+  // The guard is detached, so that Ctrl-C at the terminal does not end it.
   const guard = spawn("sh", ["-c", guardScript, "guard", String(child.pid)], {
     stdio: ["pipe", "ignore", "ignore"],
     detached: true,
@@ -189,20 +197,24 @@ export function killWithParent(child: ChildProcess): void {
   child.once("exit", () => {
     living.delete(child);
     if (living.size === 0) process.off("exit", killLiving);
-    // From now on another process may get the number.
+    // Dismiss the guard, because another process may now get the child's process id.
     guard.stdin.end("\n");
   });
 }
 
 const outputHint = "The last lines of its output are above.";
 const installHint =
-  "Install nats-server (Debian and Ubuntu: apt-get install nats-server; macOS: brew install nats-server), or set NATS_SERVER to the path of its program.";
+  "Install nats-server (Debian and Ubuntu: apt-get install nats-server; " +
+  "macOS: brew install nats-server), or set NATS_SERVER to the path of its program.";
 
 function notStarted(message: string, hint: string, cause?: unknown): QuorateError {
   return new QuorateError({ code: "QUORATE_BROKER_MISSING", message, hint, cause });
 }
 
-/** On a busy machine, threads continue for a while after SIGSTOP. Always false on other systems than Linux. */
+/**
+ * Returns true if a thread has not stopped yet. On a busy machine, threads continue for a while
+ * after SIGSTOP. Always false outside Linux.
+ */
 async function hasRunningThread(pid: number | undefined): Promise<boolean> {
   const threads = await readdir(`/proc/${pid}/task`).catch(() => []);
   const states = threads.map((id) =>

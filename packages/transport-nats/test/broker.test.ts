@@ -1,10 +1,10 @@
-// The broker dies, sleeps, comes late: everything that all servers share can fail for all of them at once.
+// The broker is killed, paused or started late. Each of these failures affects all servers at once.
 
 import { expect, test } from "vitest";
 import { eventually } from "./eventually.ts";
 import { append, beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
 
-test("a server starts while the broker is down, says so once, and joins when the broker comes", async () => {
+test("a server starts while the broker is down, reports that once, and connects when the broker starts", async () => {
   await using stage = await Stage.open();
   await stage.broker.kill();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
@@ -17,13 +17,15 @@ test("a server starts while the broker is down, says so once, and joins when the
       type: "brokerUnreachable",
       broker: stage.broker.url,
       code: "QUORATE_BROKER_UNAVAILABLE",
-      detail: `cannot reach ${stage.broker.url} for raft.c-1.n1.*: the connection was refused, no broker listens there (ECONNREFUSED)`,
+      detail:
+        `cannot reach ${stage.broker.url} for raft.c-1.n1.*: ` +
+        "the connection was refused, no broker listens there (ECONNREFUSED)",
     },
     { type: "brokerConnected", broker: stage.broker.url },
   ]);
 });
 
-test("a server that waits for the broker since long is there soon after it", async () => {
+test("a server that has waited long for the broker connects soon after it starts", async () => {
   await using stage = await Stage.open();
   await stage.broker.pause();
   const n1 = await stage.start("n1", { timeouts: { startMs: 50, connectMs: 300 } });
@@ -50,7 +52,7 @@ test("traffic goes on after the broker was killed and restarted, five times over
   });
 });
 
-test("what was sent while the broker was away is not sent when it is back", async () => {
+test("messages sent while the broker was down are not delivered after its restart", async () => {
   await using stage = await Stage.open();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
   await stage.untilDelivered(n1, n2);
@@ -67,7 +69,7 @@ test("what was sent while the broker was away is not sent when it is back", asyn
   expect(plainRoundsOf(n2)).toEqual([]);
 });
 
-test("what was sent while a connection was being made is not sent when it stands", async () => {
+test("messages sent during an attempt to connect are not delivered after it succeeds", async () => {
   await using stage = await Stage.open();
   const [n1, n2] = [
     await stage.start("n1"),
@@ -77,14 +79,14 @@ test("what was sent while a connection was being made is not sent when it stands
   await stage.broker.pause();
   await eventually(() => expect(eventsOf(n1, "brokerDisconnected")).toHaveLength(1));
   expect(eventsOf(n1, "brokerDisconnected")[0]?.detail).toContain("it does not answer");
-  // The broker sleeps: its system accepts the new connection, and nothing more happens on it.
+  // The broker is paused. The operating system accepts the new connection, but nothing responds.
   for (let round = 1; round <= 100; round += 1) n1.transport.send(beat("n1", "n2", round));
   stage.broker.resume();
   await stage.untilDelivered(n1, n2);
   expect(plainRoundsOf(n2)).toEqual([]);
 });
 
-test("while the broker sleeps, what is held stays bounded, drops are told, and all goes on when it wakes", async () => {
+test("while the broker is paused, queues stay bounded and drops are reported, and traffic resumes afterwards", async () => {
   await using stage = await Stage.open();
   const limits = {
     maxMessageBytes: 262_144,
@@ -113,7 +115,7 @@ test("while the broker sleeps, what is held stays bounded, drops are told, and a
   expect(eventsOf(n1, "brokerDisconnected")).toEqual([]);
 });
 
-test("a message above the limit is dropped and told, the connection stays", async () => {
+test("a message above the limit is dropped and reported, and the connection stays open", async () => {
   await using stage = await Stage.open("max_payload: 65536");
   const settings = { limits: { maxMessageBytes: 65_536 } };
   const [n1, n2] = [await stage.start("n1", settings), await stage.start("n2", settings)];
@@ -131,12 +133,14 @@ test("a message above the limit is dropped and told, the connection stays", asyn
   expect(eventsOf(n1, "brokerDisconnected")).toEqual([]);
 });
 
-test("a broker that carries less than this server sends ends the start, naming both numbers and the remedy", async () => {
+test("start rejects with both sizes and the remedy if the broker's max_payload is too small", async () => {
   await using stage = await Stage.open("max_payload: 65536");
   const n1 = stage.prepare("n1");
   await expect(n1.start()).rejects.toMatchObject({
     code: "QUORATE_BROKER_PAYLOAD_LIMIT",
-    message: `${stage.broker.url} carries messages of at most 65536 bytes (max_payload), this server sends up to 1048576.`,
+    message:
+      `${stage.broker.url} carries messages of at most 65536 bytes (max_payload), ` +
+      "this server sends up to 1048576.",
     hint: expect.stringContaining("Set max_payload to at least 1048576"),
   });
   expect(n1.transport.isConnected).toBe(false);
@@ -159,7 +163,7 @@ test("a broker that comes back with too small a limit is not used until it is co
   expect(plainRoundsOf(n2)).toEqual([]);
 });
 
-test("servers keep to themselves what peers that never come should get, and forget it", async () => {
+test("messages to absent peers do not stay in the queues", async () => {
   await using stage = await Stage.open();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
   for (let count = 0; count < 100; count += 1) n1.transport.send(append("n1", "n9", 100_000));

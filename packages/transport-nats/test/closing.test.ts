@@ -1,4 +1,4 @@
-// After close nothing is left: no socket, no timer, whatever state the broker is in, so that a process ends by itself.
+// `close` leaves no socket or timer open, in any state of the broker, so that the process can exit.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -43,7 +43,7 @@ test("a process that never found a broker ends by itself", async () => {
   expect(await running.ended).toEqual([0, null]);
 });
 
-test("a process whose broker sleeps from the beginning ends by itself", async () => {
+test("a process whose broker is paused from the beginning ends by itself", async () => {
   await using stage = await Stage.open();
   await stage.broker.pause();
   const running = startProcess(stage.broker.url);
@@ -52,7 +52,7 @@ test("a process whose broker sleeps from the beginning ends by itself", async ()
   expect(await running.ended).toEqual([0, null]);
 });
 
-test("a process whose broker fell asleep, and that tries to connect anew, ends by itself", async () => {
+test("a process that is reconnecting to a paused broker ends by itself", async () => {
   await using stage = await Stage.open();
   const running = startProcess(stage.broker.url);
   await eventually(() => expect(running.output()).toContain("started"));
@@ -72,7 +72,7 @@ test("a process whose broker has died ends by itself", async () => {
   expect(await running.ended).toEqual([0, null]);
 });
 
-test("close lets the broker take what was sent before it", async () => {
+test("close waits until the broker has received earlier messages", async () => {
   await using stage = await Stage.open();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
   n1.transport.send(beat("n1", "n2", 1));
@@ -81,7 +81,7 @@ test("close lets the broker take what was sent before it", async () => {
   await eventually(() => expect(n2.messages).toEqual([beat("n1", "n2", 1), beat("n1", "n2", 2)]));
 });
 
-test("a given connection is used, and left as it was: open, and without a subscription of ours", async () => {
+test("a shared connection stays open after close, without the transport's subscription", async () => {
   await using stage = await Stage.open();
   const connection = await connect({ servers: stage.broker.url });
   onTestFinished(() => connection.close());
@@ -104,7 +104,7 @@ test("a given connection is used, and left as it was: open, and without a subscr
   expect(received).toHaveLength(1);
 });
 
-test("a given connection whose broker carries less than a control message ends the start, and stays open", async () => {
+test("start rejects if the max_payload of a shared connection is below a control message, and the connection stays open", async () => {
   await using stage = await Stage.open("max_payload: 8192");
   const connection = await connect({ servers: stage.broker.url });
   onTestFinished(() => connection.close());
@@ -121,7 +121,7 @@ test("a given connection whose broker carries less than a control message ends t
   expect(connection.isClosed()).toBe(false);
 });
 
-test("a given connection that refuses to publish, because its owner drains it, does no harm to whoever sends", async () => {
+test("send does not throw while the owner of a shared connection drains it", async () => {
   await using stage = await Stage.open();
   const connection = await connect({ servers: stage.broker.url });
   onTestFinished(() => connection.close());
@@ -141,7 +141,7 @@ test("a given connection that refuses to publish, because its owner drains it, d
   await transport.close();
 });
 
-test("a given connection that its owner closes is told, and does no harm", async () => {
+test("the transport reports that the owner has closed a shared connection, and does not throw", async () => {
   await using stage = await Stage.open();
   const connection = await connect({ servers: stage.broker.url });
   const transport = natsTransport({ connection, codec: plainCodec() });

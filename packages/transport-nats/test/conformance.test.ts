@@ -1,4 +1,4 @@
-// The transport keeps the contract of all transports, over a real broker: with connections of its own, and with given ones.
+// Runs the conformance suite for transports over a real broker, with own and shared connections.
 
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import {

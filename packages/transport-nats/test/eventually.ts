@@ -1,4 +1,4 @@
-// Waiting for what must happen, with a deadline that also holds on a machine that does much else.
+// Waits for a condition, with a deadline that is long enough for a busy machine.
 
 import { vi } from "vitest";
 

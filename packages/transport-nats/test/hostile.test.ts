@@ -1,4 +1,4 @@
-// Others on the same broker: another cluster, somebody who pretends, somebody who sends noise.
+// Other users of the same broker: another cluster, a forged sender, and a sender of garbage.
 
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/contracts/conformance";
@@ -101,15 +101,16 @@ test("a flood of noise becomes few events", async () => {
   await using stage = await Stage.open();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
   await using stranger = await strangerAt(stage);
-  for (let count = 0; count < 5000; count += 1)
+  for (let count = 0; count < 5000; count += 1) {
     stranger.publish(`raft.c-1.n2.s${count}`, Uint8Array.of(1));
+  }
   await stranger.flush();
   await stage.untilDelivered(n1, n2);
   await eventually(() => expect(eventsOf(n2, "garbageReceived").length).toBeGreaterThan(0));
   expect(eventsOf(n2, "garbageReceived").length).toBeLessThanOrEqual(1024);
 });
 
-test("two clusters and two prefixes on one broker do not hear each other, whatever their servers are called", async () => {
+test("two clusters and two prefixes on one broker are isolated, whatever their node ids", async () => {
   await using stage = await Stage.open();
   const names = ["n.1", "*", ">", "a b", "n1"];
   const home = await Promise.all(names.map((name) => stage.start(name)));

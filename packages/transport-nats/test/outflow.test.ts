@@ -1,4 +1,4 @@
-// The bounds between a server and its broker, with a broker that confirms when the test says so.
+// The limits on bytes in flight to the broker. The tests decide when the broker confirms.
 
 import type { Lane } from "@quorate/contracts";
 import { expect, test } from "vitest";
@@ -14,7 +14,7 @@ const limits: Required<NatsLimits> = {
   windowBytes: 100,
 };
 
-/** A link on which nothing is confirmed by itself. */
+/** A link that confirms only when `answer` is called. */
 class FakeLink {
   isUp = true;
   epoch = 0;
@@ -35,7 +35,7 @@ class FakeLink {
     return waiting.promise;
   }
 
-  /** The broker has taken everything that was published before the oldest open question. */
+  /** Resolves the oldest pending confirmation. */
   async answer(): Promise<void> {
     await Promise.resolve();
     this.#waiting.shift()?.resolve();
@@ -78,7 +78,7 @@ test("bulk waits for the window, control does not wait for bulk", async () => {
   expect(outflow.heldBytes("n2")).toBe(0);
 });
 
-test("one question covers everything that is published in one turn, and none is asked when all is confirmed", async () => {
+test("one confirmation covers all messages of a turn, and none is requested when all are confirmed", async () => {
   const { link, send } = makeOutflow();
   for (let count = 0; count < 5; count += 1) send("n2", "control", 10);
   await link.answer();
@@ -112,7 +112,7 @@ test("a message larger than the window goes alone", async () => {
   expect(link.published).toHaveLength(3);
 });
 
-test("what exceeds the bounds of a peer, of all peers, or of control in flight is dropped", () => {
+test("messages are dropped beyond the limit of a peer, of all peers, or of the control lane", () => {
   const { link, send, dropped, outflow } = makeOutflow();
   send("n2", "append", 100);
   send("n2", "append", 400);

@@ -1,4 +1,5 @@
-// What the README tells operators to grant is enough for a server, and too little for anybody who pretends to be it.
+// The permissions in the README are sufficient for a server, and prevent others from impersonating
+// it.
 
 import { readFileSync } from "node:fs";
 import { connect } from "@nats-io/transport-node";
@@ -8,7 +9,10 @@ import { eventually } from "./eventually.ts";
 import { beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
 
 const readme = readFileSync(new URL("../README.md", import.meta.url), "utf8");
-/** The broker's configuration in the README, with its cluster's name replaced by the one of these tests. */
+/**
+ * The broker's configuration in the README, with its cluster's name replaced by the one of these
+ * tests.
+ */
 const config = (/```hcl\n([^]*?)```/.exec(readme)?.[1] ?? "").replaceAll(
   "raft.orders.",
   "raft.c-1.",
@@ -18,7 +22,7 @@ function serversFor(stage: Stage, user: string): string {
   return `nats://${user}:secret-of-${user}@127.0.0.1:${stage.broker.port}`;
 }
 
-test("servers with the permissions of the README talk to each other", async () => {
+test("servers with the permissions of the README exchange messages", async () => {
   await using stage = await Stage.open(config);
   const n1 = await stage.start("n1", { servers: serversFor(stage, "n1") });
   const n2 = await stage.start("n2", { servers: serversFor(stage, "n2") });
@@ -30,7 +34,7 @@ test("servers with the permissions of the README talk to each other", async () =
   ]);
 });
 
-test("the broker discards what a server publishes as somebody else, and tells who tries", async () => {
+test("the broker discards a message that is published as another server, and the sender reports that", async () => {
   await using stage = await Stage.open(config);
   const n1 = await stage.start("n1", { servers: serversFor(stage, "n1") });
   const n2 = await stage.start("n2", { servers: serversFor(stage, "n2") });
@@ -47,7 +51,7 @@ test("the broker discards what a server publishes as somebody else, and tells wh
   expect(eventsOf(n2, "garbageReceived")).toEqual([]);
 });
 
-test("a server with another one's login cannot listen, and its start says what is not permitted", async () => {
+test("start rejects with the missing permission if a server has the login of another server", async () => {
   await using stage = await Stage.open(config);
   const n1 = stage.prepare("n1", { servers: serversFor(stage, "n2") });
   await expect(n1.start()).rejects.toMatchObject({
@@ -69,7 +73,7 @@ test("a wrong password ends the start with a clear refusal that does not repeat 
   expect(`${String(error)} ${JSON.stringify(n1.events)}`).not.toContain("guess");
 });
 
-test("a login that is refused after a restart is told once, and tried again until it is granted", async () => {
+test("a login that is refused after a restart is reported once, and retried until it is accepted", async () => {
   await using stage = await Stage.open(config);
   const n1 = await stage.start("n1", { servers: serversFor(stage, "n1") });
   const n2 = await stage.start("n2", { servers: serversFor(stage, "n2") });
@@ -84,7 +88,7 @@ test("a login that is refused after a restart is told once, and tried again unti
   expect(eventsOf(n1, "brokerUnreachable")).toHaveLength(1);
 });
 
-test("what a server may not publish is told with the peer it was for", async () => {
+test("a refused publication is reported with its peer", async () => {
   const restricted = config.replace('publish: ["raft.c-1.*.n1"]', 'publish: ["raft.c-1.n3.n1"]');
   expect(restricted).not.toBe(config);
   await using stage = await Stage.open(restricted);

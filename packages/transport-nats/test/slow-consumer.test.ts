@@ -1,4 +1,4 @@
-// A server that does not read: the broker loses patience with it and with nobody else, and it comes back by itself.
+// The broker disconnects only the server that stops reading, and that server reconnects by itself.
 
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
@@ -20,7 +20,7 @@ function startListener(url: string) {
   return { child, lines };
 }
 
-test("a server that stops reading is cut off by the broker, and is heard again when it reads", async () => {
+test("a server that stops reading is disconnected by the broker, and reconnects when it reads again", async () => {
   await using stage = await Stage.open('write_deadline: "200ms"\nmax_pending: 1048576');
   const [n1, n3] = [await stage.start("n1"), await stage.start("n3")];
   const { child, lines } = startListener(stage.broker.url);
@@ -34,7 +34,7 @@ test("a server that stops reading is cut off by the broker, and is heard again w
   await eventually(() => {
     for (let count = 0; count < 20; count += 1) n1.transport.send(append("n1", "n2", 200_000));
     sent.bytes += 20 * 200_000;
-    // Enough for the sockets' buffers and for the broker's patience.
+    // Enough to fill the socket buffers and exceed the broker's limit for pending bytes.
     expect(sent.bytes).toBeGreaterThan(200_000_000);
     expect(n1.transport.queuedBytes("n2")).toBeLessThanOrEqual(16 * 1024 * 1024);
   });

@@ -6,14 +6,14 @@ import {
   type NatsTransport,
   natsTransport,
   type NatsTransportOptions,
-  type OwnConnection,
+  type NatsOwnConnection,
 } from "../src/index.ts";
 import { NatsServer } from "../src/test-server.ts";
 import { eventually } from "./eventually.ts";
 
 export type Message = Parameters<NatsTransport["send"]>[0];
 
-/** One started transport and what it was told. */
+/** A started transport, with the messages and events that it has delivered. */
 export type Actor = {
   readonly nodeId: string;
   readonly transport: NatsTransport;
@@ -21,7 +21,7 @@ export type Actor = {
   readonly events: TransportEvent[];
 };
 
-type Settings = Omit<Partial<NatsTransportOptions & OwnConnection>, "connection"> & {
+type Settings = Omit<Partial<NatsTransportOptions & NatsOwnConnection>, "connection"> & {
   readonly identity?: Partial<TransportIdentity>;
 };
 
@@ -78,8 +78,9 @@ export class Stage {
     await eventually(() => {
       this.#round += 1;
       from.transport.send(beat(from.nodeId, to.nodeId, this.#round));
-      if (!roundsOf(to).some((round) => round >= first))
+      if (!roundsOf(to).some((round) => round >= first)) {
         throw new Error(`nothing from ${from.nodeId} at ${to.nodeId}`);
+      }
     });
   }
 

@@ -1,8 +1,8 @@
-// A name in a subject is one token, whatever it is made of, and never another name's.
+// Every name becomes exactly one token of a subject, and different names get different tokens.
 
 import { plainCodec } from "@quorate/contracts/conformance";
 import { expect, test } from "vitest";
-import { natsTransport, tokenOf } from "../src/index.ts";
+import { natsTransport, subjectToken } from "../src/index.ts";
 import { readOwnConnection } from "../src/options.ts";
 import { Subjects } from "../src/subjects.ts";
 
@@ -18,14 +18,14 @@ test.each([
   ["中", "=E4=B8=AD"],
   ["\u{1f980}", "=F0=9F=A6=80"],
 ])("the name %j is the token %s", (name, token) => {
-  expect(tokenOf(name)).toBe(token);
+  expect(subjectToken(name)).toBe(token);
 });
 
 test.each([["", "\ud800"]])("%j is no token", (name) => {
-  expect(tokenOf(name)).toBeUndefined();
+  expect(subjectToken(name)).toBeUndefined();
 });
 
-test("a server listens for everybody and publishes as itself", () => {
+test("a server subscribes to all senders and publishes under its own name", () => {
   const subjects = new Subjects({ prefix: "raft.prod", clusterName: "orders.eu", nodeId: "n1" });
   expect(subjects.inbox).toBe("raft.prod.orders=2Eeu.n1.*");
   expect(subjects.outbox("n.2")).toBe("raft.prod.orders=2Eeu.n=2E2.n1");

@@ -1,4 +1,4 @@
-// The broker of tests and demos ends with whoever started it.
+// The broker for tests and demos ends with the process that started it.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -10,7 +10,7 @@ import { eventually } from "./eventually.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
-/** Whether somebody listens there; a stopped process does too. */
+/** Returns true if a process listens on the port, even if that process is paused. */
 async function isListening(port: number): Promise<boolean> {
   const socket = connect({ host: "127.0.0.1", port });
   try {

@@ -1,4 +1,5 @@
-// A broker that is reached by TLS alone and knows its users by their certificates, as the README describes it.
+// A broker that requires TLS and identifies its users by their certificates, as the README
+// describes.
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,7 +17,7 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 const authority = new Authority();
 const ca = authority.pem;
 
-/** What a client needs to be this user. */
+/** Returns the TLS options of a user. */
 function tlsOf(name: string): { readonly ca: string; readonly cert: string; readonly key: string } {
   return { ca, ...authority.issue({ name, dnsNames: ["localhost"] }) };
 }
@@ -36,7 +37,7 @@ const config = ([...readme.matchAll(/```hcl\n([^]*?)```/g)][1]?.[1] ?? "")
   .replace('"broker-key.pem"', JSON.stringify(write("broker-key.pem", broker.key)))
   .replace('"ca.pem"', JSON.stringify(write("ca.pem", ca)));
 
-test("servers reach a broker by TLS, are known by their certificates, and cannot speak for each other", async () => {
+test("servers are identified by their certificates, and cannot impersonate each other", async () => {
   await using stage = await Stage.open(config);
   const servers = `tls://localhost:${stage.broker.port}`;
   const n1 = await stage.start("n1", { servers, tls: tlsOf("n1") });
@@ -66,7 +67,7 @@ test("an expired or future certificate of the authority may be anywhere in ca", 
   expect([n1.transport.isConnected, n2.transport.isConnected]).toEqual([true, true]);
 });
 
-test("a server without a certificate, or with one of another authority, does not get in", async () => {
+test("a server without a certificate, or with one of another authority, is refused", async () => {
   await using stage = await Stage.open(config);
   const servers = `tls://localhost:${stage.broker.port}`;
   const stranger = new Authority("Another authority").issue({

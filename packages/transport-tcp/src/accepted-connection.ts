@@ -1,4 +1,5 @@
-// An incoming connection: anonymous until the handshake, and closed at the first byte that violates the protocol.
+// An incoming connection. It is anonymous until its hello is accepted, and is closed at the first
+// byte that violates the protocol.
 
 import type { Socket } from "node:net";
 import { encodeFrame, FrameReader } from "@quorate/connection";
@@ -13,17 +14,22 @@ import {
 } from "@quorate/connection/internal";
 import type { Envelope } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
+import type { Context } from "./context.ts";
 import { codes, type Failure, failureOf, type Hello, readHello } from "./handshake.ts";
-import type { Listener } from "./listener.ts";
 import { maxBytesOn } from "./options.ts";
-import type { Context } from "./tcp-transport.ts";
+
+/** The part of the listener that decides on hellos and reports refusals. */
+type Admission = {
+  admit(hello: Hello): Failure | undefined;
+  reportRefusal(hello: Hello, from: string, failure: Failure): void;
+};
 
 const aliveFrame = encodeFrame("alive");
 
 /** Receives from one server on one lane. */
 export class AcceptedConnection {
   readonly #context: Context;
-  readonly #listener: Listener;
+  readonly #listener: Admission;
   readonly #socket: Socket;
   readonly #remote: string;
   readonly #reader: FrameReader;
@@ -33,7 +39,7 @@ export class AcceptedConnection {
   #answeredMs = -Infinity;
   #isEnded = false;
 
-  constructor(context: Context, listener: Listener, socket: Socket) {
+  constructor(context: Context, listener: Admission, socket: Socket) {
     const { clock, timeouts } = context.settings;
     this.#context = context;
     this.#listener = listener;
@@ -53,7 +59,7 @@ export class AcceptedConnection {
       onOverdue,
     });
     socket.on("data", (chunk: Buffer) => this.#onData(chunk));
-    // An error is always followed by `close`, and what to do about both is the same.
+    // Every error is followed by `close`, which handles both.
     socket.on("error", () => {});
     socket.on("close", () => this.#onClose());
   }
@@ -87,7 +93,8 @@ export class AcceptedConnection {
     try {
       this.#reader.push(chunk);
     } catch (error) {
-      return this.#refuseGarbage(failureOf(error));
+      this.#refuseGarbage(failureOf(error));
+      return;
     }
     this.#liveness.onData();
     if (this.#hello !== undefined) this.#answerAlive();
@@ -98,13 +105,20 @@ export class AcceptedConnection {
     const { nodeId } = hello;
     const onUntrusted = ({ code, detail }: Failure) =>
       this.#refuseHello(hello, { code, detail: `${nodeId}: ${detail}` });
-    // Check the certificate first: an unauthenticated server must not learn anything about the peers.
+    // Check the certificate first: an unauthenticated server must not learn anything about the
+    // peers.
     const untrusted = certificates?.refusalOf(this.#socket, nodeId);
     if (untrusted !== undefined) return onUntrusted(untrusted);
     const failure = this.#listener.admit(hello);
-    if (failure !== undefined) return this.#refuseHello(hello, failure);
+    if (failure !== undefined) {
+      this.#refuseHello(hello, failure);
+      return;
+    }
     const welcome = handshakeFrame("welcome", { ...identity, version: protocolVersion });
-    if (hello.expects === undefined) return this.#endWith(welcome);
+    if (hello.expects === undefined) {
+      this.#endWith(welcome);
+      return;
+    }
     this.#hello = hello;
     const { maxMessageBytes = settings.limits.maxMessageBytes } = hello;
     this.#reader.limits = { message: maxBytesOn(hello.lane, maxMessageBytes), ping: 0 };
@@ -112,6 +126,7 @@ export class AcceptedConnection {
     this.#liveness.opened(hello.keepAliveMs);
     this.#answeredMs = settings.clock.now();
     this.#socket.write(welcome);
+    // The peer is evidently running, so there is no need to wait for the end of the backoff.
     links.get(nodeId)?.dial();
   }
 
@@ -121,32 +136,43 @@ export class AcceptedConnection {
     else this.#refuseGarbage({ code: codes.peerMismatch, detail });
   }
 
-  /** A message must come from the peer that introduced itself, and be for this server. */
+  /**
+   * Returns the problem if a message does not match the hello of this connection, or is not
+   * addressed to this server.
+   */
   #findForgery({ message, clusterName, incarnation, groupId }: Envelope): string | undefined {
     const { identity } = this.#context;
     const hello = this.#hello;
-    if (message.from !== hello?.nodeId)
+    if (message.from !== hello?.nodeId) {
       return `a message from ${message.from} on the connection of ${hello?.nodeId}`;
-    if (message.to !== identity.nodeId)
+    }
+    if (message.to !== identity.nodeId) {
       return `a message to ${message.to}, but this is ${identity.nodeId}`;
+    }
     if (clusterName !== identity.clusterName) return `a message of cluster ${clusterName}`;
     if (incarnation !== hello.incarnation) return `a message of incarnation ${incarnation}`;
     return groupId === 0 ? undefined : `a message of group ${groupId}`;
   }
 
-  /** Confirms received data, at most once per half keep-alive time, so that the other side can detect a dead connection. */
+  /**
+   * Sends `alive`, at most once per half keep-alive interval. The other side treats a connection
+   * without it as dead.
+   */
   #answerAlive(): void {
     const { clock, timeouts } = this.#context.settings;
     const nowMs = clock.now();
     const keepAliveMs = this.#hello?.keepAliveMs ?? timeouts.keepAliveMs;
     if (this.#isEnded || nowMs - this.#answeredMs < keepAliveMs / 2) return;
     this.#answeredMs = nowMs;
-    // Bounds the memory for a peer that sends but never reads.
+    // Skip the frame if earlier frames are unsent. They would pile up for a peer that never reads.
     if (this.#socket.writableLength === 0) this.#socket.write(aliveFrame);
   }
 
   #onOverdue(what: Overdue): void {
-    if (what === "silence") return this.close();
+    if (what === "silence") {
+      this.close();
+      return;
+    }
     const { handshakeMs, frameMs } = this.#context.settings.timeouts;
     const problems = {
       handshake: `no complete handshake within ${handshakeMs} ms`,
@@ -174,13 +200,14 @@ export class AcceptedConnection {
     const isCutOff = !this.#isEnded && this.#hello === undefined && this.#hasReceived;
     this.#stop();
     const detail = "it ended in the middle of the handshake";
-    if (isCutOff)
+    if (isCutOff) {
       this.#context.emit({
         type: "garbageReceived",
         from: this.#remote,
         code: codes.garbage,
         detail,
       });
+    }
   }
 
   #stop(): void {
@@ -191,7 +218,7 @@ export class AcceptedConnection {
   }
 }
 
-/** Describes the other end of a socket. */
+/** Returns the address and port of the other end of a socket. */
 export function remoteOf(socket: Socket): string {
   return describeAddress({
     host: socket.remoteAddress ?? "an unknown address",

@@ -1,4 +1,5 @@
-// TLS 1.3 with certificates on both sides. Open connections are checked again whenever the files are read.
+// Mutual TLS 1.3 with a certificate for each server. Open connections are checked again whenever
+// the certificate files are read.
 
 import type { Socket } from "node:net";
 import { connect, createServer, type Server, TLSSocket } from "node:tls";
@@ -9,18 +10,25 @@ import {
 } from "@quorate/connection/certificates";
 import { identitiesOf, PeerTrust } from "@quorate/connection/certificates/internal";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
+import type { TransportEvent, TransportIdentity } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
+import type { DialTarget } from "./address.ts";
 import { codes, type Failure } from "./handshake.ts";
-import type { DialTarget } from "./names.ts";
-import type { TcpTls } from "./options.ts";
-import type { Context } from "./tcp-transport.ts";
+import type { Settings, TcpTls } from "./options.ts";
 
-type Owner = Pick<Context, "identity" | "settings" | "emit">;
+type Owner = {
+  readonly identity: TransportIdentity;
+  readonly settings: Settings;
+  readonly emit: (event: TransportEvent) => void;
+};
 
 /** Accepts servers whose certificate names them and is signed by a trusted authority. */
 export class Certificates {
   readonly files: CertificateFiles;
-  /** The open connections. `onUntrusted` is called if a certificate has expired or its authority is no longer trusted. */
+  /**
+   * The open connections. `onUntrusted` is called if a certificate has expired or its authority is
+   * no longer trusted.
+   */
   readonly watched: Map<
     Socket,
     { readonly nodeId: string; readonly onUntrusted: (failure: Failure) => void }
@@ -47,11 +55,14 @@ export class Certificates {
     return this.#credentials?.loaded;
   }
 
-  /** Call before the files are read: the server receives its certificate then. */
+  /**
+   * Creates the TLS server. Call it before `files.start`, which gives the server its certificate.
+   */
   createServer(): Server {
     this.#server = createServer({
       requestCert: true,
-      // Checked after the handshake, so that a refused server can receive the reason.
+      // The certificate is checked after the TLS handshake, so that a refused server receives the
+      // reason.
       rejectUnauthorized: false,
       handshakeTimeout: this.#owner.settings.timeouts.handshakeMs,
       noDelay: true,
@@ -64,7 +75,7 @@ export class Certificates {
       ...target,
       secureContext: this.#credentials?.context,
       minVersion: "TLSv1.3",
-      // Checked by `refusalOf`, which returns the reason. Nothing is written before.
+      // The connection calls `refusalOf` before it writes anything.
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
     }).setNoDelay(true);
@@ -72,15 +83,17 @@ export class Certificates {
 
   /** Returns why the other end of a connection is not accepted as this peer; undefined if it is. */
   refusalOf(socket: Socket, nodeId: string): Failure | undefined {
-    if (!(socket instanceof TLSSocket))
+    if (!(socket instanceof TLSSocket)) {
       return { code: codes.certificateRefused, detail: "it is not encrypted" };
+    }
     const reason = this.#trust.refusalOf(socket);
     if (reason !== undefined) return { code: codes.certificateRefused, detail: printable(reason) };
     const { clusterName } = this.#owner.identity;
     const certificate = this.#trust.certificateOf(socket);
     const names = certificate === undefined ? [] : identitiesOf(certificate);
     if (names.includes(certificateIdentity({ clusterName, nodeId }))) return undefined;
-    const detail = `its certificate names ${listed(names)}, not ${printable(nodeId)} of ${clusterName}`;
+    const expected = `${printable(nodeId)} of ${clusterName}`;
+    const detail = `its certificate names ${listed(names)}, not ${expected}`;
     return { code: codes.certificateMismatch, detail };
   }
 
@@ -99,12 +112,14 @@ export class Certificates {
   }
 }
 
-/** @throws QuorateError `QUORATE_CERTIFICATE_MISMATCH` if this server's own certificate names another one. */
+/** Throws `QUORATE_CERTIFICATE_MISMATCH` if this server's certificate names another server. */
 function checkOwnName(identities: readonly string[], expected: string): void {
   if (identities.includes(expected)) return;
   throw new QuorateError({
     code: codes.certificateMismatch,
-    message: `The certificate of tls.cert names ${listed(identities)}, but this server is ${expected}.`,
+    message:
+      `The certificate of tls.cert names ${listed(identities)}, ` +
+      `but this server is ${expected}.`,
     hint: "Give each server its own certificate, of its own cluster.",
   });
 }

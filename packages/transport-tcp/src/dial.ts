@@ -1,4 +1,5 @@
-// One attempt to connect to a peer: connects, sends `hello` and checks the identity of the peer.
+// An outgoing connection. It connects, sends `hello`, checks the identity of the peer, and then
+// carries messages. `lane-link.ts` replaces it when it ends.
 
 import { connect, type Socket } from "node:net";
 import { encodeFrame, FrameReader } from "@quorate/connection";
@@ -14,9 +15,9 @@ import {
 } from "@quorate/connection/internal";
 import { codeOf, type Lane } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
+import { checkPlainText, type TcpAddress } from "./address.ts";
+import type { Context } from "./context.ts";
 import { codes, type Failure, failureOf, readWelcome, type Welcome } from "./handshake.ts";
-import { checkPlainText, type TcpAddress } from "./options.ts";
-import type { Context } from "./tcp-transport.ts";
 
 export type Route = { readonly peer: string; readonly lane: Lane };
 
@@ -36,7 +37,7 @@ type DialEvents = {
   onEnd(failure: Failure, openForMs: number): void;
 };
 
-/** The text after the peer's name and address, by system error codes. */
+/** Descriptions of system errors, by their codes. Each follows the peer's name and address. */
 const socketProblems: readonly (readonly [RegExp, string])[] = [
   [/^ECONNREFUSED$/, " refused the connection: no server listens there"],
   [/^ETIMEDOUT$/, " timed out"],
@@ -47,25 +48,32 @@ const socketProblems: readonly (readonly [RegExp, string])[] = [
 const pingFrame = encodeFrame("ping");
 const notTlsCodes = ["EPROTO", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"];
 
-/** A connection that this server opened: messages go out, signs of life come back. */
+/**
+ * A connection that this server opened. It sends messages, and receives only `alive` and `refusal`
+ * after the handshake.
+ */
 export class DialledConnection {
   readonly #context: Context;
   readonly #route: Destination;
   readonly #events: DialEvents;
-  /** The two ways in which descriptions of failures begin. */
+  /** Begins the description of a lost connection, such as "n2 at 10.0.0.2:7100". */
   readonly #name: string;
+  /** Begins the description of a mismatch, such as "dialled 10.0.0.2:7100 expecting n2". */
   readonly #attempt: string;
   readonly #socket: Socket;
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
   #state: "connecting" | "greeting" | "open" | "ended" = "connecting";
   #openedMs: number | undefined;
-  /** Set while the connection to a server with another secret ends. */
+  /** Set while a connection to a server with another secret is closing. */
   #untrusted: Failure | undefined;
   #hasWritten = false;
   #isFull = false;
 
-  /** @throws QuorateError `QUORATE_TLS_REQUIRED` if nothing may be sent to that address in plain text. */
+  /**
+   * @throws QuorateError `QUORATE_TLS_REQUIRED` if nothing may be sent to that address in plain
+   *   text.
+   */
   constructor(context: Context, route: Destination, events: DialEvents) {
     const { closings, names, settings } = context;
     const encryption = context.certificates ?? settings.secret;
@@ -101,8 +109,9 @@ export class DialledConnection {
     socket.on("data", (chunk: Buffer) => this.#onData(chunk));
     socket.on("drain", () => this.#onDrain());
     socket.on("error", (error) => this.#lose(describeSocketError(error)));
-    for (const event of ["end", "close"])
+    for (const event of ["end", "close"]) {
       socket.on(event, () => this.#lose(" closed the connection"));
+    }
   }
 
   /** Whether the handshake is complete and the socket has room. */
@@ -129,10 +138,16 @@ export class DialledConnection {
     const { identity, settings, certificates } = this.#context;
     const { peer, lane } = this.#route;
     const untrusted = peer === undefined ? undefined : certificates?.refusalOf(this.#socket, peer);
-    if (untrusted !== undefined) return this.#onUntrusted(untrusted);
+    if (untrusted !== undefined) {
+      this.#onUntrusted(untrusted);
+      return;
+    }
     this.#state = "greeting";
     const otherSecret = settings.secret?.refusalOf(this.#socket);
-    if (otherSecret !== undefined) return this.#leaveUntrusted(otherSecret);
+    if (otherSecret !== undefined) {
+      this.#closeUntrusted(otherSecret);
+      return;
+    }
     const codec = { name: settings.codec.name, version: settings.codec.version };
     const hello = {
       maxMessageBytes: settings.limits.maxMessageBytes,
@@ -151,10 +166,10 @@ export class DialledConnection {
   }
 
   /**
-   * Ends the connection, but only after the last part of the TLS handshake is sent. Without that
+   * Closes the connection, but only after the last part of the TLS handshake is sent. Without that
    * part, the other side could not report that the secrets differ.
    */
-  #leaveUntrusted(failure: Failure): void {
+  #closeUntrusted(failure: Failure): void {
     this.#untrusted = failure;
     this.#socket.end(() => this.#onUntrusted(failure));
   }
@@ -172,7 +187,10 @@ export class DialledConnection {
 
   #onWelcome(welcome: Welcome): void {
     const failure = this.#refusalOf(welcome);
-    if (failure !== undefined) return this.#end(failure);
+    if (failure !== undefined) {
+      this.#end(failure);
+      return;
+    }
     const { certificates, settings } = this.#context;
     this.#state = "open";
     this.#openedMs = settings.clock.now();
@@ -190,14 +208,20 @@ export class DialledConnection {
     if (this.isWritable) this.#events.onWritable();
   }
 
-  /** Both sides check the other one, so that a mistake in the settings of either is found. */
+  /**
+   * Returns why a welcome is refused. Both sides check each other, so that a mistake in the
+   * settings of either side is found.
+   */
   #refusalOf(welcome: Welcome): Failure | undefined {
     if (welcome.version !== protocolVersion) {
-      const detail = `${this.#name} chose protocol ${welcome.version}, but this server offered ${protocolVersion}`;
+      const detail =
+        `${this.#name} chose protocol ${welcome.version}, ` +
+        `but this server offered ${protocolVersion}`;
       return { code: codes.versionMismatch, detail };
     }
-    if (welcome.clusterName !== this.#context.identity.clusterName)
+    if (welcome.clusterName !== this.#context.identity.clusterName) {
       return this.#otherCluster(welcome.clusterName);
+    }
     const { peer } = this.#route;
     if (peer !== undefined && welcome.nodeId !== peer) return this.#otherNode(welcome.nodeId);
     return undefined;
@@ -213,7 +237,8 @@ export class DialledConnection {
 
   #otherCluster(clusterName: string): Failure {
     const own = this.#context.identity.clusterName;
-    const detail = `${this.#attempt} of cluster ${own}, but it is in cluster ${printable(clusterName)}`;
+    const other = printable(clusterName);
+    const detail = `${this.#attempt} of cluster ${own}, but it is in cluster ${other}`;
     return { code: codes.clusterMismatch, detail };
   }
 
@@ -244,13 +269,16 @@ export class DialledConnection {
   }
 
   #pingIfQuiet(): void {
-    // A socket that is still full has something to carry already.
+    // Unsent bytes make a ping unnecessary.
     if (!this.#hasWritten && this.#socket.writableLength === 0) this.#socket.write(pingFrame);
     this.#hasWritten = false;
   }
 
   #lose(problem: string): void {
-    if (this.#untrusted !== undefined) return this.#onUntrusted(this.#untrusted);
+    if (this.#untrusted !== undefined) {
+      this.#onUntrusted(this.#untrusted);
+      return;
+    }
     this.#end({ code: codes.unreachable, detail: `${this.#name}${problem}` });
   }
 

@@ -1,10 +1,11 @@
-// The address book for sending: initially from the options, later from `setPeers`.
+// The addresses of the peers. They come from the options at first, and later from `setPeers`.
 
 import { describeAddress } from "@quorate/connection/internal";
 import { type PeerDirectory, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
+import { parseAddress, type TcpAddress } from "./address.ts";
 import { codes } from "./handshake.ts";
-import { parseAddress, type TcpAddress, type TcpPeers } from "./options.ts";
+import type { TcpPeers } from "./options.ts";
 
 export class Directory {
   readonly #option: TcpPeers;
@@ -16,18 +17,24 @@ export class Directory {
     this.#initialPeers = typeof option === "function" ? [] : Object.keys(option);
   }
 
-  /** From now on these are the peers. Undefined addresses are looked up in the options. */
+  /** Replaces the peers. If a peer has no address here, the option `peers` supplies it. */
   replace(peers: PeerDirectory): void {
     this.#peers = new Map(peers);
   }
 
-  /** The peers to dial without being asked; others are dialled when something is sent to them. */
-  get standing(): readonly string[] {
+  /**
+   * The peers that are always kept connected. Other servers are dialled when a message is sent to
+   * them.
+   */
+  get listedPeers(): readonly string[] {
     return this.#peers === undefined ? this.#initialPeers : [...this.#peers.keys()];
   }
 
-  /** Where a peer is looked for, for comparison: undefined if nowhere. */
-  whereabouts(nodeId: string): string | undefined {
+  /**
+   * Returns the address of a peer as a string for comparisons, or undefined if it has none. Never
+   * throws.
+   */
+  addressOf(nodeId: string): string | undefined {
     try {
       const address = this.lookUp(nodeId);
       return address === undefined ? undefined : describeAddress(address);

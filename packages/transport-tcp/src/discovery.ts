@@ -1,13 +1,14 @@
-// Finds servers whose node ids are not known: resolves names, and asks who listens at an address.
+// Finds servers whose node ids are not known. It resolves DNS names, and asks the server at an
+// address for its id.
 
 import { isIP } from "node:net";
 import { describeAddress } from "@quorate/connection/internal";
 import { type Discovery, type FoundServer, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
+import { parseAddress, type TcpAddress } from "./address.ts";
+import type { Context } from "./context.ts";
 import { DialledConnection } from "./dial.ts";
 import { codes } from "./handshake.ts";
-import { parseAddress, type TcpAddress } from "./options.ts";
-import type { Context } from "./tcp-transport.ts";
 
 /** The context of a transport that listens, with the IP address and port that it has bound. */
 type Running = { readonly context: Context; readonly bound: TcpAddress };

@@ -1,7 +1,7 @@
-// Chooses the incoming connection that is closed for a new one when `maxConnections` is reached.
+// Chooses the incoming connection to close when `maxConnections` is reached.
 //
-// A new connection is anonymous until its hello arrives, so it may come from a peer. Every server
-// of the cluster may connect, and must not take the places that the peers need.
+// A new connection is anonymous until its hello arrives. It may come from a peer, so it needs room.
+// Servers that are not peers may connect too, but must not displace the peers.
 
 import { lanes } from "@quorate/contracts/adapter-kit";
 import type { Directory } from "./directory.ts";
@@ -24,7 +24,8 @@ export function chooseEviction<Connection extends { readonly hello: Hello | unde
   directory: Directory,
 ): Connection | undefined {
   const anonymous = connections.filter(({ hello }) => hello === undefined);
-  // Idle connections beyond this share would displace every joining server before its message.
+  // Without this limit, idle anonymous connections could displace every joining server before it
+  // sends a message.
   const anonymousShare = Math.max(lanes.length, connections.length / 2);
   if (anonymous.length >= anonymousShare) return anonymous[0];
 
@@ -32,7 +33,7 @@ export function chooseEviction<Connection extends { readonly hello: Hello | unde
   for (const connection of connections) {
     if (connection.hello === undefined) continue;
     const { nodeId, lane } = connection.hello;
-    if (directory.whereabouts(nodeId) === undefined) return connection;
+    if (directory.addressOf(nodeId) === undefined) return connection;
     const key = `${lane} ${nodeId}`;
     const count = (counts.get(key) ?? 0) + 1;
     if (count > protectedPerLane) return connection;

@@ -1,4 +1,5 @@
-// The hello and the welcome between servers, and the reasons for which a connection is refused or closed.
+// The hello and the welcome between servers, and the reasons for which a connection is refused or
+// closed.
 
 import { readHandshake } from "@quorate/connection/internal";
 import {
@@ -17,23 +18,29 @@ export const LARGEST_MESSAGE_BYTES: number = 64 * 1024 * 1024;
 /** The dialler's first frame. */
 export type Hello = TransportIdentity & {
   /**
-   * The node id that the dialler's settings give for this address. Without it, the dialler only
-   * asks who listens, and the connection ends after the welcome.
+   * The node id that the dialler expects at this address. Without it, the dialler only asks for the
+   * server's id, and the connection ends after the welcome.
    */
   readonly expects?: string | undefined;
   readonly lane: Lane;
   /** The protocol versions that the dialler supports. */
   readonly versions: readonly number[];
   readonly codec: { readonly name: string; readonly version: number };
-  /** The dialler's settings, which apply to this connection: those of the servers may differ. */
+  /**
+   * This field and `keepAliveMs` are the dialler's settings. They apply to this connection, so
+   * servers may have different settings.
+   */
   readonly maxMessageBytes?: number;
   readonly keepAliveMs?: number;
 };
 
-/** The answer that accepts a hello. `version` is one of the hello's. */
+/** The response that accepts a hello. `version` is one of the hello's `versions`. */
 export type Welcome = TransportIdentity & { readonly version: number };
 
-/** The cause of a closed connection. `detail` names the peer and the address, but nothing that changes with every attempt. */
+/**
+ * The cause of a closed connection. `detail` names the peer and the address. It contains nothing
+ * that changes with each attempt, so that a repeated failure is reported only once.
+ */
 export type Failure = Omit<PeerFailure, "peer">;
 
 /** The error codes of this transport. */
@@ -67,7 +74,7 @@ export function readHello(payload: Uint8Array): Hello {
   });
 }
 
-/** @throws QuorateError as `readHello`. */
+/** @throws QuorateError `QUORATE_DECODE_FAILED` naming the field that is wrong. */
 export function readWelcome(payload: Uint8Array): Welcome {
   return readHandshake<Welcome>("welcome", payload, { ...identity, version: count });
 }

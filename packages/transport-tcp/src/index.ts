@@ -1,7 +1,8 @@
-// Raft messages in checksummed frames over TCP or TLS: one-way connections to every peer, one for each lane.
+// Sends Raft messages in checksummed frames over TCP or TLS. Each server opens a one-way connection
+// to every peer, for each lane.
 
+export type { TcpAddress } from "./address.ts";
 export type {
-  TcpAddress,
   TcpBackoff,
   TcpLimits,
   TcpPeers,

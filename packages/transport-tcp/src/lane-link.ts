@@ -1,13 +1,16 @@
-// The connection to one peer for one lane. Reconnects, queues messages, and sends them once per turn of the event loop.
+// The connection to one peer for one lane. Reconnects, queues messages, and sends them once per
+// turn of the event loop.
 
 import { Backoff, frameHeader } from "@quorate/connection/internal";
 import { messageOf, QuorateError } from "@quorate/contracts";
+import type { Context } from "./context.ts";
 import { DialledConnection, type Route } from "./dial.ts";
 import { codes, type Failure } from "./handshake.ts";
-import type { Context } from "./tcp-transport.ts";
 
 type LaneOwner = {
-  /** Called after every pause: without messages for the peer, no connection is needed. */
+  /**
+   * Called after each pause. If it returns false, the link does not dial until the next message.
+   */
   isWanted(): boolean;
   onOpen(): void;
   onFailure(failure: Failure): void;
@@ -16,7 +19,10 @@ type LaneOwner = {
 /** Several frames are joined up to about this size before they are written. */
 const writeTargetBytes = 256 * 1024;
 
-/** Sends messages on one lane. Discards its queue when an attempt to connect fails, so that messages are never outdated. */
+/**
+ * Sends messages on one lane. Discards its queue when an attempt to connect fails, so that messages
+ * are never outdated.
+ */
 export class LaneLink {
   readonly outbox: Outbox;
   readonly #context: Context;
@@ -38,12 +44,16 @@ export class LaneLink {
     this.#backoff = new Backoff({ ...backoff, random });
   }
 
-  /** Queues a message that is written as soon as there is a connection; false if there is no room. */
+  /**
+   * Queues a message, which is written as soon as the connection allows. Returns false if the queue
+   * is full.
+   */
   send(payload: Uint8Array): boolean {
     if (this.#isClosed || !this.outbox.push(frameHeader("message", payload), payload)) return false;
     if (this.#connection?.isWritable === true && !this.#isFlushDue) {
       this.#isFlushDue = true;
-      // A node sends all messages of its turn at once. The peer can work on them while this process goes on.
+      // A node sends all messages of a turn together. With `nextTick` they share one write, and the
+      // peer can process them while this process continues.
       process.nextTick(() => this.#flush());
     }
     return true;
@@ -54,7 +64,7 @@ export class LaneLink {
     if (this.#cancelPause === undefined) this.dial();
   }
 
-  /** Dials if there is no connection, also during a pause. */
+  /** Dials if there is no connection, even during a pause. */
   dial(): void {
     if (this.#isClosed || this.#connection !== undefined) return;
     this.#cancelPause?.();
@@ -62,7 +72,7 @@ export class LaneLink {
     try {
       this.#connect();
     } catch (error) {
-      // A look-up function of the user, or an address from it that cannot be dialled.
+      // The user's `peers` function has thrown, or the address cannot be dialled.
       this.#retryLater({
         code: error instanceof QuorateError ? error.code : codes.unreachable,
         detail: `${this.#route.peer} cannot be dialled: ${messageOf(error)}`,
@@ -70,7 +80,7 @@ export class LaneLink {
     }
   }
 
-  /** Writes the queue, as far as the system takes it at once, and closes the connection. */
+  /** Writes as much of the queue as the socket accepts at once, and closes the connection. */
   close(): void {
     this.#flush();
     this.#isClosed = true;
@@ -82,11 +92,13 @@ export class LaneLink {
   #connect(): void {
     const { peer, lane } = this.#route;
     const address = this.#context.directory.lookUp(peer);
-    if (address === undefined)
-      return this.#retryLater({
+    if (address === undefined) {
+      this.#retryLater({
         code: codes.unreachable,
         detail: `no address is known for ${peer}`,
       });
+      return;
+    }
     const target = { peer, lane, address };
     this.#connection = new DialledConnection(this.#context, target, {
       onOpen: () => this.#owner.onOpen(),
@@ -133,7 +145,9 @@ export class Outbox {
     return this.#bytes;
   }
 
-  /** Adds a frame, or returns false and leaves the queue as it is. The header comes on top of the limit. */
+  /**
+   * Adds a frame, or returns false if its payload does not fit. The header may exceed the limit.
+   */
   push(header: Uint8Array, payload: Uint8Array): boolean {
     if (this.#bytes + payload.length > this.#maxBytes) return false;
     this.#chunks.push(header, payload);
@@ -142,8 +156,9 @@ export class Outbox {
   }
 
   /**
-   * Takes the oldest bytes as one block of about `targetBytes`, or of one piece if that is larger; undefined if nothing
-   * waits. One block makes one system call, whatever the number of frames in it.
+   * Removes the oldest bytes and returns them as one block, so that many frames need one system
+   * call. The block has at most `targetBytes`, unless a single payload is larger. Returns undefined
+   * if the queue is empty.
    */
   take(targetBytes: number): Uint8Array | undefined {
     if (this.#chunks.length === 0) return undefined;

@@ -1,25 +1,26 @@
-// The listening port. Limits the number of accepted connections, decides which hellos are refused, and reports refusals.
+// The listening port. Limits the number of accepted connections, decides which hellos are refused,
+// and reports refusals.
 
 import { createServer, type Server, type Socket } from "node:net";
 import { chooseVersion, listenError, refusalFrame } from "@quorate/connection/internal";
 import { codeOf } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import { AcceptedConnection, remoteOf } from "./accepted-connection.ts";
+import type { TcpAddress } from "./address.ts";
+import type { Context } from "./context.ts";
 import { chooseEviction } from "./eviction.ts";
 import { codes, type Failure, type Hello } from "./handshake.ts";
-import type { TcpAddress } from "./options.ts";
-import type { Context } from "./tcp-transport.ts";
 
-/** An incoming socket. It has a connection once bytes can be read: with TLS, that is a while after it was accepted. */
+/** An incoming socket. With TLS, `connection` is set only after the TLS handshake. */
 type Incoming = { readonly socket: Socket; connection?: AcceptedConnection };
 
-/** Unauthenticated servers choose the names in the log of refusals, so it is small. */
+/** Bounds the log of refusals, because unauthenticated servers choose the names in it. */
 const maxLoggedRefusals = 128;
 
 export class Listener {
   readonly #context: Context;
   readonly #server: Server;
-  /** By the address on the other side, of which there is one per connection. */
+  /** The sockets by remote address and port. A TLS socket has the same key as its TCP socket. */
   readonly #incoming = new Map<string, Incoming>();
   readonly #refusals = new RefusalLog();
 
@@ -55,7 +56,7 @@ export class Listener {
 
   /** Ends all connections. Resolves when the port and every socket are released. */
   close(): Promise<void> {
-    // The only failure is that it does not listen, which is as good as closed.
+    // `close` fails only if the server does not listen, so its error is ignored.
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
     for (const incoming of this.#incoming.values()) drop(incoming);
     return closed;
@@ -65,7 +66,8 @@ export class Listener {
    * Returns why a hello is refused, or undefined if it is accepted.
    *
    * Earlier connections with the same node id stay open. They may belong to another live process,
-   * and the two would close each other's connections for ever. Dead ones end after `idleMs`.
+   * and the two processes would close each other's connections without end. Dead connections close
+   * after `idleMs`.
    */
   admit(hello: Hello): Failure | undefined {
     const failure = this.#refusalOf(hello);
@@ -101,24 +103,28 @@ export class Listener {
         detail: `${peer} expects ${hello.expects} here, but this is ${nodeId}`,
       };
     }
-    // A server that asks who listens at an address may reach itself.
+    // During discovery, a hello has no `expects`, and a server may reach itself.
     if (hello.expects !== undefined && peer === nodeId) {
       return { code: codes.duplicateId, detail: `another server has the name ${nodeId} too` };
     }
     const { name, version } = settings.codec;
     if (hello.codec.name !== name || hello.codec.version > version) {
       const theirs = `${hello.codec.name} ${hello.codec.version}`;
-      const detail = `${peer} writes messages as ${theirs}, but only ${name} up to ${version} is understood`;
+      const ours = `${name} up to ${version}`;
+      const detail = `${peer} writes messages as ${theirs}, but only ${ours} is understood`;
       return { code: codes.versionMismatch, detail };
     }
     return undefined;
   }
 
   #onConnection(socket: Socket): void {
-    if (!this.#makeRoom()) return drop({ socket });
+    if (!this.#makeRoom()) {
+      drop({ socket });
+      return;
+    }
     const key = remoteOf(socket);
     this.#incoming.set(key, { socket });
-    // An error is always followed by `close`, and what to do about both is the same.
+    // Every error is followed by `close`, which handles both.
     socket.on("error", () => {});
     socket.once("close", () => {
       if (this.#incoming.get(key)?.socket === socket) this.#incoming.delete(key);
@@ -127,7 +133,7 @@ export class Listener {
     if (tls === undefined && secret === undefined) this.#onReadable(socket);
   }
 
-  /** `socket` is the accepted one, or the encrypted one on top of it. */
+  /** Starts to read from the TCP socket, or from the TLS socket on top of it. */
   #onReadable(socket: Socket): void {
     const incoming = this.#incoming.get(remoteOf(socket));
     const otherSecret = this.#context.settings.secret?.refusalOf(socket);
@@ -150,7 +156,10 @@ export class Listener {
     this.#context.emit({ type: "peerRefused", peer, from, ...failure });
   }
 
-  /** Reports a connection only if it has sent data. The others are probes. */
+  /**
+   * Closes a connection whose TLS handshake failed. A connection that sent no data is a port probe,
+   * and is not reported.
+   */
   #onTlsError(socket: Socket, error: Error): void {
     const accepted = this.#incoming.get(remoteOf(socket))?.socket;
     const hasSentData = socket.bytesRead > 0 || (accepted?.bytesRead ?? 0) > 0;
@@ -190,7 +199,7 @@ export class Listener {
 function hostToBind(host: string): string | undefined {
   // Without a host, Node listens on both families, and on IPv4 alone if the machine lacks IPv6.
   if (host === "::") return undefined;
-  // `Names` resolves it to this address, but the system may prefer ::1.
+  // `Names` resolves localhost to 127.0.0.1, but the system may prefer ::1.
   return host === "localhost" ? "127.0.0.1" : host;
 }
 
@@ -199,23 +208,27 @@ function drop({ socket, connection }: Incoming): void {
   socket.destroy();
 }
 
-/** Remembers the reported refusals, so that a misconfigured peer that reconnects every second causes only one event. */
+/**
+ * Remembers the reported refusals, so that a misconfigured peer that reconnects every second causes
+ * only one event.
+ */
 export class RefusalLog {
   readonly #reported: Map<string, string> = new Map();
 
-  /** True the first time a peer is refused for this reason, and again after another reason. */
+  /** Records a refusal. Returns false if the peer's previous refusal had the same reason. */
   isNew(peer: string, { code, detail }: Failure): boolean {
     const reason = `${code} ${detail}`;
     if (this.#reported.get(peer) === reason) return false;
     this.#reported.delete(peer);
     this.#reported.set(peer, reason);
     const [oldest] = this.#reported.keys();
-    if (this.#reported.size > maxLoggedRefusals && oldest !== undefined)
+    if (this.#reported.size > maxLoggedRefusals && oldest !== undefined) {
       this.#reported.delete(oldest);
+    }
     return true;
   }
 
-  /** Call when the peer was accepted: its next refusal is reported again. */
+  /** Call this when a peer is accepted, so that its next refusal is reported again. */
   forget(peer: string): void {
     this.#reported.delete(peer);
   }

@@ -7,23 +7,21 @@ import { callbackify } from "node:util";
 import { describeAddress } from "@quorate/connection/internal";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
+import { type DialTarget, parseAddress, type TcpAddress } from "./address.ts";
 import { codes } from "./handshake.ts";
-import { parseAddress, type Settings, type TcpAddress } from "./options.ts";
+import type { Settings } from "./options.ts";
 import { addressesInHosts, candidatesOf, readSystemNames } from "./system-names.ts";
 import type { SystemNames } from "./system-names.ts";
-
-/** The options of `net.connect` that select the other end. */
-export type DialTarget = TcpAddress & { readonly lookup: LookupFunction };
 
 /** One lookup, which may need several queries. */
 type Lookup = {
   readonly resolver: InstanceType<typeof dns.promises.Resolver>;
   readonly system: SystemNames;
-  /** Set when the time is over or the transport closes: no further query may start. */
+  /** True after the timeout or after `close`. No further query may start then. */
   isCancelled: boolean;
 };
 
-/** The DNS server has responded that the name has no such records. */
+/** The codes with which a DNS server reports that a name has no such records. */
 const absenceCodes: ReadonlySet<string | undefined> = new Set(["ENOTFOUND", "ENODATA"]);
 
 export class Names {
@@ -81,7 +79,10 @@ export class Names {
     return started;
   }
 
-  /** Only the system knows the names of mDNS and of some VPNs. It is not asked while DNS hangs. */
+  /**
+   * Falls back to the system's resolver, which also resolves the names of mDNS and of some VPNs.
+   * There is no fallback while DNS hangs, because that would block a thread of the pool.
+   */
   async #findOrAskSystem(address: TcpAddress): Promise<readonly LookupAddress[]> {
     const mayAskSystem = this.#settings.dnsServers === undefined;
     const found = await this.#run(address.host, (lookup) =>
@@ -148,7 +149,8 @@ async function search<Found>(
       const records = await ask(candidate, lookup);
       if (records.length > 0) return records;
     } catch (error) {
-      // A pod inherits the search domains of its host. Their failure must not hide a full name.
+      // A Kubernetes pod inherits the search domains of its host. A failure in one domain must not
+      // hide the records of the next candidate.
       failures.push(error);
     }
   }
@@ -164,7 +166,10 @@ async function queryAddresses(name: string, lookup: Lookup): Promise<readonly st
   return families.flat();
 }
 
-/** Rejects for every failure. A partial answer would hide servers from a cluster that forms. */
+/**
+ * Runs one query. Rejects for every failure except an absent name, because a partial answer would
+ * hide servers from a forming cluster.
+ */
 async function query<Found>(lookup: Lookup, ask: () => Promise<Found[]>): Promise<Found[]> {
   if (lookup.isCancelled) throw Object.assign(new Error("cancelled"), { code: "ECANCELLED" });
   try {

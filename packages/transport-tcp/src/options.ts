@@ -1,8 +1,6 @@
 // The options, with units, defaults and bounds. They are checked before any socket is opened.
 
 import { Resolver } from "node:dns";
-import { isIP } from "node:net";
-import { type Address, describeAddress } from "@quorate/connection/internal";
 import {
   type Clock,
   type Codec,
@@ -14,11 +12,9 @@ import {
 import { lanes } from "@quorate/contracts/adapter-kit";
 import { check, shape, wholeNumbersOf } from "@quorate/contracts/internal";
 import type { TlsFiles } from "@quorate/connection/certificates";
-import { codes, LARGEST_MESSAGE_BYTES } from "./handshake.ts";
+import { checkPlainText, type TcpAddress } from "./address.ts";
+import { LARGEST_MESSAGE_BYTES } from "./handshake.ts";
 import { Secret, type TcpSecret } from "./secret.ts";
-
-/** Where a server listens or is dialled. Ports are 1 to 65535; 0 in `listen` lets the system choose, see `TcpTransport.address`. */
-export type TcpAddress = Address;
 
 /**
  * The addresses of the other servers: a record, or a function that is called before every attempt
@@ -29,17 +25,19 @@ export type TcpPeers =
   | Readonly<Record<string, TcpAddress>>
   | ((nodeId: string) => TcpAddress | undefined);
 
-/** Bounds of what the transport holds. */
+/** Limits of messages, queues and connections. Messages that exceed a limit are dropped. */
 export type TcpLimits = {
   /** Largest encoded message that this server sends, in bytes: 64 KiB to 64 MiB. Default 8 MiB. */
   readonly maxMessageBytes?: number;
-  /** Bytes waiting per peer on the control lane; more are dropped. At least 64 KiB. Default 1 MiB. */
+  /** The queue per peer on the control lane. At least 64 KiB. Default 1 MiB. */
   readonly controlQueueBytes?: number;
-  /** Bytes waiting per peer on the append lane; more are dropped. At least `maxMessageBytes`. Default 16 MiB. */
+  /** The queue per peer on the append lane. At least `maxMessageBytes`. Default 16 MiB. */
   readonly appendQueueBytes?: number;
-  /** Bytes waiting per peer on the snapshot lane; more are dropped. At least `maxMessageBytes`. Default 8 MiB. */
+  /** The queue per peer on the snapshot lane. At least `maxMessageBytes`. Default 8 MiB. */
   readonly snapshotQueueBytes?: number;
-  /** Connections that others may hold to this server, at least 3, one for each lane. Default 256. */
+  /**
+   * The most incoming connections. At least 3, because a peer opens one for each lane. Default 256.
+   */
   readonly maxConnections?: number;
 };
 
@@ -47,15 +45,21 @@ export type TcpLimits = {
 export type TcpTimeouts = {
   /** From dialling or accepting to the end of the handshake. Default 5000. */
   readonly handshakeMs?: number;
-  /** A connection on which nothing was written for this long carries a ping. Default 2000. */
+  /** A ping is sent if nothing was written for this long. Default 2000. */
   readonly keepAliveMs?: number;
-  /** A connection on which nothing arrived for this long is closed. At least twice `keepAliveMs`. Default 6000. */
+  /**
+   * A connection on which nothing arrived for this long is closed. At least twice `keepAliveMs`.
+   * Default 6000.
+   */
   readonly idleMs?: number;
   /** From the first byte of a frame to its last. Default 30 000. */
   readonly frameMs?: number;
 };
 
-/** The pause before dialling again: doubles from `minMs` to `maxMs`, and a random half of it is left out. */
+/**
+ * The pause before dialling again. It doubles from `minMs` to `maxMs`, and is shortened by a random
+ * part of up to half.
+ */
 export type TcpBackoff = {
   /** Default 50. */
   readonly minMs?: number;
@@ -63,13 +67,16 @@ export type TcpBackoff = {
   readonly maxMs?: number;
 };
 
-/** Certificates and keys: TLS 1.3, with proof of identity from both sides. */
+/** The paths of the PEM files for mutual TLS 1.3. */
 export type TcpTls = TlsFiles & {
-  /** How often the files are looked at, in ms, 100 to one hour. Changes are used without a restart. Default 5000. */
+  /**
+   * How often the files are read, in ms: 100 to one hour. Changes apply without a restart.
+   * Default 5000.
+   */
   readonly reloadMs?: number;
-  /** Days before the end of a certificate at which its owner is warned, 0 to 365. Default 14. */
+  /** A warning is emitted this many days before a certificate expires: 0 to 365. Default 14. */
   readonly expiryWarningDays?: number;
-  /** Milliseconds since 1970, which the validity of certificates is held against. Default `Date.now`. */
+  /** Returns the ms since 1970, against which certificates are checked. Default `Date.now`. */
   readonly wallClock?: () => number;
 };
 
@@ -87,7 +94,9 @@ export type TcpTransportOptions = {
   readonly secret?: TcpSecret;
   /** A certificate for each server, instead of `secret`. The transport then has no `discovery`. */
   readonly tls?: TcpTls;
-  /** Allows plain TCP in any network. Anyone in it can read and change the messages. Default false. */
+  /**
+   * Allows plain TCP in any network. Anyone in it can read and change the messages. Default false.
+   */
   readonly insecure?: boolean;
   /** IP addresses of DNS servers, with optional ports. Default: those of `dns.getServers()`. */
   readonly dnsServers?: readonly string[] | undefined;
@@ -110,14 +119,14 @@ export type Settings = Required<Omit<TcpTransportOptions, "tls" | "secret">> & {
 };
 
 const MiB = 1024 * 1024;
-/** Control messages are small by nature; a larger one is a mistake or an attack. */
+/** The largest control message. Real control messages are much smaller. */
 const maxControlBytes = 64 * 1024;
 
-const hint = "Correct this option of the transport; the other options were not looked at yet.";
+const hint = "Correct this option of the transport. The other options are not checked yet.";
 
 const { callback, flag, is, object, optional, wholeNumber } = shape;
 
-/** Types alone: bounds are checked where their defaults are known. */
+/** Checks only the types. The functions below check the bounds. */
 const transportOptions = object<TcpTransportOptions>({
   listen: object({}),
   peers: is(
@@ -137,7 +146,7 @@ const transportOptions = object<TcpTransportOptions>({
   random: optional(callback),
 });
 
-/** Fills in defaults and refuses what cannot work, with `QUORATE_OPTIONS_INVALID` and the option's name. */
+/** Returns the options with defaults. Throws `QUORATE_OPTIONS_INVALID`, which names the option. */
 export function readOptions(options: TcpTransportOptions): Settings {
   check(transportOptions, { name: "", value: options, hint });
   const {
@@ -151,12 +160,14 @@ export function readOptions(options: TcpTransportOptions): Settings {
   } = options;
   const fixedPeers = typeof peers === "function" ? {} : peers;
   checkAddress("listen", listen, 0);
-  for (const [peer, address] of Object.entries(fixedPeers))
+  for (const [peer, address] of Object.entries(fixedPeers)) {
     checkAddress(`peers.${peer}`, address, 1);
+  }
   const limits = readLimits(options.limits);
   const timeouts = readTimeouts(options.timeouts);
-  if (options.tls !== undefined && insecure)
+  if (options.tls !== undefined && insecure) {
     throw invalid("insecure has no meaning together with tls.");
+  }
   const tls = options.tls && readTls(options.tls);
   const secret = readSecret(options);
   if (tls === undefined && secret === undefined) {
@@ -182,31 +193,6 @@ export function readOptions(options: TcpTransportOptions): Settings {
 /** Returns the size of the largest message on a lane. */
 export function maxBytesOn(lane: Lane, maxMessageBytes: number): number {
   return lane === "control" ? maxControlBytes : maxMessageBytes;
-}
-
-/** Parses `HOST:PORT`, or `[HOST]:PORT` for IPv6. Returns undefined if it is not a valid address. */
-export function parseAddress(text: string): TcpAddress | undefined {
-  const parts = /^(?:\[(?<bracketed>[^\]\s]+)\]|(?<plain>[^:\s[\]]+)):(?<port>\d{1,5})$/.exec(
-    text,
-  )?.groups;
-  const host = parts?.["bracketed"] ?? parts?.["plain"];
-  const port = Number(parts?.["port"]);
-  return host !== undefined && port >= 1 && port <= 65_535 ? { host, port } : undefined;
-}
-
-/** @throws QuorateError `QUORATE_TLS_REQUIRED` unless the address never leaves the machine or plain text is allowed. */
-export function checkPlainText(address: TcpAddress, isAllowedAnywhere: boolean): void {
-  const { host } = address;
-  const isLoopback =
-    host === "localhost" || host === "::1" || (isIP(host) === 4 && host.startsWith("127."));
-  if (isAllowedAnywhere || isLoopback) return;
-  throw new QuorateError({
-    code: codes.tlsRequired,
-    message: `plain TCP would send everything unprotected through ${describeAddress(address)}`,
-    hint:
-      "Set `secret` (openssl rand -base64 32) or `tls`. Set `insecure: true` only if any device " +
-      "in that network may read and change your data.",
-  });
 }
 
 function readSecret(options: TcpTransportOptions): Secret | undefined {
@@ -269,8 +255,9 @@ function readBackoff(given: TcpBackoff = {}): Required<TcpBackoff> {
 }
 
 function checkAddress(name: string, address: TcpAddress | undefined, firstPort: number): void {
-  if (typeof address?.host !== "string" || address.host === "")
+  if (typeof address?.host !== "string" || address.host === "") {
     throw invalid(`${name} needs a host.`);
+  }
   check(wholeNumber({ from: firstPort, to: 65_535 }), {
     name: `${name}.port`,
     value: address.port,

@@ -2,12 +2,12 @@
 
 import { codeOf, type DropReason, type Lane, type Message } from "@quorate/contracts";
 import { laneOf, lanes, ReportThrottle } from "@quorate/contracts/adapter-kit";
+import type { Context } from "./context.ts";
 import type { Failure } from "./handshake.ts";
 import { LaneLink } from "./lane-link.ts";
 import { maxBytesOn } from "./options.ts";
-import type { Context } from "./tcp-transport.ts";
 
-/** A peer that only the look-up function of the options names is dialled for this long after a message to it. */
+/** A server that is not a listed peer is redialled for this long after the last message to it. */
 const interestMs = 60_000;
 
 /** Sends to one peer, and reports changes of its state, each once. */
@@ -44,17 +44,19 @@ export class PeerLink {
     const { settings, identity } = this.#context;
     const { clusterName, incarnation } = identity;
     this.#lastSentMs = settings.clock.now();
-    // All, whatever the message: the peer counts as connected when all are.
+    // Dial all lanes, because the peer counts as connected only when all of them are open.
     this.dialIfIdle();
     let payload: Uint8Array;
     try {
       payload = settings.codec.encode({ clusterName, groupId: 0, incarnation, message });
     } catch (error) {
-      return this.#drop(lane, codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable");
+      const reason = codeOf(error) === "QUORATE_TOO_LARGE" ? "tooLarge" : "notEncodable";
+      this.#drop(lane, reason);
+      return;
     }
-    if (payload.length > maxBytesOn(lane, settings.limits.maxMessageBytes))
+    if (payload.length > maxBytesOn(lane, settings.limits.maxMessageBytes)) {
       this.#drop(lane, "tooLarge");
-    else if (!this.#lanes[lane].send(payload)) this.#drop(lane, "queueFull");
+    } else if (!this.#lanes[lane].send(payload)) this.#drop(lane, "queueFull");
   }
 
   /** Dials the lanes that are neither connected nor waiting for their next attempt. */
@@ -62,15 +64,16 @@ export class PeerLink {
     for (const lane of lanes) this.#lanes[lane].dialIfIdle();
   }
 
-  /** Dials the lanes that are not connected: the peer is known to be there. */
+  /** Dials the lanes that are not connected, even during their pause. */
   dial(): void {
     for (const lane of lanes) this.#lanes[lane].dial();
   }
 
   /** Closes the link because the peer was removed or its address changed. */
   retire(failure: Failure): void {
-    if (this.#isConnected)
+    if (this.#isConnected) {
       this.#context.emit({ type: "peerDisconnected", peer: this.#peer, ...failure });
+    }
     this.close();
   }
 
@@ -93,7 +96,7 @@ export class PeerLink {
     const route = { peer: this.#peer, lane };
     return new LaneLink(this.#context, route, {
       isWanted: () =>
-        directory.standing.includes(this.#peer) ||
+        directory.listedPeers.includes(this.#peer) ||
         settings.clock.now() - this.#lastSentMs < interestMs,
       onOpen: () => this.#onOpen(lane),
       onFailure: (failure) => this.#onFailure(lane, failure),
@@ -112,7 +115,8 @@ export class PeerLink {
     this.#openLanes.delete(lane);
     if (wasConnected) {
       this.#expectedEnds = new Set(this.#openLanes);
-      return this.#context.emit({ type: "peerDisconnected", peer: this.#peer, ...failure });
+      this.#context.emit({ type: "peerDisconnected", peer: this.#peer, ...failure });
+      return;
     }
     if (this.#expectedEnds.delete(lane)) return;
     const text = `${failure.code} ${failure.detail}`;

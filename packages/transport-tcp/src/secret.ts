@@ -6,8 +6,8 @@ import type { Socket } from "node:net";
 import { connect, createSecureContext, createServer, TLSSocket } from "node:tls";
 import type { SecureContext, SecureContextOptions, Server } from "node:tls";
 import { QuorateError } from "@quorate/contracts";
+import type { DialTarget } from "./address.ts";
 import { codes, type Failure } from "./handshake.ts";
-import type { DialTarget } from "./names.ts";
 
 /** The value of the option `secret`. `undefined` is in the type because `process.env` has it. */
 export type TcpSecret = string | undefined | readonly (string | undefined)[];
@@ -49,7 +49,7 @@ export class Secret {
   }
 }
 
-/** The same words fit both ends of the connection. */
+/** Both ends of the connection report this failure. */
 const secretMismatch: Failure = {
   code: codes.secretMismatch,
   detail: "the secrets differ: the first secret of each server must be in the list of the other",
@@ -64,7 +64,10 @@ function readSecrets(option: unknown): readonly Buffer[] {
   );
 }
 
-/** Rejects passwords: every client receives the certificate, and could test guesses offline. */
+/**
+ * Decodes one secret. Passwords are rejected, because anyone who connects receives the certificate,
+ * and could test guesses against it offline.
+ */
 function readSecret(name: string, value: unknown): Buffer {
   const unset = "Is its environment variable set?";
   if (value === undefined) throw invalid(`${name} is undefined. ${unset}`);

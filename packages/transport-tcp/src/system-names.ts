@@ -17,10 +17,10 @@ export async function readSystemNames(): Promise<SystemNames> {
 }
 
 /**
- * Returns the IP addresses of a name in a hosts file, and IPv6 addresses only if it has no others.
+ * Returns the IPv4 addresses of a name in a hosts file, or else its IPv6 addresses.
  *
- * Such a name is one machine, which often listens on only one family. The address of the other
- * family would never answer, and that prevents a cluster from forming.
+ * Such a name is one machine, which often listens on only one address family. The address of the
+ * other family would never respond, and that would prevent a cluster from forming.
  */
 export function addressesInHosts(name: string, { hosts }: SystemNames): readonly string[] {
   const listed = linesOf(hosts.toLowerCase())
@@ -30,7 +30,7 @@ export function addressesInHosts(name: string, { hosts }: SystemNames): readonly
   return ofFamily(4).length > 0 ? ofFamily(4) : ofFamily(6);
 }
 
-/** Returns the full names to ask for, in the order of resolv.conf(5). */
+/** Returns the full names to query, in the order of resolv.conf(5). */
 export function candidatesOf(name: string, { resolvConf }: SystemNames): readonly string[] {
   if (name.endsWith(".")) return [name];
   const lines = linesOf(resolvConf);

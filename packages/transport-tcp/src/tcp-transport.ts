@@ -1,77 +1,80 @@
-// The TCP transport: one listener for incoming connections, and one link for each peer that it sends to.
+// The TCP transport: one listener for incoming connections, and one link for each peer that it
+// sends to.
 
 import { handshakeFrame } from "@quorate/connection/internal";
 import {
   type Discovery,
-  type Envelope,
   type LoadedCertificate,
   type Message,
   type PeerDirectory,
   QuorateError,
   type Transport,
   type TransportEvent,
-  type TransportIdentity,
   type TransportReceiver,
 } from "@quorate/contracts";
 import { alreadyStarted, printable } from "@quorate/contracts/adapter-kit";
 import { checkArgument, shape } from "@quorate/contracts/internal";
+import { parseAddress, type TcpAddress } from "./address.ts";
 import { Certificates } from "./certificates.ts";
+import type { Context } from "./context.ts";
 import { Directory } from "./directory.ts";
 import { TcpDiscovery } from "./discovery.ts";
 import { codes } from "./handshake.ts";
 import { Listener } from "./listener.ts";
 import { Names } from "./names.ts";
-import {
-  parseAddress,
-  readOptions,
-  type Settings,
-  type TcpAddress,
-  type TcpTransportOptions,
-} from "./options.ts";
+import { readOptions, type Settings, type TcpTransportOptions } from "./options.ts";
 import { PeerLink } from "./peer-link.ts";
 
 /** A transport over TCP. `await using` closes it. */
 export type TcpTransport = Transport & {
-  /** Where it listens, with the port that the system chose; undefined before `start` has resolved. */
+  /**
+   * The listening address, with the port that the system chose. Undefined until `start` has
+   * resolved.
+   */
   readonly address: TcpAddress | undefined;
   /** The certificate in use; undefined before `start` and without `tls`. */
   readonly certificate: LoadedCertificate | undefined;
-  /** Bytes that wait to be written, per peer that has been dialled or sent to. */
+  /** Returns the number of bytes that are queued for a peer. */
   queuedBytes(peer: string): number;
   [Symbol.asyncDispose](): Promise<void>;
 };
 
 /**
- * Makes a transport that carries messages in frames over TCP. With `secret` or `tls`, connections
- * are encrypted and both ends are authenticated. Without them, the transport accepts only loopback
+ * Creates a transport that sends messages over TCP. With `secret` or `tls`, connections are
+ * encrypted and both ends are authenticated. Without them, the transport accepts only loopback
  * addresses, unless `insecure` is set.
  *
- * `start` rejects with `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE` if it cannot listen, with
- * `QUORATE_TLS_UNUSABLE` or `QUORATE_CERTIFICATE_MISMATCH` if this server cannot prove its name, and with
- * `QUORATE_OPTIONS_INVALID` if names are too long. Messages of one turn of the event loop to one peer and lane leave in
- * one write. Delivery is in order per connection; after a reconnect, messages may be missing but are never repeated.
+ * Messages of one lane arrive in order while the connection lasts. After a reconnect, messages may
+ * be missing, but are never repeated. `start` rejects with:
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, `QUORATE_TLS_REQUIRED` if an address needs
- * encryption.
+ * - `QUORATE_ADDRESS_IN_USE` or `QUORATE_ADDRESS_UNUSABLE` if it cannot listen,
+ * - `QUORATE_TLS_UNUSABLE` or `QUORATE_CERTIFICATE_MISMATCH` if this server's certificate is
+ *   unusable,
+ * - `QUORATE_OPTIONS_INVALID` if the names are too long for a handshake.
+ *
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, and
+ *   `QUORATE_TLS_REQUIRED` if an address needs encryption.
  */
 export function tcpTransport(options: TcpTransportOptions): TcpTransport {
   return new RunningTransport(readOptions(options));
 }
 
-/** Options of `tcp`: those of `tcpTransport` besides addresses. */
+/** Options of `tcp`: the options of `tcpTransport` without the addresses. */
 export type TcpOptions = Omit<TcpTransportOptions, "listen" | "peers"> & {
   /** Where to listen, if not at the member's own address. */
   readonly listen?: TcpAddress;
 };
 
 /**
- * Returns a function that makes the transport of a member from its address, `host:port`. The addresses of the other members come
- * from the node.
+ * Returns a function that creates the transport of a member from its address, `host:port`. The node
+ * supplies the addresses of the other members.
  *
- * The function throws `QUORATE_OPTIONS_INVALID` for an address that cannot be used, and what `tcpTransport` throws.
+ * That function throws `QUORATE_OPTIONS_INVALID` for a malformed address, and the errors of
+ * `tcpTransport`.
  *
  * @example
- * await startNode({ members: { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" }, transport: tcp({ codec }), … });
+ * const members = { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" };
+ * await startNode({ members, transport: tcp({ codec, secret }), … });
  */
 export function tcp(options: TcpOptions): (address: string) => TcpTransport {
   checkArgument(shape.object({ codec: shape.anyObject }), "options", options);
@@ -89,32 +92,18 @@ export function tcp(options: TcpOptions): (address: string) => TcpTransport {
   };
 }
 
-/** The state that all connections of a started transport share. */
-export type Context = {
-  readonly identity: TransportIdentity;
-  readonly settings: Settings;
-  readonly directory: Directory;
-  readonly names: Names;
-  /** Undefined without `tls`. */
-  readonly certificates: Certificates | undefined;
-  /** The outgoing links, by peer. */
-  readonly links: Map<string, PeerLink>;
-  /** One promise for every dialled socket that is not gone yet. */
-  readonly closings: Set<Promise<void>>;
-  readonly deliver: (envelope: Envelope) => void;
-  readonly emit: (event: TransportEvent) => void;
-};
-
 class RunningTransport implements TcpTransport {
   readonly maxMessageBytes: number;
   readonly discovery: Discovery | undefined;
   readonly #discovery = new TcpDiscovery();
   readonly #settings: Settings;
   readonly #directory: Directory;
+  /** The outgoing links, by peer. */
+  readonly #links = new Map<string, PeerLink>();
   #address: TcpAddress | undefined;
   #context: Context | undefined;
   #listener: Listener | undefined;
-  /** The port can be released only after the attempt to listen has ended, either way. */
+  /** `close` must wait for this attempt to listen, before it can release the port. */
   #listening: Promise<TcpAddress> | undefined;
   #closing: Promise<void> | undefined;
 
@@ -140,10 +129,12 @@ class RunningTransport implements TcpTransport {
   }
 
   async start(receiver: TransportReceiver): Promise<void> {
-    if (this.#context !== undefined || this.#closing !== undefined)
+    if (this.#context !== undefined || this.#closing !== undefined) {
       throw alreadyStarted("tcpTransport");
+    }
     const { identity } = receiver;
-    // Encode the longest `hello` now, to report names that are too long at the start and not at the first connection.
+    // Encode the longest `hello` now, to report names that are too long at the start and not at the
+    // first connection.
     const longest = { lane: "snapshot", versions: [1], codec: this.#settings.codec };
     handshakeFrame("hello", { ...identity, expects: identity.nodeId, ...longest });
     const context = this.#makeContext(receiver);
@@ -154,24 +145,24 @@ class RunningTransport implements TcpTransport {
     if (this.#closing !== undefined) throw alreadyStarted("tcpTransport");
     this.#address = { host: this.#settings.listen.host, port: bound.port };
     this.#discovery.start({ context, bound });
-    this.#dialStanding();
+    this.#dialListedPeers();
   }
 
   setPeers(peers: PeerDirectory): void {
     if (this.#closing !== undefined) return;
     const directory = this.#directory;
-    const links = this.#context?.links ?? new Map<string, PeerLink>();
+    const links = this.#links;
     const before = [...links].map(([peer, link]) => ({
       peer,
       link,
-      address: directory.whereabouts(peer),
-      wasListed: directory.standing.includes(peer),
+      address: directory.addressOf(peer),
+      wasListed: directory.listedPeers.includes(peer),
     }));
     directory.replace(peers);
     for (const { peer, link, address, wasListed } of before) {
       // The receiver of an earlier event of this loop may have called `setPeers` again.
       if (links.get(peer) !== link) continue;
-      const next = directory.whereabouts(peer);
+      const next = directory.addressOf(peer);
       if (directory.isAllowed(peer) && next === address) {
         // The next message to a new peer must not wait for the pause after an earlier attempt.
         if (!wasListed) link.dial();
@@ -182,17 +173,18 @@ class RunningTransport implements TcpTransport {
         next === undefined ? "is no longer a peer" : `has the address ${printable(next)} now`;
       link.retire({ code: codes.unreachable, detail: `${peer} ${change}` });
     }
-    if (this.#address !== undefined) this.#dialStanding();
+    if (this.#address !== undefined) this.#dialListedPeers();
   }
 
   send(message: Message): void {
-    if (this.#context === undefined || this.#address === undefined || this.#closing !== undefined)
+    if (this.#context === undefined || this.#address === undefined || this.#closing !== undefined) {
       return;
+    }
     if (this.#directory.isAllowed(message.to)) this.#link(message.to)?.send(message);
   }
 
   queuedBytes(peer: string): number {
-    return this.#context?.links.get(peer)?.queuedBytes ?? 0;
+    return this.#links.get(peer)?.queuedBytes ?? 0;
   }
 
   close(): Promise<void> {
@@ -216,7 +208,7 @@ class RunningTransport implements TcpTransport {
       directory: this.#directory,
       names: new Names(settings),
       certificates: settings.tls && new Certificates(settings.tls, { identity, settings, emit }),
-      links: new Map(),
+      links: this.#links,
       closings: new Set(),
       deliver: ({ message, incarnation }) => {
         if (this.#closing === undefined) receiver.onMessage(message, incarnation);
@@ -238,24 +230,27 @@ class RunningTransport implements TcpTransport {
 
   async #release(): Promise<void> {
     if (this.#context === undefined) return;
-    const { certificates, links, closings, names } = this.#context;
+    const { certificates, closings, names } = this.#context;
     this.#discovery.close();
     names.close();
     certificates?.files.close();
     await Promise.allSettled([this.#listening]);
-    for (const link of links.values()) link.close();
+    for (const link of this.#links.values()) link.close();
     await Promise.all([...closings, this.#listener?.close()]);
   }
 
-  #dialStanding(): void {
-    for (const peer of this.#directory.standing) this.#link(peer)?.dialIfIdle();
+  #dialListedPeers(): void {
+    for (const peer of this.#directory.listedPeers) this.#link(peer)?.dialIfIdle();
   }
 
-  /** The link to a peer, made at first use; undefined for this server itself. */
+  /**
+   * Returns the link to a peer, and creates it at its first use. Returns undefined for this server
+   * itself.
+   */
   #link(peer: string): PeerLink | undefined {
     const context = this.#context;
     if (context === undefined || peer === context.identity.nodeId) return undefined;
-    if (!context.links.has(peer)) context.links.set(peer, new PeerLink(context, peer));
-    return context.links.get(peer);
+    if (!this.#links.has(peer)) this.#links.set(peer, new PeerLink(context, peer));
+    return this.#links.get(peer);
   }
 }

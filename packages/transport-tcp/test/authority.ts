@@ -10,8 +10,8 @@ import {
   type TlsFiles,
 } from "@quorate/connection/certificates";
 
-/** What a certificate says. */
-export type Wish = {
+/** The contents of a certificate. */
+export type CertificateSpec = {
   readonly nodeId?: string;
   readonly clusterName?: string;
   /** The common name. Default: the id of the server. */
@@ -38,11 +38,11 @@ export class Authority {
   }
 
   /** Certificate and key of a server. */
-  issue({ nodeId = "n1", clusterName = "c-1", ...wish }: Wish = {}): CertificateAndKey {
+  issue({ nodeId = "n1", clusterName = "c-1", ...spec }: CertificateSpec = {}): CertificateAndKey {
     return this.#signer.issue({
       name: nodeId,
       uris: [certificateIdentity({ clusterName, nodeId })],
-      ...wish,
+      ...spec,
     });
   }
 }

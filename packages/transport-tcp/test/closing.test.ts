@@ -1,4 +1,4 @@
-// After close nothing is left: no socket, no timer, no port, so that a process ends by itself.
+// `close` leaves no socket, timer or port open, so that the process can exit.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -18,7 +18,7 @@ test("a process whose transports are closed ends by itself", async () => {
   expect(exitCode).toBe(0);
 });
 
-test("close sends what was given to send before it, if the system takes it", async () => {
+test("close writes the queued messages, if the socket accepts them", async () => {
   await using stage = new Stage();
   const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
   n1.transport.send(beat("n1", "n2", 1));

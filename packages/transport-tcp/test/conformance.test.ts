@@ -1,4 +1,4 @@
-// The transport keeps the contract of all transports, in plain text and with certificates.
+// Runs the conformance suite for transports, with and without encryption.
 
 import { randomBytes } from "node:crypto";
 import { connect } from "node:net";
@@ -23,7 +23,7 @@ function networkOf(optionsOf: (nodeId: string) => Partial<TcpTransportOptions>) 
   return { transport };
 }
 
-/** Says these bytes at a server's port, and waits for nothing but that they are gone or refused. */
+/** Sends bytes to a server's port. Resolves when they are written or refused. */
 function sendNoise(server: TestServer, bytes: Uint8Array): Promise<void> {
   // The suite was given transports of this kind.
   const { address } = server.transport as TcpTransport;
@@ -71,7 +71,7 @@ transportConformance(
 );
 
 const authority = new Authority();
-// Of every cluster in the suite, so that the transport itself must keep them apart.
+// Each certificate is valid for both clusters of the suite, so the handshake must keep them apart.
 const uris = (nodeId: string) => [`quorate://c-1/${nodeId}`, `quorate://c-2/${nodeId}`];
 const files = new Map(
   ["n1", "n2", "n3"].map((nodeId) => [

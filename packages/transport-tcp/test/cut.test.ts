@@ -1,5 +1,5 @@
-// Connections that are reset after every single byte of every kind of frame, in plain text and with TLS. The servers find
-// each other again, and nothing arrives that was not sent.
+// Resets connections after each byte of each kind of frame, with and without TLS. The servers must
+// reconnect, and must deliver only messages that were sent.
 
 import type { Lane } from "@quorate/contracts";
 import { lanes } from "@quorate/contracts/adapter-kit";
@@ -7,7 +7,7 @@ import { plainCodec } from "@quorate/contracts/conformance";
 import { afterAll, describe, expect, test, vi } from "vitest";
 import { handshakeFrame, headerBytes, refusalFrame } from "@quorate/connection/internal";
 import { Authority, Files } from "./authority.ts";
-import { type Cut, Cutter, type Scissors } from "./cutter.ts";
+import { type Cut, Cutter, type CutPolicy } from "./cutter.ts";
 import {
   type Actor,
   addressOf,
@@ -30,7 +30,7 @@ afterAll(() => {
   for (const set of files.values()) set[Symbol.dispose]();
 });
 
-/** What a server sends to n2, one message on each lane. */
+/** Returns one message to n2 for each lane. */
 const messagesOf = (nodeId: string): Readonly<Record<Lane, Message>> => ({
   control: beat(nodeId, "n2"),
   append: append(nodeId, "n2", 50),
@@ -68,10 +68,10 @@ const sizes = {
   alive: headerBytes,
 };
 
-/** Thousands of connections: a slow machine needs its time. */
+/** These tests open thousands of connections, which takes long on a slow machine. */
 const deadline = { timeout: 500_000, interval: 5 };
 
-/** n2, which dials nobody, behind a wire through which others dial it, and dial again at once. */
+/** Starts n2 behind a cutter. n2 dials no peer, and the other servers redial it without a pause. */
 async function wired(
   stage: Stage,
   settings: {
@@ -101,7 +101,10 @@ async function wired(
   return { n2, cutter, begin, [Symbol.asyncDispose]: () => cutter[Symbol.asyncDispose]() };
 }
 
-/** The most bytes that a server sends on one encrypted connection with one message. Pings would add to it on a slow machine. */
+/**
+ * The most bytes that a server sends on one encrypted connection with one message. Pings would add
+ * to it on a slow machine.
+ */
 async function encryptedBytes(): Promise<number> {
   await using stage = new Stage();
   await using wire = await wired(stage, { isEncrypted: true, keepAliveMs: 20_000 });
@@ -111,14 +114,17 @@ async function encryptedBytes(): Promise<number> {
   return wire.cutter.longest;
 }
 
-/** Which bytes of a lane's connections are the last to pass, first and last of them. */
+/** Returns the first and the last position at which the connections of a lane are cut. */
 type Range = (lane: Lane) => readonly [from: number, to: number];
 
-/** Cuts each connection of a lane one byte later than the one before; those after the last stay whole. */
+/**
+ * Cuts each connection of a lane one byte later than the one before; those after the last stay
+ * whole.
+ */
 function everyByte(of: Cut["of"], range: Range, onCut: (lane: Lane) => void = () => {}) {
   const next = new Map(lanes.map((lane) => [lane, range(lane)[0]]));
   const total = lanes.reduce((sum, lane) => sum + 1 + range(lane)[1] - range(lane)[0], 0);
-  const scissors: Scissors = (hello) => {
+  const cutPolicy: CutPolicy = (hello) => {
     const lane = lanes.find((one) => hello.includes(`"lane":"${one}"`)) ?? "control";
     const afterBytes = next.get(lane) ?? 1;
     if (afterBytes > range(lane)[1]) return undefined;
@@ -126,10 +132,10 @@ function everyByte(of: Cut["of"], range: Range, onCut: (lane: Lane) => void = ()
     onCut(lane);
     return { of, afterBytes };
   };
-  return { scissors, total };
+  return { cutPolicy, total };
 }
 
-/** What is sent now arrives, on every lane; what was sent before has not arrived, and does not come late. */
+/** Expects that new messages arrive on every lane, and that earlier messages never arrive. */
 async function expectWhole(n1: Actor, n2: Actor): Promise<void> {
   const last = [beat("n1", "n2", 2), append("n1", "n2", 51), chunk("n1", "n2", 21)];
   await vi.waitFor(() => {
@@ -138,7 +144,7 @@ async function expectWhole(n1: Actor, n2: Actor): Promise<void> {
   }, deadline);
 }
 
-/** What there is among these messages, however often. */
+/** Returns the distinct messages as strings. */
 function asTexts(given: readonly Message[]): readonly string[] {
   return [...new Set(given.map((message) => JSON.stringify(message)))].toSorted();
 }
@@ -151,48 +157,48 @@ describe("connections that are reset after any byte of", () => {
     const actors: Actor[] = [];
     const send = (lane: Lane) => actors[0]?.transport.send(messages[lane]);
     const range: Range = (lane) => [1, sizes.hello(lane) + sizes.message(lane) - 1];
-    const { scissors, total } = everyByte("dialler", range, send);
-    cutter.scissors = scissors;
+    const { cutPolicy, total } = everyByte("dialler", range, send);
+    cutter.cutPolicy = cutPolicy;
     const n1 = await begin();
     actors.push(n1);
     await vi.waitFor(() => expect(cutter.cuts).toBe(total), deadline);
     await expectWhole(n1, n2);
-    // As many as bytes of a hello: so each of them did arrive before its connection was reset.
+    // One event for each byte of a hello proves that each cut hello arrived before its reset.
     const unfinished = n2.events.filter(({ type }) => type === "garbageReceived").length;
     expect(unfinished).toBe(lanes.reduce((sum, lane) => sum + sizes.hello(lane) - 1, 0));
   });
 
-  test("a ping are made anew", async () => {
+  test("a ping are reopened", async () => {
     await using stage = new Stage();
     await using wire = await wired(stage);
     const { n2, cutter, begin } = wire;
     const range: Range = (lane) => [sizes.hello(lane) + 1, sizes.hello(lane) + sizes.ping - 1];
-    const { scissors, total } = everyByte("dialler", range);
-    cutter.scissors = scissors;
+    const { cutPolicy, total } = everyByte("dialler", range);
+    cutter.cutPolicy = cutPolicy;
     const n1 = await begin();
     await vi.waitFor(() => expect(cutter.cuts).toBe(total), deadline);
     await expectWhole(n1, n2);
     expect(eventOf(n2, "garbageReceived")).toBeUndefined();
   });
 
-  test("a welcome, or a sign of life, are made anew", async () => {
+  test("a welcome, or an alive frame, are reopened", async () => {
     await using stage = new Stage();
     await using wire = await wired(stage);
     const { n2, cutter, begin } = wire;
-    const { scissors, total } = everyByte("acceptor", () => [1, sizes.welcome + sizes.alive - 1]);
-    cutter.scissors = scissors;
+    const { cutPolicy, total } = everyByte("acceptor", () => [1, sizes.welcome + sizes.alive - 1]);
+    cutter.cutPolicy = cutPolicy;
     const n1 = await begin();
     await vi.waitFor(() => expect(cutter.cuts).toBe(total), deadline);
     await expectWhole(n1, n2);
     expect(eventOf(n1, "garbageReceived")).toBeUndefined();
   });
 
-  test("a refusal are made anew until it is understood, and after it until the other side relents", async () => {
+  test("a refusal are reopened until the refusal arrives, and then until the hello is accepted", async () => {
     await using stage = new Stage();
     await using wire = await wired(stage, { clusterOfN2: "c-2" });
     const { n2, cutter, begin } = wire;
-    const { scissors, total } = everyByte("acceptor", () => [1, sizes.refusal - 1]);
-    cutter.scissors = scissors;
+    const { cutPolicy, total } = everyByte("acceptor", () => [1, sizes.refusal - 1]);
+    cutter.cutPolicy = cutPolicy;
     const n1 = await begin();
     await vi.waitFor(() => expect(cutter.cuts).toBe(total), deadline);
     await vi.waitFor(
@@ -204,7 +210,7 @@ describe("connections that are reset after any byte of", () => {
     await expectWhole(n1, corrected);
   });
 
-  test("a TLS handshake, or the records behind it, are made anew, and what arrives is what was sent", async () => {
+  test("a TLS handshake, or the records behind it, are reopened, and messages arrive unchanged", async () => {
     const whole = await encryptedBytes();
     await using stage = new Stage();
     await using wire = await wired(stage, { isEncrypted: true });
@@ -220,7 +226,7 @@ describe("connections that are reset after any byte of", () => {
     const stepBytes = process.env["CI"] === "true" ? 1 : 11;
     const cuts = Math.floor(whole / stepBytes);
     let next = 1;
-    cutter.scissors = () => {
+    cutter.cutPolicy = () => {
       if (next > cuts) return undefined;
       sendAll();
       return { of: "dialler", afterBytes: stepBytes * next++ };

@@ -1,36 +1,39 @@
-// A wire with scissors: it stands between two servers and resets connections after so many bytes of one side.
+// A TCP proxy between two servers. It resets a connection after a chosen number of bytes.
 
 import { connect, createServer, type Server, type Socket } from "node:net";
 import type { TcpAddress } from "../src/index.ts";
 
-/** Where one connection is cut: after this many bytes, at least 1, of the dialler or of the one who accepted. */
+/** Cuts a connection after this many bytes, at least 1, from the dialling or the accepting side. */
 export type Cut = { readonly of: "dialler" | "acceptor"; readonly afterBytes: number };
 
-/** Decides about a connection when the dialler has said something; undefined leaves it whole. */
-export type Scissors = (firstBytes: Buffer) => Cut | undefined;
+/** Chooses the cut from the dialler's first bytes. Undefined leaves the connection intact. */
+export type CutPolicy = (firstBytes: Buffer) => Cut | undefined;
 
 /** Listens in place of a server. */
 export class Cutter implements AsyncDisposable {
   /** Connections that were cut. */
   cuts = 0;
-  /** The most bytes that a dialler has said on one connection. */
+  /** The most bytes that a dialler has sent on one connection. */
   longest = 0;
-  scissors: Scissors;
+  cutPolicy: CutPolicy;
   readonly #target: TcpAddress;
   readonly #sockets: Set<Socket> = new Set();
   readonly #silent: WeakSet<Socket> = new WeakSet();
   readonly #server: Server;
 
-  private constructor(target: TcpAddress, scissors: Scissors) {
+  private constructor(target: TcpAddress, cutPolicy: CutPolicy) {
     this.#target = target;
-    this.scissors = scissors;
+    this.cutPolicy = cutPolicy;
     this.#server = createServer({ pauseOnConnect: true, noDelay: true }, (near) =>
       this.#join(near),
     );
   }
 
-  static async between(target: TcpAddress, scissors: Scissors = () => undefined): Promise<Cutter> {
-    const cutter = new Cutter(target, scissors);
+  static async between(
+    target: TcpAddress,
+    cutPolicy: CutPolicy = () => undefined,
+  ): Promise<Cutter> {
+    const cutter = new Cutter(target, cutPolicy);
     await new Promise<void>((resolve) => {
       cutter.#server.listen(0, "127.0.0.1", resolve);
     });
@@ -43,11 +46,11 @@ export class Cutter implements AsyncDisposable {
     return { host: "127.0.0.1", port: address.port };
   }
 
-  /** Nothing is read before both ends are there, so that what passes has arrived before the reset. */
+  /** Reads only after both ends are connected, so that forwarded bytes arrive before the reset. */
   #join(near: Socket): void {
     const far = connect({ ...this.#target, noDelay: true }, () => {
       near.once("data", (first: Buffer) => {
-        const cut = this.scissors(first);
+        const cut = this.cutPolicy(first);
         const limitOf = (side: Cut["of"]) => (cut?.of === side ? cut.afterBytes : Infinity);
         const forward = this.#passing(near, far, limitOf("dialler"));
         near.on("data", forward);
@@ -70,7 +73,7 @@ export class Cutter implements AsyncDisposable {
     }
   }
 
-  /** Carries nothing any more on the connections that there are: neither side hears even that the other has given up. */
+  /** Stops forwarding on the open connections. Neither side receives data or a close. */
   silence(): void {
     for (const socket of this.#sockets) {
       this.#silent.add(socket);
@@ -83,7 +86,7 @@ export class Cutter implements AsyncDisposable {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /** What hands on the words of one side, up to a limit, and then resets both. */
+  /** Returns a listener that forwards up to `limit` bytes, and then resets both sockets. */
   #passing(from: Socket, to: Socket, limit: number): (chunk: Buffer) => void {
     let passed = 0;
     return (chunk) => {

@@ -57,7 +57,7 @@ describe("resolve", () => {
     expect(await namesOf(dns, { resolvConf }).resolve(name)).toEqual(["10.0.0.1:7"]);
   });
 
-  test("passes over a search domain that fails, but only if another name has records", async () => {
+  test("skips a search domain that fails, but only if another name has records", async () => {
     await using dns = await startDnsServer();
     const names = namesOf(dns, { resolvConf: "search broken.lan\noptions ndots:5" });
     dns.treat = (_type, name) => (name.endsWith("broken.lan") ? "fail" : "answer");

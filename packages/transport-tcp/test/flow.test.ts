@@ -1,4 +1,4 @@
-// How bytes leave: one write per turn, lanes that do not wait for each other, and queues that end.
+// The sending side: one write for each turn, independent lanes, and bounded queues.
 
 import { Socket } from "node:net";
 import type { Lane } from "@quorate/contracts";
@@ -29,7 +29,7 @@ function nextTurn(): Promise<void> {
   });
 }
 
-/** The connection of a lane; waits for it. */
+/** Waits for the connection of a lane, and returns it. */
 async function laneOf(server: RawServer, lane: Lane): Promise<RawPeer> {
   return eventually(() => {
     const peer = server.lane(lane);
@@ -66,7 +66,7 @@ test("the log and heartbeats pass while the snapshot lane is stuck", async () =>
   await using stage = new Stage();
   await using peer = await RawServer.listen("n2");
   const limits = { maxMessageBytes: megabyte, snapshotQueueBytes: megabyte };
-  // The peer that is played here shows no signs of life, and a slow machine needs its time.
+  // This fake peer sends no `alive` frames, so the connection must not time out on a slow machine.
   const timeouts = { idleMs: 600_000 };
   const n1 = await stage.start("n1", { peers: { n2: peer.address }, limits, timeouts });
   await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
@@ -85,7 +85,7 @@ test("the log and heartbeats pass while the snapshot lane is stuck", async () =>
   await eventually(() => expect([control.count("message"), log.count("message")]).toEqual([1, 1]));
 });
 
-test("heartbeats pass while the append lane is stuck, whose queue ends and empties when it moves again", async () => {
+test("heartbeats pass while the append lane is stuck, whose queue is bounded and drains afterwards", async () => {
   await using stage = new Stage();
   await using peer = await RawServer.listen("n2");
   const limits = { maxMessageBytes: megabyte, appendQueueBytes: megabyte };
@@ -93,7 +93,7 @@ test("heartbeats pass while the append lane is stuck, whose queue ends and empti
   await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
   const [control, bulk] = [await laneOf(peer, "control"), await laneOf(peer, "append")];
   bulk.socket.pause();
-  // More than the system's own buffers take, in many turns so that all that can be written is.
+  // Sends more than the socket buffers hold, in many turns, so that the buffers fill completely.
   for (let count = 0; count < 200; count += 1) {
     n1.transport.send(append("n1", "n2", 100_000));
     await nextTurn();
@@ -108,7 +108,7 @@ test("heartbeats pass while the append lane is stuck, whose queue ends and empti
   expect(n1.transport.queuedBytes("n2")).toBe(0);
 });
 
-test("a peer that reads nothing delays nobody else, and costs no more than its queues", async () => {
+test("a peer that reads nothing delays no other peer, and costs no more than its queues", async () => {
   await using stage = new Stage();
   await using stuck = await RawServer.listen("n2");
   stage.tell("n2", stuck.address);
@@ -144,7 +144,7 @@ test("a peer that reads nothing delays nobody else, and costs no more than its q
   expect(n1.transport.queuedBytes("n2")).toBeLessThan(megabyte + 5000);
 });
 
-test("what waits for a peer that is down is bounded", async () => {
+test("the queue for a peer that is down is bounded", async () => {
   await using stage = new Stage();
   const backoff = { minMs: 3_600_000, maxMs: 3_600_000 };
   const n1 = await stage.start("n1", { backoff });
@@ -153,7 +153,7 @@ test("what waits for a peer that is down is bounded", async () => {
   expect(n1.transport.queuedBytes("n2")).toBeLessThan(17 * megabyte);
 });
 
-test("what waits is dropped when an attempt to connect fails, so that a peer does not get old news", async () => {
+test("the queue is dropped when an attempt to connect fails, so that a peer gets no outdated messages", async () => {
   await using stage = new Stage();
   const backoff = { minMs: 3_600_000, maxMs: 3_600_000 };
   await using peer = await RawServer.listen("n2");
@@ -191,7 +191,7 @@ test("a message over the limit is dropped with its reason, on both lanes", async
   ]);
 });
 
-test("a codec that throws makes a drop and nothing worse", async () => {
+test("a codec that throws only drops the message", async () => {
   await using stage = new Stage();
   const encode = () => {
     throw new Error("broken");

@@ -1,4 +1,4 @@
-// Who is let in: every mistake in settings is found by both sides, named, and told once.
+// Both sides of a handshake detect each mistake in the settings, and report it once.
 
 import { plainCodec } from "@quorate/contracts/conformance";
 import { expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 import { encodeFrame } from "@quorate/connection";
 import { helloBytes, messageBytes, RawPeer, RawServer } from "./raw-peer.ts";
 
-test("servers of two clusters refuse each other, and both say so", async () => {
+test("servers of two clusters refuse each other, and both report it", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1", { identity: { clusterName: "7c1e" } });
   const n2 = await stage.start("n2", { identity: { clusterName: "9f02" } });
@@ -34,7 +34,7 @@ test("servers of two clusters refuse each other, and both say so", async () => {
   expect(n2.messages).toEqual([]);
 });
 
-test("a mistyped peer address names who answered instead", async () => {
+test("the failure for a mistyped peer address names the server that responded", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1");
   const n3 = await stage.start("n3");
@@ -48,7 +48,7 @@ test("a mistyped peer address names who answered instead", async () => {
   expect(eventOf(n3, "peerRefused")).toMatchObject({ peer: "n1", code: "QUORATE_PEER_MISMATCH" });
 });
 
-test("a peer address that is one's own is recognised as such", async () => {
+test("a server detects that a peer address is its own", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1");
   stage.tell("n2", addressOf(n1));
@@ -134,7 +134,7 @@ test("a peer is reached while another process with its id is connected", async (
   await eventually(() => expect(n2.messages).toEqual([beat("n1", "n2")]));
 });
 
-test("a peer that comes back before its old connection was missed is let in", async () => {
+test("a peer that reconnects while its old connection is still open is accepted", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1");
   stage.tell("n2", addressOf(n1));
@@ -146,7 +146,7 @@ test("a peer that comes back before its old connection was missed is let in", as
   await eventually(() => expect(n1.messages).toEqual([beat("n2", "n1", 5)]));
 });
 
-test("a refusal that repeats is told once", async () => {
+test("a repeated refusal is reported once", async () => {
   await using stage = new Stage();
   const n2 = await stage.start("n2", { identity: { clusterName: "other" } });
   let attempts = 0;
@@ -189,7 +189,7 @@ test("names that do not fit into a handshake are refused at start", async () => 
   });
 });
 
-test("names that a stranger chose are shown without control characters", async () => {
+test("names from an unauthenticated server are reported without control characters", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1");
   const raw = await RawPeer.dial(addressOf(n1));

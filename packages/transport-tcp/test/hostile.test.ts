@@ -1,4 +1,4 @@
-// A thousand malformed frames, and whatever else comes to an open port: each ends its own connection and nothing more.
+// Malformed frames and other abuse of an open port close only the offending connection.
 
 import * as fc from "fast-check";
 import { setFlagsFromString } from "node:v8";
@@ -20,7 +20,7 @@ beforeAll(() => {
   collectGarbage = runInNewContext("gc") as () => void;
 });
 
-/** A header with a checksum that fits, so that only what it says is wrong. */
+/** Returns a header with a valid checksum, so that only its fields are wrong. */
 function header(facts: {
   readonly type?: number;
   readonly version?: number;
@@ -41,7 +41,7 @@ function flipBit(bytes: Uint8Array, bit: number): Uint8Array {
   );
 }
 
-/** Bytes that no connection survives, in a well-known place of the protocol or before it. */
+/** Bytes that must close a connection, before or after the handshake. */
 const malformed = fc.oneof(
   fc.uint8Array({ minLength: 20, maxLength: 200 }),
   fc.nat().map((bit) => flipBit(valid, bit)),
@@ -52,7 +52,7 @@ const malformed = fc.oneof(
   fc.constant(Buffer.from("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")),
 );
 
-/** n1, which listens; n2, a good peer of it; and n3, the name under which the attacker gets in. */
+/** Starts the attacked server n1 and its peer n2. The attacker uses the id n3. */
 async function attackedServer(
   stage: Stage,
 ): Promise<{ readonly n1: Actor; readonly n2: Actor; readonly target: TcpAddress }> {
@@ -66,7 +66,10 @@ async function attackedServer(
   return { n1, n2, target: addressOf(n1) };
 }
 
-/** Says hello as n3 if asked to, then these bytes; resolves when the server has closed the connection. */
+/**
+ * Sends a hello as n3 if `introduced`, and then the bytes. Resolves when the server has closed the
+ * connection.
+ */
 async function attack(target: TcpAddress, bytes: Uint8Array, introduced: boolean): Promise<void> {
   const peer = await RawPeer.dial(target);
   const lane = "append";
@@ -94,7 +97,7 @@ test(`a thousand malformed frames (seed ${seed}) end a thousand connections, and
   expect(grownBytes).toBeLessThan(4 * 1024 * 1024);
 });
 
-/** Memory in use once nothing can be collected, without what the test itself keeps growing: events and messages are small. */
+/** Returns the memory in use after a garbage collection. */
 function usedBytes(): number {
   collectGarbage();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
@@ -127,7 +130,7 @@ test("a frame cut at any byte is survived, and the next connection works", async
     await peer.closed;
   }
   expect(n1.messages.filter((message) => message.from === "n3")).toEqual([]);
-  // Before the handshake a cut is suspicious; after it, it is what a crash looks like.
+  // A cut during the handshake is reported. A later cut looks like a crash, and is not.
   expect(n1.events.filter((event) => event.type === "garbageReceived").length).toBe(
     hello.length - 1,
   );
@@ -136,7 +139,7 @@ test("a frame cut at any byte is survived, and the next connection works", async
   await eventually(() => expect(n1.messages.some((message) => message.from === "n3")).toBe(true));
 });
 
-test("a connection that says nothing and goes is not worth an event", async () => {
+test("a connection that closes without sending anything causes no event", async () => {
   await using stage = new Stage();
   const { n1, target } = await attackedServer(stage);
   const peer = await RawPeer.dial(target);
@@ -145,7 +148,7 @@ test("a connection that says nothing and goes is not worth an event", async () =
   expect(eventOf(n1, "garbageReceived")).toBeUndefined();
 });
 
-test("strangers that fill every place do not keep a peer out", async () => {
+test("at the connection limit, anonymous connections do not keep a peer out", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1", { limits: { maxConnections: 4 } });
   const strangers: RawPeer[] = [];
@@ -158,7 +161,7 @@ test("strangers that fill every place do not keep a peer out", async () => {
   });
 });
 
-test("peers that fill every place keep strangers out", async () => {
+test("at the connection limit, connections of peers are not closed for new ones", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1", { limits: { maxConnections: 3 } });
   const n2 = await stage.start("n2");

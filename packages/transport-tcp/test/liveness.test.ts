@@ -1,4 +1,4 @@
-// Connections that look open and are not: silence, slowness, and the difference from a pause of one's own.
+// Detects dead connections by silence or slow frames, but not if this process was paused itself.
 
 import { VirtualClock } from "@quorate/memory";
 import { describe, expect, test } from "vitest";
@@ -31,7 +31,7 @@ async function acceptedPeer(stage: Stage) {
 }
 
 describe("a connection that we opened", () => {
-  test("is given up when nothing is heard for the idle time", async () => {
+  test("is closed when nothing arrives for the idle time", async () => {
     await using stage = new Stage();
     await using peer = await RawServer.listen("n2");
     const { clock, n1 } = await dialledPeer(stage, peer);
@@ -61,7 +61,7 @@ describe("a connection that we opened", () => {
     expect(n1.events.map((event) => event.type)).toEqual(["peerConnected"]);
   });
 
-  test("is not given up for a silence during which this process stood still itself", async () => {
+  test("is not closed for a silence during which this process was paused", async () => {
     await using stage = new Stage();
     await using peer = await RawServer.listen("n2");
     const { clock, n1 } = await dialledPeer(stage, peer);
@@ -74,7 +74,7 @@ describe("a connection that we opened", () => {
   });
 });
 
-test("a connection that carries nothing any more, without a word to either side, is given up and made anew", async () => {
+test("a connection that silently stops carrying data is closed and reopened", async () => {
   await using stage = new Stage();
   const timeouts = { keepAliveMs: 50, idleMs: 300 };
   const n2 = await stage.start("n2", { timeouts, peers: () => ({ host: "127.0.0.1", port: 1 }) });
@@ -129,7 +129,7 @@ describe("a connection that was opened to us", () => {
     expect(peer.count("refusal")).toBe(0);
   });
 
-  test("answers pings, so that the dialler knows that somebody reads", async () => {
+  test("answers pings, so that the dialler can tell that it is alive", async () => {
     await using stage = new Stage();
     const { clock, peer } = await acceptedPeer(stage);
     for (let round = 1; round <= 5; round += 1) {

@@ -1,4 +1,4 @@
-// The small parts on their own: queue, log of refusals, options.
+// Unit tests of the outbox, the log of refusals and the options.
 
 import { plainCodec } from "@quorate/contracts/conformance";
 import { describe, expect, test } from "vitest";
@@ -9,7 +9,7 @@ import { RefusalLog } from "../src/listener.ts";
 const header = new Uint8Array(20);
 
 describe("outbox", () => {
-  test("takes what fits and leaves itself as it was when something does not", () => {
+  test("accepts frames that fit, and stays unchanged if a frame does not fit", () => {
     const outbox = new Outbox(100);
     expect(outbox.push(header, new Uint8Array(100))).toBe(true);
     expect(outbox.push(header, new Uint8Array(1))).toBe(false);
@@ -37,7 +37,7 @@ describe("outbox", () => {
 describe("refusal log", () => {
   const failure = { code: "QUORATE_PEER_MISMATCH", detail: "who?" };
 
-  test("finds a refusal new once per peer and reason, and again after the peer was let in", () => {
+  test("reports a refusal once per peer and reason, and again after the peer was accepted", () => {
     const log = new RefusalLog();
     expect([log.isNew("n2", failure), log.isNew("n2", failure), log.isNew("n3", failure)]).toEqual([
       true,
@@ -49,7 +49,7 @@ describe("refusal log", () => {
     expect(log.isNew("n3", failure)).toBe(true);
   });
 
-  test("forgets the oldest when strangers invent names without end", () => {
+  test("forgets the oldest refusal when there are too many names", () => {
     const log = new RefusalLog();
     for (let count = 0; count <= 128; count += 1) log.isNew(`x${count}`, failure);
     expect([log.isNew("x128", failure), log.isNew("x0", failure)]).toEqual([false, true]);

@@ -1,26 +1,26 @@
-// The address book changes while servers run: its peers are dialled, and every server is let in.
+// `setPeers` changes the peers while servers run. Peers are dialled, and any server may connect.
 
 import { describe, expect, test } from "vitest";
 import { describeAddress } from "@quorate/connection/internal";
-import { parseAddress } from "../src/options.ts";
+import { parseAddress } from "../src/address.ts";
 import { eventually } from "./eventually.ts";
 import { RawServer } from "./raw-peer.ts";
 import { type Actor, addressOf, beat, eventOf, Stage } from "./stage.ts";
 
-/** Servers that know nobody to begin with. */
+/** Options for servers that start without peers. */
 const alone = { peers: {} } as const;
 
 /** Servers whose pause after a failed attempt outlasts the test. */
 const patient = { backoff: { minMs: 600_000, maxMs: 600_000 } } as const;
 const nowhere = { host: "127.0.0.1", port: 1 } as const;
 
-/** What `setPeers` takes for these servers. */
+/** Returns the argument of `setPeers` for these servers. */
 function peersOf(...actors: readonly Actor[]): ReadonlyMap<string, string> {
   return new Map(actors.map((actor) => [actor.nodeId, describeAddress(addressOf(actor))]));
 }
 
 describe("a server that becomes a peer", () => {
-  test("is dialled at the address that was told, without anything being sent", async () => {
+  test("is dialled at its address before any message is sent", async () => {
     await using stage = new Stage();
     const [n1, n2] = [await stage.start("n1", alone), await stage.start("n2", alone)];
     n1.transport.setPeers(peersOf(n1, n2));
@@ -59,7 +59,7 @@ describe("a server that becomes a peer", () => {
     await eventually(() => expect(n2.lane("control")?.count("message")).toBe(1));
   });
 
-  test("is told to be unreachable if its address is none", async () => {
+  test("is reported as unreachable if its address is invalid", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", alone);
     n1.transport.setPeers(new Map([["n2", "somewhere"]]));

@@ -1,4 +1,5 @@
-// Ends of connections that are driven by hand: they say exactly what a test wants said, and show all that they hear.
+// Ends of connections that a test controls. They send exactly the given bytes, and record all
+// frames that they receive.
 
 import { createServer, connect, type Server, type Socket } from "node:net";
 import type { Lane } from "@quorate/contracts";
@@ -89,7 +90,7 @@ export function messageBytes(
 /** A server that plays a peer by hand: by default it welcomes every hello. */
 export class RawServer {
   readonly connections: RawPeer[] = [];
-  /** What a new connection gets to hear; tests may replace it. */
+  /** Responds to a new connection. Tests may replace it. */
   answer: (peer: RawPeer) => void;
   readonly #server: Server;
 

@@ -1,4 +1,5 @@
-// Peers that cannot be reached: each reason has its own words, each change of state one event, and all of them heal.
+// Unreachable peers. Each cause has its own description, each change of state emits one event, and
+// the transport recovers.
 
 import { createServer } from "node:net";
 import { VirtualClock } from "@quorate/memory";
@@ -7,7 +8,7 @@ import { eventually } from "./eventually.ts";
 import { RawServer } from "./raw-peer.ts";
 import { addressOf, beat, eventOf, Stage } from "./stage.ts";
 
-/** An address on which nobody listens. */
+/** Returns an address on which no process listens. */
 async function freeAddress(): Promise<{ readonly host: string; readonly port: number }> {
   const server = await RawServer.listen("nobody");
   const { address } = server;
@@ -16,7 +17,7 @@ async function freeAddress(): Promise<{ readonly host: string; readonly port: nu
 }
 
 describe("dialling", () => {
-  test("a port on which nobody listens is said to refuse, once, however often it is tried", async () => {
+  test("a refused connection is reported once, however often it is retried", async () => {
     await using stage = new Stage();
     const address = await freeAddress();
     let attempts = 0;
@@ -37,7 +38,7 @@ describe("dialling", () => {
     ]);
   });
 
-  test("a name that does not exist is said not to be found", async () => {
+  test("a name that does not exist is reported as not found", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", {
       peers: { n2: { host: "no-such-host.invalid", port: 1 } },
@@ -49,7 +50,7 @@ describe("dialling", () => {
     );
   });
 
-  test("a server that accepts and says nothing times out", async () => {
+  test("a server that accepts and does not respond times out", async () => {
     await using stage = new Stage();
     await using silent = await RawServer.listen("n2");
     silent.answer = () => {};
@@ -70,7 +71,7 @@ describe("dialling", () => {
     );
   });
 
-  test("a server of another kind is said not to be understood", async () => {
+  test("a server of another protocol is reported as not understood", async () => {
     await using stage = new Stage();
     await using other = await RawServer.listen("n2");
     other.answer = (peer) => peer.socket.write("HTTP/1.1 400 Bad Request\r\n\r\n");
@@ -81,7 +82,7 @@ describe("dialling", () => {
     );
   });
 
-  test("an address that cannot be dialled at all is told and harms nobody", async () => {
+  test("an address that cannot be dialled is reported, and nothing throws", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { peers: () => ({ host: "127.0.0.1", port: 99_999 }) });
     n1.transport.send(beat("n1", "n2"));
@@ -99,7 +100,7 @@ describe("dialling", () => {
     });
   });
 
-  test("a peer without an address is told once", async () => {
+  test("a peer without an address is reported once", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1");
     for (let round = 0; round < 10; round += 1) n1.transport.send(beat("n1", "n2", round));
@@ -110,7 +111,7 @@ describe("dialling", () => {
 });
 
 describe("a peer's state", () => {
-  test("is told when it changes: unreachable, connected, disconnected, connected", async () => {
+  test("is reported when it changes: unreachable, connected, disconnected, connected", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1");
     n1.transport.send(beat("n1", "n2"));
@@ -145,7 +146,7 @@ describe("a peer's state", () => {
     await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
   });
 
-  test("is not asked for any more when nobody has talked to it for a minute", async () => {
+  test("is no longer checked a minute after the last message to an unlisted peer", async () => {
     await using stage = new Stage();
     const clock = new VirtualClock();
     let attempts = 0;
@@ -168,7 +169,7 @@ describe("a peer's state", () => {
 });
 
 describe("listening", () => {
-  test("on a port in use fails and says what to do", async () => {
+  test("on a port in use fails with the remedy", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1");
     const second = stage.start("n2", { listen: addressOf(n1) });
@@ -203,7 +204,7 @@ describe("listening", () => {
     );
   });
 
-  test("in plain text comes with a warning where it was asked for by name", async () => {
+  test("with the option insecure emits a warning", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { insecure: true });
     expect(eventOf(n1, "transportWarning")?.code).toBe("QUORATE_PLAIN_TEXT");

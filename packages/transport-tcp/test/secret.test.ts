@@ -1,4 +1,5 @@
-// One shared secret: who is accepted, what the others learn, and where the secret never appears.
+// Only servers with the shared secret are accepted. Others learn no names, and the secret never
+// appears in errors or logs.
 
 import { once } from "node:events";
 import { connect, createServer } from "node:tls";

@@ -1,4 +1,4 @@
-// The transport of a member that has its address in the list of members.
+// `tcp()`, which takes its address from the list of members.
 import { plainCodec } from "@quorate/contracts/conformance";
 import { expect, test } from "vitest";
 import { tcp } from "../src/index.ts";
@@ -9,7 +9,7 @@ const receiver = {
   onEvent: () => {},
 };
 
-test("a member listens at its own address, or where it is told to", async () => {
+test("a member listens at its own address, or at the option listen", async () => {
   await using first = tcp({ codec: plainCodec(), listen: { host: "127.0.0.1", port: 0 } })(
     "name-elsewhere:7100",
   );

@@ -11,7 +11,7 @@ import {
 
 export type Message = Parameters<TcpTransport["send"]>[0];
 
-/** One started transport and what it was told. */
+/** A started transport, with the messages and events that it has delivered. */
 export type Actor = {
   readonly nodeId: string;
   readonly transport: TcpTransport;
@@ -51,7 +51,7 @@ export class Stage {
     return actor;
   }
 
-  /** Makes everybody look for a server at this address. */
+  /** Sets the address at which all servers dial this node. */
   tell(nodeId: string, address: TcpAddress): void {
     this.#addresses.set(nodeId, address);
   }

@@ -39,7 +39,7 @@ test.each(cases)("servers connect, and stay connected, with %s", async (_name, o
 
   nowMs += 30 * dayMs;
   readings = 0;
-  // Each look at the files reads the clock, and checks the open connections.
+  // Each read of the files reads the clock, and checks the open connections.
   await eventually(() => expect(readings).toBeGreaterThan(2));
   expect(problemsOf([n1, n2])).toEqual([]);
 });

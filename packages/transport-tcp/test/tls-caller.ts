@@ -1,4 +1,4 @@
-// Somebody who dials with a certificate of the test's choice and says that it is n2.
+// A TLS client that presents a chosen certificate, and claims to be n2.
 
 import { readFileSync } from "node:fs";
 import { connect, type TLSSocket } from "node:tls";
@@ -36,7 +36,7 @@ export class Caller {
     return caller;
   }
 
-  /** Everything that was answered, as text. */
+  /** All received bytes, as a string. */
   get heard(): string {
     return Buffer.concat(this.#chunks).toString();
   }

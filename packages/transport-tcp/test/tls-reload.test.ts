@@ -1,4 +1,4 @@
-// Certificates and authorities are exchanged while the servers run, and run out while somebody watches.
+// Certificates and authorities are replaced, or expire, while the servers run.
 
 import { afterAll, describe, expect, test } from "vitest";
 import type { TcpTls } from "../src/options.ts";
@@ -24,7 +24,7 @@ function tlsOf(files: Files, more: Partial<TcpTls> = {}): { readonly tls: TcpTls
   return { tls: { ...files.paths, reloadMs: 100, ...more } };
 }
 
-/** Two servers that have heard each other. */
+/** Starts two servers that are connected to each other. */
 async function pair(
   stage: Stage,
 ): Promise<{ n1: Actor; n2: Actor; files: readonly [Files, Files] }> {
@@ -65,7 +65,7 @@ describe("files that change while a server runs", () => {
     );
   });
 
-  test("can exchange the authority step by step, and nobody loses anybody", async () => {
+  test("can replace the authority step by step, without a lost connection", async () => {
     await using stage = new Stage();
     const { n1, n2, files } = await pair(stage);
     const step = async (change: (index: 0 | 1) => void): Promise<void> => {
@@ -84,7 +84,7 @@ describe("files that change while a server runs", () => {
     await eventually(() => expect(late.heard).toContain("QUORATE_CERTIFICATE_REFUSED"));
   });
 
-  test("end the connections of those whose authority is trusted no more", async () => {
+  test("close the connections of peers whose authority is no longer trusted", async () => {
     await using stage = new Stage();
     const { n1, n2, files } = await pair(stage);
     await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
@@ -98,7 +98,7 @@ describe("files that change while a server runs", () => {
     await eventually(() => expect(eventOf(n2, "peerDisconnected")).toBeDefined());
   });
 
-  test("end the connections also of one that shows a stranger's certificate in its authority's place", async () => {
+  test("close the connection even if the peer presents an unrelated certificate as its issuer", async () => {
     await using stage = new Stage();
     const [own, stranger] = [
       older.issue({ nodeId: "n2" }),
@@ -117,7 +117,7 @@ describe("files that change while a server runs", () => {
     await eventually(() => expect(eventOf(n2, "peerDisconnected")).toBeDefined());
   });
 
-  test("are told once to be of no use, and those read before stay in use", async () => {
+  test("are reported once if they are unusable, and the previous files stay in use", async () => {
     await using stage = new Stage();
     const { n1, n2, files } = await pair(stage);
     files[0].write({ key: "nothing" });
@@ -131,7 +131,7 @@ describe("files that change while a server runs", () => {
   });
 });
 
-test("a new certificate that names another server is of no use either", async () => {
+test("a new certificate that names another server is unusable", async () => {
   await using stage = new Stage();
   const { n1, n2, files } = await pair(stage);
   files[0].write(older.issue({ nodeId: "n3" }));
@@ -142,8 +142,8 @@ test("a new certificate that names another server is of no use either", async ()
   await untilBothHear(n1, n2);
 });
 
-describe("the end of a certificate", () => {
-  test("that signed a server's own is told ahead too", async () => {
+describe("the expiry of a certificate", () => {
+  test("causes an early warning if it is the issuer of the server's certificate", async () => {
     await using stage = new Stage();
     const between = new Authority("Department", older, [-1, 3]);
     const files = filesOf("n1");
@@ -158,7 +158,7 @@ describe("the end of a certificate", () => {
     });
   });
 
-  test("is told ahead, and once", async () => {
+  test("causes one early warning", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", tlsOf(filesOf("n1", [-1, 10])));
     const n2 = await stage.start("n2", tlsOf(filesOf("n2", [-1, 20])));
@@ -169,7 +169,7 @@ describe("the end of a certificate", () => {
     expect(eventOf(n2, "transportWarning")).toBeUndefined();
   });
 
-  test("ends its connections, and is told", async () => {
+  test("closes its connections, and is reported", async () => {
     await using stage = new Stage();
     let nowMs = Date.now();
     const wallClock = () => nowMs;

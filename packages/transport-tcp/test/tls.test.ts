@@ -1,9 +1,10 @@
-// Servers that prove who they are: each reason not to believe one is told on both sides, and nothing is said to it before.
+// Mutual TLS. Both sides report why a certificate is refused, and no hello is sent to an untrusted
+// server.
 
 import { connect as connectPlain } from "node:net";
 import { connect } from "node:tls";
 import { afterAll, describe, expect, test } from "vitest";
-import { Authority, Files, type Wish } from "./authority.ts";
+import { Authority, Files, type CertificateSpec } from "./authority.ts";
 import { eventually } from "./eventually.ts";
 import { Caller } from "./tls-caller.ts";
 import { addressOf, append, beat, eventOf, Stage } from "./stage.ts";
@@ -16,8 +17,8 @@ afterAll(() => {
 });
 
 /** The files of a server, as this authority made them. */
-function filesOf(wish: Wish, { by = authority, trusting = authority.pem } = {}): Files {
-  const files = new Files({ ca: trusting, ...by.issue(wish) });
+function filesOf(spec: CertificateSpec, { by = authority, trusting = authority.pem } = {}): Files {
+  const files = new Files({ ca: trusting, ...by.issue(spec) });
   opened.push(files);
   return files;
 }
@@ -56,7 +57,7 @@ describe("servers with certificates", () => {
     await eventually(() => expect(n2.messages).toEqual([beat("n1", "n2")]));
   });
 
-  test("believe certificates of an authority between that one of theirs has signed", async () => {
+  test("trust an intermediate authority that a trusted authority has signed", async () => {
     await using stage = new Stage();
     const between = new Authority("Department", authority);
     const files = filesOf({ nodeId: "n2" });
@@ -97,7 +98,7 @@ describe("servers with certificates", () => {
     socket.destroy();
   });
 
-  test("tell which certificate they use and until when", async () => {
+  test("report their certificate and its expiry", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", tlsOf("n1"));
     expect(eventOf(n1, "certificateLoaded")?.fingerprint).toMatch(
@@ -106,7 +107,7 @@ describe("servers with certificates", () => {
     expect(n1.transport.certificate?.validUntilMs).toBeGreaterThan(Date.now());
   });
 
-  test("speak TLS 1.3 and nothing older", async () => {
+  test("accept only TLS 1.3", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", tlsOf("n1"));
     const socket = connect({ ...addressOf(n1), rejectUnauthorized: false, maxVersion: "TLSv1.2" });
@@ -171,7 +172,7 @@ describe("a server is refused", () => {
     expect(eventOf(n1, "peerRefused")?.detail).toMatch(detail);
   });
 
-  test("without a certificate, and it hears why", async () => {
+  test("without a certificate, and it receives the reason", async () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", tlsOf("n1"));
     await using forger = await Caller.dial(n1, undefined);
@@ -180,7 +181,7 @@ describe("a server is refused", () => {
     expect(forger.heard).not.toContain("incarnation");
   });
 
-  test("that answers with another one's certificate, before anything is said to it", async () => {
+  test("that presents the certificate of another server, before a hello is sent to it", async () => {
     await using stage = new Stage();
     const n3 = await stage.start("n3", tlsOf("n3"));
     const n1 = await stage.start("n1", { ...tlsOf("n1"), peers: { n2: addressOf(n3) } });
@@ -204,7 +205,7 @@ describe("a server is refused", () => {
   });
 });
 
-test("a server with a valid certificate is let in, even if it is not a peer", async () => {
+test("a server with a valid certificate is accepted, even if it is not a peer", async () => {
   await using stage = new Stage();
   const n1 = await stage.start("n1", { ...tlsOf("n1"), peers: {} });
   await using caller = await Caller.dial(n1, filesOf({ nodeId: "n2" }));

@@ -1,5 +1,5 @@
-// One connection to one node. Sends all requests of one turn of the event loop in one frame. Requests beyond the node's
-// limit wait here.
+// The connection to the client port of one node. It sends all requests of one turn of the event
+// loop in one frame, and queues the requests that exceed the node's `maxInFlight`.
 
 import { encodeFrame, FrameReader } from "@quorate/connection";
 import { Liveness, maxHandshakeBytes, readRefusal } from "@quorate/connection/internal";
@@ -26,10 +26,16 @@ import {
 import { tokenFor } from "./credentials.ts";
 import { denied, lost, type Receiver, type Sent } from "./link.ts";
 
-/** A class, because V8 moves the allocation of literals that often wait to its old generation, where they keep their calls alive. */
-class Open implements Sent {
+/**
+ * A request that is queued or in flight.
+ *
+ * This is a class for the sake of the garbage collector. V8 allocates an object literal in its old
+ * generation if earlier objects of that literal lived long. There they would keep ended calls in
+ * memory.
+ */
+class OpenRequest implements Sent {
   readonly request: EncodedRequest;
-  /** Undefined when it was answered or discarded. */
+  /** Undefined after the request was answered or discarded. */
   receiver: Receiver | undefined;
   /** Undefined until it is sent. */
   id: number | undefined;
@@ -42,13 +48,14 @@ class Open implements Sent {
   }
 
   discard(): void {
-    // One that waits stays in the queue: when many calls end at once, each would search it.
+    // A request that was not sent stays in the queue, and `#flush` skips it. Removing it here would
+    // take quadratic time when many calls end at once.
     if (this.receiver !== undefined && this.id !== undefined) this.#connection.cancel(this.id);
     this.receiver = undefined;
   }
 }
 
-/** Pings detect a node that hangs, or a path that has vanished, well before a call gives up. */
+/** Pings detect a hanging node or a broken network path well before a call times out. */
 const timeouts = { handshakeMs: 5000, keepAliveMs: 2000, frameMs: 30_000, idleMs: 6000 };
 const overdue: Readonly<Record<Overdue, string>> = {
   handshake: `no welcome within ${timeouts.handshakeMs} ms`,
@@ -59,7 +66,6 @@ const beforeWelcome: FrameLimits = { welcome: maxHandshakeBytes, refusal: maxHan
 const afterWelcome: FrameLimits = { answers: maxFrameBytes, alive: 0, refusal: maxHandshakeBytes };
 const cancellation = encodeRequest({ type: "cancel" });
 
-/** A connection; dials at once. */
 export class Connection {
   readonly #settings: ConnectSettings;
   readonly #endpoint: string;
@@ -68,21 +74,21 @@ export class Connection {
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
   readonly #frames = new MessageWriter("requests");
-  /** Sent and not answered. */
-  readonly #open = new RecentMap<Open>();
-  /** Not sent yet, in order. */
-  #queue: Open[] = [];
+  /** The requests that were sent and not answered, by id. */
+  readonly #open = new RecentMap<OpenRequest>();
+  /** The requests that were not sent yet, in order. */
+  #queue: OpenRequest[] = [];
   #state: "greeting" | "ready" | "ended" = "greeting";
   #isFull = false;
   #isFlushScheduled = false;
   #maxInFlight = 1;
-  /** Watches among the open requests: nodes do not count them. */
+  /** The number of watches in `#open`. They do not count against `maxInFlight`. */
   #watches = 0;
   #nextId = 1;
   /** The cluster of the node; undefined while the node belongs to none. */
   #nodeClusterId: string | undefined;
 
-  /** After `onEnd`, the connection takes no more requests. */
+  /** Dials at once. After `onEnd` is called, the connection must not be used. */
   constructor(settings: ConnectSettings, endpoint: string, onEnd: () => void) {
     this.#settings = settings;
     this.#endpoint = endpoint;
@@ -112,15 +118,17 @@ export class Connection {
     this.#frames.add(0, kind, content);
   }
 
-  /** Sends a request at the end of this turn, or when there is room. */
+  /** Sends a request at the end of this turn, or later if too many requests are in flight. */
   send(request: EncodedRequest, receiver: Receiver): Sent {
-    const open = new Open(this, request, receiver);
+    const open = new OpenRequest(this, request, receiver);
     this.#queue.push(open);
     this.#scheduleFlush();
     return open;
   }
 
-  /** Gives up a request that was sent. This makes room for another one, and ends a watch. */
+  /**
+   * Abandons a request that was sent, which makes room for the next. A watch also ends at the node.
+   */
   cancel(id: number): void {
     if (this.#open.get(id)?.request.kind === watchKind) {
       this.#watches -= 1;
@@ -130,14 +138,16 @@ export class Connection {
     this.#scheduleFlush();
   }
 
-  /** Sends what waits, then ends the connection. Answers are discarded. */
+  /**
+   * Sends the queued requests that fit, and then ends the connection. Their answers are discarded.
+   */
   close(): void {
     if (this.#state === "ready") this.#flush();
     this.#stop();
     this.#channel.end();
   }
 
-  /** Ends the connection, and all its requests with this error. */
+  /** Ends the connection, and fails all its requests with this error. */
   abandon(error: QuorateError): void {
     const unanswered = [...this.#open.values(), ...this.#queue];
     this.#stop();
@@ -200,7 +210,8 @@ export class Connection {
     else if (type === "welcome") this.#onWelcome(readWelcome(payload));
     else if (type === "refusal") {
       const { code, detail } = readRefusal(payload);
-      // After a revocation, the next connection may have a new token.
+      // Only a refused hello is final. If a token is revoked later, the next connection may have a
+      // new token.
       const isDenied = code === "QUORATE_UNAUTHENTICATED" && this.#state === "greeting";
       this.#destroy(
         `${code}: ${detail}`,
@@ -225,7 +236,7 @@ export class Connection {
         continue;
       }
       const open = this.#open.get(message.id);
-      // Its caller may have given up.
+      // The call may have timed out or been aborted.
       if (open === undefined) continue;
       const { request, receiver } = open;
       if (request.kind !== watchKind) {
@@ -244,7 +255,8 @@ export class Connection {
 
   #end(reason: string, denial?: QuorateError): void {
     if (this.#state === "ended") return;
-    const [sent, unsent] = [this.#open.values(), this.#queue];
+    const sent = this.#open.values();
+    const unsent = this.#queue;
     this.#stop();
     const unanswered = lost(this.#endpoint, reason, "unknown");
     const unreached = denial ?? lost(this.#endpoint, reason, "none");

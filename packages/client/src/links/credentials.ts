@@ -1,27 +1,37 @@
-// Adds a token and certificates to requests. A token never travels unencrypted beyond loopback addresses, unless that is allowed.
+// Adds a token and certificates to requests. Without the option `insecure`, a token is sent
+// unencrypted only to loopback addresses.
 
 import { QuorateError } from "@quorate/contracts";
-import type { FetchFunction } from "./http.ts";
-import { isClientPort } from "./link.ts";
+import { type FetchFunction, isClientPort } from "./link.ts";
 import { platform, readCertificates, type TlsOptions } from "./sockets.ts";
 
 /** How a client identifies itself, and which servers it trusts. */
 export type Credentials = {
-  /** A function is called for each connection and HTTP request, so that a token can be replaced. Default: none. */
+  /**
+   * The bearer token. A function is called for each connection and HTTP request, so it can return a
+   * new token. Default: none.
+   */
   readonly token?: string | (() => string) | undefined;
-  /** Allows sending the token to `tcp://` and `http://` endpoints beyond loopback addresses. Default false. */
+  /**
+   * Allows sending the token to `tcp://` and `http://` endpoints beyond loopback addresses. Default
+   * false.
+   */
   readonly insecure?: boolean | undefined;
   /** Certificates for `tls://` and `https://` endpoints. Not in browsers. */
   readonly tls?: TlsOptions | undefined;
 };
 
-/** Returns the token for a URL. Throws `QUORATE_TLS_REQUIRED`, or `QUORATE_OPTIONS_INVALID` if the token is malformed. */
+/**
+ * Returns the token for a URL. Throws `QUORATE_TLS_REQUIRED`, or `QUORATE_OPTIONS_INVALID` if the
+ * token is malformed.
+ */
 export function tokenFor(url: string, { token, insecure }: Credentials): string | undefined {
   if (token === undefined) return undefined;
   const { protocol, host, hostname } = new URL(url);
   const isLoopback = /^(?:localhost|\[::1\]|127(?:\.\d{1,3}){3})$/.test(hostname);
   if (protocol !== "https:" && protocol !== "tls:" && !isLoopback && insecure !== true) {
-    const message = `the token was not sent to ${protocol}//${host}, because it would travel unencrypted`;
+    const target = `${protocol}//${host}`;
+    const message = `the token was not sent to ${target}, because it would travel unencrypted`;
     const hint =
       "use https:// or tls:// for all nodes, or the option insecure in a trusted network";
     throw new QuorateError({ code: "QUORATE_TLS_REQUIRED", message, hint });
@@ -29,7 +39,7 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
   const text = typeof token === "function" ? token() : token;
   // RFC 6750, section 2.1. The error does not quote the token.
   const isValid = typeof text === "string" && /^[\w.~+/=-]+$/.test(text);
-  // The hello of a client port is small. A page may need room for a signed token of its user.
+  // The hello of a client port has only 1 KiB. Over HTTP, a page may send a long signed token.
   const maxLength = isClientPort(url) ? 512 : 4096;
   if (isValid && text.length <= maxLength) return text;
   const message = `the token must have 1 to ${maxLength} letters, digits and characters of -._~+/=`;
@@ -38,8 +48,11 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
 }
 
 /**
- * Returns a `fetch` that sends the credentials. It rejects with the errors of `tokenFor`, and follows no redirects: each URL is
- * checked. Bodies are text or bytes. With the option `fetch`, `tls` is not used. Throws `QUORATE_TLS_UNUSABLE`.
+ * Returns a `fetch` that sends the credentials. Throws `QUORATE_TLS_UNUSABLE`.
+ *
+ * The returned function rejects with the errors of `tokenFor`. It follows no redirects, because
+ * their URLs would escape that check. Bodies must be strings or bytes. If the option `fetch` is
+ * set, `tls` is ignored.
  */
 export function fetchWith(
   options: Credentials & { readonly fetch?: FetchFunction | undefined },
@@ -47,16 +60,18 @@ export function fetchWith(
   const https = options.tls && httpsFetch(options.tls);
   return async (url, init) => {
     const token = tokenFor(url, options);
-    const identified = token && {
-      headers: { ...headersOf(init), authorization: `Bearer ${token}` },
-    };
-    // Called as a plain function: browsers refuse another `this`.
-    const send = options.fetch ?? (url.startsWith("https:") ? https : undefined) ?? fetch;
-    return await send(url, { redirect: "manual", ...init, ...identified });
+    const request: RequestInit = { redirect: "manual", ...init };
+    if (token !== undefined) {
+      request.headers = { ...headersOf(init), authorization: `Bearer ${token}` };
+    }
+    const ownFetch = url.startsWith("https:") ? https : undefined;
+    // Browsers throw if `fetch` is called as a method of another object.
+    const send = options.fetch ?? ownFetch ?? fetch;
+    return await send(url, request);
   };
 }
 
-/** The global `fetch` has no options for certificates. */
+/** Returns a `fetch` on top of `node:https`. The global `fetch` has no options for certificates. */
 function httpsFetch(tls: TlsOptions): FetchFunction {
   const certificates = readCertificates(tls);
   return (url, init) =>
@@ -73,8 +88,10 @@ function httpsFetch(tls: TlsOptions): FetchFunction {
       request.on("error", (error) => reject(signal?.aborted === true ? signal.reason : error));
       request.once("response", (incoming) => {
         const { statusCode: status = 0 } = incoming;
-        if (status < 200 || status > 599)
-          return void request.destroy(new Error(`the status ${status} is not valid`));
+        if (status < 200 || status > 599) {
+          request.destroy(new Error(`the status ${status} is not valid`));
+          return;
+        }
         const headers = Object.entries(incoming.headers).map(([name, value]): [string, string] => [
           name,
           String(value),

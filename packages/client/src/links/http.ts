@@ -17,9 +17,6 @@ import { openStreamKind } from "../protocol/watch-streams.ts";
 import { causesOf, denied, describeFailure, lost, type Receiver, type Sent } from "./link.ts";
 import { originRefusal } from "./refused-origin.ts";
 
-/** The part of `fetch` that the client uses. It must honour `init.signal`. */
-export type FetchFunction = (url: string, init: RequestInit) => Promise<Response>;
-
 type Exchange = {
   readonly endpoint: string;
   readonly request: EncodedRequest;
@@ -29,7 +26,7 @@ type Exchange = {
   readonly onKeyWindow: (windowMs: number) => void;
 };
 
-/** The request has certainly not left: nothing listens there, or the name is unknown. */
+/** Error codes which prove that no connection was made, so the request was not sent. */
 const notConnected: ReadonlySet<string> = new Set([
   "ECONNREFUSED",
   "ConnectionRefused", // of Bun
@@ -86,14 +83,17 @@ export function post(
   const onResponse = async (response: Response): Promise<void> => {
     const isAnswer =
       response.status === 200 && response.headers.get("content-type") === contentType;
-    if (!isAnswer) return lose(await errorIn(response, endpoint));
+    if (!isAnswer) {
+      lose(await errorIn(response, endpoint));
+      return;
+    }
     const windowMs = keyWindowIn(response.headers);
     if (windowMs !== undefined) onKeyWindow(windowMs);
     return request.kind === openStreamKind ? readStream(response) : readAnswer(response);
   };
   const onNoResponse = async (error: unknown): Promise<void> => {
-    // Behind a load balancer, another node may have executed the request. No command is sent
-    // before the cluster id is known.
+    // Behind a load balancer, another node may have executed the request. But no command is sent
+    // before the cluster id is known, so until then a request cannot have had an effect.
     const outcome = clusterId === undefined ? "none" : "unknown";
     const refusal = await originRefusal(endpoint, { signal: ending.signal, outcome });
     lose(refusal ?? failureOf(error, endpoint));
@@ -106,16 +106,18 @@ export function post(
 }
 
 function initOf({ kind, content }: EncodedRequest, clusterId: string | undefined): RequestInit {
+  const headers: Record<string, string> = { "content-type": contentType };
+  if (clusterId !== undefined) headers[clusterIdHeader] = clusterId;
   return {
     method: "POST",
-    headers: { "content-type": contentType, ...(clusterId && { [clusterIdHeader]: clusterId }) },
+    headers,
     body: concatBytes([Uint8Array.of(kind), content]),
     cache: "no-store",
     redirect: "error",
   };
 }
 
-/** Passes on the complete pieces whenever bytes arrive, until `onPieces` returns false. */
+/** Calls `onPieces` with the complete pieces whenever bytes arrive, until it returns false. */
 async function readPieces(
   { body }: Response,
   onPieces: (pieces: readonly Uint8Array[]) => boolean,
@@ -132,26 +134,32 @@ function clusterIdIn({ headers }: Response): string | undefined {
   return headers.get(clusterIdHeader) ?? undefined;
 }
 
-/** The error for the denial of a node, or for the response of a proxy, a login page or another service. */
+/**
+ * Returns the error for a response without an answer. It is the rejection of a node, or comes from
+ * a proxy, a login page or another service.
+ */
 async function errorIn(response: Response, endpoint: string): Promise<QuorateError> {
   const { status, headers, body } = response;
   const isRejection = status >= 400 && status < 500 && status !== 408;
   if (isRejection && headers.get("content-type") === "application/problem+json") {
     const { code, detail, hint }: Record<string, unknown> = Object(await response.json());
-    if (typeof code === "string" && code.startsWith("QUORATE_"))
+    if (typeof code === "string" && code.startsWith("QUORATE_")) {
       return denied(endpoint, { code, detail, hint });
+    }
   } else await body?.cancel();
   return new QuorateError({
     code: "QUORATE_ANSWER_INVALID",
-    message: `${endpoint}${clientPath} responded with status ${status}, which is no answer of a node`,
-    hint: "check that the endpoint is a node that serves clients over HTTP, and which program answers in between",
+    message:
+      `${endpoint}${clientPath} responded with status ${status}, ` +
+      "and not with the answer of a node",
+    hint: "check that the endpoint is the HTTP address of a node, and check the proxies before it",
     retryable: status >= 500 || status === 408 || status === 429,
     outcome: isRejection ? "none" : "unknown",
     details: { endpoint, status },
   });
 }
 
-/** The error for a `fetch` that has rejected. Errors of the credentials pass unchanged. */
+/** Returns the error for a `fetch` that has rejected. Errors about credentials stay unchanged. */
 function failureOf(error: unknown, endpoint: string): QuorateError {
   const ofCredentials = /^QUORATE_(?:TLS_REQUIRED|CERTIFICATE_REFUSED|OPTIONS_INVALID)$/;
   if (isQuorateError(error) && ofCredentials.test(error.code)) return error;
@@ -168,7 +176,10 @@ export function wasNotSent(error: unknown): boolean {
   return codes.length > 0 && codes.every((code) => notConnected.has(code) || isUntrusted(code));
 }
 
-/** Returns true for the codes with which Node rejects the certificate of a server, before it sends a request. */
+/**
+ * Returns true for the error codes with which Node rejects the certificate of a server. No request
+ * has been sent at that point.
+ */
 export function isUntrusted(code: string): boolean {
   return /^(?:CERT_|UNABLE_TO_|ERR_TLS_CERT_)|SELF_SIGNED/.test(code);
 }

@@ -6,7 +6,10 @@ import { clientPath } from "../protocol/http.ts";
 
 const code = "QUORATE_ORIGIN_REFUSED";
 
-/** Resolves with the refusal. Undefined outside of browsers, and if the node reports none. */
+/**
+ * Resolves with the refusal. Resolves with undefined outside browsers, and if the node reports no
+ * refusal.
+ */
 export async function originRefusal(
   endpoint: string,
   { signal, outcome }: { readonly signal: AbortSignal; readonly outcome: Outcome },
@@ -14,7 +17,8 @@ export async function originRefusal(
   const origin: unknown = Reflect.get(globalThis, "origin");
   if (typeof origin !== "string" || origin === new URL(endpoint).origin) return undefined;
   try {
-    // Not the client's `fetch`: a token or another header would need the preflight that has failed.
+    // The client's own `fetch` may add a token or another header. That would need a CORS preflight,
+    // which is what has failed.
     const response = await fetch(endpoint + clientPath, { cache: "no-store", signal });
     const problem: Record<string, unknown> = Object(await response.json());
     if (problem["code"] !== code) return undefined;

@@ -1,23 +1,29 @@
-// Channels over TCP and TLS in Node, Deno and Bun. Nothing is imported from the platform until a connection is dialled, so
-// that this package loads in browsers, which have no sockets.
+// Channels over TCP and TLS, in Node, Deno and Bun. The platform's modules are loaded only when a
+// connection is dialled, so that browsers can load this file.
 
 import { type ArrangedBundles, CertificateBundles } from "@quorate/connection/internal";
 import { QuorateError } from "@quorate/contracts";
 import { channelOf, type Dial } from "../protocol/channel.ts";
 import { describeFailure } from "./link.ts";
 
-/** Certificates and key for `tls://` and `https://` endpoints, as PEM texts. */
+/** Certificates and key for `tls://` and `https://` endpoints, as PEM strings. */
 export type TlsOptions = {
-  /** The authorities, intermediate ones included, that may have signed the servers' certificates. Default: the platform's. */
+  /**
+   * The root or intermediate authorities that may have signed the nodes' certificates. Default: the
+   * authorities of the platform.
+   */
   readonly ca?: string;
-  /** This client's certificate, where the servers ask for one. */
+  /** The certificate of this client, if the nodes require one. */
   readonly cert?: string;
   readonly key?: string;
   /** The name in the servers' certificates, if it is not the host of the endpoint. */
   readonly servername?: string;
 };
 
-/** Dials with the sockets of the platform. Throws `QUORATE_TLS_UNUSABLE` if a text in `tls` cannot be read completely. */
+/**
+ * Returns a `Dial` for the platform's sockets. Throws `QUORATE_TLS_UNUSABLE` if a string in `tls`
+ * cannot be read completely.
+ */
 export function socketDial(tls: TlsOptions = {}): Dial {
   const certificates = readCertificates(tls);
   return (endpoint, events) => {
@@ -26,7 +32,7 @@ export function socketDial(tls: TlsOptions = {}): Dial {
     const port = Number(url.port);
     const isTls = url.protocol === "tls:";
     const node = platform();
-    // An IP address is no server name.
+    // TLS does not allow an IP address as the server name (RFC 6066, section 3).
     const servername = tls.servername ?? (/^[\d.]+$|:/.test(host) ? "" : host);
     const socket = isTls
       ? node
@@ -38,27 +44,30 @@ export function socketDial(tls: TlsOptions = {}): Dial {
     socket.once(isTls ? "secureConnect" : "connect", () => events.onOpen());
     socket.on("data", (bytes: Uint8Array) => events.onData(bytes));
     socket.on("drain", () => events.onDrain());
-    socket.on("error", (error) => (reason = describeFailure(error)));
+    socket.on("error", (error) => {
+      reason = describeFailure(error);
+    });
     socket.once("close", () => events.onClose(reason));
     return channelOf(socket);
   };
 }
 
 /**
- * Returns a function that gives the options of `node:tls` for a new connection. They change when a
- * certificate of a bundle expires or becomes valid. Throws `QUORATE_TLS_UNUSABLE`.
+ * Returns a function that returns the options of `node:tls` for a new connection. The options
+ * change when a certificate in `tls` expires or becomes valid. Throws `QUORATE_TLS_UNUSABLE`.
  */
 export function readCertificates(tls: TlsOptions): () => ArrangedBundles {
   const bundles = new CertificateBundles(tls);
-  const trust = tls.ca !== undefined && { allowPartialTrustChain: true };
+  const trust = tls.ca === undefined ? {} : { allowPartialTrustChain: true };
   return () => ({ ...bundles.at(Date.now()), ...trust });
 }
 
-/** Node's process, with which its modules are found without an import; browsers have none. */
+/** Returns Node's `process`, which loads modules without an import. Throws in browsers. */
 export function platform(): NodeJS.Process {
   if (typeof globalThis.process?.getBuiltinModule === "function") return globalThis.process;
   const message =
-    "Client options: this platform has no sockets for tcp:// and tls:// endpoints, or for the option tls.";
+    "Client options: this platform has no sockets for tcp:// and tls:// endpoints, " +
+    "or for the option tls.";
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     message,

@@ -16,7 +16,7 @@ import {
 import { randomKey } from "../random-key.ts";
 import type { Receiver, Sent } from "./link.ts";
 
-/** Posts a request. See `post`. */
+/** Posts a request, as `post` of `http.ts` does. */
 type Post = (endpoint: string, request: EncodedRequest, receiver: Receiver) => Sent;
 
 type Watch = {
@@ -25,26 +25,32 @@ type Watch = {
   readonly receiver: Receiver;
   /** The digest of the latest answer, from this stream or an earlier one. */
   digest: string | undefined;
-  /** Its progress in the present stream. */
+  /** The progress of the watch in the current stream. */
   state: "unsent" | "sent" | "answered";
 };
 
 type Stream = {
   readonly id: string;
   readonly response: Sent;
-  /** `unreachable`: a change did not reach the node of this stream. */
+  /** `unreachable` means that a change did not reach the node that has this stream. */
   state: "opening" | "open" | "changing" | "unreachable";
-  /** Watches that have ended here, but not yet at the node. */
+  /** The ids of the watches that have ended in the client, but not yet at the node. */
   ended: number[];
-  /** Gives up the change that is in flight. */
+  /** Abandons the change that is in flight. */
   discardChange?: () => void;
 };
 
-/** A feed starts its next watch soon after it has ended one. One request then does both. */
+/**
+ * How long the end of a watch is held back. A feed starts its next watch soon after it ends one,
+ * and one request then does both.
+ */
 const END_DELAY_MS = 100;
-/** Shorter than the time for a first answer, so that a new stream can still bring that answer. */
+/**
+ * This is shorter than a watch waits for its first answer, so that a replacement stream can still
+ * deliver that answer in time.
+ */
 const CHANGE_TIMEOUT_MS = 1000;
-/** A node accepts a request with all watches only up to a size. */
+/** Limits the inputs of all watches together, because one request must be able to carry them. */
 const MAX_CONTENT_BYTES = 1024 * 1024;
 /** Errors that concern a node, and not one watch. */
 const aboutNode = /^QUORATE_(?:UNREACHABLE|STALE_TOO_OLD|NO_LEADER|INDEX_NOT_REACHED|CLOSED)$/;
@@ -65,7 +71,9 @@ export class WatchStream {
     this.#post = post;
   }
 
-  /** The endpoint at which further watches must begin. Undefined if they can begin at any. */
+  /**
+   * The endpoint that new watches must use. Undefined if there is no watch, so that any will do.
+   */
   get endpoint(): string | undefined {
     return this.#watches.size > 0 ? this.#endpoint : undefined;
   }
@@ -85,8 +93,9 @@ export class WatchStream {
   }
 
   /**
-   * Called after a watch has failed. Leaves a node that serves no watch. Otherwise the watches
-   * could fail and return in turns, and keep each other at that node.
+   * Called after a watch has failed. If the node has answered no watch, fails all watches, so that
+   * they move together. Otherwise they could fail and return in turns, and keep each other at that
+   * node.
    */
   onWatchFailed(endpoint: string, error: QuorateError): void {
     if (endpoint !== this.#endpoint || !aboutNode.test(error.code)) return;
@@ -128,7 +137,7 @@ export class WatchStream {
     });
   }
 
-  /** Sends the watches that have begun and ended, unless an earlier request is in flight. */
+  /** Tells the node which watches have begun and ended, unless an earlier request is in flight. */
   #update(): void {
     const stream = this.#stream;
     if (this.#watches.size === 0) return;
@@ -137,7 +146,8 @@ export class WatchStream {
     } else if (stream.state === "open") {
       this.#change(stream);
     } else if (stream.state === "unreachable") {
-      // A busy feed would otherwise replace each stream before slower watches have their answers.
+      // Wait for the first answers. Otherwise a busy feed would replace each stream before slower
+      // watches are answered.
       if (!this.#hasWatch(({ state }) => state === "sent")) this.#open();
     }
   }
@@ -167,7 +177,8 @@ export class WatchStream {
       for (const watch of added) watch.state = "unsent";
       this.#continueAs(stream, "unreachable");
     };
-    // A new stream would be refused too, and the other watches would lose theirs.
+    // Only the added watches fail. A new stream would exceed the rate limit too, and the other
+    // watches would lose their stream.
     const onLimited = (error: QuorateError): void => {
       stream.discardChange?.();
       stream.state = "open";
@@ -202,7 +213,8 @@ export class WatchStream {
     watch.digest = digest;
     if (digest === undefined) {
       this.#forget(watch);
-      // The node ends a stream without watches. The next watch must not be lost with it.
+      // The node ends a stream that has no watches. Disconnect first, so that the next watch is not
+      // added to that stream.
       if (!this.#hasWatch(({ state }) => state !== "unsent")) this.#disconnect();
     }
     if (stream !== this.#stream || stream.state === "unreachable") this.#deferUpdate();

@@ -1,30 +1,37 @@
-// The part of a socket that both ends of a connection use. Implementations are TCP and TLS sockets, and pairs of queues in
-// tests.
+// The part of a socket that clients and nodes use. TCP and TLS sockets implement it, and tests use
+// pairs of queues.
 
 import { systemClock } from "@quorate/contracts";
 
 /** How long the other side may take to read the last bytes, in ms. */
 const LINGER_MS = 3000;
 
-/** A way for bytes to the other side. */
+/** One end of a connection that carries bytes. */
 export type ByteChannel = {
-  /** False if the channel wants to be drained before more comes. The bytes are not changed afterwards. */
+  /**
+   * Returns false if the writer should wait for `onDrain`. The caller must not change the bytes
+   * afterwards.
+   */
   write(bytes: Uint8Array): boolean;
-  /** Sends what was written, then ends. Also ends if the other side does not read it soon. */
+  /**
+   * Sends what was written, and then closes. Closes anyway if the other side does not read it soon.
+   */
   end(): void;
-  /** Ends at once; unsent bytes are lost. */
+  /** Closes at once. Unsent bytes are lost. */
   destroy(): void;
-  /** Takes no more bytes from the other side until `resume`. */
+  /** Stops reading until `resume`. */
   pause(): void;
   resume(): void;
-  /** Bytes that were written and that the other side has not taken. */
+  /** Returns the number of bytes that were written but not yet sent. */
   bufferedBytes(): number;
 };
 
 export type ByteChannelEvents = {
   onData(bytes: Uint8Array): void;
   onDrain(): void;
-  /** Called once, whichever side ended it; `reason` is for people. */
+  /**
+   * Called once, whichever side has closed the channel. `reason` is a phrase for error messages.
+   */
   onClose(reason: string): void;
 };
 
@@ -34,7 +41,7 @@ export type Dial = (
   events: ByteChannelEvents & { onOpen(): void },
 ) => ByteChannel;
 
-/** The channel of a socket, whose events go to its `ByteChannelEvents`. */
+/** Wraps a socket of `node:net` or `node:tls`. The caller subscribes to the socket's events. */
 export function channelOf(socket: {
   readonly writableLength: number;
   write(bytes: Uint8Array): boolean;

@@ -1,4 +1,5 @@
-// The error for a caller that meets another cluster than its own. Clients and nodes both detect it.
+// The error for a caller that reaches another cluster than its own. Both clients and nodes detect
+// this.
 
 import { QuorateError } from "@quorate/contracts";
 

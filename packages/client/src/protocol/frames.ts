@@ -1,5 +1,5 @@
-// The frames between a client and a node: hello and welcome, then all requests or answers of one turn of the event loop in one
-// frame. Each of these messages is
+// The frames between a client and a node. After hello and welcome, each frame carries the requests
+// or answers of one turn of the event loop. Each of these messages has the form:
 //
 //   length of the rest (4 bytes) · id of the request (8, a double) · kind (1) · content
 
@@ -17,14 +17,14 @@ import { notUnderstood } from "./requests.ts";
 /** The client's first frame. */
 export type Hello = { readonly versions: readonly number[]; readonly token?: string };
 
-/** The node's answer, after which requests may be sent. */
+/** The node's response to a hello. The client may send requests after it. */
 export type Welcome = {
   readonly version: number;
   readonly clusterName: string;
   /** Undefined while the node is empty and belongs to no cluster. */
   readonly clusterId?: string | undefined;
   readonly nodeId: string;
-  /** Requests that the node processes at once for this connection. It reads further ones later. */
+  /** The most requests of this connection that the node processes at once. */
   readonly maxInFlight: number;
 };
 
@@ -49,7 +49,7 @@ export function helloFrame(token?: string): Uint8Array {
 /** Throws `QUORATE_DECODE_FAILED`. */
 export function readHello(payload: Uint8Array): Hello {
   return readHandshake<Hello & { readonly lane?: never }>("hello", payload, {
-    // Servers have a hello of their own, for their peer ports.
+    // Only the hello between members has a lane. This rejects a member that dials a client port.
     lane: shape.is("absent", (lane) => lane === undefined),
     versions: shape.listOf(shape.count),
     token: shape.optional(shape.string),
@@ -86,7 +86,7 @@ export class MessageWriter {
     return this.#length === headerBytes;
   }
 
-  /** True when the frame should be sent before more is added. */
+  /** True if the frame should be sent before another message is added. */
   get isFull(): boolean {
     return this.#length >= fullBytes;
   }
@@ -107,15 +107,17 @@ export class MessageWriter {
   }
 
   /**
-   * Returns the frame with all messages, and begins the next one.
+   * Returns the frame with all added messages, and begins the next frame.
    *
-   * @param mayWait The frame may be kept for long. It then shares no buffer with others, all of which it would keep in memory.
+   * @param mayWait True if the frame may be kept for long. It then gets a buffer of its own,
+   *   because a pooled frame keeps its whole pool in memory.
    */
   take(mayWait = false): Uint8Array {
-    // Each connection has a writer, and none must keep a large buffer: such a one is handed over instead of copied.
+    // A large buffer is handed over instead of copied. Each connection has a writer, and together
+    // they would keep too much memory.
     const isLarge = this.#bytes.length > 4 * fullBytes;
-    const filled = this.#bytes.subarray(0, this.#length);
-    const frame = isLarge ? filled : mayWait ? filled.slice() : pool.copy(filled);
+    let frame: Uint8Array = this.#bytes.subarray(0, this.#length);
+    if (!isLarge) frame = mayWait ? frame.slice() : pool.copy(frame);
     writeHeader(frame, this.#type);
     this.#length = headerBytes;
     if (isLarge) this.#allocate(initialBytes);
@@ -139,14 +141,18 @@ export class MessageReader {
     this.#view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
   }
 
-  /** Returns the next message, or undefined at the end. Its content is a part of the frame. Throws `QUORATE_DECODE_FAILED`. */
+  /**
+   * Returns the next message, or undefined at the end. Its content is a view into the frame. Throws
+   * `QUORATE_DECODE_FAILED`.
+   */
   next(): Message | undefined {
     const start = this.#offset;
     const leftBytes = this.#bytes.length - start;
     if (leftBytes === 0) return undefined;
     const sizeBytes = leftBytes < lengthBytes ? 0 : this.#view.getUint32(start);
-    if (sizeBytes < startBytes || sizeBytes > leftBytes - lengthBytes)
+    if (sizeBytes < startBytes || sizeBytes > leftBytes - lengthBytes) {
       throw notUnderstood("a message that is not complete");
+    }
     const end = start + lengthBytes + sizeBytes;
     this.#offset = end;
     const id = this.#view.getFloat64(start + lengthBytes);

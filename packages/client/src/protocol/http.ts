@@ -1,19 +1,24 @@
-// The same requests over HTTP. A request is posted to one path: its kind (one byte), then its
-// content. The body of the response is the answer. Watches share a stream of pieces, each after its
-// length (4 bytes): see `watch-streams.ts`. Empty pieces show that the node works.
+// The client protocol over HTTP. Every request is posted to one path. Its body is the kind (one
+// byte) and the content. The body of the response is the answer.
+//
+// Watches share a streamed response: see `watch-streams.ts`. It consists of pieces, each preceded
+// by its length (4 bytes). Empty pieces are heartbeats.
 
 import { concatBytes } from "@quorate/contracts/internal";
 import { notUnderstood } from "./requests.ts";
 
 /** The path for requests of clients. */
 export const clientPath = "/v1/client";
-/** Of requests and responses. Browsers ask the server before they send it across origins. */
+/** The content type of requests and responses. It forces a CORS preflight across origins. */
 export const contentType = "application/octet-stream";
-/** In a request, the cluster id that the caller requires. In a response, that of the node. */
+/** In a request, the cluster id that the caller requires. In a response, the node's cluster id. */
 export const clusterIdHeader = "raft-cluster-id";
 /** In a response, how long the node recognizes an idempotency key while it leads, in ms. */
 export const keyWindowHeader = "raft-key-window-ms";
-/** A watch without a piece for this long has ended, in ms. Nodes send one at least every third of it. */
+/**
+ * A response that delivers nothing for this long counts as lost. Nodes send at least three pieces
+ * of a stream in this time.
+ */
 export const maxSilenceMs = 6000;
 
 const lengthBytes = 4;
@@ -24,7 +29,7 @@ export function keyWindowIn(headers: Headers): number | undefined {
   return windowMs > 0 ? windowMs : undefined;
 }
 
-/** Returns a piece of a stream. */
+/** Returns an answer with its length in front, as a piece of a stream. */
 export function streamPiece(answer: Uint8Array): Uint8Array<ArrayBuffer> {
   const piece = new Uint8Array(lengthBytes + answer.length);
   new DataView(piece.buffer).setUint32(0, answer.length);
@@ -35,17 +40,20 @@ export function streamPiece(answer: Uint8Array): Uint8Array<ArrayBuffer> {
 /** Reads the pieces of a stream. */
 export class StreamReader {
   readonly #maxBytes: number;
-  /** The beginning of a piece. */
+  /** The received bytes of the incomplete piece. */
   #parts: Uint8Array[] = [];
-  /** Until so many more bytes are there, nothing is complete. */
+  /** The number of bytes that must arrive before a length or a piece can be complete. */
   #missingBytes = lengthBytes;
 
-  /** `maxBytes`: the largest answer. */
+  /** `maxBytes` is the size of the largest acceptable answer. */
   constructor(maxBytes: number) {
     this.#maxBytes = maxBytes;
   }
 
-  /** Returns the answers that are complete now. Throws `QUORATE_DECODE_FAILED` if one is too large. */
+  /**
+   * Adds received bytes, and returns the answers that they complete. Throws `QUORATE_DECODE_FAILED`
+   * if an answer is too large.
+   */
   push(bytes: Uint8Array): readonly Uint8Array[] {
     this.#parts.push(bytes);
     this.#missingBytes -= bytes.length;

@@ -1,38 +1,48 @@
-// The requests of clients: a kind and its content. Calls are in the notation of `@quorate/state`.
-// Every answer is a result or a failure in the same notation (`decodeResult`).
+// The requests of clients. Each is encoded as a kind and its content. `@quorate/state` encodes the
+// calls inside them, and also every answer (`decodeResult`).
 
 import { QuorateError } from "@quorate/contracts";
 
-/** How fresh the answer to a query must be. */
-export type Consistency =
-  /** Sees every call that ended before the query began. */
-  | "linearizable"
-  /** The same while clocks drift within the bound that the servers assume; saves a round trip. */
-  | "lease"
-  /** Any node answers at once from its state, which may be old. */
-  | "stale";
+/** The consistency levels. The position of a level is its code on the wire, so only append. */
+export const consistencies = ["linearizable", "lease", "stale"] as const;
 
-/** Which state a query wants to see. */
+/**
+ * How fresh the answer to a query must be.
+ *
+ * - `linearizable`: the query sees every command that ended before it began.
+ * - `lease`: the same, as long as clock drift stays within the configured bound. It saves a round
+ *   trip.
+ * - `stale`: any node answers at once from its state, which may be old.
+ */
+export type Consistency = (typeof consistencies)[number];
+
+/** The conditions that the state must meet before a node answers a query. */
 export type ReadConditions = {
   readonly consistency: Consistency;
-  /** For `linearizable` and `lease`: any node answers, after it has asked the leader for the index that its state must reach. */
+  /**
+   * Lets followers answer `linearizable` and `lease` queries. A follower asks the leader for the
+   * read index, and waits until it has applied that index.
+   */
   readonly forward: boolean;
-  /** The state is of this index of the log or later; 0: any. With `client.lastIndex`, it includes all earlier calls of the client. */
+  /**
+   * The lowest log index that the state must include; 0 accepts any state. With `client.lastIndex`,
+   * the state includes all earlier calls of the client.
+   */
   readonly minIndex: number;
-  /** For `stale`: how long the node may have missed commits, in ms. Infinity: without limit. */
+  /** For `stale`: how long the node may have missed commits, in ms. `Infinity` sets no limit. */
   readonly maxAgeMs: number;
   /** How long the node may wait until it can answer, in ms. */
   readonly timeoutMs: number;
 };
 
 /**
- * What a client may ask of a node. `watch` gets any number of answers until it fails, `cancel` and
- * `cluster` get none, and all others get one.
+ * A request to a node. `watch` is answered repeatedly until it fails. `cancel` and `cluster` get no
+ * answer. All other requests get one answer.
  */
 export type ClientRequest =
   /** A command or a request about a session, for the leader. See `encodeCall`. */
   | { readonly type: "write"; readonly request: Uint8Array }
-  /** `call`: what `encodeCall` returns for a query. */
+  /** `call` is a query that `encodeCall` has encoded. */
   | { readonly type: "query"; readonly call: Uint8Array; readonly conditions: ReadConditions }
   /** The answer of a query as of `minIndex` or later, then every answer that differs. */
   | { readonly type: "watch"; readonly call: Uint8Array; readonly minIndex: number }
@@ -40,7 +50,7 @@ export type ClientRequest =
   | { readonly type: "cancel" }
   /** The status of the node that is asked. */
   | { readonly type: "status" }
-  /** Hands leadership to a voter; undefined: to the best one. */
+  /** Transfers leadership to a voter. Without `to`, the leader chooses the voter. */
   | { readonly type: "transfer"; readonly to: string | undefined }
   /** The node executes the later requests of this connection only if it belongs to this cluster. */
   | { readonly type: "cluster"; readonly clusterId: string };
@@ -48,7 +58,7 @@ export type ClientRequest =
 /** A request as it is sent. */
 export type EncodedRequest = { readonly kind: number; readonly content: Uint8Array };
 
-/** By their numbers in messages. Zero is the kind of answers. */
+/** The position of a kind is its code on the wire. */
 const kinds = [
   "answer",
   "write",
@@ -59,12 +69,14 @@ const kinds = [
   "transfer",
   "cluster",
 ] as const;
-const consistencies: readonly Consistency[] = ["linearizable", "lease", "stale"];
-/** One byte for consistency and `forward`, then three numbers. */
+/** The conditions take one byte for the consistency and `forward`, and three doubles. */
 const conditionBytes = 1 + 3 * 8;
 const maxClusterIdBytes = 128;
 const forwardFlag = 0x80;
-/** A view of each request would cost more than the rest of its encoding. */
+/**
+ * The conditions are encoded here. A new `DataView` for each request would cost more than the rest
+ * of its encoding.
+ */
 const scratch = new Uint8Array(conditionBytes);
 const view = new DataView(scratch.buffer);
 const nothing = new Uint8Array(0);
@@ -79,10 +91,10 @@ const anyState = {
 export const answerKind = 0;
 /** The kind of a request that starts a watch. */
 export const watchKind: number = kinds.indexOf("watch");
-/** The kind of a message with a cluster id. A node sends it too, if its welcome had no id. */
+/** The kind of a message with a cluster id. A node also sends it, if its welcome had no id. */
 export const clusterKind: number = kinds.indexOf("cluster");
 
-/** Returns a request as it is sent. The content of a write is not copied. */
+/** Encodes a request. The content of a write is not copied. */
 export function encodeRequest(request: ClientRequest): EncodedRequest {
   const kind = kinds.indexOf(request.type);
   switch (request.type) {
@@ -105,7 +117,9 @@ export function encodeRequest(request: ClientRequest): EncodedRequest {
   }
 }
 
-/** Throws `QUORATE_DECODE_FAILED`. The calls in it are checked by their readers. */
+/**
+ * Throws `QUORATE_DECODE_FAILED`. The call inside a request is checked later, when it is decoded.
+ */
 export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest {
   const type = kinds[kind];
   switch (type) {
@@ -122,7 +136,7 @@ export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest 
     case "transfer":
       return { type, to: new TextDecoder().decode(content) || undefined };
     case "cluster":
-      // A node keeps it for each connection.
+      // The length is limited because a node stores this id for each connection.
       if (content.length > maxClusterIdBytes) throw notUnderstood("a cluster id that is too long");
       return { type, clusterId: new TextDecoder().decode(content) };
     case "cancel":
@@ -133,12 +147,12 @@ export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest 
   }
 }
 
-/** The error for bytes that violate the protocol. The receiver closes the connection. */
+/** Returns the error for bytes that violate the protocol. The receiver closes the connection. */
 export function notUnderstood(problem: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_DECODE_FAILED",
     message: `the bytes violate the client protocol: ${problem}`,
-    hint: "connect only clients and servers of compatible versions, and no other program in between",
+    hint: "use clients and servers of compatible versions, and check the proxies between them",
     details: { problem },
   });
 }
@@ -160,14 +174,13 @@ function readConditions(content: Uint8Array): ReadConditions {
   scratch.set(content.subarray(0, conditionBytes));
   const first = view.getUint8(0);
   const consistency = consistencies[first & ~forwardFlag];
-  const [minIndex, maxAgeMs, timeoutMs] = [
-    view.getFloat64(1),
-    view.getFloat64(9),
-    view.getFloat64(17),
-  ];
+  const minIndex = view.getFloat64(1);
+  const maxAgeMs = view.getFloat64(9);
+  const timeoutMs = view.getFloat64(17);
   const isInRange =
     Number.isSafeInteger(minIndex) && minIndex >= 0 && maxAgeMs >= 0 && timeoutMs >= 0;
-  if (consistency === undefined || !isInRange)
+  if (consistency === undefined || !isInRange) {
     throw notUnderstood("conditions of a query that are out of range");
+  }
   return { consistency, forward: first >= forwardFlag, minIndex, maxAgeMs, timeoutMs };
 }

@@ -24,7 +24,9 @@ export type ServerStatus = {
   readonly members: readonly {
     readonly id: string;
     readonly voter: boolean;
-    /** The addresses that the log has for the member: for other members, for HTTP, and for clients. */
+    /**
+     * The member's addresses, as stored in the log: for other members, for HTTP, and for clients.
+     */
     readonly addresses: {
       readonly peer?: string;
       readonly http?: string;

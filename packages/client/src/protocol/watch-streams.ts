@@ -1,10 +1,11 @@
-// All watches of a client over HTTP share one response, their stream. A browser cannot add to a
-// request that is open, so it starts and ends watches by further requests that name the stream.
+// The encoding of watches over HTTP. All watches of a client share one response, called their
+// stream. A browser cannot append to an open request, so the client starts and ends watches with
+// separate requests that name the stream.
 
 import { bytesOf, DataReader } from "@quorate/state/internal";
 import { type EncodedRequest, notUnderstood } from "./requests.ts";
 
-/** A watch that begins. */
+/** A watch that a request starts. */
 export type StreamedWatch = {
   readonly id: number;
   /** The digest of the answer that the client has from an earlier stream. */
@@ -18,7 +19,7 @@ export type StreamRequest = {
   readonly type: "open" | "change";
   /** Random and secret, chosen by the client. */
   readonly streamId: string;
-  /** The stream that this one replaces. Its watches must no longer count against limits. */
+  /** The stream that this stream replaces. The replaced watches no longer count against limits. */
   readonly replacedId: string | undefined;
   readonly ended: readonly number[];
   readonly started: readonly StreamedWatch[];
@@ -29,18 +30,17 @@ export type WatchPiece = {
   readonly id: number;
   /** Undefined for a failure, which ends the watch. */
   readonly digest: string | undefined;
-  /** Empty if the answer is the one whose digest the client has sent. */
+  /** Empty if the answer still has the digest that the client has sent. */
   readonly answer: Uint8Array;
 };
 
 /** The most watches of one stream. */
 export const maxStreamWatches = 1024;
-/** The kind of the request whose response is a stream. It follows the kinds of `requests.ts`. */
+/** The kind of the request that opens a stream. Kinds 0 to 7 are in `requests.ts`. */
 export const openStreamKind = 8;
 const changeStreamKind = 9;
 const maxTextLength = 64;
 
-/** Returns the request as it is sent. */
 export function encodeStreamRequest(request: StreamRequest): EncodedRequest {
   const { type, streamId, replacedId, ended, started } = request;
   const content = bytesOf((writer) => {

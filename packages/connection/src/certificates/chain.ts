@@ -1,5 +1,6 @@
 // Builds the chains of a certificate, and decides whether the other end of a connection is trusted.
-// Checks it at the handshake and again later: authorities are replaced, and certificates expire.
+// The check runs at the handshake and is repeated later, because authorities are replaced and
+// certificates expire.
 
 import type { X509Certificate } from "node:crypto";
 import type { TLSSocket } from "node:tls";
@@ -7,12 +8,12 @@ import { messageOf } from "@quorate/contracts";
 
 /** More links than any real chain has. */
 const maxChainLength = 8;
-/** The most certificates that are read of those that a peer presents. */
+/** The most issuer certificates that are read from a peer. */
 const maxPresented = 16;
-/** Certificates that sign each other form more chains than a node has time to check. */
+/** Bounds the search. Certificates that sign each other form more chains than a node can check. */
 const maxSearchSteps = 64;
 
-/** Certificates from a server's or client's own to the highest one that is known. */
+/** A path from the certificate of a server or client to its highest known issuer. */
 export type Chain = {
   readonly links: readonly X509Certificate[];
   /** Whether the last link is one of the authorities. */
@@ -20,10 +21,11 @@ export type Chain = {
 };
 
 /**
- * Follows the signatures from `own` through `intermediates` to an authority, in every possible way.
- * Names alone prove nothing. An authority that was renewed with its key gives several chains.
+ * Returns every chain from `own` through `intermediates` to an authority. If no chain reaches an
+ * authority, returns the incomplete chains.
  *
- * Returns the chains that reach an authority. If none does, returns those that end earlier.
+ * Each link is verified by its signature, because anyone can copy an issuer's name. An authority
+ * that was renewed with the same key results in several chains.
  */
 export function buildChains(
   own: X509Certificate,
@@ -32,7 +34,7 @@ export function buildChains(
 ): readonly Chain[] {
   const trusted: Chain[] = [];
   const untrusted: Chain[] = [];
-  // If the search reaches its bound, it has tried the certificates that end last.
+  // The certificates that expire last are tried first, in case the search reaches its bound.
   const issuers = intermediates.filter(({ ca }) => ca).toSorted((a, b) => endOf(b) - endOf(a));
   let steps = 0;
   const extend = (links: readonly X509Certificate[], last: X509Certificate): void => {
@@ -65,7 +67,10 @@ export function firstToExpire(
   return { subject: formatDistinguishedName(first.subject), validUntilMs: endOf(first) };
 }
 
-/** Returns the chain that ends last, of those that are reached from `nowMs` without a gap. */
+/**
+ * Returns the chain that expires last. A chain that is not valid yet counts only if it begins
+ * before an earlier chain expires.
+ */
 function lastingChain(chains: readonly Chain[], nowMs: number): Chain {
   const byStart = chains.map(periodOf).toSorted((a, b) => a.fromMs - b.fromMs);
   const lasting = byStart.reduce((best, next) => {
@@ -75,7 +80,7 @@ function lastingChain(chains: readonly Chain[], nowMs: number): Chain {
   return lasting.chain;
 }
 
-/** Returns the time in which all links are valid. */
+/** Returns the period in which all links are valid. */
 function periodOf(chain: Chain): { chain: Chain; fromMs: number; untilMs: number } {
   const fromMs = Math.max(...chain.links.map(({ validFrom }) => Date.parse(validFrom)));
   return { chain, fromMs, untilMs: Math.min(...chain.links.map(endOf)) };
@@ -85,7 +90,10 @@ function endOf({ validTo }: X509Certificate): number {
   return Date.parse(validTo);
 }
 
-/** Returns a subject or issuer as one line. Node gives a line for each part, and undefined for an empty name, contrary to its types. */
+/**
+ * Formats the subject or issuer of a certificate as one line. Node returns a line for each part,
+ * and, contrary to its types, undefined for an empty name.
+ */
 export function formatDistinguishedName(name: string | undefined): string {
   return name?.replaceAll("\n", ", ") ?? "without a subject";
 }
@@ -101,23 +109,29 @@ type Presented = {
   checked?: { readonly by: readonly X509Certificate[]; readonly chains: readonly Chain[] };
 };
 
-/** The trusted authorities, applied to connections that were opened with `rejectUnauthorized: false`. */
+/**
+ * Checks peers against the trusted authorities. Use it for connections that were opened with
+ * `rejectUnauthorized: false`.
+ */
 export class PeerTrust {
   readonly #wallClock: () => number;
   readonly #presented: WeakMap<TLSSocket, Presented> = new WeakMap();
   #authorities: readonly X509Certificate[] = [];
 
-  /** `wallClock`: milliseconds since 1970. */
+  /** `wallClock` returns the milliseconds since 1970. */
   constructor(wallClock: () => number) {
     this.#wallClock = wallClock;
   }
 
-  /** Replaces the authorities, also for connections that are open. */
+  /** Replaces the authorities. Later checks of open connections use them too. */
   setAuthorities(authorities: readonly X509Certificate[]): void {
     this.#authorities = authorities;
   }
 
-  /** Why the other end is not trusted now, as a sentence without a full stop; undefined if it is. */
+  /**
+   * Returns why the other end is not trusted, as a sentence without a full stop. Returns undefined
+   * if it is trusted.
+   */
   refusalOf(socket: TLSSocket): string | undefined {
     const presented = this.#presentedBy(socket);
     if (presented === undefined) return "it presented no certificate";
@@ -135,12 +149,16 @@ export class PeerTrust {
       const reason = whyInvalid(link, nowMs);
       if (reason === undefined) continue;
       const isOwn = link.subject === presented.certificate.subject;
-      return `${isOwn ? "its certificate" : `the certificate ${formatDistinguishedName(link.subject)}`} ${reason}`;
+      const subject = formatDistinguishedName(link.subject);
+      return isOwn ? `its certificate ${reason}` : `the certificate ${subject} ${reason}`;
     }
     return "its certificate is signed by an authority that is not trusted here";
   }
 
-  /** Returns the certificate of the other end, whether it is trusted or not. A socket of Node 22 returns it only once. */
+  /**
+   * Returns the certificate of the other end, even if it is not trusted. The certificate is cached,
+   * because a socket of Node 22 returns it only once.
+   */
   certificateOf(socket: TLSSocket): X509Certificate | undefined {
     return this.#presentedBy(socket)?.certificate;
   }
@@ -164,7 +182,10 @@ export class PeerTrust {
     return presented.checked.chains;
   }
 
-  /** TLS receives only the valid authorities, so it reports an expired one as unknown. */
+  /**
+   * Describes the peer's authority if it has expired or is not valid yet. TLS receives only the
+   * valid authorities, so its own error calls such an authority unknown.
+   */
   #invalidAuthorityOf(
     { certificate, intermediates }: Presented,
     nowMs: number,
@@ -198,5 +219,8 @@ function issuersOf(certificate: X509Certificate): readonly X509Certificate[] {
 function reasonOf(socket: TLSSocket): string {
   const reason = messageOf(socket.authorizationError);
   if (reason !== "INVALID_PURPOSE") return reason;
-  return "INVALID_PURPOSE, it needs the key usage digitalSignature and the extended key usages serverAuth and clientAuth, or none";
+  return (
+    "INVALID_PURPOSE, it needs the key usage digitalSignature " +
+    "and the extended key usages serverAuth and clientAuth, or none"
+  );
 }

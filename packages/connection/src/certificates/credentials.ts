@@ -1,4 +1,5 @@
-// Certificate, key and authorities of one server or client, checked together before anything uses them.
+// Checks that the certificate, the key and the authorities of a server or client match, and turns
+// them into options for `node:tls`.
 
 import { constants, X509Certificate } from "node:crypto";
 import { createSecureContext, type SecureContext } from "node:tls";
@@ -8,25 +9,28 @@ import { certificatesIn, unusable } from "../pem.ts";
 import { buildChains, firstToExpire, formatDistinguishedName } from "./chain.ts";
 import { identitiesOf } from "./identity.ts";
 
-/** Three files or their texts, all PEM. Without `ca`, the other side need not present a certificate. */
+/**
+ * The paths or the contents of PEM files. Without `ca`, the other side need not present a
+ * certificate.
+ */
 export type CertificateSet = {
-  /** The certificates of the authorities that are trusted, intermediate ones included: one, or old and new while they are exchanged. */
+  /** The trusted root or intermediate authorities. During a rotation, list both old and new. */
   readonly ca?: string;
-  /** The own certificate and the intermediate certificates, in any order. */
+  /** The certificate of this server or client and its intermediate certificates, in any order. */
   readonly cert: string;
   /** The private key of that certificate, not encrypted. */
   readonly key: string;
 };
 
-/** Where the files are, if both sides present certificates. */
+/** The paths of the PEM files for mutual TLS. */
 export type TlsFiles = Required<CertificateSet>;
 
 /** The extended key usages that TLS checks: accepting connections, and opening them. */
 export type CertificateUse = "serverAuth" | "clientAuth";
 
-/** Texts that fit together. */
+/** A checked set of certificates, ready for `node:tls`. */
 export type Credentials = {
-  /** For `createServer` and `setSecureContext` of `node:tls`; `context` is made of them, for `connect`. */
+  /** The options for `createServer` and `setSecureContext` of `node:tls`. */
   readonly tlsOptions: {
     readonly ca?: string[];
     readonly cert: string;
@@ -34,15 +38,21 @@ export type Credentials = {
     readonly minVersion: "TLSv1.3";
     readonly secureOptions?: number;
   };
+  /** The `secureContext` for `connect` of `node:tls`. */
   readonly context: SecureContext;
   readonly authorities: readonly X509Certificate[];
-  /** The servers that the own certificate names. */
+  /** The `quorate://` URIs in the certificate. */
   readonly identities: readonly string[];
   /** The public facts, for logs and status. */
   readonly loaded: LoadedCertificate;
-  /** Returns true if a certificate of a bundle has expired or become valid: make these again. */
+  /**
+   * Returns true if a certificate has since expired or become valid. The credentials must then be
+   * created again.
+   */
   readonly isOutdated: (nowMs: number) => boolean;
-  /** The certificate, authorities included, whose expiry leaves no valid chain; ms since 1970. */
+  /**
+   * The certificate or authority whose expiry leaves no valid chain. The time is in ms since 1970.
+   */
   readonly firstToExpire: { readonly subject: string; readonly validUntilMs: number };
 };
 
@@ -53,11 +63,12 @@ const useIds: Readonly<Record<CertificateUse, string>> = {
 };
 
 /**
- * Checks PEM strings against each other. `sources` are their names in errors, and `uses` what the
- * certificate is needed for. `nowMs` selects among renewed certificates; default: `Date.now()`.
+ * Checks PEM strings against each other. `sources` names them in errors, and `uses` lists what the
+ * certificate is needed for. `nowMs` selects among renewed certificates; its default is
+ * `Date.now()`.
  *
- * @throws QuorateError `QUORATE_TLS_UNUSABLE` if a text cannot be read completely, if key and certificate do not fit
- * together, or if the certificate does not allow one of `uses`.
+ * @throws QuorateError `QUORATE_TLS_UNUSABLE` if a string cannot be read completely, if the key
+ *   does not match the certificate, or if the certificate does not allow one of `uses`.
  */
 export function createCredentials(
   texts: CertificateSet,
@@ -76,16 +87,10 @@ export function createCredentials(
   const [own, ...intermediates] = readAll(cert, sources.cert);
   if (own === undefined) throw unusable(sources.cert, "there is no certificate in it");
   checkUses(own, uses, sources.cert);
-  const tlsOptions = {
-    // A resumed session presents no chain: where certificates are required, every connection begins with all of it.
-    ...(ca !== undefined && {
-      ca: ca.map(trustAnchor),
-      secureOptions: constants.SSL_OP_NO_TICKET,
-    }),
-    cert,
-    key,
-    minVersion: "TLSv1.3",
-  } as const;
+  // A resumed session presents no chain that could be checked, so mutual TLS issues no tickets.
+  const mutualTls =
+    ca === undefined ? {} : { ca: ca.map(trustAnchor), secureOptions: constants.SSL_OP_NO_TICKET };
+  const tlsOptions = { ...mutualTls, cert, key, minVersion: "TLSv1.3" } as const;
   const renewals = chain.filter(({ publicKey }) => publicKey.equals(own.publicKey));
   const chains = renewals.flatMap((each) => buildChains(each, intermediates, authorities));
   const first = firstToExpire(chains, nowMs);
@@ -127,22 +132,27 @@ function readAll(text: string, source: string): readonly X509Certificate[] {
   });
 }
 
-/** A certificate without extended key usages allows all of them. */
+/**
+ * Throws if the certificate lacks one of `uses`. A certificate without extended key usages allows
+ * every use.
+ */
 function checkUses(own: X509Certificate, uses: readonly CertificateUse[], source: string): void {
   // The list may be missing, contrary to Node's types.
   const allowed: readonly string[] | undefined = own.keyUsage;
   const missing = allowed === undefined ? [] : uses.filter((use) => !allowed.includes(useIds[use]));
   if (missing.length === 0) return;
   const needed = uses.join(" and ");
+  const lacking = missing.join(" and ");
   throw unusable(
     source,
-    `its certificate lacks the extended key usage ${missing.join(" and ")}; ${needed} is required`,
+    `its certificate lacks the extended key usage ${lacking}; ${needed} is required`,
   );
 }
 
 /**
- * The certificate with the mark that OpenSSL reads as "trusted for serverAuth and clientAuth", also if it is no root: an
- * X509_CERT_AUX after the certificate. Servers of `node:tls` have no option for that.
+ * Marks a certificate as trusted for serverAuth and clientAuth, so that OpenSSL accepts it as an
+ * authority even if it is not a root. Servers of `node:tls` have no option for that. The mark is an
+ * X509_CERT_AUX structure after the certificate.
  */
 function trustAnchor(pem: string): string {
   const base64 = Buffer.concat([new X509Certificate(pem).raw, trustMark]).toString("base64");

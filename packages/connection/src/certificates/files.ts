@@ -1,5 +1,5 @@
-// Watches the files of a certificate. Loads them when they change, keeps the previous certificate while they are unusable,
-// and warns before a certificate of the chain expires.
+// Watches certificate files. Reloads them when they change, keeps the previous certificate while
+// they are unusable, and warns before a certificate of the chain expires.
 
 import { readFile } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
@@ -20,45 +20,54 @@ export type CertificateFilesOptions = {
   readonly files: CertificateSet;
   /** The option that names the files, for messages. Default `tls`. */
   readonly name?: string;
-  /** The uses that the certificate must allow. Default: both, as connections between servers need. */
+  /** The uses that the certificate must allow. Default: both, which members need for each other. */
   readonly uses?: readonly CertificateUse[];
   /** How often the files are read, in ms. Default 5000. */
   readonly reloadMs?: number;
-  /** Days before the first certificate of the chain expires at which `onWarning` is called. Default 14. */
+  /** `onWarning` is called this many days before a certificate of the chain expires. Default 14. */
   readonly expiryWarningDays?: number;
-  /** Milliseconds since 1970, which validity is compared with. Default `Date.now`. */
+  /** Returns the ms since 1970, against which validity is checked. Default `Date.now`. */
   readonly wallClock?: () => number;
   /** Default: the system's monotonic clock. */
   readonly clock?: Clock;
 };
 
-/** A code and a sentence without a full stop. */
+/** `detail` is a sentence for the log. */
 export type CertificateWarning = { readonly code: string; readonly detail: string };
 
-/** The callbacks of `CertificateFiles`. All return at once. */
+/** The callbacks of `CertificateFiles`. All are synchronous. */
 export type CertificateFilesEvents = {
-  /** Throws if a certificate does not belong to this server; then the former one stays in use. */
+  /**
+   * May throw to reject a certificate, for example of another server. The previous certificate then
+   * stays in use.
+   */
   check?(credentials: Credentials): void;
-  /** New connections are to use these. */
+  /** Called with the credentials that new connections must use. */
   onLoaded(credentials: Credentials, texts: CertificateSet): void;
-  /** A certificate expires soon or has expired, or changed files cannot be used; each is reported once. */
+  /**
+   * Called once for each problem: a certificate expires soon or has expired, or changed files are
+   * unusable.
+   */
   onWarning(warning: CertificateWarning): void;
-  /** The files were read, whether they have changed or not. */
+  /** Called after each periodic read of the files, even if they are unchanged or unusable. */
   onFilesRead?(): void;
 };
 
-/** One set of files, from `start` to `close`. */
+/** Watches one set of files, from `start` until `close`. */
 export class CertificateFiles {
   readonly #options: Required<CertificateFilesOptions>;
   readonly #events: CertificateFilesEvents;
-  /** Each file with its option, as errors name it. */
+  /** The names of the files in errors, such as `tls.cert (n1.pem)`. */
   readonly #sources: CertificateSet;
   #inUse: { readonly texts: CertificateSet; readonly credentials: Credentials } | undefined;
   #cancel: () => void = () => {};
   #isClosed = false;
   /** The last warning, so that each is reported once. */
   #reported: string | undefined;
-  /** A problem seen once may be files that are being replaced at this moment. */
+  /**
+   * The problem of the last read. It is reported only if it occurs twice, because the files may
+   * just be being replaced.
+   */
   #suspected: string | undefined;
 
   constructor(options: CertificateFilesOptions, events: CertificateFilesEvents) {
@@ -78,18 +87,18 @@ export class CertificateFiles {
     const { wallClock = Date.now, clock = systemClock } = options;
     this.#options = { files, name, uses, reloadMs, expiryWarningDays, wallClock, clock };
     this.#events = events;
-    this.#sources = {
-      ...(files.ca !== undefined && { ca: `${name}.ca (${files.ca})` }),
-      cert: `${name}.cert (${files.cert})`,
-      key: `${name}.key (${files.key})`,
-    };
+    const own = { cert: `${name}.cert (${files.cert})`, key: `${name}.key (${files.key})` };
+    this.#sources = files.ca === undefined ? own : { ca: `${name}.ca (${files.ca})`, ...own };
   }
 
-  /** Reads the files and resolves with their texts. Rejects with `QUORATE_TLS_UNUSABLE`, or with what `check` throws. */
+  /**
+   * Reads the files, resolves with their contents, and starts to watch them. Rejects with
+   * `QUORATE_TLS_UNUSABLE`, or with the error of `check`.
+   */
   async start(): Promise<CertificateSet> {
     const texts = await this.#read();
     this.#use(texts);
-    if (!this.#isClosed) this.#lookAgainLater();
+    if (!this.#isClosed) this.#scheduleReload();
     return texts;
   }
 
@@ -99,12 +108,12 @@ export class CertificateFiles {
     this.#cancel();
   }
 
-  #lookAgainLater(): void {
+  #scheduleReload(): void {
     const { clock, reloadMs } = this.#options;
-    this.#cancel = clock.schedule(clock.now() + reloadMs, () => void this.#lookAgain());
+    this.#cancel = clock.schedule(clock.now() + reloadMs, () => void this.#reload());
   }
 
-  async #lookAgain(): Promise<void> {
+  async #reload(): Promise<void> {
     try {
       const texts = await this.#read();
       if (this.#isClosed) return;
@@ -117,19 +126,17 @@ export class CertificateFiles {
     }
     this.#events.onFilesRead?.();
     this.#warnOfExpiry();
-    this.#lookAgainLater();
+    this.#scheduleReload();
   }
 
   async #read(): Promise<CertificateSet> {
     const { ca, cert, key } = this.#options.files;
-    // One after the other, so that the error always names the first one that cannot be read.
+    // The files are read one after the other, so that the error always names the first unreadable
+    // file.
     const caText = ca === undefined ? undefined : await read(ca, this.#sources.ca ?? ca);
     const certText = await read(cert, this.#sources.cert);
-    return {
-      ...(caText !== undefined && { ca: caText }),
-      cert: certText,
-      key: await read(key, this.#sources.key),
-    };
+    const own = { cert: certText, key: await read(key, this.#sources.key) };
+    return caText === undefined ? own : { ca: caText, ...own };
   }
 
   #use(texts: CertificateSet): void {
@@ -163,10 +170,11 @@ export class CertificateFiles {
     if (!(leftMs <= expiryWarningDays * dayMs)) return;
     const which = `the certificate ${subject}, in the chain of ${this.#sources.cert},`;
     const date = new Date(validUntilMs).toISOString();
-    if (leftMs <= 0)
+    if (leftMs <= 0) {
       this.#warn({ code: "QUORATE_CERTIFICATE_EXPIRED", detail: `${which} expired on ${date}` });
-    else
+    } else {
       this.#warn({ code: "QUORATE_CERTIFICATE_EXPIRING", detail: `${which} expires on ${date}` });
+    }
   }
 
   #warn(warning: CertificateWarning): void {

@@ -1,5 +1,6 @@
-// The identity in a certificate: the URI quorate://<cluster>/<node> among its alternative names. Host names and the common
-// name are ignored, so a server that moves keeps its certificate.
+// A certificate identifies a member by the URI quorate://<cluster>/<node> among its subject
+// alternative names. Host names and the common name are ignored, so a member that moves keeps its
+// certificate.
 
 import type { X509Certificate } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";
@@ -8,10 +9,10 @@ import { checkArgument, shape } from "@quorate/contracts/internal";
 const scheme = "quorate://";
 
 /**
- * Returns the URI that identifies a server in its certificate. Letters, digits, "-", "_", "." and "~" are unchanged; every
- * other byte of a name in UTF-8 is percent-encoded.
+ * Returns the URI that identifies a server in its certificate. Letters, digits, "-", "_", "." and
+ * "~" are unchanged; every other byte of a name in UTF-8 is percent-encoded.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name is empty or not text.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if a name is empty or not well-formed Unicode.
  */
 export function certificateIdentity(server: {
   readonly clusterName: string;
@@ -25,9 +26,9 @@ export function certificateIdentity(server: {
   return `${scheme}${segment(server.clusterName)}/${segment(server.nodeId)}`;
 }
 
-/** The servers that a certificate names, as URIs. */
+/** Returns the `quorate://` URIs in a certificate. */
 export function identitiesOf(certificate: X509Certificate): readonly string[] {
-  // Node writes a value that has a comma in it with an escape instead, so no value can look like two.
+  // Node escapes the commas inside a value, so one value cannot be mistaken for two.
   const names = (certificate.subjectAltName ?? "").split(", ");
   return names
     .filter((name) => name.startsWith(`URI:${scheme}`))

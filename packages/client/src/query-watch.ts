@@ -1,5 +1,5 @@
-// A watch of a client as an async iterable. It continues at another node if its node fails, and
-// keeps only the latest answer.
+// One watch of a client, as an async iterable. It moves to another node if its node fails, and
+// buffers only the latest answer.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import {
@@ -15,18 +15,18 @@ import { lost, type Receiver, type Sent } from "./links/link.ts";
 import type { ClientWatchOptions, WatchStatus } from "./options.ts";
 import { encodeRequest } from "./protocol/requests.ts";
 
-/** A node that does not send the present answer within this time is replaced by the next one. */
+/** The bounds of the time that a node has for the first answer, before the next node is tried. */
 const FIRST_ANSWER = { minMs: 2000, maxMs: 16_000 };
 
-/** A time in which no node serves the watch. */
+/** A period in which no node serves the watch. */
 type Outage = {
   sinceMs: number;
   attempts: number;
-  /** The attempts that ended without any response. */
+  /** The number of attempts that ended without any response. */
   silences: number;
 };
 
-/** One watch. Its answers include every write that was acknowledged before its first `next`. */
+/** The answers of a watch include every write that was acknowledged before its first `next`. */
 export class QueryWatch implements Receiver {
   readonly #calls: ClientCalls;
   readonly #call: Call;
@@ -36,7 +36,7 @@ export class QueryWatch implements Receiver {
   #index: number;
   #latest: { readonly answer: unknown } | undefined;
   #ending: { readonly error: unknown } | undefined;
-  #news = Promise.withResolvers<void>();
+  #changed = Promise.withResolvers<void>();
   #endpoint = "";
   #sent: Sent | undefined;
   #cancelTimer = (): void => {};
@@ -53,8 +53,9 @@ export class QueryWatch implements Receiver {
   }
 
   /**
-   * Yields the present answer, and every later one that differs. Ends when the signal is aborted or
-   * the client is closed. Throws `QUORATE_CLUSTER_CHANGED` when the client meets another cluster.
+   * Yields the current answer, and then each answer that differs. Ends when the signal is aborted
+   * or the client is closed. Throws `QUORATE_CLUSTER_CHANGED` if the client reaches another
+   * cluster.
    */
   async *answers(): AsyncGenerator {
     const { signal } = this.#options;
@@ -67,11 +68,12 @@ export class QueryWatch implements Receiver {
     this.#ask();
     try {
       for (;;) {
-        await this.#news.promise;
-        this.#news = Promise.withResolvers();
+        await this.#changed.promise;
+        this.#changed = Promise.withResolvers();
         if (this.#ending?.error !== undefined) throw this.#ending.error;
         if (this.#ending !== undefined) return;
-        // A copy, because the reader may change it, and the next answer is compared with it.
+        // The reader gets a copy. It may change that copy, and the next answer is compared with the
+        // original.
         yield structuredClone(this.#latest?.answer);
       }
     } finally {
@@ -87,10 +89,10 @@ export class QueryWatch implements Receiver {
       this.#cancelTimer();
       this.#outage = undefined;
       this.#index = result.index;
-      // The answers come from `decodeResult`.
+      // The casts are safe, because `decodeResult` returns only `Data`.
       if (this.#latest === undefined || !isSameData(this.#latest.answer as Data, answer as Data)) {
         this.#latest = { answer };
-        this.#news.resolve();
+        this.#changed.resolve();
       }
       this.#report({ isCurrent: true });
     } catch (cause) {
@@ -110,14 +112,18 @@ export class QueryWatch implements Receiver {
     if (cause.code === "QUORATE_CLUSTER_CHANGED") {
       this.#calls.onClusterChanged(cause, this.#endpoint);
     }
-    if (!cause.retryable) return this.#end(cause);
+    if (!cause.retryable) {
+      this.#end(cause);
+      return;
+    }
     const { endpoints, watchRetries, watchStream } = this.#calls;
     const { timeoutMs = Infinity } = this.#options;
     this.#leaveNode();
     endpoints.putLast(this.#endpoint);
     const outage = this.#currentOutage();
     const retry = (lateMs: number): void => {
-      // A timer is late if the device has slept. No node was asked in that time.
+      // The timer is late if the device has slept. No node was tried in that time, so it does not
+      // count towards the timeout.
       outage.sinceMs += lateMs;
       this.#ask();
     };
@@ -129,7 +135,7 @@ export class QueryWatch implements Receiver {
     watchStream.onWatchFailed(this.#endpoint, cause);
   }
 
-  /** An error of the listener ends this watch, and must not reach the others of its connection. */
+  /** Calls `onStatus`. If it throws, only this watch ends, and not the others on the connection. */
   #report(status: WatchStatus): void {
     try {
       this.#options.onStatus?.(status);
@@ -173,15 +179,15 @@ export class QueryWatch implements Receiver {
 
   #end(error: unknown): void {
     this.#ending ??= { error };
-    // Not left to `answers`: its reader may never ask again.
+    // The `finally` of `answers` is not sufficient, because the reader may never call `next` again.
     this.#calls.watches.delete(this.#stop);
     this.#options.signal?.removeEventListener("abort", this.#stop);
     this.#leaveNode();
-    this.#news.resolve();
+    this.#changed.resolve();
   }
 }
 
-/** Returns a listener that passes on only the changes of the status. */
+/** Returns a listener that calls `onStatus` only when `isCurrent` changes. */
 export function changesOfStatus(
   onStatus: ClientWatchOptions["onStatus"],
 ): (status: WatchStatus) => void {

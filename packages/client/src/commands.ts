@@ -1,0 +1,312 @@
+// The first step of a write. Gives each command an identity, by which a leader recognizes a retry,
+// so that the command takes effect once. `pending-call.ts` then finds the leader and retries.
+//
+// The identity is a sequence number in the client's session (Thesis 6.3). A client with only HTTP
+// endpoints uses a random idempotency key instead: a page may close at any time, and would leave
+// its session behind.
+
+import { answerOf, type Call, type CallResult, emptyQuery, encodeCall } from "@quorate/state";
+import {
+  Bundler,
+  CallerSession,
+  type CallRequest,
+  encodeBody,
+  encodeRequest,
+  type NumberedCall,
+  type Request,
+  type Shipment,
+  TABLES,
+} from "@quorate/state/internal";
+import { tooManyCalls } from "./call-errors.ts";
+import type { ClientCalls } from "./calls.ts";
+import { isClientPort } from "./links/link.ts";
+import type { ClientCallOptions, ConnectSettings } from "./options.ts";
+import { type CallBounds, type CallKind, type Identity, PendingCall } from "./pending-call.ts";
+import { Prerequisite } from "./prerequisite.ts";
+import type { ClientRequest } from "./protocol/requests.ts";
+import { randomKey } from "./random-key.ts";
+
+/** An encoded call, batch or bundle, with the caller's idempotency key if there is one. */
+type Command = Pick<CallRequest, "body" | "key" | "isBundle" | "isRetry">;
+
+type Session = {
+  readonly caller: CallerSession;
+  /** The number of commands that have a sequence number but no result yet. */
+  inFlight: number;
+  usedAtMs: number;
+};
+
+const opening: CallKind = { name: "opening a session", needsLeader: true, effect: "none" };
+const keeping: CallKind = { name: "keeping a session", needsLeader: true, effect: "none" };
+const identifying: CallKind = { name: "finding the leader", needsLeader: true, effect: "none" };
+/** The timeout of the requests that acknowledge answers or close a session. */
+const KEEPING_MS = 5000;
+/** After this idle time, the session acknowledges its answers, so that the nodes discard them. */
+const ACKNOWLEDGE_AFTER_MS = 1000;
+/** The default `keyWindowMs` of the nodes. It applies if a proxy removes the header. */
+const DEFAULT_KEY_WINDOW_MS = 60_000;
+
+/** Sends the commands of one client. */
+export class Commands {
+  readonly #calls: ClientCalls;
+  readonly #timeoutMs: number;
+  /** Undefined if the client has only HTTP endpoints. */
+  readonly #sessions: Sessions | undefined;
+  /** Gets the cluster id from the leader, if no earlier result has contained it. */
+  readonly #clusterIdRequest: Prerequisite;
+  /** Joins the commands of one turn of the event loop under one sequence number. */
+  readonly #bundler: Bundler;
+
+  constructor(calls: ClientCalls, { endpoints, timeoutMs, clock }: ConnectSettings) {
+    this.#calls = calls;
+    this.#timeoutMs = timeoutMs;
+    this.#sessions = endpoints.some(isClientPort) ? new Sessions(calls) : undefined;
+    this.#clusterIdRequest = new Prerequisite(calls, { kind: identifying, request: emptyRead });
+    this.#bundler = new Bundler((shipment) => this.#sendBundle(shipment), clock);
+  }
+
+  /** Sends one command, in a bundle if possible, and resolves with its answer. */
+  call(call: Call, options: ClientCallOptions = {}): Promise<unknown> {
+    const { timeoutMs = this.#timeoutMs, signal, idempotencyKey, onResult } = options;
+    const canBundle =
+      this.#sessions !== undefined &&
+      signal === undefined &&
+      idempotencyKey === undefined &&
+      onResult === undefined;
+    if (canBundle) return this.#bundler.call(call, timeoutMs);
+    return this.submit(call.path, call, options).then(answerOf);
+  }
+
+  /** Sends a command or a batch as a request of its own. `name` describes it in errors. */
+  submit(
+    name: string,
+    call: Call | readonly Call[],
+    options: ClientCallOptions = {},
+  ): Promise<CallResult> {
+    const { timeoutMs = this.#timeoutMs, signal, idempotencyKey, onResult } = options;
+    const command = { body: encodeBody(call), key: idempotencyKey };
+    // Earlier commands that still wait for their bundle are sent first.
+    this.#bundler.flush();
+    const kind: CallKind = { name, needsLeader: true, effect: "once" };
+    const sent = this.#send(kind, command, { timeoutMs, signal });
+    if (onResult === undefined) return sent;
+    return sent.then((result) => {
+      onResult({ index: result.index, term: result.term, replayed: result.replayed });
+      return result;
+    });
+  }
+
+  /**
+   * Calls `send` as soon as the cluster id is known. Every request with an effect needs the id.
+   * Without it, one cluster could execute the first attempt, and its replacement the second.
+   */
+  whenClusterKnown(pending: PendingCall, send: () => void): void {
+    if (pending.isOver) return;
+    if (this.#calls.clusterId !== undefined) send();
+    else this.#clusterIdRequest.wait(pending, () => this.whenClusterKnown(pending, send));
+  }
+
+  #sendBundle({ path, body, isBundle, isRetry, timeoutMs }: Shipment): Promise<CallResult> {
+    const name = isBundle ? `${path} and other calls` : path;
+    const kind: CallKind = { name, needsLeader: true, effect: "once", isRetry };
+    return this.#send(kind, { body, isBundle, isRetry }, { timeoutMs });
+  }
+
+  #send(kind: CallKind, command: Command, bounds: CallBounds): Promise<CallResult> {
+    const pending = new PendingCall(this.#calls, kind, bounds);
+    if (this.#sessions === undefined) {
+      const keyed = new KeyedCommand(this.#calls, pending, command);
+      pending.identity = keyed;
+      this.whenClusterKnown(pending, () => keyed.send());
+    } else {
+      this.#sessions.closeIfIdle(pending.startedAtMs);
+      pending.identity = new NumberedCommand(this.#sessions, pending, command);
+      pending.identity.send();
+    }
+    return pending.result;
+  }
+}
+
+/** Opens a session for the first command, and a new session whenever the previous one has ended. */
+class Sessions {
+  readonly #calls: ClientCalls;
+  readonly #opening: Prerequisite;
+  #session: Session | undefined;
+  /** Counts the sequence numbers issued. If it has not changed, the session was idle. */
+  #issued = 0;
+  #cancelAcknowledgement: (() => void) | undefined;
+
+  constructor(calls: ClientCalls) {
+    this.#calls = calls;
+    this.#opening = new Prerequisite(calls, {
+      kind: opening,
+      request: () => toClientRequest({ type: "openSession" }),
+      onAnswer: (answer) => {
+        const caller = new CallerSession(answer);
+        this.#session = { caller, inFlight: 0, usedAtMs: calls.clock.now() };
+      },
+    });
+    calls.signal.addEventListener("abort", () => this.#closeSession());
+  }
+
+  /**
+   * Returns the session and its next sequence number. Returns undefined if the command has ended,
+   * or if no session is open. In that case, `retry.send` is called once a session is open.
+   */
+  takeNumber(pending: PendingCall, retry: Identity): [Session, NumberedCall] | undefined {
+    const session = this.#session;
+    if (session === undefined) {
+      this.#opening.wait(pending, () => retry.send());
+      return undefined;
+    }
+    const numbered = session.caller.next();
+    if (numbered === undefined) {
+      pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
+      return undefined;
+    }
+    session.inFlight += 1;
+    this.#issued += 1;
+    return [session, numbered];
+  }
+
+  /** Releases a sequence number, so that the nodes may discard its answer. */
+  settle(session: Session, sequence: number, hasSessionEnded: boolean): void {
+    if (hasSessionEnded && session === this.#session) this.#session = undefined;
+    session.caller.settle(sequence);
+    session.inFlight -= 1;
+    if (session === this.#session && session.inFlight === 0) this.#acknowledgeLater(session);
+  }
+
+  /**
+   * Closes the session if it was idle for half of its timeout, and otherwise marks it as used.
+   *
+   * The cluster may have expired such a session. If the first attempt of the next command then got
+   * no response, its outcome would be reported as unknown, although the command cannot have run.
+   */
+  closeIfIdle(nowMs: number): void {
+    const session = this.#session;
+    if (session === undefined) return;
+    const isIdle = session.inFlight === 0;
+    if (isIdle && nowMs - session.usedAtMs > session.caller.timeoutMs / 2) this.#closeSession();
+    else session.usedAtMs = nowMs;
+  }
+
+  #closeSession(): void {
+    this.#cancelAcknowledgement?.();
+    this.#cancelAcknowledgement = undefined;
+    if (this.#session !== undefined) this.#post(this.#session.caller.closeRequest());
+    this.#session = undefined;
+  }
+
+  /** Each command acknowledges the earlier answers. If no command follows, this timer does. */
+  #acknowledgeLater(session: Session): void {
+    const { clock } = this.#calls;
+    const issued = this.#issued;
+    this.#cancelAcknowledgement ??= clock.schedule(clock.now() + ACKNOWLEDGE_AFTER_MS, () => {
+      this.#cancelAcknowledgement = undefined;
+      const current = this.#session;
+      if (current === undefined || current.inFlight > 0) return;
+      const wasIdle = current === session && issued === this.#issued;
+      if (wasIdle) this.#post(current.caller.keepRequest());
+      else this.#acknowledgeLater(current);
+    });
+  }
+
+  /** Sends a request and ignores its result. If the request is lost, the session expires later. */
+  #post(request: Request): void {
+    const pending = new PendingCall(this.#calls, keeping, { timeoutMs: KEEPING_MS });
+    pending.send(toClientRequest(request)).catch(() => {});
+  }
+}
+
+/** A command that is identified by a sequence number in a session. */
+class NumberedCommand implements Identity {
+  readonly canRenew = true;
+  /** The nodes keep the answer until it is acknowledged, even if the command also has a key. */
+  readonly retryWithinMs = Infinity;
+  readonly #sessions: Sessions;
+  readonly #pending: PendingCall;
+  readonly #command: Command;
+  #session: Session | undefined;
+  #numbered: NumberedCall | undefined;
+
+  constructor(sessions: Sessions, pending: PendingCall, command: Command) {
+    this.#sessions = sessions;
+    this.#pending = pending;
+    this.#command = command;
+  }
+
+  send(): void {
+    if (this.#pending.isOver) return;
+    const taken = this.#sessions.takeNumber(this.#pending, this);
+    if (taken === undefined) return;
+    const [session, numbered] = taken;
+    this.#session = session;
+    void this.#pending.send(this.#requestWith(numbered));
+  }
+
+  updatedRequest(): ClientRequest | undefined {
+    const last = this.#numbered;
+    const next = last && this.#session?.caller.again(last);
+    return next === undefined || next === last ? undefined : this.#requestWith(next);
+  }
+
+  release(hasSessionEnded: boolean): void {
+    const session = this.#session;
+    this.#session = undefined;
+    if (session === undefined || this.#numbered === undefined) return;
+    this.#sessions.settle(session, this.#numbered.sequence, hasSessionEnded);
+  }
+
+  #requestWith(numbered: NumberedCall): ClientRequest {
+    this.#numbered = numbered;
+    return toClientRequest({ ...this.#command, type: "call", engine: TABLES, numbered });
+  }
+}
+
+/** A command that is identified by the caller's idempotency key, or else by a random key. */
+class KeyedCommand implements Identity {
+  readonly #calls: ClientCalls;
+  readonly #pending: PendingCall;
+  readonly #command: Command;
+
+  constructor(calls: ClientCalls, pending: PendingCall, command: Command) {
+    this.#calls = calls;
+    this.#pending = pending;
+    this.#command = command;
+  }
+
+  /** The caller's key must not change, because another process may repeat the command with it. */
+  get canRenew(): boolean {
+    return this.#command.key === undefined;
+  }
+
+  /** A retry after the key window would run again. Half of the window allows for network delay. */
+  get retryWithinMs(): number {
+    return (this.#calls.keyWindowMs ?? DEFAULT_KEY_WINDOW_MS) / 2;
+  }
+
+  send(): void {
+    const { body, key = randomKey() } = this.#command;
+    void this.#pending.send(toClientRequest({ type: "call", engine: TABLES, body, key }));
+  }
+
+  /** Does nothing, because keys expire on the nodes. */
+  release(): void {}
+}
+
+function toClientRequest(request: Request): ClientRequest {
+  return { type: "write", request: encodeRequest(request) };
+}
+
+/** Returns a query that only a leader with a majority answers. */
+function emptyRead(timeoutMs: number): ClientRequest {
+  const conditions = {
+    consistency: "linearizable",
+    forward: false,
+    minIndex: 0,
+    maxAgeMs: Infinity,
+    timeoutMs,
+  } as const;
+  return { type: "query", call: encodeCall(emptyQuery), conditions };
+}
