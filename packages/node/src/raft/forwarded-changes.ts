@@ -1,28 +1,18 @@
-// Brings a change of members or a transfer of leadership from any member to the leader. The request
-// is sent once: a repeated transfer would move the leadership again.
+// Forwards a membership change or a leadership transfer from any member to the leader. The request
+// is sent only once: a repeated transfer would move the leadership again.
 
 import { QuorateError } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";
-import type { MembershipChange, NodeId, RaftStatus } from "@quorate/core";
+import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
 import { failureOf, notLeader, outcomeUnknown } from "../errors.ts";
+import type { PendingChanges } from "./changes.ts";
 import { decodeJson, encodeJson } from "./json.ts";
 import { changesShape, configurationShape } from "./arguments.ts";
 import { callTypes, type PeerCalls } from "./peer-calls.ts";
 import { DEFAULT_TIMEOUT_MS } from "./waiting.ts";
 
-type Parts = {
-  readonly peers: Pick<PeerCalls, "call">;
-  readonly status: () => RaftStatus;
-  /** The operations of this node as the leader. */
-  readonly change: (
-    changes: readonly MembershipChange[],
-    options: ChangeOptions,
-  ) => Promise<Changed>;
-  readonly transfer: (to: NodeId | undefined, options: CallOptions) => Promise<Transferred>;
-};
-
-/** A change if it has `changes`, otherwise a transfer. */
+/** A membership change if it has `changes`, and otherwise a leadership transfer. */
 type Task = Omit<ChangeOptions, keyof CallOptions> & {
   readonly changes?: readonly MembershipChange[];
   readonly to?: NodeId | undefined;
@@ -58,27 +48,31 @@ const changedShape = object<Changed>({
 });
 const transferredShape = object<Transferred>({ leaderId: text, term: count });
 
-/** Both ends of the forwarding on one node. */
+/** Both ends of the forwarding on one node: it sends as a follower, and answers as the leader. */
 export class ForwardedChanges {
-  readonly #parts: Parts;
+  readonly #raft: Raft;
+  readonly #local: PendingChanges;
+  readonly #peers: PeerCalls;
 
-  constructor(parts: Parts) {
-    this.#parts = parts;
+  constructor(raft: Raft, local: PendingChanges, peers: PeerCalls) {
+    this.#raft = raft;
+    this.#local = local;
+    this.#peers = peers;
   }
 
-  change(changes: readonly MembershipChange[], options: ChangeOptions): Promise<Changed> {
+  changeMembership(changes: readonly MembershipChange[], options: ChangeOptions): Promise<Changed> {
     const { expectedIndex, force = false } = options;
     const task = { changes, force, ...(expectedIndex !== undefined && { expectedIndex }) };
     return this.#send(task, changedShape, options);
   }
 
-  transfer(to: NodeId | undefined, options: CallOptions = {}): Promise<Transferred> {
+  transferLeadership(to: NodeId | undefined, options: CallOptions = {}): Promise<Transferred> {
     return this.#send({ to }, transferredShape, options);
   }
 
   /** Runs the request of another member. Does not reject: errors are responses too. */
   async answer(data: Uint8Array): Promise<Uint8Array> {
-    // The shape was checked.
+    // `decodeJson` checks the shape.
     const request = decodeJson(data.subarray(1), requestShape) as Request | undefined;
     if (request === undefined) {
       return new Uint8Array(0);
@@ -86,27 +80,25 @@ export class ForwardedChanges {
     try {
       return encodeJson({ result: await this.#run(request) });
     } catch (error) {
-      const { code, message, hint, retryable, outcome, details } = failureOf(
-        error,
-        "QUORATE_CALL_FAILED",
-      );
+      const failure = failureOf(error, "QUORATE_CALL_FAILED");
+      const { code, message, hint, retryable, outcome, details } = failure;
       return encodeJson({ failure: { code, message, hint, retryable, outcome, details } });
     }
   }
 
   #run({ term, changes, to, ...options }: Request): Promise<Changed | Transferred> {
-    const status = this.#parts.status();
+    const status = this.#raft.status();
     // A delayed request must not take effect when this node leads again.
     if (status.term !== term) {
       throw notLeader({ ...status, leaderId: undefined });
     }
     return changes === undefined
-      ? this.#parts.transfer(to, options)
-      : this.#parts.change(changes, options);
+      ? this.#local.transferLeadership(to, options)
+      : this.#local.changeMembership(changes, options);
   }
 
   async #send<Result>(task: Task, expected: shape.Shape, options: CallOptions): Promise<Result> {
-    const status = this.#parts.status();
+    const status = this.#raft.status();
     const { leaderId, term } = status;
     if (leaderId === undefined) {
       throw notLeader(status);
@@ -114,9 +106,9 @@ export class ForwardedChanges {
     // JSON has no Infinity.
     const timeoutMs = Math.min(options.timeoutMs ?? DEFAULT_TIMEOUT_MS, Number.MAX_SAFE_INTEGER);
     const request = Uint8Array.of(callTypes.changes, ...encodeJson({ ...task, term, timeoutMs }));
-    const bytes = await this.#parts.peers.call(leaderId, request, options);
+    const bytes = await this.#peers.call(leaderId, request, options);
     const responseShape = object({ result: optional(expected), failure: optional(failureShape) });
-    // The shape was checked.
+    // `decodeJson` checks the shape.
     const response = decodeJson(bytes, responseShape) as Response<Result> | undefined;
     if (response?.failure !== undefined) {
       throw new QuorateError(response.failure);

@@ -1,9 +1,9 @@
-// Proposals that are not decided yet. Each one ends as committed, dropped, or with an unknown outcome. Thesis 6.3 explains
-// why unknown outcomes cannot be avoided.
+// Follows each proposal from its call to its end. A proposal ends as committed, as dropped, or with
+// an unknown outcome. Thesis 6.3 explains why unknown outcomes cannot be avoided.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import { BytePool, RecentMap } from "@quorate/contracts/internal";
-import type { Entry, Raft } from "@quorate/core";
+import type { Entry, Raft, Ready } from "@quorate/core";
 import type { Proposed } from "../api.ts";
 import { busy, notLeader, outcomeUnknown, transferring } from "../errors.ts";
 import type { Waiting } from "./waiting.ts";
@@ -15,18 +15,21 @@ export type Proposal<Result> = {
   readonly caller: Waiting<Proposed<Result>>;
 };
 
-/** The proposals of one node that are not decided yet. */
+/** The caller of a proposal that is in the log, and the term of its entry. */
+type Appended<Result> = { readonly term: number; readonly caller: Waiting<Proposed<Result>> };
+
+/** The proposals of one node that have not ended. */
 export class Proposals<Result> {
   readonly #raft: Raft;
-  /** Proposals that arrived during a disk write. They share the next write and one message to each peer (group commit). */
+  /** The proposals that wait for the end of a disk write. They share the next write. */
   #queued: Proposal<Result>[] = [];
   #queuedBytes = 0;
-  /** A later leadership may propose at an index that an earlier, undecided proposal still waits for. */
-  readonly #byIndex = new RecentMap<
-    { readonly term: number; readonly caller: Waiting<Proposed<Result>> }[]
-  >();
-
-  /** The commands of this node's latest term as the leader that are not applied yet. */
+  /**
+   * The proposals in the log. An index can have several: this node may lose an entry, lead again,
+   * and reuse the index while the first caller still waits.
+   */
+  readonly #byIndex = new RecentMap<Appended<Result>[]>();
+  /** The size of the commands that this node appended in its latest term, and has not applied. */
   #unapplied = { term: 0, sizeBytes: 0 };
 
   constructor(raft: Raft) {
@@ -37,17 +40,26 @@ export class Proposals<Result> {
     return this.#queued.length + this.#byIndex.size;
   }
 
-  /** Passes a proposal to the core. */
+  /** Passes a proposal to the core, which appends it to the log or refuses it. */
   submit({ data, caller }: Proposal<Result>): void {
-    if (this.#isMachineBehind) return caller.reject(busy("unapplied proposals"));
+    if (this.#isMachineBehind) {
+      caller.reject(busy("unapplied proposals"));
+      return;
+    }
     const result = this.#raft.propose(data);
-    if (!result.accepted) return caller.reject(this.#refusal(result.reason, data.byteLength));
+    if (!result.accepted) {
+      caller.reject(this.#refusal(result.reason, data.byteLength));
+      return;
+    }
     const { index, term } = result;
     if (term > this.#unapplied.term) this.#unapplied = { term, sizeBytes: 0 };
     this.#unapplied.sizeBytes += data.byteLength;
     const others = this.#byIndex.get(index);
-    if (others === undefined) this.#byIndex.set(index, [{ term, caller }]);
-    else others.push({ term, caller });
+    if (others === undefined) {
+      this.#byIndex.set(index, [{ term, caller }]);
+    } else {
+      others.push({ term, caller });
+    }
   }
 
   /** Keeps a proposal for {@link submitQueued}, or rejects it if the queue is full. */
@@ -61,21 +73,24 @@ export class Proposals<Result> {
     for (const proposal of this.#takeQueued()) this.submit(proposal);
   }
 
-  /** `entry` is committed and applied; `result` is what the state machine answered, if it was a command. */
-  decided(entry: Entry, result: Result | undefined): void {
+  /** Ends the proposals at the index of an applied entry. Only a command has a `result`. */
+  onApplied(entry: Entry, result: Result | undefined): void {
     this.#countApplied(entry);
     const waiting = this.#byIndex.get(entry.index);
     if (waiting === undefined) return;
     this.#byIndex.delete(entry.index);
     for (const { term, caller } of waiting) {
-      if (term !== entry.term) caller.reject(dropped(entry, term));
-      // The index and term identify the entry, so this is the very command that the caller proposed.
-      else caller.resolve({ index: entry.index, term, result: result as Result });
+      if (term === entry.term) {
+        // Index and term identify an entry, so this is the caller's command, and it has a result.
+        caller.resolve({ index: entry.index, term, result: result as Result });
+      } else {
+        caller.reject(dropped(entry, term));
+      }
     }
   }
 
-  /** A snapshot has replaced the entries up to `lastIndex`. It does not show their results. */
-  replacedBySnapshot(lastIndex: number): void {
+  /** Ends the proposals up to `lastIndex`. A snapshot does not show whether they were committed. */
+  onSnapshotInstalled(lastIndex: number): void {
     for (const [index, waiting] of this.#byIndex.entries()) {
       if (index > lastIndex) continue;
       this.#byIndex.delete(index);
@@ -86,14 +101,18 @@ export class Proposals<Result> {
     }
   }
 
-  /** After a loss of leadership: proposals that the next leader does not decide by `deadlineMs` have an unknown outcome. */
-  shortenDeadlines(deadlineMs: number): void {
-    for (const waiting of this.#byIndex.values()) {
-      for (const { caller } of waiting) caller.deadlineMs = Math.min(caller.deadlineMs, deadlineMs);
+  /**
+   * Shortens the deadlines if this node has stepped down. The next leader usually decides the
+   * proposals soon. If it does not, their callers should retry instead of waiting for a long time.
+   */
+  perform({ events }: Ready, nowMs: number): void {
+    for (const { type } of events) {
+      if (type !== "steppedDown") continue;
+      this.#shortenDeadlines(nowMs + 2 * this.#raft.status().contactTimeoutMs);
     }
   }
 
-  /** Ends everything whose time is over, and forgets what its caller has given up. */
+  /** Rejects the proposals whose deadline has passed, and forgets the aborted proposals. */
   expire(nowMs: number): void {
     for (const proposal of this.#takeQueued()) {
       if (nowMs < proposal.caller.deadlineMs) this.#keep(proposal);
@@ -102,12 +121,8 @@ export class Proposals<Result> {
     for (const [index, waiting] of this.#byIndex.entries()) {
       for (const { term, caller } of waiting) {
         if (caller.isSettled || nowMs < caller.deadlineMs) continue;
-        caller.reject(
-          outcomeUnknown(`index ${index} (term ${term}) was not committed in time`, {
-            index,
-            term,
-          }),
-        );
+        const message = `index ${index} (term ${term}) was not committed in time`;
+        caller.reject(outcomeUnknown(message, { index, term }));
       }
       if (waiting.every(({ caller }) => caller.isSettled)) this.#byIndex.delete(index);
     }
@@ -115,12 +130,22 @@ export class Proposals<Result> {
 
   rejectAll(error: (outcome: Outcome) => Error): void {
     for (const { caller } of this.#takeQueued()) caller.reject(error("none"));
-    for (const waiting of this.#byIndex.values())
+    for (const waiting of this.#byIndex.values()) {
       for (const { caller } of waiting) caller.reject(error("unknown"));
+    }
     this.#byIndex.clear();
   }
 
-  /** The core limits only uncommitted entries. A slow state machine would fall behind for ever. */
+  #shortenDeadlines(deadlineMs: number): void {
+    for (const waiting of this.#byIndex.values()) {
+      for (const { caller } of waiting) caller.deadlineMs = Math.min(caller.deadlineMs, deadlineMs);
+    }
+  }
+
+  /**
+   * The core limits only uncommitted entries. Without this limit, a slow state machine would fall
+   * ever further behind.
+   */
   get #isMachineBehind(): boolean {
     const { isLeader, options } = this.#raft;
     return isLeader && this.#unapplied.sizeBytes > 2 * options.limits.maxUncommittedBytes;
@@ -128,7 +153,7 @@ export class Proposals<Result> {
 
   #countApplied({ term, kind, data }: Entry): void {
     const unapplied = this.#unapplied;
-    // No entry of an earlier term follows, so the remaining proposals are lost.
+    // Terms never decrease along the log, so the rest of the counted commands will never commit.
     if (term > unapplied.term) unapplied.sizeBytes = 0;
     if (term === unapplied.term && kind === "command") unapplied.sizeBytes -= data.byteLength;
   }
@@ -164,9 +189,11 @@ export class Proposals<Result> {
   }
 }
 
-/** A proposal of `term` was removed from the log, and another entry is committed in its place. */
+/** Returns the error for a proposal of `term` at whose index another entry was committed. */
 function dropped({ index, term: committedTerm }: Entry, term: number): QuorateError {
-  const message = `the proposal at index ${index} (term ${term}) was lost: that index is now committed in term ${committedTerm}`;
+  const message =
+    `the proposal at index ${index} (term ${term}) was lost: ` +
+    `that index is now committed in term ${committedTerm}`;
   return new QuorateError({
     code: "QUORATE_PROPOSAL_DROPPED",
     message,
@@ -177,8 +204,9 @@ function dropped({ index, term: committedTerm }: Entry, term: number): QuorateEr
 const pool = new BytePool();
 
 /**
- * The command as a plain array that does not change, as it arrives at the other servers. A `Buffer` would have other methods
- * there, and a part of a larger or shared buffer is likely to be written to again: such bytes are copied.
+ * Returns the command as a plain `Uint8Array` that will not change, which is how it arrives at the
+ * other servers. A `Buffer` is copied, because it has other methods. A view of a larger or shared
+ * buffer is copied, because its owner is likely to overwrite it.
  */
 export function ownBytes(data: Uint8Array): Uint8Array {
   const { buffer, byteLength } = data;

@@ -1,8 +1,10 @@
-// The status of a node for its callers. A leadership that may have ended without the core's knowledge is not reported.
+// What a node reports about itself: the feed behind `status()`, and the text of `explain()`.
 
 import type { CompleteOptions, NodeId, RaftStatus, Ready } from "@quorate/core";
-import type { NodeStatus } from "../api.ts";
-import { Broadcast } from "./events.ts";
+import type { MemberWarning, NodeStatus } from "../api.ts";
+import { storageFull } from "../errors.ts";
+import { Broadcast, toDo } from "./events.ts";
+import type { Loop } from "./loop.ts";
 
 /** Sends the status to its readers after each turn that may have changed it. */
 export class StatusFeed {
@@ -16,25 +18,28 @@ export class StatusFeed {
   }
 
   read(): AsyncIterableIterator<NodeStatus> {
-    return this.#statuses.read([(this.#sent = this.#current())]);
+    this.#sent = this.#current();
+    return this.#statuses.read([this.#sent]);
   }
 
   afterTurn({ events }: Ready, lastApplied: number, isLeader: boolean): void {
-    // No event reports that a paused leader has contact with a majority again.
-    const isInDoubt = isLeader && this.#sent?.role !== "leader";
-    const hasChanged = events.length > 0 || lastApplied !== this.#lastApplied || isInDoubt;
-    if (hasChanged) this.onChange();
+    // `reportedStatus` hides a leader without contact. No event reports that the contact is back.
+    const isHiddenLeader = isLeader && this.#sent?.role !== "leader";
+    const mayHaveChanged = events.length > 0 || lastApplied !== this.#lastApplied || isHiddenLeader;
+    if (mayHaveChanged) this.onChange();
     this.#lastApplied = lastApplied;
   }
 
-  /** A hello changes this fact, so no event of the core reports it. */
+  /** Sends the status if `isAwaitingVoters` has changed. A hello changes it without any event. */
   onAwaitingVoters(isAwaitingVoters: boolean): void {
     if (isAwaitingVoters !== this.#sent?.isAwaitingVoters) this.onChange();
   }
 
-  /** Sends the status after a change that no event of the core reports. */
+  /** Sends the current status, if there are readers. */
   onChange(): void {
-    if (this.#statuses.hasReaders) this.#statuses.publish((this.#sent = this.#current()));
+    if (!this.#statuses.hasReaders) return;
+    this.#sent = this.#current();
+    this.#statuses.publish(this.#sent);
   }
 
   close(): void {
@@ -43,28 +48,33 @@ export class StatusFeed {
   }
 }
 
-/** Returns the status for callers. A node that has stopped, or whose leadership has ended, reports no leader and no peers. */
+/**
+ * Returns the core's status as callers should see it. A stopped node reports no leader.
+ *
+ * Neither does a leader that has had no contact with a majority for its whole timeout, for example
+ * because its process was suspended. Another leader may have been elected. The core steps down only
+ * if its next heartbeat gets no majority, and callers must not rely on the role until then.
+ */
 export function reportedStatus(
   status: RaftStatus,
   isRunning: boolean,
   { protection }: CompleteOptions,
 ): RaftStatus {
-  // After its process was suspended, a leader may have had no contact with a majority for so long that another one was elected.
-  // It steps down unless a majority responds to its next heartbeat.
   const { role, stateAgeMs = 0, contactTimeoutMs } = status;
   const isOutdatedLeader =
     role === "leader" && protection.checkQuorum && stateAgeMs >= contactTimeoutMs;
   return isRunning && !isOutdatedLeader ? status : withoutLeader(status);
 }
 
+/** Returns the status of a follower that has no leader and no peers. */
 export function withoutLeader<Status extends RaftStatus>(status: Status): Status {
   const noLeader = { leaderId: undefined, leaderHeardMsAgo: undefined, stateAgeMs: undefined };
   return { ...status, ...noLeader, role: "follower", transferringTo: undefined, peers: [] };
 }
 
 /**
- * Returns the other voters that have responded to this leader within the last `withinMs`
- * milliseconds. An idle leader asks less often than that, so its longer timeout counts too.
+ * Returns the other voters that have responded to this leader recently: within `withinMs`, or
+ * within the leader's own timeout if that is longer. An idle leader sends few heartbeats.
  */
 export function respondingVoters(
   { configuration, peers, contactTimeoutMs }: RaftStatus,
@@ -74,4 +84,25 @@ export function respondingVoters(
     .filter(({ lastContactMs }) => lastContactMs < Math.max(withinMs, contactTimeoutMs))
     .map(({ id }) => id);
   return responding.filter((id) => configuration.voters.includes(id));
+}
+
+/** The problems of the membership, as `Members` reports them. */
+type MemberProblems = {
+  readonly isWaitingToBeAdded: boolean;
+  readonly obstacle: Pick<MemberWarning, "detail" | "hint"> | undefined;
+  readonly warnings: readonly MemberWarning[];
+};
+
+/** Returns the core's explanation, with the problems that the core does not see. */
+export function explainRunningNode(loop: Loop, members: MemberProblems): string {
+  const { raft, clock, storage } = loop;
+  const { id } = raft.options;
+  const { obstacle, warnings, isWaitingToBeAdded } = members;
+  if (isWaitingToBeAdded) return `${id} waits to be added to the cluster.`;
+  if (obstacle !== undefined) return `${obstacle.detail}.\n${toDo(obstacle.hint)}`;
+  const lines = [raft.explain(clock.now())];
+  for (const { detail, hint } of warnings) lines.push(`${detail}.`, toDo(hint));
+  const explanation = lines.join("\n");
+  if (storage.isShortOfSpace !== true) return explanation;
+  return `${explanation}; ${storageFull(id).message}`;
 }
