@@ -3,18 +3,18 @@
 
 import { codeOf, type EngineContext } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { batchCaller } from "./batch.ts";
-import { type Call, copyCall, encodeBody } from "./call.ts";
-import { commandCallers, commandPlanners, queryCallers } from "./callers.ts";
+import { batchCaller } from "./callers/batch.ts";
+import { type Call, copyCall, encodeBody } from "./protocol/call.ts";
+import { commandCallers, commandPlanners, queryCallers } from "./callers/callers.ts";
 import { changeFollowers } from "./changes/follow.ts";
 import { localWatch } from "./changes/local-watch.ts";
-import type { Batch, Calls, Changes, Reads, State } from "./definition.ts";
+import type { Batch, Calls, Changes, Reads, State } from "./definition/definition.ts";
 import type { CommandFailure } from "./engine/failures.ts";
 import { migratePath } from "./engine/migrations.ts";
 import { type StateSize, TableEngine } from "./engine/table-engine.ts";
 import { resolveLimits, type StateLimits } from "./limits.ts";
-import { decodeOutcome } from "./outcome.ts";
-import { answerOf, type CallResult, resultOf } from "./result.ts";
+import { decodeOutcome } from "./protocol/outcome.ts";
+import { answerOf, type CallResult, resultOf } from "./protocol/result.ts";
 
 /** How a local state is run. */
 export type LocalStateOptions = {

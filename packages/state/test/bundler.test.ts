@@ -1,11 +1,11 @@
 // Which calls share a request, and which are sent on their own.
 import { expect, test } from "vitest";
-import { decodeBundle } from "../src/bundle.ts";
-import { Bundler, type Shipment } from "../src/bundler.ts";
-import { decodeBody } from "../src/call.ts";
-import { bytesOf } from "../src/encoding.ts";
-import { writeOutcome } from "../src/outcome.ts";
-import type { CallResult } from "../src/result.ts";
+import { decodeBundle } from "../src/protocol/bundle.ts";
+import { Bundler, type Shipment } from "../src/callers/bundler.ts";
+import { decodeBody } from "../src/protocol/call.ts";
+import { bytesOf } from "../src/data/encoding.ts";
+import { writeOutcome } from "../src/protocol/outcome.ts";
+import type { CallResult } from "../src/protocol/result.ts";
 
 const large = "x".repeat(20_000);
 

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Data } from "../src/index.ts";
-import { decodeValue } from "../src/encoding.ts";
+import { decodeValue } from "../src/data/encoding.ts";
 import type { CopyPosition, StoredChange } from "../src/internal.ts";
 import { Member } from "./member.ts";
 import { type Edit, notes } from "./notes-state.ts";

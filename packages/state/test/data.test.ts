@@ -2,10 +2,10 @@
 import { deserialize, serialize } from "node:v8";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Data, isSameData, maxDataDepth, transientData } from "../src/data.ts";
-import { decodeBody } from "../src/call.ts";
-import { bytesOf, DataReader } from "../src/encoding.ts";
-import { decodeCall, encodeCall, encodeRequest } from "../src/request.ts";
+import { type Data, isSameData, maxDataDepth, transientData } from "../src/data/plain-data.ts";
+import { decodeBody } from "../src/protocol/call.ts";
+import { bytesOf, DataReader } from "../src/data/encoding.ts";
+import { decodeCall, encodeCall, encodeRequest } from "../src/protocol/request.ts";
 
 const plain: fc.Arbitrary<Data> = fc.letrec<{ data: Data }>((tie) => ({
   data: fc.oneof(

@@ -7,7 +7,7 @@ const texts = ["a", "é", "\ufeff", "\ufffd", "\u{1f600}"].flatMap((unit) =>
 
 async function observe() {
   vi.resetModules();
-  const { decodeCall, encodeCall } = await import("../src/request.ts");
+  const { decodeCall, encodeCall } = await import("../src/protocol/request.ts");
   const bytes = encodeCall({ path: "a.b", input: texts });
   expect(decodeCall(bytes).input).toEqual(texts);
   expect(() => decodeCall(bytes.slice().fill(0xff, -1))).toThrow("not UTF-8");

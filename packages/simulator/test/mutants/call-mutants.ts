@@ -62,7 +62,7 @@ const mistakes: readonly Mutant[] = [
       // The place of a pending answer is unknown. The lost answer must be found, not that place.
       {
         package: "state",
-        file: "result.ts",
+        file: "protocol/result.ts",
         find: 'return { type: "answered", index, term,',
         replace: 'return { type: "answered", index: 1, term: 1,',
       },

@@ -1,9 +1,15 @@
 // The reader's side of the change feed: turns one watch after the other into a stream of items.
 
 import { checkArgument, concatBytes, shape } from "@quorate/contracts/internal";
-import type { Call } from "../call.ts";
-import type { Data } from "../data.ts";
-import type { Change, Changes, ChangesOptions, State, WatchOptions } from "../definition.ts";
+import type { Call } from "../protocol/call.ts";
+import type { Data } from "../data/plain-data.ts";
+import type {
+  Change,
+  Changes,
+  ChangesOptions,
+  State,
+  WatchOptions,
+} from "../definition/definition.ts";
 import { changesPath, decodePage, type Page, type PageRequest, type Position } from "./page.ts";
 import type { Slice } from "./page.ts";
 

@@ -1,10 +1,10 @@
 // Watches on the change feed of a state without a cluster.
 
 import { isQuorateError } from "@quorate/contracts";
-import type { State } from "../definition.ts";
+import type { State } from "../definition/definition.ts";
 import type { TableEngine } from "../engine/table-engine.ts";
 import type { StartWatch } from "./follow.ts";
-import { ChangePages } from "./pages.ts";
+import { ChangePages } from "./change-pages.ts";
 
 /** `currentEngine` returns the engine after it has deleted the expired records. */
 export function localWatch(state: State, currentEngine: () => TableEngine): StartWatch {

@@ -5,9 +5,9 @@
 // when it needs more (follow.ts). So feeds need no protocol of their own, and a member keeps
 // nothing for a slow reader. They have the budget, the failover and the freshness of watches.
 
-import type { Data } from "../data.ts";
-import type { Change } from "../definition.ts";
-import { bytesOf, DataReader } from "../encoding.ts";
+import type { Data } from "../data/plain-data.ts";
+import type { Change } from "../definition/definition.ts";
+import { bytesOf, DataReader } from "../data/encoding.ts";
 import type { StoredChange } from "../engine/change-feed.ts";
 
 /** The built-in query for watches. Input: `PageRequest`. Answer: `Slice` or undefined. */

@@ -2,7 +2,7 @@
 // and chunks depend only on the committed effects, so they are equal on all members.
 
 import { QuorateError } from "@quorate/contracts";
-import { DataReader, type DataWriter } from "../encoding.ts";
+import { DataReader, type DataWriter } from "../data/encoding.ts";
 import { readWrite, skipWrite } from "./effects.ts";
 
 /**

@@ -3,11 +3,11 @@
 
 import { codeOf, type EngineContext, type EngineRun, messageOf } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { decodeBody, type PlainCall } from "../call.ts";
-import { checkInput } from "../checked.ts";
-import { transientData } from "../data.ts";
-import type { Context } from "../definition.ts";
-import { DataWriter } from "../encoding.ts";
+import { decodeBody, type PlainCall } from "../protocol/call.ts";
+import { checkInput } from "../definition/checked.ts";
+import { transientData } from "../data/plain-data.ts";
+import type { Context } from "../definition/definition.ts";
+import { DataWriter } from "../data/encoding.ts";
 import type { StateLimits } from "../limits.ts";
 import {
   type CallOutcome,
@@ -15,8 +15,8 @@ import {
   encodeOutcome,
   type Refused,
   rejection,
-} from "../outcome.ts";
-import { isRefusal } from "../refusal.ts";
+} from "../protocol/outcome.ts";
+import { isRefusal } from "../definition/refusal.ts";
 import type { CommandFailure } from "./failures.ts";
 import { checkSynchronous, commandFailed, Rejected, unknownName } from "./failures.ts";
 import { migratePath, runSlice } from "./migrations.ts";

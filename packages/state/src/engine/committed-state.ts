@@ -1,7 +1,7 @@
 // The part of the engine that is equal on all members: the records and the change feed. Only
 // committed effects and snapshots change it, and no code of the user runs here.
 
-import { DataReader } from "../encoding.ts";
+import { DataReader } from "../data/encoding.ts";
 import { type Checksum, RecordStore } from "../store/record-store.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import { readRevision, readTrailer, readWrite } from "./effects.ts";

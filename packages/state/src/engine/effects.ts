@@ -6,7 +6,7 @@
 //
 // An item holds the writes of one call. The change feed keeps the bytes of items unchanged.
 
-import type { DataReader, DataWriter } from "../encoding.ts";
+import type { DataReader, DataWriter } from "../data/encoding.ts";
 import type { Checksum, StoredRecord } from "../store/record-store.ts";
 
 /** The new contents of one key. */

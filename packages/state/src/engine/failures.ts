@@ -1,8 +1,8 @@
 // The ways in which Quorate refuses a call, and the text for an error of a command.
 
 import { QuorateError } from "@quorate/contracts";
-import type { Data } from "../data.ts";
-import { type Refused, rejection } from "../outcome.ts";
+import type { Data } from "../data/plain-data.ts";
+import { type Refused, rejection } from "../protocol/outcome.ts";
 
 /** An error that a command threw. It is a defect of the command. */
 export type CommandFailure = {

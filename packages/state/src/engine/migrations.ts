@@ -1,8 +1,8 @@
 // Migrations. A step runs as a series of ordinary calls, each for one slice of its table. The
 // progress is written in the same call, so a repeated or concurrent call continues behind it.
 
-import { type Data, transientData } from "../data.ts";
-import { decodeValue } from "../encoding.ts";
+import { type Data, transientData } from "../data/plain-data.ts";
+import { decodeValue } from "../data/encoding.ts";
 import type { RecordStore, StoredRecord } from "../store/record-store.ts";
 import { checkSynchronous, describeError } from "./failures.ts";
 import type { Release, Step } from "./release.ts";

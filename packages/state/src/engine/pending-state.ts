@@ -3,7 +3,7 @@
 //
 // It only reads the committed state. So an undo drops this object, in whatever condition it is.
 
-import { DataWriter } from "../encoding.ts";
+import { DataWriter } from "../data/encoding.ts";
 import type { Checksum, RecordStore, StoredRecord } from "../store/record-store.ts";
 import { writeItem, writeTrailer } from "./effects.ts";
 import { PendingTable, type PendingWrite } from "./pending-table.ts";

@@ -1,8 +1,8 @@
 // Runs a query on the committed records. Pending writes may still be lost, so it never sees them.
 
 import type { EngineContext } from "@quorate/contracts";
-import { transientData } from "../data.ts";
-import type { Context } from "../definition.ts";
+import { transientData } from "../data/plain-data.ts";
+import type { Context } from "../definition/definition.ts";
 import type { RecordStore } from "../store/record-store.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import { checkSynchronous } from "./failures.ts";

@@ -2,17 +2,17 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
-import type { Data } from "../data.ts";
+import type { Data } from "../data/plain-data.ts";
 import {
   type Context,
   type Definition,
   definitionShape,
   type Migration,
   type State,
-} from "../definition.ts";
-import { interned } from "../encoding.ts";
-import type { Tables, WritableTable } from "../table.ts";
-import { isReservedName } from "../reserved-names.ts";
+} from "../definition/definition.ts";
+import { interned } from "../data/encoding.ts";
+import type { Tables, WritableTable } from "../definition/table.ts";
+import { isReservedName } from "../definition/reserved-names.ts";
 
 /** The tables of one run, by the names that the function uses. */
 export type OpenTables = Record<string, WritableTable<Data>>;

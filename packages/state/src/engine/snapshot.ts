@@ -5,7 +5,7 @@
 //   end         summary of the feed · checksum of all records
 
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import { DataReader, DataWriter } from "../encoding.ts";
+import { DataReader, DataWriter } from "../data/encoding.ts";
 import { isSameChecksum } from "../store/checksum.ts";
 import type { Chunk, ChunkHeader } from "./change-feed.ts";
 import type { CommittedState } from "./committed-state.ts";

@@ -2,9 +2,9 @@
 // effects. Every member, the leader too, copies committed effects into `CommittedState`.
 
 import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@quorate/contracts";
-import { type Call, emptyQuery } from "../call.ts";
-import type { State } from "../definition.ts";
-import { rejection } from "../outcome.ts";
+import { type Call, emptyQuery } from "../protocol/call.ts";
+import type { State } from "../definition/definition.ts";
+import { rejection } from "../protocol/outcome.ts";
 import { type Checksum, isSameChecksum } from "../store/checksum.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import type { ChangesPage, ChangesRequest } from "./change-feed.ts";

@@ -2,10 +2,10 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { type Data, isWellFormed, transientData } from "../data.ts";
-import { DataReader, decodeValue } from "../encoding.ts";
-import { maxKeyLength, maxPageEntries } from "../table.ts";
-import type { Page, PageRequest, SetOptions, WritableTable } from "../table.ts";
+import { type Data, isWellFormed, transientData } from "../data/plain-data.ts";
+import { DataReader, decodeValue } from "../data/encoding.ts";
+import { maxKeyLength, maxPageEntries } from "../definition/table.ts";
+import type { Page, PageRequest, SetOptions, WritableTable } from "../definition/table.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import { Rejected } from "./failures.ts";
 import type { PendingTable, TableView } from "./pending-table.ts";

@@ -1,7 +1,7 @@
 // The writes of one call, checked against the limits.
 
-import type { Data } from "../data.ts";
-import { encodeValue } from "../encoding.ts";
+import type { Data } from "../data/plain-data.ts";
+import { encodeValue } from "../data/encoding.ts";
 import { recordChecksum, recordSize } from "../store/record-store.ts";
 import { stateFull, tooLarge } from "./failures.ts";
 import type { PendingState } from "./pending-state.ts";

@@ -2,9 +2,9 @@
 // of that run's result, so frequent writes cannot starve the watchers at the end of the list.
 
 import type { Clock } from "@quorate/contracts";
-import { type Call, copyCall } from "../call.ts";
-import { type Data, transientData } from "../data.ts";
-import { bytesOf } from "../encoding.ts";
+import { type Call, copyCall } from "../protocol/call.ts";
+import { type Data, transientData } from "../data/plain-data.ts";
+import { bytesOf } from "../data/encoding.ts";
 import { costOfDelivery, costOfRun, maxCheapRunMs } from "./costs.ts";
 import { fingerprintOf } from "./fingerprint.ts";
 import type { ReadIndex } from "./read-index.ts";

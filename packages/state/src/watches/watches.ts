@@ -5,7 +5,7 @@
 //   shared-watch.ts  the runs and deliveries of equal watches
 //   work-queue.ts    the budget for each turn of the event loop
 
-import { type Call, copyCall, encodeBody } from "../call.ts";
+import { type Call, copyCall, encodeBody } from "../protocol/call.ts";
 import { ReadIndex } from "./read-index.ts";
 import {
   SharedWatch,

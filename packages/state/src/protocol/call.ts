@@ -4,8 +4,8 @@
 //   the number of calls in a batch · command and input of each
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { type Data, maxDataBytes, transientData } from "./data.ts";
-import { bytesOf, DataReader, type DataWriter } from "./encoding.ts";
+import { type Data, maxDataBytes, transientData } from "../data/plain-data.ts";
+import { bytesOf, DataReader, type DataWriter } from "../data/encoding.ts";
 
 /** A call of a command or query. */
 export type Call = {

@@ -2,7 +2,7 @@
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Answer, Context } from "./definition.ts";
-import { checkSynchronous, Rejected, shortened } from "./engine/failures.ts";
+import { checkSynchronous, Rejected, shortened } from "../engine/failures.ts";
 
 /** A schema as Standard Schema version 1 describes it: https://standardschema.dev */
 export type StandardSchema<Input = unknown, Output = Input> = {

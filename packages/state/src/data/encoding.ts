@@ -3,7 +3,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { BytePool, checkArgument, shape } from "@quorate/contracts/internal";
-import { type Data, heapBytes, maxDataDepth, setMember } from "./data.ts";
+import { type Data, heapBytes, maxDataDepth, setMember } from "./plain-data.ts";
 import { readUtf8, writeUtf8 } from "./utf8.ts";
 
 /** The bytes of one number: a view of each entry would cost more than the few numbers that it holds. */

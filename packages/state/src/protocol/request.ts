@@ -6,7 +6,7 @@
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import { decodeBundle } from "./bundle.ts";
 import { type Call, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
-import { bytesOf, DataReader, type DataWriter } from "./encoding.ts";
+import { bytesOf, DataReader, type DataWriter } from "../data/encoding.ts";
 
 /** A session, and the proof that the caller has opened it. */
 export type SessionName = { readonly session: number; readonly secret: string };

@@ -2,8 +2,8 @@
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { transientData } from "./data.ts";
-import { bytesOf, DataReader } from "./encoding.ts";
+import { transientData } from "../data/plain-data.ts";
+import { bytesOf, DataReader } from "../data/encoding.ts";
 import { type CallOutcome, errorOf, readOutcome, writeOutcome } from "./outcome.ts";
 
 /** The entry of the log in which a call took effect, or was refused. */

@@ -2,9 +2,16 @@
 // which sends the call.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import type { Calls, PlannedCalls, Reads, State, Watches, WatchOptions } from "./definition.ts";
-import { definitionShape } from "./definition.ts";
-import type { Call } from "./call.ts";
+import type {
+  Calls,
+  PlannedCalls,
+  Reads,
+  State,
+  Watches,
+  WatchOptions,
+} from "../definition/definition.ts";
+import { definitionShape } from "../definition/definition.ts";
+import type { Call } from "../protocol/call.ts";
 import { withOptionalInput } from "./query-arguments.ts";
 
 /** Carries a call out. */

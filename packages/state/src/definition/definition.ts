@@ -3,8 +3,8 @@
 
 import { check, shape } from "@quorate/contracts/internal";
 import type { StandardSchema } from "./checked.ts";
-import type { Call } from "./call.ts";
-import type { QueryOptionName } from "./query-arguments.ts";
+import type { Call } from "../protocol/call.ts";
+import type { QueryOptionName } from "../callers/query-arguments.ts";
 import type { Refusal } from "./refusal.ts";
 import type { ReadableTables, Tables, ValueOf, WritableTables } from "./table.ts";
 

@@ -1,7 +1,7 @@
 // The member's side of the change feed: answers the built-in query for the next page.
 
 import { check, shape } from "@quorate/contracts/internal";
-import type { State } from "../definition.ts";
+import type { State } from "../definition/definition.ts";
 import { releaseOutdated, unknownName } from "../engine/failures.ts";
 import type { TableEngine } from "../engine/table-engine.ts";
 import { fingerprintOf } from "../watches/fingerprint.ts";

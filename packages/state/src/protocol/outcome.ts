@@ -2,9 +2,9 @@
 // all contain these bytes.
 
 import { QuorateError } from "@quorate/contracts";
-import type { Data } from "./data.ts";
-import { bytesOf, DataReader, type DataWriter } from "./encoding.ts";
-import { refusalError } from "./refusal.ts";
+import type { Data } from "../data/plain-data.ts";
+import { bytesOf, DataReader, type DataWriter } from "../data/encoding.ts";
+import { refusalError } from "../definition/refusal.ts";
 
 /** The call changed nothing. */
 export type Refused = {

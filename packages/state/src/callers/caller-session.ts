@@ -2,7 +2,7 @@
 // acknowledges their answers. Thesis 6.3.
 
 import { check, shape } from "@quorate/contracts/internal";
-import type { NumberedCall, Request, SessionName } from "./request.ts";
+import type { NumberedCall, Request, SessionName } from "../protocol/request.ts";
 
 /** The leader's answer to the request `openSession`. */
 export type OpenedSession = SessionName & {

@@ -1,7 +1,7 @@
 // Tables as a definition declares them and as its functions see them: by name, with the type of their values.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import type { Data } from "./data.ts";
+import type { Data } from "../data/plain-data.ts";
 
 declare const valueType: unique symbol;
 

@@ -3,7 +3,7 @@
 //   body     number of calls · block with the body of each call
 //   answer   the outcomes of the first calls, as one value of bytes. The other calls did not run.
 
-import { bytesOf, DataReader } from "./encoding.ts";
+import { bytesOf, DataReader } from "../data/encoding.ts";
 
 export const maxBundleCalls = 64;
 

@@ -3,11 +3,11 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import type { Batch, PlannedCalls } from "./definition.ts";
-import { DataReader } from "./encoding.ts";
-import { type Call, maxBatchCalls } from "./call.ts";
-import { errorOf, readOutcome } from "./outcome.ts";
-import { answerOf, type CallResult } from "./result.ts";
+import type { Batch, PlannedCalls } from "../definition/definition.ts";
+import { DataReader } from "../data/encoding.ts";
+import { type Call, maxBatchCalls } from "../protocol/call.ts";
+import { errorOf, readOutcome } from "../protocol/outcome.ts";
+import { answerOf, type CallResult } from "../protocol/result.ts";
 
 /**
  * Returns the function `batch` of a caller.

@@ -4,11 +4,11 @@
 // The calls stay independent. If one cannot end within its bundle, it is sent again on its own.
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
-import { encodeBundle, maxBundleCalls } from "./bundle.ts";
-import { type Call, encodeBody } from "./call.ts";
-import { DataReader } from "./encoding.ts";
-import { type CallOutcome, dependsOnRelease, errorOf, readOutcome } from "./outcome.ts";
-import { answerOf, type CallResult } from "./result.ts";
+import { encodeBundle, maxBundleCalls } from "../protocol/bundle.ts";
+import { type Call, encodeBody } from "../protocol/call.ts";
+import { DataReader } from "../data/encoding.ts";
+import { type CallOutcome, dependsOnRelease, errorOf, readOutcome } from "../protocol/outcome.ts";
+import { answerOf, type CallResult } from "../protocol/result.ts";
 
 /** One call or a bundle, which its sender repeats until it has a result. */
 export type Shipment = {
