@@ -5,12 +5,16 @@
 // endpoints uses a random idempotency key instead: a page may close at any time, and would leave
 // its session behind.
 
-import { answerOf, type Call, type CallResult, emptyQuery, encodeCall } from "@quorate/state";
 import {
+  answerOf,
   Bundler,
+  type Call,
   CallerSession,
   type CallRequest,
+  type CallResult,
+  emptyQuery,
   encodeBody,
+  encodeCall,
   encodeRequest,
   type NumberedCall,
   type Request,

@@ -3,18 +3,16 @@
 // all other requests in `pending-call.ts`.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { answerOf, batchCaller, encodeCall } from "@quorate/state";
-import type {
-  Batch,
-  Call,
-  Calls,
-  Changes,
-  PlannedCalls,
-  Reads,
-  State,
-  Watches,
-} from "@quorate/state";
-import { followChanges, isReservedName, withOptionalInput } from "@quorate/state/internal";
+import type { Batch, Calls, Changes, PlannedCalls, Reads, State, Watches } from "@quorate/state";
+import {
+  answerOf,
+  batchCaller,
+  type Call,
+  encodeCall,
+  followChanges,
+  isReservedName,
+  withOptionalInput,
+} from "@quorate/state/internal";
 import { ClientCalls } from "./calls.ts";
 import { Commands } from "./commands.ts";
 import { Endpoints } from "./endpoints.ts";

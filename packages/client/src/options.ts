@@ -2,8 +2,8 @@
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
-import type { CallResult, ChangesOptions, WatchOptions } from "@quorate/state";
-import { keyShape } from "@quorate/state/internal";
+import type { ChangesOptions, WatchOptions } from "@quorate/state";
+import { type CallResult, keyShape } from "@quorate/state/internal";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
 import { baseOf, type FetchFunction, isClientPort } from "./links/link.ts";
 import { socketDial, type TlsOptions } from "./links/sockets.ts";

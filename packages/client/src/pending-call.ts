@@ -6,8 +6,13 @@
 
 import { backoffMs } from "@quorate/connection/internal";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { type CallResult, decodeResult } from "@quorate/state";
-import { dependsOnRelease, errorOf, markRetry } from "@quorate/state/internal";
+import {
+  type CallResult,
+  decodeResult,
+  dependsOnRelease,
+  errorOf,
+  markRetry,
+} from "@quorate/state/internal";
 import {
   asNeverSent,
   missingClusterId,

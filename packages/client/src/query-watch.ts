@@ -2,14 +2,8 @@
 // buffers only the latest answer.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import {
-  answerOf,
-  type Call,
-  type Data,
-  decodeResult,
-  encodeCall,
-  isSameData,
-} from "@quorate/state";
+import type { Data } from "@quorate/state";
+import { answerOf, type Call, decodeResult, encodeCall, isSameData } from "@quorate/state/internal";
 import type { ClientCalls } from "./calls.ts";
 import { lost, type Receiver, type Sent } from "./links/link.ts";
 import type { ClientWatchOptions, WatchStatus } from "./options.ts";

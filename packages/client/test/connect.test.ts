@@ -5,7 +5,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
-import { encodeFailure, encodeResult } from "@quorate/state";
+import { encodeFailure, encodeResult } from "@quorate/state/internal";
 import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { connect, type ConnectOptions, type StateClient } from "../src/index.ts";
 import { contentType, encodeWatchPiece, streamPiece } from "../src/internal.ts";

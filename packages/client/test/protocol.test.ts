@@ -1,5 +1,5 @@
 // The bytes between clients and servers, as PROTOCOL.md of @quorate/server describes them.
-import { encodeCall } from "@quorate/state";
+import { encodeCall } from "@quorate/state/internal";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { StreamReader } from "../src/protocol/http.ts";

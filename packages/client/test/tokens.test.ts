@@ -2,7 +2,7 @@
 // machine.
 
 import { QuorateError } from "@quorate/contracts";
-import { encodeFailure, encodeResult } from "@quorate/state";
+import { encodeFailure, encodeResult } from "@quorate/state/internal";
 import { expect, test } from "vitest";
 import { connect, type ConnectOptions } from "../src/index.ts";
 import { clusterIdHeader, contentType } from "../src/internal.ts";

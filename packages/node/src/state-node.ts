@@ -3,29 +3,22 @@
 import { type ChecksummedSnapshot, codeOf, type StoredSnapshot } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
+import type { Batch, Calls, Changes, Reads, State, Watches } from "@quorate/state";
 import {
   answerOf,
-  type Batch,
   batchCaller,
+  Bundler,
   type Call,
   type CallResult,
-  type Calls,
-  type Changes,
+  changeFollowers,
   commandCallers,
   commandPlanners,
   copyCall,
-  queryCallers,
-  queryWatchers,
-  type Reads,
-  type State,
-  type Watches,
-} from "@quorate/state";
-import {
-  Bundler,
-  keyShape,
-  changeFollowers,
   decodeRequest,
   encodeBody,
+  keyShape,
+  queryCallers,
+  queryWatchers,
   TABLES,
 } from "@quorate/state/internal";
 import type { AddressBook } from "./members/peers/addresses.ts";

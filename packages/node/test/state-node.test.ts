@@ -1,6 +1,7 @@
 // A replicated state in a cluster: calls from every member, each with one effect, whatever happens to leaders and messages.
 import { memorySnapshotStore } from "@quorate/memory";
-import { encodeCall, refusalOf } from "@quorate/state";
+import { refusalOf } from "@quorate/state";
+import { encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
 import { encodeAddress } from "../src/index.ts";
 import { rejectionOf } from "./support/cluster.ts";

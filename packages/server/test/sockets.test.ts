@@ -7,7 +7,7 @@ import { encodeRequest, helloFrame, MessageWriter } from "@quorate/client/intern
 import { encodeFrame } from "@quorate/connection";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 import type { StateNode } from "@quorate/node";
-import { encodeCall } from "@quorate/state";
+import { encodeCall } from "@quorate/state/internal";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
 import { type ClientPortOptions, serve as serveNode } from "../src/index.ts";

@@ -1,7 +1,7 @@
 // A few bytes of a request can become a large input, which a waiting query or a watch would keep.
 
 import { codeOf } from "@quorate/contracts";
-import { decodeResult, encodeCall } from "@quorate/state";
+import { decodeResult, encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
 import { NodeAnswers } from "../src/client-port/node-answers.ts";
 import { Cluster } from "./support/cluster.ts";

@@ -7,7 +7,7 @@ import {
   encodeRequest,
   encodeStreamRequest,
 } from "@quorate/client/internal";
-import { encodeCall } from "@quorate/state";
+import { encodeCall } from "@quorate/state/internal";
 import { afterEach, describe, expect, test } from "vitest";
 import { hashToken } from "../src/index.ts";
 import { type Client, Cluster, hit, longNames } from "./support/cluster.ts";

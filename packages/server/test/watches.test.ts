@@ -1,6 +1,6 @@
 // Watches of clients over both wires, through failures of members.
 import type { ClientWatchOptions, WatchStatus } from "@quorate/client";
-import { type Call, encodeCall } from "@quorate/state";
+import { type Call, encodeCall } from "@quorate/state/internal";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { EventStreams } from "../src/http/streams/event-streams.ts";
 import { NodeAnswers } from "../src/client-port/node-answers.ts";

@@ -1,7 +1,16 @@
-// Replicated state from plain functions.
+// Replicated state from plain functions. The folders, in the order in which a write passes them:
+//
+//   definition/   what an author writes: tables, commands, queries and refusals
+//   callers/      turns `call.counters.add(input)` into a request
+//   protocol/     the bytes of requests and results
+//   data/         plain data and its bytes, used by all other folders
+//   engine/       runs commands on the leader, and commits their writes on every member
+//   store/        the committed records, outside of the JavaScript heap
+//   watches/      runs a query again when its answer may have changed
+//   changes/      the change feed, from a member to a reader
 
+export type { Data } from "./data/plain-data.ts";
 export { checked, type StandardSchema } from "./definition/checked.ts";
-export { type Data, isSameData } from "./data/plain-data.ts";
 export { defineState } from "./definition/definition.ts";
 export type {
   Batch,
@@ -19,42 +28,28 @@ export type {
   Watches,
   WatchOptions,
 } from "./definition/definition.ts";
+export {
+  isRefusal,
+  refusal,
+  type Refusal,
+  refusalOf,
+  type RefusalsOf,
+} from "./definition/refusal.ts";
+export {
+  maxKeyLength,
+  maxPageEntries,
+  type Page,
+  type PageRequest,
+  type PlainData,
+  type ReadableTable,
+  type ReadableTables,
+  type SetOptions,
+  table,
+  type Table,
+  type WritableTable,
+  type WritableTables,
+} from "./definition/table.ts";
 export type { CommandFailure } from "./engine/failures.ts";
 export type { StateSize } from "./engine/table-engine.ts";
 export type { StateLimits } from "./limits.ts";
 export { localState, type LocalState, type LocalStateOptions } from "./local-state.ts";
-export {
-  isRefusal,
-  refusal,
-  refusalOf,
-  type Refusal,
-  type RefusalsOf,
-} from "./definition/refusal.ts";
-export { maxKeyLength, maxPageEntries, table } from "./definition/table.ts";
-export type {
-  Page,
-  PageRequest,
-  PlainData,
-  ReadableTable,
-  ReadableTables,
-  SetOptions,
-  Table,
-  WritableTable,
-  WritableTables,
-} from "./definition/table.ts";
-
-// For programs that carry calls between a caller and a node, such as a server or a client.
-
-export { batchCaller } from "./callers/batch.ts";
-export { type Call, copyCall, copyCallOrBatch, emptyQuery } from "./protocol/call.ts";
-export { commandCallers, commandPlanners, queryCallers, queryWatchers } from "./callers/callers.ts";
-export {
-  type CallName,
-  decodeCall,
-  decodeCallOrBatch,
-  decodeCalls,
-  encodeCall,
-} from "./protocol/request.ts";
-export { answerOf, decodeResult, encodeFailure, encodeResult } from "./protocol/result.ts";
-export type { CallResult, Place } from "./protocol/result.ts";
-export type { Watcher } from "./watches/shared-watch.ts";

@@ -1,23 +1,20 @@
 // The parts that only Quorate's own packages use. They trust their arguments, and may change in any
 // release.
 
-export { encodeBody } from "./protocol/call.ts";
+// The caller's side, for nodes and clients.
+export { batchCaller } from "./callers/batch.ts";
+export { Bundler, type Shipment } from "./callers/bundler.ts";
 export { CallerSession, type OpenedSession } from "./callers/caller-session.ts";
+export { commandCallers, commandPlanners, queryCallers, queryWatchers } from "./callers/callers.ts";
+export { withOptionalInput } from "./callers/query-arguments.ts";
 export { changeFollowers, followChanges } from "./changes/follow.ts";
-export { changesPath } from "./changes/page.ts";
-export { ChangePages } from "./changes/change-pages.ts";
-export { heapBytesOf } from "./data/plain-data.ts";
+export { isReservedName } from "./definition/reserved-names.ts";
+
+// Plain data, requests and results as bytes.
 export { bytesOf, DataReader, DataWriter } from "./data/encoding.ts";
-export type { ChangesPage, ChangesRequest, StoredChange } from "./engine/change-feed.ts";
-export { releaseOutdated } from "./engine/failures.ts";
-export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
-export type { CopyPart, CopyPosition, CopyRequest } from "./engine/table-copy.ts";
-export {
-  type ChangeListener,
-  TableEngine,
-  type TableEngineOptions,
-} from "./engine/table-engine.ts";
-export { type Memory, resolveLimits } from "./limits.ts";
+export { heapBytesOf, isSameData } from "./data/plain-data.ts";
+export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
+export { type Call, copyCall, emptyQuery, encodeBody } from "./protocol/call.ts";
 export {
   type CallOutcome,
   decodeOutcome,
@@ -27,8 +24,12 @@ export {
   rejection,
 } from "./protocol/outcome.ts";
 export {
+  type CallName,
   type CallRequest,
+  decodeCall,
+  decodeCalls,
   decodeRequest,
+  encodeCall,
   encodeRequest,
   isBundleRequest,
   keyShape,
@@ -38,12 +39,23 @@ export {
   type SessionName,
   TABLES,
 } from "./protocol/request.ts";
-export { resultOf } from "./protocol/result.ts";
-export type { ReadObserver } from "./watches/read-observer.ts";
+export {
+  answerOf,
+  type CallResult,
+  decodeResult,
+  encodeFailure,
+  encodeResult,
+  type Place,
+  resultOf,
+} from "./protocol/result.ts";
+
+// The member's side: the engine, watches and the change feed.
+export { ChangePages } from "./changes/change-pages.ts";
+export { changesPath } from "./changes/page.ts";
+export { releaseOutdated } from "./engine/failures.ts";
+export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
+export { TableEngine, type TableEngineOptions } from "./engine/table-engine.ts";
+export { type Memory, resolveLimits } from "./limits.ts";
+export { recordChecksum } from "./store/checksum.ts";
 export type { Watcher } from "./watches/shared-watch.ts";
 export { Watches } from "./watches/watches.ts";
-export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
-export { Bundler, type Shipment } from "./callers/bundler.ts";
-export { recordChecksum } from "./store/checksum.ts";
-export { withOptionalInput } from "./callers/query-arguments.ts";
-export { isReservedName } from "./definition/reserved-names.ts";

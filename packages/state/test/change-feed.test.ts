@@ -3,7 +3,8 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Data } from "../src/index.ts";
 import { decodeValue } from "../src/data/encoding.ts";
-import type { CopyPosition, StoredChange } from "../src/internal.ts";
+import type { StoredChange } from "../src/engine/change-feed.ts";
+import type { CopyPosition } from "../src/engine/table-copy.ts";
 import { Member } from "./member.ts";
 import { type Edit, notes } from "./notes-state.ts";
 

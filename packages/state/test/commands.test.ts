@@ -7,12 +7,11 @@ import {
   type Context,
   type Data,
   defineState,
-  encodeCall,
   refusal,
   table,
   type WritableTable,
 } from "../src/index.ts";
-import { decodeOutcome, encodeBody } from "../src/internal.ts";
+import { decodeOutcome, encodeBody, encodeCall } from "../src/internal.ts";
 import { answered, Member, type MemberOptions } from "./member.ts";
 import { counters, service } from "./service-state.ts";
 

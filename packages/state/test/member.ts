@@ -1,7 +1,8 @@
 // An engine with the least layer around it: it counts revisions, and commits when a test says so.
 import type { EngineContext } from "@quorate/contracts";
-import type { Call, State, StateLimits } from "../src/index.ts";
+import type { State, StateLimits } from "../src/index.ts";
 import {
+  type Call,
   type CallOutcome,
   decodeOutcome,
   encodeBody,

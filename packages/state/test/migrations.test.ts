@@ -1,7 +1,7 @@
 // Steps of migrations: each record once, in slices, across leaders and releases.
 import { expect, test, vi } from "vitest";
-import { type Data, defineState, emptyQuery, type Migration } from "../src/index.ts";
-import { encodeBody, migratePath } from "../src/internal.ts";
+import { type Data, defineState, type Migration } from "../src/index.ts";
+import { emptyQuery, encodeBody, migratePath } from "../src/internal.ts";
 import { answered, Member, type MemberOptions } from "./member.ts";
 import { manyKeys, notes } from "./notes-state.ts";
 

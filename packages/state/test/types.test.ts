@@ -7,12 +7,12 @@ import {
   type Changes,
   checked,
   defineState,
-  queryCallers,
   type Reads,
   refusal,
   refusalOf,
   table,
 } from "../src/index.ts";
+import { queryCallers } from "../src/internal.ts";
 import { counters, type service } from "./service-state.ts";
 
 type Item = { name: string; count: number };

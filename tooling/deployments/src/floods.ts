@@ -2,8 +2,8 @@
 
 import { codeOf } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
-import { answerOf, type Data } from "@quorate/state";
-import { encodeRequest } from "@quorate/state/internal";
+import type { Data } from "@quorate/state";
+import { answerOf, encodeRequest } from "@quorate/state/internal";
 import type { store } from "./releases.ts";
 
 type Node = StateNode<{ app: typeof store }>;

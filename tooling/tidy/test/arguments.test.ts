@@ -54,8 +54,6 @@ const acceptingAnything = [
   "contracts rootCauseOf",
   "contracts messageOf",
   "node decodeAddress",
-  "state encodeFailure",
-  "state isSameData",
   "state isRefusal",
   "state refusalOf",
 ];

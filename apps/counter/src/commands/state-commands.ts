@@ -2,7 +2,8 @@
 
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { checkName, describeInexact, findInexactInteger } from "@quorate/server/internal";
-import { isSameData, maxPageEntries, type Page } from "@quorate/state";
+import { maxPageEntries, type Page } from "@quorate/state";
+import { isSameData } from "@quorate/state/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ServiceState } from "../service.ts";
 import { maxTtlMs, ttlRule } from "../state/inputs.ts";

@@ -7,7 +7,7 @@ import {
   type RouteTable,
   storableJson,
 } from "@quorate/server/http";
-import type { Call } from "@quorate/state";
+import type { Call } from "@quorate/state/internal";
 import * as v from "valibot";
 import { isName, nameRule } from "../state/inputs.ts";
 import type { Written } from "../state/registers.ts";

@@ -17,7 +17,8 @@ import {
   type SnapshotSource,
 } from "@quorate/node";
 import { InstantState } from "@quorate/node/test/support/instant-state.ts";
-import type { Call, RefusalsOf, StateLimits } from "@quorate/state";
+import type { RefusalsOf, StateLimits } from "@quorate/state";
+import type { Call } from "@quorate/state/internal";
 import {
   createHttpHandler,
   type HttpHandler,

@@ -15,8 +15,7 @@ import {
   type EngineContext,
   QuorateError,
 } from "@quorate/contracts";
-import type { Place } from "@quorate/state";
-import type { CallRequest } from "@quorate/state/internal";
+import type { CallRequest, Place } from "@quorate/state/internal";
 import { decodeBatch } from "./format/batch.ts";
 import { CommittedState } from "./committed/committed-state.ts";
 import { decodeEntry, type Fragment } from "./format/entries.ts";

@@ -3,8 +3,7 @@
 
 import { type Clock, isQuorateError, type Outcome, type QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import type { CallResult } from "@quorate/state";
-import type { CallRequest, Request } from "@quorate/state/internal";
+import type { CallRequest, CallResult, Request } from "@quorate/state/internal";
 import type { CallOptions, Proposed } from "../api.ts";
 import { aborted, failureOf, notLeader, stopped } from "../errors.ts";
 import type { Operation } from "../monitor/measurements.ts";

@@ -1,8 +1,7 @@
 // A request on its way through the leader, and the queue in which it waits.
 
 import type { QuorateError } from "@quorate/contracts";
-import type { Place } from "@quorate/state";
-import { bundleSize, type Request } from "@quorate/state/internal";
+import { bundleSize, type Place, type Request } from "@quorate/state/internal";
 
 /** A committed outcome, still as bytes. */
 export type EncodedResult = Place & { readonly outcome: Uint8Array; readonly replayed: boolean };

@@ -5,8 +5,14 @@
 // runs a few calls on a state that is then discarded. No code of the user runs.
 
 import { QuorateError, systemClock } from "@quorate/contracts";
-import { answerOf, defineState, table } from "@quorate/state";
-import { CallerSession, encodeBody, resolveLimits, TABLES } from "@quorate/state/internal";
+import { defineState, table } from "@quorate/state";
+import {
+  answerOf,
+  CallerSession,
+  encodeBody,
+  resolveLimits,
+  TABLES,
+} from "@quorate/state/internal";
 import { Operation } from "../monitor/measurements.ts";
 import { ReplicatedState } from "../state/replicated-state.ts";
 import { ClientRequests } from "./callers/client-requests.ts";

@@ -3,7 +3,8 @@
 // own.
 
 import { QuorateError, systemClock } from "@quorate/contracts";
-import type { Call, State, Watcher } from "@quorate/state";
+import type { State } from "@quorate/state";
+import type { Call, Watcher } from "@quorate/state/internal";
 import type { CallOptions, NodeEvent, NodeStatus } from "../api.ts";
 import { Broadcast } from "../raft/events.ts";
 import type { StateNode } from "../state-node.ts";

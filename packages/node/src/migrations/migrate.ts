@@ -3,8 +3,7 @@
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import { type Call, emptyQuery } from "@quorate/state";
-import { migratePath, type MigrationStatus } from "@quorate/state/internal";
+import { type Call, emptyQuery, migratePath, type MigrationStatus } from "@quorate/state/internal";
 import type { CallOptions } from "../api.ts";
 import type { LeaderChanges } from "../raft/leader-changes.ts";
 import type { Member } from "../state/member.ts";

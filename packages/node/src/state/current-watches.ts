@@ -6,7 +6,7 @@
 // The status would not do: a follower that cannot finish a snapshot still receives heartbeats.
 
 import { type Clock, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
-import { type Call, emptyQuery, type Watcher } from "@quorate/state";
+import { type Call, emptyQuery, type Watcher } from "@quorate/state/internal";
 import type { RaftNode } from "../raft/raft-node.ts";
 import type { ReplicatedState } from "./replicated-state.ts";
 

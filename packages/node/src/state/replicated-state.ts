@@ -8,12 +8,14 @@ import {
   type Random,
   type StoredSnapshot,
 } from "@quorate/contracts";
-import type { Call, CommandFailure, State, StateLimits, Watcher } from "@quorate/state";
+import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import {
+  type Call,
   ChangePages,
   changesPath,
   releaseOutdated,
   TableEngine,
+  type Watcher,
   Watches,
 } from "@quorate/state/internal";
 import { CallLayer } from "../calls/call-layer.ts";

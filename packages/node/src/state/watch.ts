@@ -1,7 +1,8 @@
 // A watch on a query as an async iterable. A slow reader misses answers, but never the latest one.
 
 import { isQuorateError } from "@quorate/contracts";
-import type { Call, WatchOptions } from "@quorate/state";
+import type { WatchOptions } from "@quorate/state";
+import type { Call } from "@quorate/state/internal";
 import { CurrentWatches, type CurrentWatchesParts } from "./current-watches.ts";
 import { DEFAULT_TIMEOUT_MS } from "../raft/waiting.ts";
 

@@ -4,7 +4,7 @@
 import { type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
-import type { Call } from "@quorate/state";
+import type { Call } from "@quorate/state/internal";
 import type * as api from "../api.ts";
 import type { NodeLimits } from "../raft/options.ts";
 import { aborted, failedEvent, failureOf, stopped } from "../errors.ts";

@@ -1,7 +1,7 @@
 // The calls of a member in a cluster: forwarded together, repeated, and with true outcomes.
 import { codeOf, type Message } from "@quorate/contracts";
-import { type Calls, defineState, encodeCall } from "@quorate/state";
-import { encodeRequest } from "@quorate/state/internal";
+import { type Calls, defineState } from "@quorate/state";
+import { encodeCall, encodeRequest } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
 import { rejectionOf } from "../support/cluster.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";

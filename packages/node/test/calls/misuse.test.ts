@@ -1,5 +1,6 @@
 // Commands that use their node, or return forged refusals.
-import { answerOf, defineState, encodeCall, refusal } from "@quorate/state";
+import { defineState, refusal } from "@quorate/state";
+import { answerOf, encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 

@@ -1,8 +1,14 @@
 // A replicated state whose log commits every entry at once. For tests of servers without Raft.
 
 import { QuorateError, systemClock } from "@quorate/contracts";
-import type { CallResult, State, StateLimits } from "@quorate/state";
-import { decodeOutcome, decodeRequest, resolveLimits, resultOf } from "@quorate/state/internal";
+import type { State, StateLimits } from "@quorate/state";
+import {
+  type CallResult,
+  decodeOutcome,
+  decodeRequest,
+  resolveLimits,
+  resultOf,
+} from "@quorate/state/internal";
 import { encodeEntry } from "../../src/calls/format/entries.ts";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
 

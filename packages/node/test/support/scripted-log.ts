@@ -3,18 +3,12 @@
 
 import { type Engine, QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
+import { defineState, refusal, type State, type StateLimits, table } from "@quorate/state";
 import {
   type Call,
+  CallerSession,
   type CallName,
   type CallResult,
-  defineState,
-  refusal,
-  type State,
-  type StateLimits,
-  table,
-} from "@quorate/state";
-import {
-  CallerSession,
   decodeOutcome,
   encodeBody,
   type Request,

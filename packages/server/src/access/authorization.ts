@@ -3,8 +3,7 @@
 import { hash } from "node:crypto";
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";
-import { type Call, emptyQuery } from "@quorate/state";
-import { changesPath } from "@quorate/state/internal";
+import { type Call, changesPath, emptyQuery } from "@quorate/state/internal";
 import { countInput } from "../node/waiting-inputs.ts";
 import type { Role } from "./rules.ts";
 

@@ -22,8 +22,7 @@ import {
   refusalFrame,
 } from "@quorate/connection/internal";
 import { type Clock, codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import { encodeFailure } from "@quorate/state";
-import { isBundleRequest } from "@quorate/state/internal";
+import { encodeFailure, isBundleRequest } from "@quorate/state/internal";
 import type { AccessControl, Caller, ClientRefusal, Remote } from "../access/access-control.ts";
 import type { Permissions } from "../access/authorization.ts";
 import { permitted, watchAs } from "./permitted-requests.ts";

@@ -3,17 +3,16 @@
 import type { ClientRequest } from "@quorate/client/internal";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
+import type { Data, State } from "@quorate/state";
 import {
   type CallResult,
-  type Data,
   decodeCall,
   decodeCalls,
   encodeFailure,
   encodeResult,
+  isBundleRequest,
   type Place,
-  type State,
-} from "@quorate/state";
-import { isBundleRequest } from "@quorate/state/internal";
+} from "@quorate/state/internal";
 import type { Audit, Caller } from "../access/access-control.ts";
 import { checkCluster } from "../node/expected-cluster.ts";
 import { serverStatus } from "../node/status.ts";

@@ -1,8 +1,14 @@
 // Applies the option `authorize` to the requests of `@quorate/client`, on both ports.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
-import { decodeCall, decodeCalls, encodeFailure } from "@quorate/state";
-import { decodeRequest, encodeRequest, TABLES } from "@quorate/state/internal";
+import {
+  decodeCall,
+  decodeCalls,
+  decodeRequest,
+  encodeFailure,
+  encodeRequest,
+  TABLES,
+} from "@quorate/state/internal";
 import type { NodeAnswers, SingleRequest, Watcher, WatchRequest } from "./node-answers.ts";
 import type { Watch } from "../node/watches.ts";
 import type { Caller } from "../access/access-control.ts";

@@ -2,7 +2,8 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { type Calls, commandCallers, queryCallers, type Reads, type State } from "@quorate/state";
+import type { Calls, Reads, State } from "@quorate/state";
+import { commandCallers, queryCallers } from "@quorate/state/internal";
 import type { Role } from "../access/rules.ts";
 import type { Service } from "./service.ts";
 import { conditionHeaders, hasConditions, readOnCondition } from "./requests/conditions.ts";

@@ -1,8 +1,14 @@
 // One request to a route of an application: its checked parts, its calls of the state, and its answer.
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { batchCaller, type Call, type CallName, type CallResult, encodeCall } from "@quorate/state";
-import { errorOf } from "@quorate/state/internal";
+import {
+  batchCaller,
+  type Call,
+  type CallName,
+  type CallResult,
+  encodeCall,
+  errorOf,
+} from "@quorate/state/internal";
 import type { Caller } from "../access/access-control.ts";
 import { type Action, callActions, keyOfUser, queryActions } from "../access/authorization.ts";
 import type { Role } from "../access/rules.ts";

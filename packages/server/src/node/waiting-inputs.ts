@@ -2,8 +2,7 @@
 // is no limit: 250 kB of a request can become 16 MiB of heap, so one reader could end the process.
 
 import { QuorateError } from "@quorate/contracts";
-import type { Call } from "@quorate/state";
-import { heapBytesOf } from "@quorate/state/internal";
+import { type Call, heapBytesOf } from "@quorate/state/internal";
 
 /** Smaller inputs do not count, so a client with large inputs cannot block the usual reads. */
 const SMALL_BYTES = 2048;

@@ -11,7 +11,7 @@ import {
 import { FrameReader } from "@quorate/connection";
 import { readRefusal } from "@quorate/connection/internal";
 import { codeOf } from "@quorate/contracts";
-import { decodeResult, encodeCall } from "@quorate/state";
+import { decodeResult, encodeCall } from "@quorate/state/internal";
 import type { Cluster } from "./cluster.ts";
 import { type End, pipe } from "./pipe.ts";
 

@@ -10,8 +10,8 @@ import {
   withSnapshots,
 } from "@quorate/node";
 import type { RaftSetup } from "@quorate/node/internal";
-import type { Call, State } from "@quorate/state";
-import { resolveLimits } from "@quorate/state/internal";
+import type { State } from "@quorate/state";
+import { type Call, resolveLimits } from "@quorate/state/internal";
 import type { Host } from "../builds/build.ts";
 import type { Machine } from "../machine.ts";
 import type { SeededRandom } from "../world/random.ts";

@@ -2,8 +2,15 @@
 // outside client, which repeats them at any later time.
 import { isQuorateError } from "@quorate/contracts";
 import type { StateCallOptions } from "@quorate/node";
-import { answerOf, type CallName, type CallResult, encodeCall } from "@quorate/state";
-import { CallerSession, encodeRequest, markRetry } from "@quorate/state/internal";
+import {
+  answerOf,
+  CallerSession,
+  type CallName,
+  type CallResult,
+  encodeCall,
+  encodeRequest,
+  markRetry,
+} from "@quorate/state/internal";
 import type { InstanceOf } from "../../src/index.ts";
 import type { Records, WriteRecord } from "./records.ts";
 import type { JournalEntry, releases } from "./releases.ts";

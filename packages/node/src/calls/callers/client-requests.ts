@@ -2,8 +2,7 @@
 // the client repeats them, and follows the hint to the leader.
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
-import type { CallResult } from "@quorate/state";
-import { decodeOutcome, type Request, resultOf } from "@quorate/state/internal";
+import { type CallResult, decodeOutcome, type Request, resultOf } from "@quorate/state/internal";
 import type { CallOptions, Proposed } from "../../api.ts";
 import { busy, outcomeUnknown } from "../../errors.ts";
 import type { Operation } from "../../monitor/measurements.ts";

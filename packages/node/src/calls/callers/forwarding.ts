@@ -6,8 +6,14 @@
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import { decodeResult, encodeFailure } from "@quorate/state";
-import { DataReader, DataWriter, decodeRequest, encodeRequest } from "@quorate/state/internal";
+import {
+  DataReader,
+  DataWriter,
+  decodeRequest,
+  decodeResult,
+  encodeFailure,
+  encodeRequest,
+} from "@quorate/state/internal";
 import { failureOf, outcomeUnknown } from "../../errors.ts";
 import { callTypes, type PeerCalls } from "../../raft/peer-calls.ts";
 import type { CallLayer } from "../call-layer.ts";

@@ -2,9 +2,10 @@
 // whichever member leads, and is repeated until it is answered or its time is over. Thesis 6.3.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
-import { answerOf, type CallResult } from "@quorate/state";
 import {
+  answerOf,
   CallerSession,
+  type CallResult,
   decodeOutcome,
   dependsOnRelease,
   errorOf,

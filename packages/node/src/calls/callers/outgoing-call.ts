@@ -2,8 +2,13 @@
 // effect.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
-import type { CallResult } from "@quorate/state";
-import type { CallerSession, CallRequest, NumberedCall, Request } from "@quorate/state/internal";
+import type {
+  CallerSession,
+  CallRequest,
+  CallResult,
+  NumberedCall,
+  Request,
+} from "@quorate/state/internal";
 import { aborted, outcomeUnknown } from "../../errors.ts";
 import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../raft/waiting.ts";
 import type { Wakeable } from "./shared-timer.ts";

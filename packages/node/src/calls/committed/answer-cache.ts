@@ -2,8 +2,7 @@
 // and by idempotency key. Thesis 6.3.
 
 import { RecentMap } from "@quorate/contracts/internal";
-import type { Place } from "@quorate/state";
-import type { OpenedSession } from "@quorate/state/internal";
+import type { OpenedSession, Place } from "@quorate/state/internal";
 import {
   type CacheChanges,
   type CachedAnswer,

@@ -2,7 +2,7 @@
 // applied by copying its bytes.
 
 import type { Engine } from "@quorate/contracts";
-import type { Place } from "@quorate/state";
+import type { Place } from "@quorate/state/internal";
 import type { Batch } from "../format/batch.ts";
 import { type BatchName, isSameName, versionUnknown } from "../format/entries.ts";
 import { AnswerCache } from "./answer-cache.ts";

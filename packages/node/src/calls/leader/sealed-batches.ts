@@ -2,7 +2,7 @@
 // of uncommitted entries, so only a window of its fragments is in flight.
 
 import { QuorateError } from "@quorate/contracts";
-import type { Place } from "@quorate/state";
+import type { Place } from "@quorate/state/internal";
 import { failureOf, outcomeUnknown } from "../../errors.ts";
 import { type Batch, encodeBatch } from "../format/batch.ts";
 import type { CachedAnswer } from "../format/cache-changes.ts";

@@ -1,7 +1,8 @@
 // The headers and query parameters that many routes share: of reads, writes, watches and pages.
 
 import type { QueryOptions } from "@quorate/node";
-import { type CallName, maxPageEntries } from "@quorate/state";
+import { maxPageEntries } from "@quorate/state";
+import type { CallName } from "@quorate/state/internal";
 import * as v from "valibot";
 import { type ClusterIndex, clusterIndexPattern, parseClusterIndex } from "./cluster-index.ts";
 import { conditionHeaders } from "./conditions.ts";

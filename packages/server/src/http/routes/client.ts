@@ -9,7 +9,7 @@ import {
 } from "@quorate/client/internal";
 import type { ClientRequest, StreamRequest } from "@quorate/client/internal";
 import { type Clock, messageOf } from "@quorate/contracts";
-import { encodeFailure } from "@quorate/state";
+import { encodeFailure } from "@quorate/state/internal";
 import { whileAccepted } from "../middleware/authentication.ts";
 import { permitted } from "../../client-port/permitted-requests.ts";
 import { clusterHeaderOf, expectedClusterOf } from "../../node/expected-cluster.ts";

@@ -4,7 +4,7 @@
 import { keyWindowHeader } from "@quorate/client/internal";
 import { codeOf } from "@quorate/contracts";
 import { type Consistency, encodeAddress, type MembershipChange } from "@quorate/node";
-import { emptyQuery } from "@quorate/state";
+import { emptyQuery } from "@quorate/state/internal";
 import * as v from "valibot";
 import { isWildcard, normalAddress } from "../../sockets/addresses.ts";
 import { checkCluster } from "../../node/expected-cluster.ts";

@@ -4,7 +4,7 @@
 
 import { codeOf } from "@quorate/contracts";
 import { isInPlace } from "@quorate/node";
-import { emptyQuery } from "@quorate/state";
+import { emptyQuery } from "@quorate/state/internal";
 import type { Service } from "../service.ts";
 import { problemResponse, requestError } from "../responses/problem.ts";
 

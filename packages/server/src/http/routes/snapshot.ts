@@ -1,7 +1,7 @@
 // The route of snapshots: the whole state as of one moment, as a stream that quorate snapshot restore reads, or only stored.
 
 import { QuorateError } from "@quorate/contracts";
-import { emptyQuery } from "@quorate/state";
+import { emptyQuery } from "@quorate/state/internal";
 import { encodeHeader } from "../../snapshot-file.ts";
 import { headersOf, jsonAnswer, streamHeaders } from "../responses/answers.ts";
 import type { Service } from "../service.ts";

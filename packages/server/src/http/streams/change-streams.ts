@@ -1,8 +1,8 @@
 // The change feed as server-sent events. An event is one item, and its id is the item's cursor.
 
 import { type Clock, codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
-import type { Call, Change, Data } from "@quorate/state";
-import { followChanges } from "@quorate/state/internal";
+import type { Change, Data } from "@quorate/state";
+import { type Call, followChanges } from "@quorate/state/internal";
 import type { OpenWatches } from "../../node/watches.ts";
 import { comments, liveStream } from "./event-streams.ts";
 

@@ -1,7 +1,7 @@
 // Responses that stay open, and watches as such streams of server-sent events: the present answer of a query first.
 
 import { type Clock, codeOf, QuorateError } from "@quorate/contracts";
-import type { Call } from "@quorate/state";
+import type { Call } from "@quorate/state/internal";
 import { checkCluster } from "../../node/expected-cluster.ts";
 import { OpenWatches, type Watch, type WatchParts } from "../../node/watches.ts";
 import { type ClusterIndex, formatClusterIndex } from "../requests/cluster-index.ts";

@@ -14,8 +14,7 @@ import {
   watchKind,
 } from "@quorate/client/internal";
 import type { Clock } from "@quorate/contracts";
-import { encodeFailure } from "@quorate/state";
-import { DataReader } from "@quorate/state/internal";
+import { DataReader, encodeFailure } from "@quorate/state/internal";
 import type { Caller } from "../../access/access-control.ts";
 import { watchAs } from "../../client-port/permitted-requests.ts";
 import { liveStream, type Outlet } from "./event-streams.ts";
