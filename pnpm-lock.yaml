@@ -189,6 +189,9 @@ importers:
       '@quorate/cli':
         specifier: workspace:^
         version: link:../../packages/cli
+      '@quorate/client':
+        specifier: workspace:^
+        version: link:../../packages/client
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../../packages/contracts
@@ -214,9 +217,6 @@ importers:
       '@quorate/certificates':
         specifier: workspace:^
         version: link:../../tooling/certificates
-      '@quorate/client':
-        specifier: workspace:^
-        version: link:../../packages/client
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../../packages/codec-msgpack

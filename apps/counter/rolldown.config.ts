@@ -19,7 +19,7 @@ const licences = (fileName: string): Plugin => ({
 });
 
 /** Our modules that use their own location and work in the bundle, because their files are in the same place relative to dist. */
-const relocatable = /(counter.src.(bin|manifest)\.ts|storage-sqlite.dist.worker-link\.js)$/;
+const relocatable = /(counter.src.(bin|definition)\.ts|storage-sqlite.dist.worker-link\.js)$/;
 
 /** The service runs Raft in its main thread, so it needs no file for that worker. */
 const unused = /node.dist.worker.(thread|options)\.js$/;
@@ -46,7 +46,7 @@ const chunkName = "bin-[name].cjs";
 
 const bundles: readonly RolldownOptions[] = [
   {
-    input: { process: "src/process.ts" },
+    input: { main: "src/main.ts" },
     // Large, and only `quorate tls` loads it.
     external: ["node-forge"],
     plugins: [cleanUp],
@@ -69,7 +69,7 @@ const bundles: readonly RolldownOptions[] = [
       {
         name: "bundle",
         resolveId: (id) =>
-          id === "./process.ts" ? { id: "./bin-process.cjs", external: true } : undefined,
+          id === "./main.ts" ? { id: "./bin-main.cjs", external: true } : undefined,
       },
     ],
     output: { dir: "dist", comments: false },

@@ -3,8 +3,8 @@
 export { counters } from "./state/counters.ts";
 export { registers } from "./state/registers.ts";
 export type { ExpectedRevision, Register, Revisions, Written } from "./state/registers.ts";
-export { serviceState } from "./state/service-state.ts";
+export { type ServiceState, serviceState } from "./state/service-state.ts";
 export { startService } from "./service.ts";
-export type { RunningService, ServiceOptions, ServiceState } from "./service.ts";
+export type { RunningService, ServiceOptions } from "./service.ts";
 export type { JsonValue, MemberStatus, NodeStatus } from "@quorate/server/http";
 export type { HttpHandler } from "@quorate/server";

@@ -6,13 +6,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createToken } from "@quorate/server";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { program } from "../src/program.ts";
+import { program } from "../src/main.ts";
 import { runCommand } from "@quorate/cli/src/program/program.ts";
 import { checkConfig } from "@quorate/cli/src/config/check.ts";
 import { loadConfig } from "@quorate/cli/src/config/load.ts";
 import { setDamageAside } from "@quorate/cli/src/service/rebuild.ts";
 import { startServer } from "@quorate/cli/src/service/server.ts";
-import { definition } from "../src/service.ts";
+import { definition } from "../src/definition.ts";
 import { run } from "./cli/run.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-access-"));

@@ -8,7 +8,7 @@ import { type StorageType, storesIn } from "@quorate/cli/src/service/compose.ts"
 import { checkConfig } from "@quorate/cli/src/config/check.ts";
 import { recoverInto } from "@quorate/cli/src/offline/new-cluster.ts";
 import { startServer } from "@quorate/cli/src/service/server.ts";
-import { definition } from "../src/service.ts";
+import { definition } from "../src/definition.ts";
 import { eventually } from "./support/eventually.ts";
 
 /** Starts a cluster of one and closes it again. */

@@ -20,7 +20,7 @@ import type { ServiceState } from "../src/index.ts";
 import { checkConfig } from "@quorate/cli/src/config/check.ts";
 import type { Unchecked } from "@quorate/cli/src/config/json.ts";
 import { type RunningServer, startServer } from "@quorate/cli/src/service/server.ts";
-import { definition } from "../src/service.ts";
+import { definition } from "../src/definition.ts";
 import { initTls } from "@quorate/cli/src/tls/init.ts";
 import { replyOf } from "./http/fake-node.ts";
 import { eventually } from "./support/eventually.ts";

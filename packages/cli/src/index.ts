@@ -1,7 +1,8 @@
 // The public interface of @quorate/cli.
 
-export { runProcess } from "./program/process.ts";
-export { UsageError, type Cli } from "./program/cli.ts";
-export { addClusterOptions, milliseconds, wholeNumber } from "./program/options.ts";
-export { askCluster, connectClient, type Body, type ClusterRequest } from "./cluster/requests.ts";
-export { nameText } from "./program/terminal.ts";
+export { runCli } from "./run-cli.ts";
+export type { CliOptions } from "./cli-options.ts";
+export type { CommandContext, ReadingClient, WriteResult } from "./program/command-context.ts";
+export { UsageError } from "./program/cli.ts";
+export { wholeNumber } from "./program/options.ts";
+export { quoteName } from "./program/terminal.ts";

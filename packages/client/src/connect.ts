@@ -246,13 +246,15 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
         minIndex = 0,
         maxAgeMs = Infinity,
       } = options;
-      // The node receives the timeout too, so that it does not wait longer than its client.
+      const { timeoutMs = this.#timeoutMs } = options;
+      // The node waits no longer than its client. It waits only half as long for `minIndex`, so that
+      // QUORATE_INDEX_NOT_REACHED arrives before the client gives up. The client then asks again.
       const conditions = {
         consistency,
         forward,
         minIndex,
         maxAgeMs,
-        timeoutMs: options.timeoutMs ?? this.#timeoutMs,
+        timeoutMs: minIndex > 0 ? timeoutMs / 2 : timeoutMs,
       };
       const kind: CallKind = {
         name: path,

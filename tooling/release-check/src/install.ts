@@ -164,7 +164,11 @@ export function runExamples(runtime: Command, project: Place): Promise<void> {
     cwd: mkdtempSync(join(project.cwd, "run-")),
     deadlineMs: 120_000,
   });
-  return forAll(readdirSync(folder), (file) => run([...runtime, join(folder, file)], newPlace()));
+  return forAll(readdirSync(folder), (file) => {
+    // The example of @quorate/cli is a command line, which fails without arguments.
+    const args = file === "cli.js" ? ["--help"] : [];
+    return run([...runtime, join(folder, file), ...args], newPlace());
+  });
 }
 
 /** This README begins with a program for three terminals, which does not end by itself. Only its ports are replaced. */

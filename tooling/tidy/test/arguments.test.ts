@@ -23,8 +23,7 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
   {
     reason: "They start or end a process, so a test cannot call them.",
     names: [
-      "cli",
-      "counter/process runProcess",
+      "counter/main main",
       "transport-nats/test-server NatsServer",
       "transport-nats/test-server NatsServer.start",
     ],

@@ -5,14 +5,14 @@ import type { RefusalsOf, State } from "@quorate/state";
 import { counters } from "./counters.ts";
 import { registers } from "./registers.ts";
 
-/** Counters, registers and locks. `connect<typeof serviceState>` gives clients their commands and queries. */
+/** Counters, registers and locks. */
 export const serviceState = { counters, registers, locks: locks.state } satisfies State;
 
-/** Explains a refusal of the state. */
-export function describeRefusal({
-  code,
-  facts,
-}: RefusalsOf<typeof serviceState>): string | undefined {
+/** The type parameter of `connect` for clients of this service. */
+export type ServiceState = typeof serviceState;
+
+/** Returns the message for a refusal of the state, or undefined for the default message. */
+export function describeRefusal({ code, facts }: RefusalsOf<ServiceState>): string | undefined {
   switch (code) {
     case "QUORATE_COUNTER_RANGE":
       return `The counter is at ${facts.value}; the result would exceed ±(2^53−1). Its value is unchanged.`;

@@ -6,7 +6,7 @@ import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { fakeClusterId, FakeService } from "../http/fake-node.ts";
 import { eventually } from "../support/eventually.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
-import { oneNode, run } from "./run.ts";
+import { isCall, oneNode, run } from "./run.ts";
 
 const openStreamKind = 8;
 const otherId = "00000000000000aa";
@@ -17,14 +17,14 @@ function otherCluster(id = "n1"): FakeService {
   return service;
 }
 
-/** One address whose cluster is replaced after the first request with this method. */
-function replacedAfter(method: string, { losesResponse = false } = {}) {
+/** One address whose cluster is replaced after the first request that matches. */
+function replacedAfter(matches: (init: RequestInit) => boolean, { losesResponse = false } = {}) {
   const lost = new FakeService();
   const next = otherCluster();
   let present = lost;
   const fetch: CliIo["fetch"] = async (url, init) => {
     const response = await present.handle(new Request(url, init));
-    if (present === next || init.method !== method) return response;
+    if (present === next || !matches(init)) return response;
     present = next;
     if (losesResponse) throw Object.assign(new TypeError("fetch failed"), { code: "ECONNRESET" });
     return response;
@@ -33,7 +33,7 @@ function replacedAfter(method: string, { losesResponse = false } = {}) {
 }
 
 test("a write whose response was lost is not repeated in the next cluster", async () => {
-  const address = replacedAfter("POST", { losesResponse: true });
+  const address = replacedAfter(isCall, { losesResponse: true });
   const ended = await address.run("counter", "add", "hits");
   expect(ended).toMatchObject({ exitCode: 4, stdout: "" });
   expect(ended.stderr).toContain("QUORATE_CLUSTER_CHANGED");
@@ -43,7 +43,7 @@ test("a write whose response was lost is not repeated in the next cluster", asyn
 test.each([["counter add hits"], ["members wait"]])(
   "%s ends with 5 if the cluster changes after its first answer",
   async (command) => {
-    const address = replacedAfter("GET");
+    const address = replacedAfter(() => true);
     const ended = await address.run(...command.split(" "));
     expect(ended).toMatchObject({ exitCode: 5, stdout: "" });
     expect(ended.stderr).toContain("QUORATE_CLUSTER_CHANGED");
@@ -52,7 +52,7 @@ test.each([["counter add hits"], ["members wait"]])(
 );
 
 test("a list does not continue with a page of the next cluster", async () => {
-  const address = replacedAfter("GET");
+  const address = replacedAfter(() => true);
   const body = { value: "x".repeat(600_000) };
   for (const key of ["a", "b", "c"])
     await address.lost.request("PUT", `/v1/registers/${key}`, { body });

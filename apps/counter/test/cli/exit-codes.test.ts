@@ -4,12 +4,14 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { clientPath, clusterIdHeader, contentType } from "@quorate/client/internal";
 import { errorCatalogue, QuorateError } from "@quorate/contracts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { encodeFailure, encodeResult } from "@quorate/state";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { startService } from "../../src/service.ts";
-import { run } from "./run.ts";
+import { isCall, run } from "./run.ts";
 
 type Fetch = NonNullable<CliIo["fetch"]>;
 
@@ -64,14 +66,31 @@ function responding(status: number, body: string): Fetch {
   return () => Promise.resolve(new Response(body, { status }));
 }
 
-function problem(status: number, code: string, facts: object = {}): Fetch {
-  return responding(status, JSON.stringify({ code, outcome: "none", retryable: false, ...facts }));
+/** Responds in the binary protocol of @quorate/client. */
+function answering(bytes: Uint8Array): Fetch {
+  const headers = { "content-type": contentType, [clusterIdHeader]: "5f0c2a9e41d7b386" };
+  return () => Promise.resolve(new Response(new Uint8Array(bytes), { headers }));
 }
 
-/** Answers the read by which a write finds its cluster. Only the write itself fails. */
+/** Fails like a node: in the binary protocol at the path of clients, and with JSON elsewhere. */
+function problem(status: number, code: string, extraFacts: object = {}): Fetch {
+  const facts = { code, outcome: "none", retryable: false, ...extraFacts } as const;
+  const binary = answering(encodeFailure(new QuorateError({ ...facts, message: "failed" })));
+  const json = responding(status, JSON.stringify(facts));
+  return (url, init) => (url.endsWith(clientPath) ? binary : json)(url, init);
+}
+
+const position = { index: 1, term: 1, replayed: false };
+
+/** Answers like a state that has refused the call. */
+function refusing(code: string): Fetch {
+  return answering(encodeResult({ type: "refused", code, facts: {}, ...position }));
+}
+
+/** Answers the query with which a client finds its cluster, so that only the write fails. */
 function forWrites(fetch: Fetch): Fetch {
-  const leader = responding(200, '{"term":1}');
-  return (url, init) => (init.method === "GET" ? leader : fetch)(url, init);
+  const leader = answering(encodeResult({ type: "answered", answer: null, ...position }));
+  return (url, init) => (url.endsWith(clientPath) && !isCall(init) ? leader : fetch)(url, init);
 }
 
 const noLeader = problem(503, "QUORATE_NO_LEADER", { retryable: true });
@@ -134,10 +153,10 @@ test.each(["status", "doctor", "leader show"])(
 test.each([
   [problem(403, "QUORATE_FORBIDDEN"), 4],
   [problem(500, "QUORATE_RESTORE_FAILED"), 4],
-  [problem(507, "QUORATE_STATE_FULL"), 1],
+  [refusing("QUORATE_STATE_FULL"), 1],
   [responding(404, "<html>"), 4],
-  [problem(412, "QUORATE_PRECONDITION"), 5],
-  [problem(422, "QUORATE_COUNTER_RANGE"), 1],
+  [refusing("QUORATE_PRECONDITION"), 5],
+  [refusing("QUORATE_COUNTER_RANGE"), 1],
 ])(
   "only an answer of the state ends the doubt about an earlier attempt (%#)",
   async (last, code) => {

@@ -10,7 +10,7 @@ const controls = /[^\P{Cc}\n\t]/u;
 test("an error of a node is printed with its control characters escaped", async () => {
   const fetch = async () =>
     Response.json({ code: hostile, detail: hostile, hint: hostile }, { status: 400 });
-  const { stderr } = await run(["counter", "get", "x", "--endpoints", "n1:1"], {}, { fetch });
+  const { stderr } = await run(["members", "list", "--endpoints", "n1:1"], {}, { fetch });
   expect(stderr).toBe(`error: ${escaped}: ${escaped}\n  ${escaped}\n`);
 });
 

@@ -11,6 +11,6 @@ test("a command follows a redirect from the path of a follower to that of the le
     if (node === "n1") return service.handle(new Request(`http://127.0.0.1:8101${route}`, init));
     return new Response(null, { status: 307, headers: { location: `http://proxy/n1${route}` } });
   };
-  const argv = ["counter", "add", "a/b", "2", "--endpoints", "http://proxy/nodes/n2/"];
+  const argv = ["members", "list", "--endpoints", "http://proxy/nodes/n2/"];
   expect(await run(argv, nodes, { fetch })).toMatchObject({ exitCode: 0, stderr: "" });
 });

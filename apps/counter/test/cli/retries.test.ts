@@ -1,43 +1,32 @@
-// How the command line repeats a write whose outcome it does not know.
+// The command line repeats a write whose response was lost, while its idempotency key is valid.
 
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { FakeService } from "../http/fake-node.ts";
-import { run } from "./run.ts";
+import { isCall, run } from "./run.ts";
 
-/** Adds to a counter. The first responses are lost, each after `silenceMs`. */
-async function addWithLosses(service: FakeService, losses: number, silenceMs: number) {
-  let nowMs = 0;
-  const clock = vi.spyOn(performance, "now").mockImplementation(() => nowMs);
-  onTestFinished(() => clock.mockRestore());
-  const marks: (string | null)[] = [];
+/** Adds to a counter, and loses the responses to the first `losses` attempts. */
+async function addWithLosses(service: FakeService, losses: number) {
+  let attempts = 0;
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
-    const request = new Request(url, init);
-    const response = await service.handle(request);
-    if (request.method !== "POST") return response;
-    marks.push(request.headers.get("raft-retry"));
-    if (marks.length > losses) return response;
-    nowMs += silenceMs;
+    const response = await service.handle(new Request(url, init));
+    if (!isCall(init)) return response;
+    attempts += 1;
+    if (attempts > losses) return response;
     throw Object.assign(new TypeError("fetch failed"), { code: "ECONNRESET" });
   };
-  const argv = ["counter", "add", "hits", "--timeout-ms", "600000"];
-  return { marks, ...(await run(argv, { "127.0.0.1:8101": service }, { fetch })) };
+  const argv = ["counter", "add", "hits", "--timeout-ms", "600000", "-o", "json"];
+  return run(argv, { "127.0.0.1:8101": service }, { fetch });
 }
 
-test("an attempt after a lost response is marked as a retry, and takes effect once", async () => {
-  expect(await addWithLosses(new FakeService(), 1, 10)).toMatchObject({
-    marks: [null, "true"],
-    exitCode: 0,
-    stdout: "1\n",
-  });
+test("a write whose response was lost is repeated, and takes effect once", async () => {
+  const { exitCode, stdout } = await addWithLosses(new FakeService(), 1);
+  expect(exitCode).toBe(0);
+  expect(JSON.parse(stdout)).toMatchObject({ value: 1, replayed: true });
 });
 
-test.each([
-  { keyWindowMs: 4000, silenceMs: 1500 },
-  { keyWindowMs: 400_000, silenceMs: 150_000 },
-])("retries end at half of a window of $keyWindowMs ms", async ({ keyWindowMs, silenceMs }) => {
-  const service = new FakeService({ stateLimits: { keyWindowMs } });
-  expect(await addWithLosses(service, 99, silenceMs)).toMatchObject({
-    marks: [null, "true"],
+test("retries end with 4 before the nodes forget the key, long before --timeout-ms", async () => {
+  const service = new FakeService({ stateLimits: { keyWindowMs: 1000 } });
+  expect(await addWithLosses(service, Infinity)).toMatchObject({
     exitCode: 4,
     stderr: expect.stringContaining("limits.keyWindowMs"),
   });

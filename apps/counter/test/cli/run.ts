@@ -1,6 +1,7 @@
 // Runs the command line without a process: arguments in, exit code and both outputs out.
 
-import { program } from "../../src/program.ts";
+import { encodeRequest } from "@quorate/client/internal";
+import { program } from "../../src/main.ts";
 import { runCommand } from "@quorate/cli/src/program/program.ts";
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { FakeService } from "../http/fake-node.ts";
@@ -48,4 +49,10 @@ export async function run(
 export function oneNode(): { readonly service: FakeService; readonly nodes: Nodes } {
   const service = new FakeService();
   return { service, nodes: { "127.0.0.1:8101": service } };
+}
+
+/** Returns true for a request of @quorate/client that calls a command of the state. */
+export function isCall({ body }: RequestInit): boolean {
+  const { kind } = encodeRequest({ type: "write", request: new Uint8Array() });
+  return body instanceof Uint8Array && body[0] === kind;
 }

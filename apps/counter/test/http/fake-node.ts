@@ -24,6 +24,8 @@ import {
   type HttpHandler,
   type HttpOptions,
 } from "@quorate/server/src/http/app.ts";
+import { NodeAnswers, type ServedNode } from "@quorate/server/src/client-port/node-answers.ts";
+import { clientRoute } from "@quorate/server/src/http/routes/client.ts";
 import { routesOf } from "@quorate/server/http";
 import { ChangeStreams } from "@quorate/server/src/http/streams/change-streams.ts";
 import { EventStreams } from "@quorate/server/src/http/streams/event-streams.ts";
@@ -82,9 +84,12 @@ export class FakeService {
     this.machine = this.state.machine;
     this.#id = options.id ?? "n1";
     this.#limits = options.limits;
-    this.handle = createHttpHandler(this.#service(), {
+    const service = this.#service();
+    // The fake has the parts of a node that calls and queries use.
+    const answers = new NodeAnswers(service.node as unknown as ServedNode, () => undefined, this.clock);
+    this.handle = createHttpHandler(service, {
       ...options,
-      routes: routesOf(serviceState, serviceRoutes),
+      routes: [...routesOf(serviceState, serviceRoutes), clientRoute(answers, this.clock)],
     });
   }
 

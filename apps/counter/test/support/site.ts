@@ -10,12 +10,12 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { onTestFinished, vi } from "vitest";
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
-import { program } from "../../src/program.ts";
+import { program } from "../../src/main.ts";
 import { runCommand } from "@quorate/cli/src/program/program.ts";
 import { loadConfig } from "@quorate/cli/src/config/load.ts";
 import type { CheckedConfig } from "@quorate/cli/src/config/types.ts";
 import { startServer } from "@quorate/cli/src/service/server.ts";
-import { definition } from "../../src/service.ts";
+import { definition } from "../../src/definition.ts";
 
 type Stop = (signal: NodeJS.Signals) => Promise<unknown>;
 

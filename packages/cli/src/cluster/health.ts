@@ -3,8 +3,8 @@
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/server/http";
 import { exitCodes } from "../program/exit-codes.ts";
-import type { Cli } from "../program/cli.ts";
-import { askNode, baseOf } from "./requests.ts";
+import { baseOf, type Cli } from "../program/cli.ts";
+import { askNode } from "./requests.ts";
 import { countText, membersText } from "../program/table.ts";
 
 /** The status of a node, or the error of the request. */

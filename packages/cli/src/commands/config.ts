@@ -36,11 +36,14 @@ export function addConfigCommands(cli: Cli): void {
   config
     .command("schema")
     .description("print the JSON schema of the configuration file, for editors")
-    .action(() => cli.io.stdout(`${JSON.stringify(fileJsonSchema(), undefined, 2)}\n`));
+    .action(() => {
+ const schema = JSON.stringify(fileJsonSchema(), undefined, 2);
+ cli.io.stdout(`${cli.programName.translate(schema)}\n`);
+ });
 }
 
 async function check(cli: Cli, file: string | undefined, flags: Flags): Promise<void> {
-  const { checked, isShared } = loadConfigs(file ?? fileOf(cli, flags), flags, cli.io.env);
+  const { checked, isShared } = loadConfigs(file ?? fileOf(cli, flags), flags, cli.variables);
   const configs = checked.map(({ config }) => config);
   const warnings = [...new Set(checked.flatMap((each) => each.warnings))];
   // Each node has its certificates on its own machine, so a shared file is checked without them.
@@ -59,8 +62,8 @@ async function check(cli: Cli, file: string | undefined, flags: Flags): Promise<
   cli.report({ nodes, warnings, mayForm }, verdict + line);
 }
 
-function fileOf({ io }: Cli, flags: Flags): string | undefined {
-  return flags.config ?? (io.env["QUORATE_CONFIG"] || undefined);
+function fileOf({ variables }: Cli, flags: Flags): string | undefined {
+  return flags.config ?? (variables["QUORATE_CONFIG"] || undefined);
 }
 
 function addConfigOptions(command: Command): Command {

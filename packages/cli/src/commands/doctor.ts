@@ -36,7 +36,7 @@ export function addDoctorCommand(cli: Cli): void {
       const streams = Object.values(await download(cli, health, "/v1/events?follow=false"));
       const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
       const result = { ...jsonOf(health), cause: causeOf(health) ?? null, findings };
-      cli.print(result, textOf(health, findings, events));
+      cli.print(result, cli.programName.translate(textOf(health, findings, events)));
       cli.exitCode =
         health.exitCode === exitCodes.ok && findings.length > 0
           ? exitCodes.failure

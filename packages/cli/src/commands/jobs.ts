@@ -4,16 +4,22 @@ import type { IncompleteRun, ListedJob, Locks } from "@quorate/locks";
 import type { Cli } from "../program/cli.ts";
 import { openLocks } from "../lock/session.ts";
 import { addClusterOptions } from "../program/options.ts";
-import { listAll } from "../cluster/requests.ts";
 import { tableText } from "../program/table.ts";
-import { nameText } from "../program/terminal.ts";
+import { quoteName } from "../program/terminal.ts";
 
 export function addJobCommands(cli: Cli): void {
   const group = cli.program.command("jobs").description("inspect and reset scheduled jobs");
   addClusterOptions(group.command("list [prefix]"))
     .description("print the jobs that have ever started")
     .action(async (prefix: string = "") => {
-      const jobs = await listAll<ListedJob>(cli, { collection: "jobs", prefix });
+      await using session = await openLocks(cli);
+      const jobs: ListedJob[] = [];
+      let after: string | undefined;
+      do {
+        const page = await session.locks.listJobs({ prefix, after, limit: 1000 });
+        jobs.push(...page.jobs);
+        after = page.next;
+      } while (after !== undefined);
       const head = ["JOB", "STATE", "LATEST DUE TIME", "RUNS ON", "INCOMPLETE"];
       cli.report({ jobs }, tableText(head, jobs.map(rowOf)));
     });
@@ -45,7 +51,7 @@ function describeJob(job: Awaited<ReturnType<Locks["inspectJob"]>>): string {
   if (job === undefined) return "never started\n";
   const lines = [
     `latest       ${dateText(job.latestDueAt)}`,
-    ...job.running.map(({ dueAt, owner }) => `running      ${dateText(dueAt)} ${nameText(owner)}`),
+    ...job.running.map(({ dueAt, owner }) => `running      ${dateText(dueAt)} ${quoteName(owner)}`),
     ...job.incomplete.map(describeIncomplete),
   ];
   if (job.blockedForMs !== undefined) {
@@ -60,7 +66,7 @@ function describeJob(job: Awaited<ReturnType<Locks["inspectJob"]>>): string {
 function describeIncomplete(run: IncompleteRun): string {
   return run.reason === "missed"
     ? `missed       after ${dateText(run.after)} until ${dateText(run.dueAt)}`
-    : `interrupted  ${dateText(run.dueAt)} ${nameText(run.owner)}`;
+    : `interrupted  ${dateText(run.dueAt)} ${quoteName(run.owner)}`;
 }
 
 function dateText(timeMs: number): string {

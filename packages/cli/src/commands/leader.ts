@@ -52,7 +52,7 @@ export function addLeaderCommands(cli: Cli): void {
       const unknownOutcomeHint =
         "Check the current leader with quorate leader show before you repeat it.";
       const path = "/v1/cluster/leader-transfer";
-      const { body } = await askCluster(cli, {
+      const body = await askCluster(cli, {
         method: "POST",
         path,
         body: { to },

@@ -4,16 +4,22 @@ import type { LockInfo } from "@quorate/locks";
 import type { Cli } from "../program/cli.ts";
 import { openLocks } from "../lock/session.ts";
 import { addClusterOptions } from "../program/options.ts";
-import { listAll } from "../cluster/requests.ts";
 import { durationText, tableText } from "../program/table.ts";
-import { nameText } from "../program/terminal.ts";
+import { quoteName } from "../program/terminal.ts";
 
 export function addLockCommands(cli: Cli): void {
   const group = cli.program.command("locks").description("inspect and release locks");
   addClusterOptions(group.command("list [prefix]"))
     .description("print the locks that are held")
     .action(async (prefix: string = "") => {
-      const locks = await listAll<LockInfo>(cli, { collection: "locks", prefix });
+      await using session = await openLocks(cli);
+      const locks: LockInfo[] = [];
+      let after: string | undefined;
+      do {
+        const page = await session.locks.list({ prefix, after, limit: 1000 });
+        locks.push(...page.locks);
+        after = page.next;
+      } while (after !== undefined);
       const head = ["LOCK", "OWNER", "TOKEN", "REMAINING", "WAITING"];
       cli.report({ locks }, tableText(head, locks.map(rowOf)));
     });
@@ -48,6 +54,6 @@ function describeLock(lock: LockInfo | undefined): string {
   if (lock === undefined) return "free\n";
   const { owner, token = "not issued yet", remainingMs, isRevoked, waiting } = lock;
   const remaining = `${remainingMs} ms${isRevoked ? ", revoked" : ""}`;
-  const others = waiting.map(nameText).join(", ") || "-";
-  return `owner      ${nameText(owner)}\ntoken      ${token}\nremaining  ${remaining}\nwaiting    ${others}\n`;
+  const others = waiting.map(quoteName).join(", ") || "-";
+  return `owner      ${quoteName(owner)}\ntoken      ${token}\nremaining  ${remaining}\nwaiting    ${others}\n`;
 }

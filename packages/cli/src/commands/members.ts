@@ -12,7 +12,8 @@ import {
   type Addresses,
   wholeNumber,
 } from "../program/options.ts";
-import { askCluster, type Body, type ClusterRequest } from "../cluster/requests.ts";
+import type { Body } from "../cluster/http.ts";
+import { askCluster, type ClusterRequest } from "../cluster/requests.ts";
 import { durationText, membersText, tableText } from "../program/table.ts";
 
 type Flags = Addresses & Readonly<{ learner?: true; force?: true; wait?: true; ifMatch?: string }>;
@@ -172,7 +173,7 @@ export async function askMembers(
 ) {
   const unknownOutcomeHint =
     "Check quorate members list before you repeat it: the change may have taken effect.";
-  const { body } = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
+  const body = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
   // The service writes this list; `schemaVersion` identifies its format.
   if (Array.isArray(body["members"])) return body as MemberList;
   const hint = "Check that the endpoint is a Quorate node of this version.";

@@ -3,7 +3,8 @@
 import { hostname } from "node:os";
 import { type Locks, locks } from "@quorate/locks";
 import type { Cli } from "../program/cli.ts";
-import { askCluster, connectClient } from "../cluster/requests.ts";
+import { connectClient } from "../cluster/client.ts";
+import { askCluster } from "../cluster/requests.ts";
 
 /** The share of the time to live that a program gets to stop before its lock passes on. */
 export const GRACE = 0.15;
@@ -18,7 +19,7 @@ export async function openLocks(
 ): Promise<Session> {
   // Reports wrong endpoints and certificates like every other command.
   await askCluster(cli, { path: "/v1/status" });
-  const client = await connectClient<{ locks: typeof locks.state }>(cli);
+  const client = connectClient<{ locks: typeof locks.state }>(cli);
   const api = locks(client, { owner, maxClockDrift: GRACE + CLOCK_DRIFT });
   return {
     locks: api,

@@ -24,11 +24,6 @@ function entry(exitCode: number, title: string, hint: string): Description {
 }
 
 const ownErrors: Readonly<Record<string, Description>> = {
-  QUORATE_COUNTER_RANGE: entry(
-    failure,
-    "The counter would leave its range",
-    "Counters stay within ±(2^53−1).",
-  ),
   QUORATE_CONFIG_INVALID: entry(
     usage,
     "The configuration is not valid",
@@ -65,7 +60,7 @@ const hints: Readonly<Record<string, string>> = {
     "which may be the leader, and start it with an empty data directory.",
   QUORATE_STATE_CORRUPT:
     "Check the memory of the machine. Then start the node again: it reads its state from disk.",
-  QUORATE_STATE_FULL: "Delete counters or registers, or raise limits.maxStateBytes on every node.",
+  QUORATE_STATE_FULL: "Delete data from the state, or raise limits.maxStateBytes on every node.",
   QUORATE_UNAUTHENTICATED:
     "Set QUORATE_TOKEN or --token-file to a token that the nodes list in access.",
   QUORATE_TLS_REQUIRED: "Give every member an https:// address.",

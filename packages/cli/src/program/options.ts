@@ -1,5 +1,6 @@
 // The options that several commands share.
 
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { nameHint, namePattern } from "../config/values.ts";
 import { UsageError } from "./cli.ts";
@@ -11,13 +12,13 @@ export type Addresses = {
   readonly client?: string;
 };
 
-/** A longer timer would expire at once. */
-const maxTimerMs = 2 ** 31 - 1;
+/** Node fires a timer with a longer delay at once. */
+const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Parses a duration that a timer can wait for. */
 export const milliseconds = wholeNumber(1, {
-  to: maxTimerMs,
-  expected: `a whole number of milliseconds from 1 to ${maxTimerMs}`,
+  to: MAX_TIMER_MS,
+  expected: `a whole number of milliseconds from 1 to ${MAX_TIMER_MS}`,
 });
 
 /** Adds the options of every command that sends requests to a cluster. `Cli` reads their values. */
@@ -37,7 +38,7 @@ export function addClusterOptions(command: Command): Command {
       "--cert-file <file>",
       "client certificate, instead of a token (default: QUORATE_CERT_FILE)",
     )
-    .option("--key-file <file>", "its private key (default: QUORATE_KEY_FILE)")
+    .option("--key-file <file>", "private key of that certificate (default: QUORATE_KEY_FILE)")
     .option(
       "--insecure",
       "send the token without TLS beyond loopback addresses (or QUORATE_INSECURE=true)",
@@ -53,16 +54,24 @@ export function addOutputOption(command: Command): Command {
 /** Adds the options for the addresses of a member. */
 export function addAddresses(command: Command): Command {
   return command
-    .option("--peer <address>", "its address for other nodes, HOST:PORT")
-    .option("--http <address>", "its HTTP address, HOST:PORT")
-    .option("--client <address>", "its address for the binary protocol, HOST:PORT");
+    .option("--peer <address>", "the node's address for other nodes, HOST:PORT")
+    .option("--http <address>", "the node's HTTP address, HOST:PORT")
+    .option("--client <address>", "the node's address for the binary protocol, HOST:PORT");
 }
 
-/** Returns the parser of a whole number from `from` to `to`, both inclusive. */
+/**
+ * Returns a parser for an option of commander. It accepts the whole numbers from `from` to `to`,
+ * both inclusive. `expected` completes the error message "It must be …".
+ */
 export function wholeNumber(
   from: number,
-  { to = Infinity, expected = `a whole number, ${from} or more` } = {},
-) {
+  options: { readonly to?: number; readonly expected?: string } = {},
+): (text: string) => number {
+  checkArgument(shape.count, "from", from);
+  checkArgument(shape.anyObject, "options", options);
+  const { to = Infinity } = options;
+  const range = to === Infinity ? `, ${from} or more` : ` from ${from} to ${to}`;
+  const { expected = `a whole number${range}` } = options;
   return (text: string): number => {
     const value = Number(text);
     if (/^\d+$/.test(text) && Number.isSafeInteger(value) && value >= from && value <= to)
@@ -71,7 +80,7 @@ export function wholeNumber(
   };
 }
 
-/** Throws `UsageError` unless this may be the name of a cluster, node or token. */
+/** Throws `UsageError` unless `name` is a valid name for a cluster, node or token. */
 export function requireName(name: string): void {
   if (!namePattern.test(name)) throw new UsageError(`"${name}" is not a valid name`, nameHint);
 }

@@ -1,9 +1,9 @@
-// The command `quorate`: its commands, and how any of them ends.
+// Puts the commands together, runs one of them, and turns its error into a message and an exit code.
 
 import { codeOf, type QuorateError } from "@quorate/contracts";
-import { CommanderError } from "commander";
-import { describeCode, exitCodes } from "./exit-codes.ts";
-import { Cli, type CliIo, UsageError } from "./cli.ts";
+import type { State } from "@quorate/state";
+import { type Command, CommanderError } from "commander";
+import type { CliOptions } from "../cli-options.ts";
 import { addCompletion } from "../commands/completion.ts";
 import { addConfigCommands, addStartCommand } from "../commands/config.ts";
 import { addDiskCommands } from "../commands/disk.ts";
@@ -15,42 +15,68 @@ import { addLockCommand } from "../lock/lock-command.ts";
 import { addLockCommands } from "../commands/locks.ts";
 import { addMemberCommands } from "../commands/members.ts";
 import { addOfflineCommands } from "../commands/offline.ts";
-import { addClusterOptions } from "./options.ts";
 import { addSnapshotCommands } from "../commands/snapshot.ts";
 import { addStatusCommand } from "../commands/status.ts";
 import { addTlsCommands } from "../commands/tls.ts";
 import { addTokenCommands } from "../commands/token.ts";
+import { Cli, type CliIo, UsageError } from "./cli.ts";
+import { createCommandContext } from "./command-context.ts";
+import { describeCode, exitCodes } from "./exit-codes.ts";
+import { addClusterOptions } from "./options.ts";
 
-/** What a service adds to the command line. */
-export type Program = { readonly version: string; readonly commands?: (cli: Cli) => void };
-
-/** Runs one command; `argv` begins after the program's name. Resolves with the exit code and never rejects. */
-export async function runCommand(
+/**
+ * Runs one command, and resolves with its exit code. `argv` begins after the name of the program.
+ * Rejects only if the option `commands` throws.
+ */
+export async function runCommand<S extends State>(
   argv: readonly string[],
   io: CliIo,
-  { version, commands }: Program,
+  options: CliOptions<S>,
 ): Promise<number> {
-  const cli = new Cli(io);
-  // Set first: subcommands inherit them when they are made.
+  const cli = new Cli(options.name, io);
+  const translate = (text: string): string => cli.programName.translate(text);
+  // A subcommand copies these settings when it is created, so they come first.
   cli.program.exitOverride().configureOutput({
-    writeOut: (text) => io.stdout(text),
-    writeErr: (text) => io.stderr(text),
+    writeOut: (text) => io.stdout(translate(text)),
+    writeErr: (text) => io.stderr(translate(text)),
     getOutHasColors: () => false,
     getErrHasColors: () => false,
   });
   addClusterOptions(cli.program)
-    .description("Replicated counters and registers.")
-    .version(version, "-V, --version", "print the version")
+    .description(options.description ?? "")
+    .version(options.version, "-V, --version", "print the version")
     .showHelpAfterError("(--help lists commands and options)");
+  addCommands(cli, options);
+  try {
+    const words = hasLocks(options.state) ? separateProgram(argv) : argv;
+    await cli.program.parseAsync(words, { from: "user" });
+    return cli.exitCode;
+  } catch (error) {
+    return reportFailure(cli, error);
+  }
+}
+
+/** Returns true if a state has the definition of @quorate/locks under the name `locks`. */
+export function hasLocks(state: object): boolean {
+  const { locks } = state as { readonly locks?: { readonly queries?: object } }; // as in `State`
+  return Object.hasOwn(locks?.queries ?? {}, "listJobs");
+}
+
+/** The help lists the commands in this order. */
+function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): void {
   addStartCommand(cli);
   addStatusCommand(cli);
   addDoctorCommand(cli);
   addLeaderCommands(cli);
   addMemberCommands(cli);
-  commands?.(cli);
-  addLockCommand(cli);
-  addLockCommands(cli);
-  addJobCommands(cli);
+  const builtIn = cli.program.commands.length;
+  options.commands?.(createCommandContext(cli, options));
+  for (const command of cli.program.commands.slice(builtIn)) showSharedOptions(command);
+  if (hasLocks(options.state)) {
+    addLockCommand(cli);
+    addLockCommands(cli);
+    addJobCommands(cli);
+  }
   const snapshot = cli.program
     .command("snapshot")
     .description("take, save, restore and inspect snapshots");
@@ -61,41 +87,43 @@ export async function runCommand(
   addTokenCommands(cli);
   addConfigCommands(cli);
   addCompletion(cli);
-  try {
-    await cli.program.parseAsync(separateProgram(argv), { from: "user" });
-    return cli.exitCode;
-  } catch (error) {
-    return reportFailure(cli, error);
-  }
+}
+
+/** Lists `--endpoints` and the other shared options in the help of an application's commands. */
+function showSharedOptions(command: Command): void {
+  if (command.commands.length === 0) addClusterOptions(command);
+  for (const subcommand of command.commands) showSharedOptions(subcommand);
 }
 
 /** Prints the error and its remedy, and returns the exit code. */
 function reportFailure(cli: Cli, error: unknown): number {
-  // Commander has written its message already; help and version end with code 0.
+  // Commander has printed its message already. It also throws after the help and the version.
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage;
-  const print = (message: string, hint: string) =>
-    cli.io.stderr(`error: ${message}\n  ${hint.replaceAll("\n", "\n  ")}\n`);
   if (error instanceof UsageError) {
-    print(error.message, error.hint);
+    printError(cli, error);
     return exitCodes.usage;
   }
   const code = codeOf(error);
   if (code === undefined || !(error instanceof Error)) {
-    cli.io.stderr(
-      `error: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
-    );
+    const trace = error instanceof Error ? error.stack : undefined;
+    cli.io.stderr(`error: ${trace ?? String(error)}\n`);
     return exitCodes.failure;
   }
-  // Errors of the system have a code, but none of the other facts.
+  // An error of the operating system has a code, but none of the other fields.
   const facts: Partial<QuorateError> = error;
   const { retryable = false, details = {} } = facts;
-  // A storage reports its failures as unknown outcomes, even if it only fails to open.
+  // A storage reports every failure with an unknown outcome, even if it only fails to open.
   const outcome = cli.isWriting ? (facts.outcome ?? "none") : "none";
   const general = describeCode(code);
-  // The hint of a node is about HTTP headers.
-  const hint = code === "QUORATE_UNAUTHENTICATED" ? general.hint : facts.hint || general.hint;
+  // A node's hint for a missing token names an HTTP header, which the user cannot set here.
+  const ownHint = code === "QUORATE_UNAUTHENTICATED" ? undefined : facts.hint;
+  const hint = cli.programName.translate(ownHint || general.hint);
   cli.print({ error: { code, message: error.message, hint, outcome, retryable, details } }, "");
-  print(`${code}: ${error.message}`, hint);
+  printError(cli, { message: `${code}: ${error.message}`, hint });
   // An unknown outcome matters more to a script than its cause.
   return outcome === "unknown" ? exitCodes.outcomeUnknown : general.exitCode;
+}
+
+function printError(cli: Cli, { message, hint }: { message: string; hint: string }): void {
+  cli.io.stderr(`error: ${message}\n  ${hint.replaceAll("\n", "\n  ")}\n`);
 }

@@ -1,6 +1,9 @@
-// Makes text from nodes, clients and files safe to print: it can neither control a terminal nor forge lines.
+// Makes text from nodes, clients and files safe to print, so that the text can neither control a
+// terminal nor forge lines of output.
 
-/** Escapes control characters other than line breaks and tabs. JSON stays valid, with the same value. */
+import { checkArgument, shape } from "@quorate/contracts/internal";
+
+/** Escapes control characters other than line breaks and tabs. A JSON text keeps its value. */
 export function escapeControls(text: string): string {
   return text.replaceAll(
     /[^\P{Cc}\n\t]/gu,
@@ -8,7 +11,8 @@ export function escapeControls(text: string): string {
   );
 }
 
-/** Returns a name that a client has chosen, as a JSON string if it contains control characters or quotes. */
-export function nameText(name: string): string {
+/** Returns a name for one line of output: as a JSON string if it has control characters or quotes. */
+export function quoteName(name: string): string {
+  checkArgument(shape.string, "name", name);
   return /[\p{Cc}"]/u.test(name) ? JSON.stringify(name) : name;
 }

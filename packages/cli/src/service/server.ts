@@ -1,4 +1,5 @@
-// A node as a process: configuration, log lines, and sockets until it is closed.
+// Starts a node from a checked configuration: creates its adapters, its log and its ports.
+// `run-node.ts` adds what belongs to the process, such as signals.
 
 import type { Transport } from "@quorate/contracts";
 import { type MemberAddress, type MetricTable, type NodeEvent, NodeMonitor } from "@quorate/node";
@@ -12,33 +13,42 @@ import { convertStorage } from "./convert-storage.ts";
 import { createLogger, logEvent } from "./log.ts";
 import { makeStoreFilesPrivate } from "./private-files.ts";
 import { startOrRebuild } from "./rebuild.ts";
-import { type RunningService, type ServiceOptions, startService } from "./start-service.ts";
-import type { ServiceDefinition } from "./definition.ts";
+import {
+  type RunningService,
+  type ServiceDefinition,
+  type ServiceOptions,
+  startService,
+} from "./start-service.ts";
+
+export type ServerDefinition<S extends State> = ServiceDefinition<S> & {
+  /** Returns the transport that the node uses in place of the configured transport. */
+  readonly wrapTransport?: (transport: Transport) => Transport;
+};
+
+/** Receives the log, one JSON object per line. Its `metrics` are added to those of the node. */
+export type LogDestination = DestinationStream & { readonly metrics?: MetricTable };
 
 /** A node that answers requests. */
 export type RunningServer = Pick<
-  RunningService,
+  RunningService<State>,
   "clientUrl" | "close" | typeof Symbol.asyncDispose
 > & {
-  /** Where the HTTP interface really listens. */
+  /** The URL of the HTTP port, with the actual port if the configuration has port 0. */
   readonly url: string;
-  /** Resolves if the node stops by itself, with the reason; a closed node never does. */
+  /** Resolves with the reason if the node stops by itself. It never resolves after `close`. */
   readonly failed: Promise<Failure>;
 };
 
 type Failure = Extract<NodeEvent, { type: "failed" }>;
 
-/**
- * Starts a node. Its log goes to `destination`, one JSON object per line; `ready` is logged once it answers requests.
- * `wrap` may put something around the transport.
- */
+/** Starts a node, and logs `ready` when the node answers requests. */
 export async function startServer<S extends State>(
-  definition: ServiceDefinition<S>,
+  definition: ServerDefinition<S>,
   checked: CheckedConfig,
-  destination: DestinationStream & { readonly metrics?: MetricTable },
-  wrap: (transport: Transport) => Transport = (transport) => transport,
+  destination: LogDestination,
 ): Promise<RunningServer> {
   const { config, warnings } = checked;
+  const { wrapTransport = (transport) => transport } = definition;
   const monitor = new NodeMonitor({ id: config.id });
   const logger = createLogger(config, destination, () => monitor.elections.id || undefined);
   monitor.history.subscribe((event) => logEvent(logger, event));
@@ -46,7 +56,7 @@ export async function startServer<S extends State>(
   const files = config.data === undefined ? [] : await makeStoreFilesPrivate(config.data);
   if (files.length > 0) logger.warn({ files }, "filesMadePrivate");
   const failed = Promise.withResolvers<Failure>();
-  // The audit and `ready` do not depend on the level of the log.
+  // Audit lines and `ready` are written at every `log.level`.
   const audit = logger.child({}, { level: "info" });
   const access = new AccessFiles(checked, audit);
   const start = async (): Promise<RunningService<S>> => {
@@ -57,7 +67,7 @@ export async function startServer<S extends State>(
       ...nodeOptionsOf(config),
       ...placeOptionsOf(config),
       ...(await storeOptionsOf(config, logger)),
-      transport: () => wrap(newTransport()),
+      transport: () => wrapTransport(newTransport()),
       http: { ...listen.http, hosts: http.hosts, limits: http.limits, ...access.ports.http },
       ...(listen.client && {
         client: { ...listen.client, limits: client.limits, ...access.ports.client, onDisconnected },
@@ -81,7 +91,7 @@ export async function startServer<S extends State>(
     throw error;
   }
   access.follow(service);
-  audit.info(factsOf(config, service), "ready");
+  audit.info(readyFieldsOf(config, service), "ready");
 
   let closing: Promise<void> | undefined;
   const stop = async (): Promise<void> => {
@@ -95,8 +105,9 @@ export async function startServer<S extends State>(
   return { url, clientUrl, failed: failed.promise, close, [Symbol.asyncDispose]: close };
 }
 
-/** A configuration without a directory is ephemeral. */
+/** Also converts the data directory, if the configuration asks for that. */
 async function storeOptionsOf({ data, storage, snapshots, formUntil }: Config, logger: Logger) {
+  // Only the configuration of an ephemeral node has no directory.
   if (data === undefined) return { ephemeral: true, snapshots } as const;
   await convertStorage({ data, storage }, (facts) => logger.info(facts, "convertingStorage"));
   const stores = storesIn(storage.type, data, ({ type, ...facts }) => logger.warn(facts, type));
@@ -125,15 +136,15 @@ function nodeOptionsOf({ cluster, voters, raft, limits: all }: Config) {
     raft,
     limits,
     stateLimits: Object.fromEntries(given),
-  } satisfies Partial<ServiceOptions>;
+  } satisfies Partial<ServiceOptions<State>>;
 }
 
-/** Returns the fields of the line `ready`. The logger omits undefined ones. */
-function factsOf(
+/** Returns the fields of the line `ready`. The logger omits fields that are undefined. */
+function readyFieldsOf(
   { transport, listen, data, members, peers, ephemeral }: Config,
-  { url, clientUrl }: Pick<RunningService, "url" | "clientUrl">,
+  { url, clientUrl }: Pick<RunningService<State>, "url" | "clientUrl">,
 ): object {
-  // Other transports than TCP do not listen.
+  // Only the TCP transport listens on a port.
   const peer = transport.type === "tcp" ? listen.peer && formatHostPort(listen.peer) : undefined;
   return {
     http: url,

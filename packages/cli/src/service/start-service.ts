@@ -1,52 +1,60 @@
-// Starts one node of a service over given adapters, and serves it.
+// Starts one node of a service over given adapters, and serves it. It reads no configuration and
+// handles no signals, so an application can also embed it. `server.ts` calls it for `start`.
 
+import { checkArgument, shape } from "@quorate/contracts/internal";
 import {
   type EphemeralNodeOptions,
   type StartNodeOptions,
   startNode,
   type StateNode,
 } from "@quorate/node";
+import { type RunningService as ServedNode, serve, type ServeOptions } from "@quorate/server";
 import type { CommandFailure, State } from "@quorate/state";
-import { type RunningService as Served, serve, type ServeOptions } from "@quorate/server";
-import type { ServiceDefinition } from "./definition.ts";
 
-/** Options of `startService`: those of `startNode` and `serve` without what makes this service. */
-export type ServiceOptions<S extends State = State> = (
+/** The parts of a service that are the same on all of its nodes. */
+export type ServiceDefinition<S extends State> = {
+  readonly state: S;
+  /** The version of the program, for `--version` and for the status of a node. */
+  readonly version: string;
+} & Pick<ServeOptions<S>, "routes" | "describeRefusal">;
+
+/** The options of `startNode` and of `serve`, without those in `ServiceDefinition`. */
+export type ServiceOptions<S extends State> = (
   | Omit<StartNodeOptions<S>, "state">
   | Omit<EphemeralNodeOptions<S>, "state">
 ) &
-  Omit<ServeOptions<S>, "routes" | "version" | "describeRefusal">;
+  Omit<ServeOptions<S>, keyof ServiceDefinition<S>>;
 
-/** A running node of the service. */
-export type RunningService<S extends State = State> = Served & { readonly node: StateNode<S> };
+/** A running node of a service. */
+export type RunningService<S extends State> = ServedNode & { readonly node: StateNode<S> };
 
 /**
- * Numbers take up to nine bytes in a call, and four in JSON. With this limit, every body that HTTP
- * accepts fits.
+ * A number takes up to nine bytes in a call, and as few as four in JSON. With this limit, a call
+ * can hold every body of 1 MiB, which is the limit of HTTP.
  */
-const maxCommandBytes = 2.5 * 1024 * 1024;
+const MAX_COMMAND_BYTES = 2.5 * 1024 * 1024;
 
-/** Starts a node of the service. Rejects with what `startNode` and `serve` reject with. */
+/** Starts a node of a service. Rejects with the errors of `startNode` and `serve`. */
 export async function startService<S extends State>(
-  { state, ...serveOptions }: ServiceDefinition<S>,
+  definition: ServiceDefinition<S>,
   options: ServiceOptions<S>,
 ): Promise<RunningService<S>> {
+  checkArgument(shape.anyObject, "definition", definition);
+  checkArgument(shape.anyObject, "options", options);
+  const { state, version, routes, describeRefusal = () => undefined } = definition;
   const { onDefect = console.error } = options;
-  const limits = { maxCommandBytes, ...options.limits };
+  const limits = { maxCommandBytes: MAX_COMMAND_BYTES, ...options.limits };
   const onCommandFailed = ({ path, error }: CommandFailure): void =>
     onDefect(new Error(`the command ${path} has thrown`, { cause: error }));
-  const node = await startNode({
-    onCommandFailed,
-    ...options,
-    limits,
-    state,
-  });
+  const node = await startNode({ onCommandFailed, ...options, limits, state });
   try {
     const served = await serve(node, {
-      // The log has all notices, from the monitor of the node.
+      // The monitor of the node records every notice, so `serve` must not print them too.
       onNotice: () => {},
       ...options,
-      ...serveOptions,
+      version,
+      describeRefusal,
+      ...(routes && { routes }),
     });
     return { ...served, node };
   } catch (error) {

@@ -1,5 +1,6 @@
 // Runs the command line without a process: arguments in, exit code and both outputs out.
 
+import { locks } from "@quorate/locks";
 import type { CliIo } from "../../src/program/cli.ts";
 import { runCommand } from "../../src/program/program.ts";
 
@@ -36,6 +37,10 @@ export async function run(
     startNode: () => Promise.resolve(0),
     ...overrides,
   };
-  const exitCode = await runCommand(argv, io, { version: "9.9.9" });
+  const exitCode = await runCommand(argv, io, {
+    name: "quorate",
+    version: "9.9.9",
+    state: { locks: locks.state },
+  });
   return { exitCode, stdout, stderr };
 }

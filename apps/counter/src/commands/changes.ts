@@ -1,0 +1,40 @@
+// quorate register changes: prints the change feed of the registers.
+
+import { quoteName, wholeNumber } from "@quorate/cli";
+import type { Command } from "commander";
+import type { Context } from "./arguments.ts";
+
+type Flags = { readonly after?: string; readonly limit?: number };
+
+export function addChangesCommand(cli: Context, register: Command): void {
+  register
+    .command("changes [prefix]")
+    .description("print the registers with a prefix, then every write, with cursors")
+    .option("--after <cursor>", "continue after this cursor, without a copy")
+    .option("--limit <items>", "end after this many cursors", wholeNumber(1))
+    .action((prefix = "", flags: Flags) => printChanges(cli, prefix, flags));
+}
+
+/** Prints each cursor after its writes, so a reader that has seen a cursor has all its writes. */
+async function printChanges(cli: Context, prefix: string, { after, limit }: Flags): Promise<void> {
+  await using client = cli.connect();
+  const feed = client.changes.registers.registers({ after, ...cli.watchOptions() });
+  let isCopying = after === undefined;
+  let cursors = 0;
+  for await (const item of feed) {
+    const { cursor } = item;
+    const selected = item.writes.filter(({ key }) => key.startsWith(prefix));
+    const endsCopy = isCopying && cursor !== undefined;
+    if (selected.length === 0 && !endsCopy) continue;
+    const writes = selected.map(({ key, value }) => ({ key, ...value }));
+    const lines = writes.map(
+      ({ key, value }) => `${quoteName(key)}\t${JSON.stringify(value) ?? "deleted"}\n`,
+    );
+    const cursorLine = cursor === undefined ? "" : `cursor ${cursor}\n`;
+    cli.print({ cursor, writes }, lines.join("") + cursorLine);
+    if (cursor === undefined) continue;
+    isCopying = false;
+    cursors += 1;
+    if (cursors === limit) return;
+  }
+}

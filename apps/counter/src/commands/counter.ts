@@ -1,0 +1,59 @@
+// quorate counter get|add|delete|list|watch
+
+import { QuorateError } from "@quorate/contracts";
+import { checkName, type Context, parseInteger } from "./arguments.ts";
+import { addListCommands } from "./lists.ts";
+import { addReadOptions, read, type ReadFlags } from "./reads.ts";
+
+export function addCounterCommands(cli: Context): void {
+  const counter = cli.program.command("counter").description("read and change counters");
+
+  addReadOptions(counter.command("get <name>"))
+    .description("print the counter's value")
+    .action(async (name: string, flags: ReadFlags) => {
+      checkName(name);
+      const { answer: value, ...position } = await read(cli, flags, (queries, options) =>
+        queries.counters.get(name, options),
+      );
+      if (value === undefined) throw notFound();
+      cli.print({ name, value, ...position }, `${value}\n`);
+    });
+
+  cli
+    .addIdempotencyKey(counter.command("add <name>"))
+    .argument("[by]", "the number to add; may be negative", parseInteger, 1)
+    .description("add to the counter and print its new value")
+    .action(async (name: string, by: number) => {
+      checkName(name);
+      const { answer: value, ...position } = await cli.write((call, options) =>
+        call.counters.add({ name, by }, options),
+      );
+      cli.print({ name, value, ...position }, `${value}\n`);
+    });
+
+  cli
+    .addIdempotencyKey(counter.command("delete <name>"))
+    .description("delete the counter")
+    .action(async (name: string) => {
+      checkName(name);
+      const { answer: _lastValue, ...position } = await cli.write((call, options) =>
+        call.counters.delete({ name }, options),
+      );
+      cli.print({ name, ...position }, "");
+    });
+
+  addListCommands<number>(cli, counter, {
+    noun: "counters",
+    list: (client, request, options) => client.read.counters.list(request, options),
+    watch: (client, request, options) => client.watch.counters.list(request, options),
+    jsonOf: (name, value) => ({ name, value }),
+  });
+}
+
+function notFound(): QuorateError {
+  return new QuorateError<string>({
+    code: "QUORATE_NOT_FOUND",
+    message: "There is no such counter.",
+    hint: "Check the name; a counter exists after its first increment.",
+  });
+}

@@ -1,0 +1,110 @@
+// The commands `list` and `watch`, which are the same for counters and registers.
+
+import { quoteName, wholeNumber } from "@quorate/cli";
+import type { ClientReadOptions, ClientWatchOptions } from "@quorate/client";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { isSameData, maxPageEntries, type Page, type PageRequest } from "@quorate/state";
+import type { Command } from "commander";
+import type { Register } from "../state/registers.ts";
+import type { Context } from "./arguments.ts";
+import { addReadOptions, checkReadFlags, type Client, type ReadFlags } from "./reads.ts";
+
+/** How the commands read and print one table. */
+type Table<Value> = {
+  readonly noun: "counters" | "registers";
+  list(client: Client, request: PageRequest, options: ClientReadOptions): Promise<Page<Value>>;
+  watch(
+    client: Client,
+    request: PageRequest,
+    options: ClientWatchOptions,
+  ): AsyncIterable<Page<Value>>;
+  /** `value` is undefined after a deletion. */
+  jsonOf(key: string, value: Value | undefined): Line;
+};
+
+type Line = { readonly value?: unknown };
+type Entry<Value> = readonly [key: string, value: Value | undefined];
+type ListFlags = ReadFlags & { readonly after?: string; readonly limit?: number };
+
+export function addListCommands<Value extends number | Register>(
+  cli: Context,
+  parent: Command,
+  table: Table<Value>,
+): void {
+  const print = async (entries: AsyncIterable<Entry<Value>>, limit = Infinity): Promise<void> => {
+    const { signal } = cli.watchOptions();
+    let lines = 0;
+    for await (const [key, value] of entries) {
+      const json = table.jsonOf(key, value);
+      cli.print(json, `${quoteName(key)}\t${JSON.stringify(json.value) ?? "deleted"}\n`);
+      lines += 1;
+      if (lines === limit || signal.aborted) break;
+    }
+  };
+
+  addReadOptions(parent.command("list [prefix]"))
+    .description(`print the ${table.noun} with a prefix in ascending order`)
+    .option("--after <key>", "begin after this key")
+    .option("--limit <lines>", "end after this many lines", wholeNumber(1))
+    .action(async (prefix = "", { after, limit = Infinity, ...readFlags }: ListFlags) => {
+      checkReadFlags(readFlags);
+      await using client = cli.connect();
+      const request = { prefix, limit: Math.min(limit, maxPageEntries) };
+      const readPage = (key = after ?? "") =>
+        table.list(client, { ...request, after: key }, readFlags);
+      await print(allEntries(readPage), limit);
+    });
+
+  parent
+    .command("watch [prefix]")
+    .description(`print the ${table.noun} with a prefix, then their changes`)
+    .option("--limit <lines>", "end after this many lines", wholeNumber(1))
+    .action(async (prefix = "", { limit }: ListFlags) => {
+      await using client = cli.connect();
+      const pages = table.watch(client, { prefix, limit: maxPageEntries }, cli.watchOptions());
+      const subject = `The ${table.noun} with the prefix "${prefix}"`;
+      await print(changedEntries(pages, subject), limit).catch(explainLostWatch);
+    });
+}
+
+async function* allEntries<Value>(
+  readPage: (after?: string) => Promise<Page<Value>>,
+): AsyncIterable<Entry<Value>> {
+  let after: string | undefined;
+  do {
+    const page = await readPage(after);
+    yield* page.entries;
+    after = page.next;
+  } while (after !== undefined);
+}
+
+/** Yields the entries of the first page, and then those in which a page differs from the last. */
+async function* changedEntries<Value extends number | Register>(
+  pages: AsyncIterable<Page<Value>>,
+  subject: string,
+): AsyncIterable<Entry<Value>> {
+  let before = new Map<string, Value>();
+  for await (const page of pages) {
+    if (page.next !== undefined) {
+      throw new QuorateError({
+        code: "QUORATE_TOO_LARGE",
+        message: `${subject} exceed ${maxPageEntries} keys or 1 MiB.`,
+        hint: "Watch a longer prefix.",
+      });
+    }
+    const now = new Map(page.entries);
+    for (const key of new Set([...before.keys(), ...now.keys()])) {
+      if (!isSameData(now.get(key), before.get(key))) yield [key, now.get(key)];
+    }
+    before = now;
+  }
+}
+
+/** The client reports every lost watch as unreachable, even if the nodes only lack a leader. */
+function explainLostWatch(error: unknown): never {
+  if (!(error instanceof QuorateError)) throw error;
+  const cause = codeOf(error.cause);
+  if (cause !== "QUORATE_STALE_TOO_OLD" && cause !== "QUORATE_NO_LEADER") throw error;
+  const hint = "Check that a majority of the nodes is running, then watch again.";
+  throw new QuorateError({ code: "QUORATE_NO_LEADER", message: error.message, hint });
+}

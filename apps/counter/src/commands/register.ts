@@ -1,0 +1,149 @@
+// quorate register get|ttl|set|cas|delete|list|watch|changes
+
+import { UsageError, wholeNumber, type WriteResult } from "@quorate/cli";
+import { QuorateError } from "@quorate/contracts";
+import type { JsonValue } from "@quorate/server/http";
+import { type Command, Option } from "commander";
+import { maxTtlMs, ttlRule } from "../state/inputs.ts";
+import type { ExpectedRevision, Register, Written } from "../state/registers.ts";
+import { checkName, type Context, parseInteger, parseValue } from "./arguments.ts";
+import { addChangesCommand } from "./changes.ts";
+import { addListCommands } from "./lists.ts";
+import { addReadOptions, read, type ReadFlags } from "./reads.ts";
+
+type WriteFlags = {
+  readonly ifMatch?: number;
+  readonly ifAbsent?: true;
+  readonly string?: true;
+  readonly ttlMs?: number;
+};
+
+type Write = {
+  readonly key: string;
+  readonly value: JsonValue;
+  readonly ttlMs: number | undefined;
+};
+
+export function addRegisterCommands(cli: Context): void {
+  const register = cli.program.command("register").description("read and change registers");
+  addReadCommands(cli, register);
+  addWriteCommands(cli, register);
+  addListCommands<Register>(cli, register, {
+    noun: "registers",
+    list: (client, request, options) => client.read.registers.inspectPage(request, options),
+    watch: (client, request, options) => client.watch.registers.list(request, options),
+    jsonOf: (key, stored) => ({ key, ...stored }),
+  });
+  addChangesCommand(cli, register);
+}
+
+function addReadCommands(cli: Context, register: Command): void {
+  addReadOptions(register.command("get <key>"))
+    .description("print the register's value as JSON")
+    .action(async (key: string, flags: ReadFlags) => {
+      const found = await readRegister(cli, key, flags);
+      cli.print(found, `${JSON.stringify(found.value)}\n`);
+    });
+
+  addReadOptions(register.command("ttl <key>"))
+    .description("print the milliseconds until the register expires, or null if it does not")
+    .action(async (key: string, flags: ReadFlags) => {
+      const found = await readRegister(cli, key, flags);
+      cli.print(found, `${found.remainingMs ?? null}\n`);
+    });
+}
+
+function addWriteCommands(cli: Context, register: Command): void {
+  const ifMatch = new Option("--if-match <revision>", "only if the register has this revision");
+  ifMatch.argParser(parseInteger);
+  const timeToLive = new Option(
+    "--ttl-ms <ms>",
+    "delete the register after this time; without it, the register does not expire",
+  );
+  timeToLive.argParser(wholeNumber(1, { to: maxTtlMs, expected: ttlRule }));
+
+  cli
+    .addIdempotencyKey(register.command("set <key> <value>"))
+    .description("set the register to VALUE: JSON, or else a string")
+    .option("--string", "treat VALUE as a string even if it is JSON")
+    .addOption(timeToLive)
+    .addOption(ifMatch)
+    .option("--if-absent", "only if the register does not exist")
+    .action(async (key: string, text: string, flags: WriteFlags) => {
+      checkName(key);
+      const write = { key, value: parseValue(text, flags), ttlMs: flags.ttlMs };
+      const input = { ...write, ...conditionOf(flags) };
+      const result = await cli.write((call, options) => call.registers.set(input, options));
+      printWritten(cli, write, result);
+    });
+
+  cli
+    .addIdempotencyKey(register.command("cas <key> <expected> [value]"))
+    .description("set the register to VALUE if it equals EXPECTED")
+    .option("--string", "treat both values as strings even if they are JSON")
+    .addOption(timeToLive)
+    .option("--if-absent", "only if the register does not exist: cas --if-absent KEY VALUE")
+    .action(async (key: string, first: string, second: string | undefined, flags: WriteFlags) => {
+      checkName(key);
+      const { expected, value } = parseComparison([first, second], flags);
+      const write = { key, value, ttlMs: flags.ttlMs };
+      const result = await cli.write((call, options) =>
+        call.registers.compareAndSet({ ...write, expected }, options),
+      );
+      printWritten(cli, write, result);
+    });
+
+  cli
+    .addIdempotencyKey(register.command("delete <key>"))
+    .description("delete the register")
+    .addOption(ifMatch)
+    .action(async (key: string, flags: WriteFlags) => {
+      checkName(key);
+      const input = { key, ...conditionOf(flags) };
+      const result = await cli.write((call, options) => call.registers.delete(input, options));
+      // The answer is undefined, so the JSON omits it.
+      cli.print({ key, ...result }, "");
+    });
+}
+
+async function readRegister(cli: Context, key: string, flags: ReadFlags) {
+  checkName(key);
+  const { answer, ...position } = await read(cli, flags, (queries, options) =>
+    queries.registers.inspect(key, options),
+  );
+  if (answer !== undefined) return { key, ...answer, ...position };
+  throw new QuorateError<string>({
+    code: "QUORATE_NOT_FOUND",
+    message: "There is no such register.",
+  });
+}
+
+/** Has the same form as the conditions of HTTP, so that both can repeat a write with one key. */
+function conditionOf({ ifMatch, ifAbsent }: WriteFlags): { expected?: ExpectedRevision } {
+  if (ifMatch !== undefined && ifAbsent) {
+    throw new UsageError("--if-match and --if-absent cannot be combined", "Use one of them.");
+  }
+  if (ifAbsent) return { expected: { noneOf: "any" } };
+  return ifMatch === undefined ? {} : { expected: { oneOf: [ifMatch] } };
+}
+
+/** `cas` takes EXPECTED and VALUE. With `--if-absent`, it takes only VALUE. */
+function parseComparison([first, second]: [string, string | undefined], flags: WriteFlags) {
+  if (flags.ifAbsent) {
+    if (second === undefined) return { expected: undefined, value: parseValue(first, flags) };
+    const hint = "quorate register cas --if-absent KEY VALUE";
+    throw new UsageError("with --if-absent there is no EXPECTED", hint);
+  }
+  if (second === undefined) {
+    const hint = "quorate register cas KEY EXPECTED VALUE, or cas --if-absent KEY VALUE";
+    throw new UsageError("missing VALUE", hint);
+  }
+  return { expected: parseValue(first, flags), value: parseValue(second, flags) };
+}
+
+function printWritten(cli: Context, write: Write, result: WriteResult<Written>): void {
+  const { key, value, ttlMs } = write;
+  const { answer, ...position } = result;
+  const json = { key, value, revision: answer.revision, ttlMs, ...position };
+  cli.print(json, `${JSON.stringify(value)}\n`);
+}

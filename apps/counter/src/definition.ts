@@ -1,0 +1,18 @@
+// What every node of this service runs: its state and its HTTP routes.
+
+import { createRequire } from "node:module";
+import type { ServiceDefinition } from "@quorate/cli/service";
+import type { RefusalsOf } from "@quorate/state";
+import { serviceRoutes } from "./routes/service-routes.ts";
+import { describeRefusal, type ServiceState, serviceState } from "./state/service-state.ts";
+
+// Read at run time, because a copy in the source would be outdated after the next release.
+const manifest: { readonly version: string } = createRequire(import.meta.url)("../package.json");
+
+export const definition: ServiceDefinition<ServiceState> = {
+  state: serviceState,
+  version: manifest.version,
+  routes: serviceRoutes,
+  // The code and the facts come from a refusal of this state.
+  describeRefusal: (code, facts) => describeRefusal({ code, facts } as RefusalsOf<ServiceState>),
+};

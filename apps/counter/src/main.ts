@@ -1,0 +1,23 @@
+// The command `quorate`: the command line of @quorate/cli, with commands for counters and registers.
+
+import { type CliOptions, runCli } from "@quorate/cli";
+import { addCounterCommands } from "./commands/counter.ts";
+import { addRegisterCommands } from "./commands/register.ts";
+import { definition } from "./definition.ts";
+import type { ServiceState } from "./state/service-state.ts";
+
+/** The options of `runCli` that make it this program. */
+export const program: CliOptions<ServiceState> = {
+  ...definition,
+  name: "quorate",
+  description: "Replicated counters and registers.",
+  commands(cli) {
+    addCounterCommands(cli);
+    addRegisterCommands(cli);
+  },
+};
+
+/** Runs the command of this process, and ends the process. `bin.ts` calls it. */
+export function main(descriptors: readonly number[]): Promise<never> {
+  return runCli({ ...program, descriptors });
+}

@@ -1,0 +1,49 @@
+// The options of `runCli`: everything that differs from one service to another.
+
+import type { Transport } from "@quorate/contracts";
+import { check, shape } from "@quorate/contracts/internal";
+import type { State } from "@quorate/state";
+import type { CommandContext } from "./program/command-context.ts";
+import type { ServiceDefinition } from "./service/start-service.ts";
+
+/** Options of `runCli`. */
+export type CliOptions<S extends State> = ServiceDefinition<S> & {
+  /**
+   * The name of the program: lowercase letters, digits and hyphens. It is also the prefix of the
+   * environment variables, so `my-shop` reads `MY_SHOP_ENDPOINTS`.
+   */
+  readonly name: string;
+  /** The first line of the help. Default: none. */
+  readonly description?: string;
+  /** Adds the commands of the application. Default: none. */
+  readonly commands?: (context: CommandContext<S>) => void;
+  /** Returns the transport that a node uses in place of the configured transport. For tests. */
+  readonly wrapTransport?: (transport: Transport) => Transport;
+  /**
+   * The result of `inheritedDescriptors()`. The command `lock` passes these file descriptors to its
+   * program. Default: the program gets only the standard streams.
+   */
+  readonly descriptors?: readonly number[];
+};
+
+const { anyObject, callback, count, exactObject, is, listOf, optional, text } = shape;
+
+const cliOptions = exactObject<CliOptions<State>>({
+  name: is(
+    "a name of lowercase letters, digits and hyphens that begins with a letter",
+    (name) => typeof name === "string" && /^[a-z][a-z\d-]*$/.test(name),
+  ),
+  version: text,
+  description: optional(text),
+  state: anyObject,
+  routes: optional(callback),
+  describeRefusal: optional(callback),
+  commands: optional(callback),
+  wrapTransport: optional(callback),
+  descriptors: optional(listOf(count)),
+});
+
+/** Throws `QUORATE_OPTIONS_INVALID`. */
+export function checkCliOptions(options: unknown): void {
+  check(cliOptions, { name: "", value: options, hint: "correct this option of runCli" });
+}

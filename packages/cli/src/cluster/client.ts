@@ -1,0 +1,42 @@
+// Connects @quorate/client with the endpoints and the credentials of a command. All commands that
+// read or change the replicated state use this client.
+
+import { connect, type FetchFunction, type StateClient } from "@quorate/client";
+import { codeOf } from "@quorate/contracts";
+import type { State } from "@quorate/state";
+import type { Cli } from "../program/cli.ts";
+
+/** Returns a client of the cluster. Throws `UsageError` for missing or malformed endpoints. */
+export function connectClient<S extends State>(cli: Cli): StateClient<S> {
+  return connect<S>({
+    endpoints: cli.endpoints(),
+    fetch: fetchFromAnyNode(cli),
+    timeoutMs: cli.timeoutMs(),
+    clusterId: cli.clusterId,
+  });
+}
+
+/**
+ * Returns a `fetch` with which one node's problem with credentials does not end a request.
+ *
+ * While tokens or certificates are replaced, some nodes have the new files and others do not. So
+ * the first refusal of each node counts as a refused connection, and the client tries the others.
+ */
+export function fetchFromAnyNode(cli: Cli): FetchFunction {
+  const notRefusedYet = new Set(cli.endpoints());
+  const skipOnce = (url: string, reason: string): void => {
+    const endpoint = [...notRefusedYet].find((each) => url.startsWith(`${each}/`));
+    if (endpoint === undefined || notRefusedYet.size === 1) return;
+    notRefusedYet.delete(endpoint);
+    throw Object.assign(new Error(reason), { code: "ECONNREFUSED" });
+  };
+  return async (url, init) => {
+    const response = await cli.fetch(url, init).catch((error: unknown) => {
+      const isUntrusted = codeOf(error) === "QUORATE_CERTIFICATE_REFUSED";
+      if (isUntrusted) skipOnce(url, "its certificate is not accepted");
+      throw error;
+    });
+    if (response.status === 401) skipOnce(url, "it does not accept the token");
+    return response;
+  };
+}

@@ -1,0 +1,84 @@
+// Reads the token and the certificates with which a command sends its requests. They come from
+// files or variables. No flag takes a secret itself, because `ps` shows flags to all users.
+
+import { readFileSync } from "node:fs";
+import { type FetchFunction, fetchWith, isUntrusted } from "@quorate/client/internal";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import type { Environment } from "../config/flags.ts";
+
+type Sources = {
+  readonly flags: Readonly<Record<string, unknown>>;
+  readonly variables: Environment;
+};
+
+/**
+ * Returns a `fetch` that sends the credentials, and that rejects with `QUORATE_CERTIFICATE_REFUSED`
+ * for a node that is not trusted. Throws `QUORATE_OPTIONS_INVALID`.
+ */
+export function fetchWithCredentials(
+  sources: Sources,
+  fetch: FetchFunction | undefined,
+): FetchFunction {
+  const { flags, variables } = sources;
+  const insecure =
+    flags["insecure"] === true || /^(?:true|1)$/.test(variables["QUORATE_INSECURE"] ?? "");
+  const send = fetchWith({ token: readToken(sources), tls: readTls(sources), insecure, fetch });
+  return async (url, init) => {
+    try {
+      return await send(url, init);
+    } catch (error) {
+      throw isUntrusted(systemCodeOf(error) ?? "") ? untrusted(url, error) : error;
+    }
+  };
+}
+
+/** Returns a code such as `ECONNREFUSED`. `fetch` puts it in the cause of its error. */
+export function systemCodeOf(error: unknown): string | undefined {
+  return codeOf(error) ?? codeOf(error instanceof Error ? error.cause : undefined);
+}
+
+function readToken({ flags, variables }: Sources): string | undefined {
+  const token =
+    readFile(flags["tokenFile"], "token") ??
+    (variables["QUORATE_TOKEN"] || readFile(variables["QUORATE_TOKEN_FILE"] || undefined, "token"));
+  return token?.trim();
+}
+
+function readTls({ flags, variables }: Sources): Record<string, string> | undefined {
+  const tls: Record<string, string> = {};
+  for (const name of ["ca", "cert", "key"]) {
+    const fileInVariable = variables[`QUORATE_${name.toUpperCase()}_FILE`] || undefined;
+    const pem = readFile(flags[`${name}File`] ?? fileInVariable, name);
+    if (pem !== undefined) tls[name] = pem;
+  }
+  if (Object.hasOwn(tls, "cert") !== Object.hasOwn(tls, "key")) {
+    throw invalid("a certificate needs its key", "Set both --cert-file and --key-file.");
+  }
+  return Object.keys(tls).length === 0 ? undefined : tls;
+}
+
+function readFile(path: unknown, name: string): string | undefined {
+  if (typeof path !== "string") return undefined;
+  try {
+    return readFileSync(path, "utf8");
+  } catch (error) {
+    // The message omits the path, because the user may have passed the token in its place.
+    const hint = `Check the path in --${name}-file or QUORATE_${name.toUpperCase()}_FILE.`;
+    throw invalid(`the ${name} file cannot be read (${codeOf(error)})`, hint);
+  }
+}
+
+function untrusted(url: string, cause: unknown): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_CERTIFICATE_REFUSED",
+    message: `The certificate of ${new URL(url).origin} is not accepted (${systemCodeOf(cause)}).`,
+    hint:
+      "Name its authority with --ca-file or QUORATE_CA_FILE, " +
+      "and use a host that the certificate lists.",
+    cause,
+  });
+}
+
+function invalid(message: string, hint: string): QuorateError {
+  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
+}

@@ -1,0 +1,78 @@
+// The command `start`: runs a node in this process until a signal or a failure stops it.
+// It owns the signals, the output and the heap of the process. `server.ts` starts the node.
+
+import modules from "node:module";
+import { isatty } from "node:tty";
+import type { State } from "@quorate/state";
+import closeWithGrace from "close-with-grace";
+import type { CheckedConfig, Config } from "../config/types.ts";
+import { exitCodes } from "../program/exit-codes.ts";
+import type { ProgramName } from "../program/program-name.ts";
+import { escapeControls } from "../program/terminal.ts";
+import { tuneHeap } from "./heap.ts";
+import { prettyLine } from "./log.ts";
+import { LogOutput } from "./log-output.ts";
+import { isDamage, setDamageAside } from "./rebuild.ts";
+import { type LogDestination, type ServerDefinition, startServer } from "./server.ts";
+
+/** A node needs up to 10 s to hand over its vote. Process managers should allow 15 s. */
+const SHUTDOWN_MS = 14_000;
+
+/**
+ * Starts a node, and resolves with the exit code if the node fails later. Rejects if the node
+ * cannot start. On SIGTERM or SIGINT, it closes the node and ends the process with code 0.
+ */
+export async function runNode<S extends State>(
+  definition: ServerDefinition<S>,
+  checked: CheckedConfig,
+  name: ProgramName,
+): Promise<number> {
+  const tell = (text: string): void => {
+    process.stderr.write(escapeControls(name.translate(text)));
+  };
+  for (const warning of checked.warnings) tell(`warning: ${warning}\n`);
+  const starting = startServer(definition, checked, logToStdout(checked.config, name));
+  // The handlers are installed at once, so that a signal during the start also closes the node.
+  const signalHandlers = closeWithGrace({ delay: SHUTDOWN_MS, logger: false }, async ({ err }) => {
+    if (err !== undefined) tell(`error: ${err.stack ?? err.message}\n`);
+    const started = await starting.catch(() => undefined);
+    await started?.close();
+  });
+  const server = await starting.catch((error: unknown) => {
+    signalHandlers.uninstall();
+    throw error;
+  });
+  // Node writes its compile cache when the process exits, so a killed node would never write it.
+  if ("flushCompileCache" in modules) modules.flushCompileCache();
+  tuneHeap();
+
+  const { code, detail, hint } = await server.failed;
+  tell(`error: ${code}: ${detail}\n  ${hint}\n  The node has stopped; see its log.\n`);
+  signalHandlers.uninstall();
+  await server.close();
+  if (isDamage({ code }) && checked.config.storage.onCorruption === "rebuild") {
+    const { keptIn } = await setDamageAside(checked, { code, message: detail });
+    tell(
+      `  Its files are kept in ${keptIn}; the next start gets everything from the other nodes.\n`,
+    );
+  }
+  return exitCodes.failure;
+}
+
+function logToStdout({ cluster, id, log }: Config, name: ProgramName): LogDestination {
+  const isPretty = log.format === "auto" ? isatty(1) : log.format === "pretty";
+  const usesColor = isatty(1) && (process.env["NO_COLOR"] ?? "") === "";
+  const format = (line: string): string => (isPretty ? prettyLine(line, usesColor) : line);
+  const output = new LogOutput((lines) => {
+    const facts = { level: "warn", time: new Date().toISOString(), cluster, node: id, lines };
+    return format(`${JSON.stringify({ ...facts, msg: "logLinesDropped" })}\n`);
+  });
+  return {
+    metrics: output.metrics,
+    write(line) {
+      // An audit line quotes the input of a client, which must stay exact.
+      const isAudit = line.endsWith('"msg":"audit"}\n');
+      output.write(format(isAudit ? line : name.translate(line)));
+    },
+  };
+}
