@@ -336,6 +336,9 @@ importers:
 
   examples:
     devDependencies:
+      '@quorate/cli':
+        specifier: workspace:^
+        version: link:../packages/cli
       '@quorate/client':
         specifier: workspace:^
         version: link:../packages/client

@@ -1,4 +1,6 @@
-// Replaces dist/bin.js by a bundle: a node starts much faster from a few files than from hundreds of modules.
+// Replaces dist/bin.js by a bundle. A node starts much faster from a few files than from hundreds
+// of modules.
+
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin, type RolldownOptions } from "rolldown";
@@ -18,10 +20,10 @@ const licences = (fileName: string): Plugin => ({
   },
 });
 
-/** Our modules that use their own location and work in the bundle, because their files are in the same place relative to dist. */
+/** These modules may use `import.meta`: the files that they need are also beside the bundle. */
 const relocatable = /(counter.src.(bin|definition)\.ts|storage-sqlite.dist.worker-link\.js)$/;
 
-/** The service runs Raft in its main thread, so it needs no file for that worker. */
+/** The service runs Raft in its main thread, so it never starts the worker of these modules. */
 const unused = /node.dist.worker.(thread|options)\.js$/;
 
 const files: Plugin = {
@@ -47,10 +49,10 @@ const chunkName = "bin-[name].cjs";
 const bundles: readonly RolldownOptions[] = [
   {
     input: { main: "src/main.ts" },
-    // Large, and only `quorate tls` loads it.
+    // This library is large, and only `quorate tls` loads it.
     external: ["node-forge"],
     plugins: [cleanUp],
-    // Node loads CommonJS faster, and then loads only those parts of its own modules that are used.
+    // Node loads CommonJS faster, and initializes only the used parts of its built-in modules.
     output: {
       dir: "dist",
       format: "cjs",

@@ -90,6 +90,7 @@ test("no example is forgotten here", () => {
     "map.ts",
     "recipes/flags-page.ts",
     "serve-shop.ts",
+    "shop-cli.ts",
     "shop.ts",
   ];
   expect(programs.toSorted()).toEqual([...Object.keys(examples), ...parts].toSorted());

@@ -34,6 +34,12 @@ export const allowList: readonly Allowance[] = [
   {
     rule: "usedDependencies",
     path: "apps/counter/package.json",
+    subject: "@quorate/storage-sqlite",
+    reason: "Never imported: the build bundles the file of its worker.",
+  },
+  {
+    rule: "usedDependencies",
+    path: "apps/counter/package.json",
     subject: "node-forge",
     reason: "The bundle of the command loads it for `quorate tls`.",
   },

@@ -75,7 +75,7 @@ test.each([
       return Promise.resolve(Response.json({ value: 1 }));
     };
     await run(
-      ["counter", "get", "hits", ...flags],
+      ["members", "list", ...flags],
       {},
       { fetch, env: { QUORATE_ENDPOINTS: follower, QUORATE_TOKEN: "secret" } },
     );

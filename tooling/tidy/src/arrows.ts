@@ -61,7 +61,7 @@ const table: Readonly<Record<string, Arrows>> = {
       "transport-tcp",
     ],
     testsMayImport: ["certificates", "memory"],
-    outsideLibraries: 5,
+    outsideLibraries: 7,
   },
   "packages/quorate": {
     mayImport: [

@@ -32,6 +32,7 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
     reason:
       "They create the error for another failure. An error about their arguments would hide that failure.",
     names: [
+      "cli UsageError",
       "contracts QuorateError",
       "core InvariantViolation",
       "core RaftOptionsError",

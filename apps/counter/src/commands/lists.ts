@@ -3,7 +3,8 @@
 import { quoteName, wholeNumber } from "@quorate/cli";
 import type { ClientReadOptions, ClientWatchOptions } from "@quorate/client";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { isSameData, maxPageEntries, type Page, type PageRequest } from "@quorate/state";
+import { maxPageEntries, type Page, type PageRequest } from "@quorate/state";
+import { isSameData } from "@quorate/state/internal";
 import type { Command } from "commander";
 import type { Register } from "../state/registers.ts";
 import type { Context } from "./arguments.ts";

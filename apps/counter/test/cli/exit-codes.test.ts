@@ -7,7 +7,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { clientPath, clusterIdHeader, contentType } from "@quorate/client/internal";
 import { errorCatalogue, QuorateError } from "@quorate/contracts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { encodeFailure, encodeResult } from "@quorate/state";
+import { encodeFailure, encodeResult } from "@quorate/state/internal";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { startService } from "../../src/service.ts";

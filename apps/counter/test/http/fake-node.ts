@@ -86,7 +86,11 @@ export class FakeService {
     this.#limits = options.limits;
     const service = this.#service();
     // The fake has the parts of a node that calls and queries use.
-    const answers = new NodeAnswers(service.node as unknown as ServedNode, () => undefined, this.clock);
+    const answers = new NodeAnswers(
+      service.node as unknown as ServedNode,
+      () => undefined,
+      this.clock,
+    );
     this.handle = createHttpHandler(service, {
       ...options,
       routes: [...routesOf(serviceState, serviceRoutes), clientRoute(answers, this.clock)],

@@ -1,28 +1,31 @@
-// quorate completion bash|zsh|fish. The scripts get their candidates from the program, so they stay correct after an upgrade.
+// The command `completion`, which prints a script for bash, zsh or fish. The scripts ask the program
+// for their candidates, so they stay correct after an upgrade.
 
 import { Argument, type Command, type Option } from "commander";
 import type { Cli } from "../program/cli.ts";
 
-// Without candidates, each script completes file names.
+/** By shell. If the program has no candidates, each script completes file names. */
 const scripts = {
-  bash: `_quorate() { COMPREPLY=($(quorate complete -- "\${COMP_WORDS[@]:1:COMP_CWORD}" | cut -f1)); }
-complete -o default -F _quorate quorate
-`,
-  zsh: `_quorate() {
-  local -a found=(\${(f)"$(quorate complete -- "\${(@)words[2,CURRENT]}" | tr '\\t' :)"})
-  if (( $#found )); then _describe quorate found; else _files; fi
+  bash: (name: string) => `_${name}() {
+  COMPREPLY=($(${name} complete -- "\${COMP_WORDS[@]:1:COMP_CWORD}" | cut -f1))
 }
-compdef _quorate quorate
+complete -o default -F _${name} ${name}
 `,
-  fish: `function __quorate
+  zsh: (name: string) => `_${name}() {
+  local -a found=(\${(f)"$(${name} complete -- "\${(@)words[2,CURRENT]}" | tr '\\t' :)"})
+  if (( $#found )); then _describe ${name} found; else _files; fi
+}
+compdef _${name} ${name}
+`,
+  fish: (name: string) => `function __${name}
   set -l word (commandline -ct)
-  quorate complete -- (commandline -opc)[2..] "$word" | grep .; or __fish_complete_path "$word"
+  ${name} complete -- (commandline -opc)[2..] "$word" | grep .; or __fish_complete_path "$word"
 end
-complete -c quorate -f -a '(__quorate)'
+complete -c ${name} -f -a '(__${name})'
 `,
 };
 
-/** Adds the command that prints a script, and the hidden one that the script calls. */
+/** Adds `completion`, and the hidden command `complete`, which the scripts call. */
 export function addCompletion({ program, io }: Cli): void {
   program
     .command("completion")
@@ -31,36 +34,42 @@ export function addCompletion({ program, io }: Cli): void {
     .addHelpText("after", '\nIn ~/.bashrc:   eval "$(quorate completion bash)"')
     .addHelpText("after", 'In ~/.zshrc:    eval "$(quorate completion zsh)"   (after compinit)')
     .addHelpText("after", "In config.fish: quorate completion fish | source")
-    .action((shell: keyof typeof scripts) => io.stdout(scripts[shell]));
+    .action((shell: keyof typeof scripts) => io.stdout(scripts[shell](program.name())));
+
   program.command("complete [words...]", { hidden: true }).action((words: readonly string[]) => {
     const word = words.at(-1) ?? "";
-    const lines = candidates(program, words.slice(0, -1), word).filter((line) =>
-      line.startsWith(word),
-    );
-    io.stdout(lines.map((line) => `${line}\n`).join(""));
+    for (const candidate of candidates(program, words.slice(0, -1), word)) {
+      if (candidate.startsWith(word)) io.stdout(`${candidate}\n`);
+    }
   });
 }
 
-/** Returns the words that may follow, each with a tab and its description if it has one. */
+/** Returns the words that may follow `before`. A tab separates a word from its description. */
 function candidates(program: Command, before: readonly string[], word: string): readonly string[] {
   let command = program;
-  let pending: Option | undefined;
-  // Bash splits --flag=value and HOST:PORT into three words.
-  for (const each of before.filter((one) => one !== "=")) {
-    if (pending === undefined)
-      command = command.commands.find((one) => one.name() === each) ?? command;
-    const known = [...command.options, ...program.options];
-    pending = known.find(
-      ({ required, long, short }) => required && (long === each || short === each),
+  let awaitsValue: Option | undefined;
+  // Bash splits --flag=value into three words.
+  for (const typed of before.filter((each) => each !== "=")) {
+    if (awaitsValue === undefined) {
+      command = command.commands.find((subcommand) => subcommand.name() === typed) ?? command;
+    }
+    awaitsValue = [...command.options, ...program.options].find(
+      ({ required, long, short }) => required && (long === typed || short === typed),
     );
   }
-  if (pending !== undefined)
-    return pending.argChoices ?? /<(\w+(?:\|\w+)+)>/.exec(pending.flags)?.[1]?.split("|") ?? [];
+  if (awaitsValue !== undefined) return valuesOf(awaitsValue);
   const help = command.createHelp();
-  if (word.startsWith("-"))
-    return help.visibleOptions(command).map((one) => `${one.long}\t${one.description}`);
-  const commands = help
+  if (word.startsWith("-")) {
+    return help.visibleOptions(command).map((option) => `${option.long}\t${option.description}`);
+  }
+  const subcommands = help
     .visibleCommands(command)
-    .map((one) => `${one.name()}\t${one.description()}`);
-  return [...commands, ...command.registeredArguments.flatMap(({ argChoices = [] }) => argChoices)];
+    .map((subcommand) => `${subcommand.name()}\t${subcommand.description()}`);
+  const choices = command.registeredArguments.flatMap(({ argChoices = [] }) => argChoices);
+  return [...subcommands, ...choices];
+}
+
+/** Returns the choices of an option, or the alternatives in a placeholder such as `<a|b>`. */
+function valuesOf({ argChoices, flags }: Option): readonly string[] {
+  return argChoices ?? /<(\w+(?:\|\w+)+)>/.exec(flags)?.[1]?.split("|") ?? [];
 }

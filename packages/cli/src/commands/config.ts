@@ -37,9 +37,9 @@ export function addConfigCommands(cli: Cli): void {
     .command("schema")
     .description("print the JSON schema of the configuration file, for editors")
     .action(() => {
- const schema = JSON.stringify(fileJsonSchema(), undefined, 2);
- cli.io.stdout(`${cli.programName.translate(schema)}\n`);
- });
+      const schema = JSON.stringify(fileJsonSchema(), undefined, 2);
+      cli.io.stdout(`${cli.programName.translate(schema)}\n`);
+    });
 }
 
 async function check(cli: Cli, file: string | undefined, flags: Flags): Promise<void> {

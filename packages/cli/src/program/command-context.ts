@@ -92,7 +92,8 @@ function explainRefusal(
   error: unknown,
   describeRefusal: ServiceDefinition<State>["describeRefusal"],
 ): QuorateError | undefined {
-  const refusal: { code: string; facts: unknown } | undefined = refusalOf<State>(error);
+  // Without the type of the state, `refusalOf` cannot know the codes and the facts.
+  const refusal = refusalOf(error) as { code: string; facts: unknown } | undefined;
   if (refusal === undefined || !isQuorateError(error)) return undefined;
   const { code, facts } = refusal;
   return new QuorateError({

@@ -1,46 +1,64 @@
 // Runs the command line without a process: arguments in, exit code and both outputs out.
 
 import { locks } from "@quorate/locks";
+import type { State } from "@quorate/state";
+import type { CliOptions } from "../../src/cli-options.ts";
 import type { CliIo } from "../../src/program/cli.ts";
 import { runCommand } from "../../src/program/program.ts";
 
 /** How a command ended. */
 export type Run = { readonly exitCode: number; readonly stdout: string; readonly stderr: string };
 
-/** Answers the HTTP requests of one node. */
-type Node = { handle(request: Request): Response | Promise<Response> };
+/** Nodes by host and port. An endpoint that is not listed refuses connections. */
+export type Nodes = Readonly<
+  Record<string, { handle(request: Request): Response | Promise<Response> }>
+>;
 
-/** Runs one command. `nodes` are by host and port; other endpoints refuse connections. */
-export async function run(
+const quorate = { name: "quorate", version: "9.9.9", state: { locks: locks.state } };
+
+/** Runs a built-in command. `QUORATE_ENDPOINTS` lists the nodes. */
+export function run(
   argv: readonly string[],
-  nodes: Readonly<Record<string, Node>>,
+  nodes: Nodes,
+  overrides: Partial<CliIo> = {},
+): Promise<Run> {
+  return runProgram(quorate, argv, { ...reaching(nodes), ...overrides });
+}
+
+/** Runs a command of any program. */
+export async function runProgram<S extends State>(
+  program: CliOptions<S>,
+  argv: readonly string[],
   overrides: Partial<CliIo> = {},
 ): Promise<Run> {
   let stdout = "";
   let stderr = "";
   const io: CliIo = {
-    stdout: (text) => {
+    stdout(text) {
       stdout += text;
     },
-    stderr: (text) => {
+    stderr(text) {
       stderr += text;
     },
-    env: { QUORATE_ENDPOINTS: Object.keys(nodes).join(",") },
+    env: {},
     isTerminal: false,
-    fetch: async (url, init) => {
+    startNode: () => Promise.resolve(0),
+    ...overrides,
+  };
+  const exitCode = await runCommand(argv, io, program);
+  return { exitCode, stdout, stderr };
+}
+
+/** Returns the variables and the `fetch` with which a command reaches these nodes. */
+export function reaching(nodes: Nodes): Required<Pick<CliIo, "env" | "fetch">> {
+  return {
+    env: { QUORATE_ENDPOINTS: Object.keys(nodes).join(",") },
+    async fetch(url, init) {
       const node = nodes[new URL(url).host];
       if (node === undefined) {
         throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
       }
       return node.handle(new Request(url, init));
     },
-    startNode: () => Promise.resolve(0),
-    ...overrides,
   };
-  const exitCode = await runCommand(argv, io, {
-    name: "quorate",
-    version: "9.9.9",
-    state: { locks: locks.state },
-  });
-  return { exitCode, stdout, stderr };
 }

@@ -218,9 +218,12 @@ export function* errorCodes({ sources }: Repository): Findings {
   const others = products.filter((source) => !inCatalogues.includes(source));
   // An entry of the service that takes its title from the other catalogue is no declaration.
   const declared = find(inCatalogues, /^ {2}(QUORATE_[A-Z_]+): (?:permanent|retryable|entry)\(/gm);
-  const named = find(others, /(?<!env\[)["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g);
+  const named = find(others, /(?<!(?:env|variables)\[)["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g);
+  // The state of an application describes its own refusals.
+  const states = others.filter(({ path }) => path.startsWith("apps/counter/src/state/"));
+  const known = [...declared, ...find(states, /case "(QUORATE_[A-Z_]+)":/g)];
   for (const one of named) {
-    if (!declared.some(({ subject }) => subject === one.subject))
+    if (!known.some(({ subject }) => subject === one.subject))
       yield {
         ...one,
         message: `${one.subject} has no title and remedy: declare it in ${catalogues[0]}`,

@@ -1,0 +1,22 @@
+// The command line of the shop: start, status, doctor, members, backups and recovery, and one
+// command of its own. Try `node shop-cli.ts --help`. Its variables begin with SHOP_.
+
+import { runCli } from "@quorate/cli";
+import { shop } from "./shop.ts";
+
+await runCli({
+  name: "shop",
+  version: "1.0.0",
+  state: shop,
+  commands(cli) {
+    cli.program
+      .command("sell <item>")
+      .description("count one sale, and print all sales of the item")
+      .action(async (name: string) => {
+        const { answer: sold } = await cli.write((call, options) =>
+          call.counters.add({ name, by: 1 }, options),
+        );
+        cli.print({ name, sold }, `${sold}\n`);
+      });
+  },
+});

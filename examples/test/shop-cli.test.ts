@@ -1,0 +1,66 @@
+// Operates the shop with its command line, in real processes: from its start to its recovery.
+
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { promisify } from "node:util";
+import { expect, onTestFinished, test } from "vitest";
+import { freeAddresses } from "../free-addresses.ts";
+
+const program = ["--conditions=quorate-source", join(import.meta.dirname, "../shop-cli.ts")];
+
+test("the shop is started, inspected, backed up and recovered", { timeout: 120_000 }, async () => {
+  const cwd = mkdtempSync(join(tmpdir(), "quorate-shop-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  const [peer, http] = await freeAddresses(3);
+  const env = {
+    NODE_COMPILE_CACHE: join(cwd, "cache"),
+    SHOP_CLUSTER: "shop",
+    SHOP_ID: "n1",
+    SHOP_MEMBERS: `n1=${peer},${http}`,
+    SHOP_ENDPOINTS: http,
+  };
+
+  /** Resolves with the output of a command, and rejects if the command fails. */
+  async function shop(line: string): Promise<string> {
+    const args = [...program, ...line.split(" ")];
+    const { stdout } = await promisify(execFile)(process.execPath, args, { cwd, env });
+    return stdout;
+  }
+
+  /** Resolves when the node is ready. Disposing of the result stops the node. */
+  async function start(data: string): Promise<AsyncDisposable> {
+    const node = spawn(process.execPath, [...program, "start", "--data", data], { cwd, env });
+    const exited = once(node, "exit");
+    onTestFinished(() => void node.kill("SIGKILL"));
+    for await (const line of createInterface(node.stdout)) {
+      if (line.includes('"msg":"ready"')) break;
+    }
+    return {
+      async [Symbol.asyncDispose]() {
+        node.kill();
+        expect(await exited).toEqual([0, null]);
+      },
+    };
+  }
+
+  {
+    await using _node = await start("first");
+    expect(await shop("sell tea")).toBe("1\n");
+    const commands = ["status", "doctor", "members list", "snapshot backup backups"];
+    expect(await Promise.all(commands.map(shop))).toEqual([
+      expect.stringMatching(/^n1 .* LEADER/m),
+      expect.stringContaining("n1 leads and answers."),
+      expect.stringContaining("1 voter"),
+      expect.stringMatching(/^backups.shop-.*\.snapshot holds the state/),
+    ]);
+  }
+
+  const steps = await shop("recover --data first --into second --id n1 --yes");
+  expect(steps).toContain("shop members add");
+  await using _node = await start("second");
+  expect(await shop("sell tea")).toBe("2\n");
+});
