@@ -1,28 +1,29 @@
-// The types of a node's public API: options, results and events.
+// The types that all layers of a node share with its users: the options and results of calls, the
+// events and the status.
 
 import type { SnapshotStore, TransportEvent } from "@quorate/contracts";
 import type { ChangeRequest, Configuration, NodeId, RaftEvent, RaftStatus } from "@quorate/core";
 
-/** A position in the log, used as a token to read your own writes. */
+/** A position in the log. Pass its index as `minIndex` to read your own write on another node. */
 export type LogPosition = {
   readonly index: number;
   readonly term: number;
 };
 
-/** The end of a proposal that took effect. */
+/** The result of a proposal that took effect. */
 export type Proposed<Result> = LogPosition & {
   readonly result: Result;
 };
 
-/** The end of a membership change. */
+/** The result of a membership change: the committed configuration and its position. */
 export type Changed = LogPosition & {
   readonly configuration: Configuration;
 };
 
-/** Under which conditions a membership change is made, besides when to give up waiting for it. */
+/** The options of a call, and the conditions under which a membership change is made. */
 export type ChangeOptions = CallOptions & Omit<ChangeRequest, "changes">;
 
-/** The end of a transfer of leadership. */
+/** The result of a leadership transfer: the next leader and its term. */
 export type Transferred = {
   readonly leaderId: NodeId;
   readonly term: number;
@@ -30,43 +31,49 @@ export type Transferred = {
 
 /** How fresh a read must be. */
 export type Consistency =
-  /** Sees every write that was acknowledged before the read began. Leader only. Thesis 6.4. */
+  /** Sees every write that was acknowledged before the read began. Thesis 6.4. */
   | "linearizable"
-  /** The same, as long as no clock drifts more than `maxClockDrift`; falls back to `linearizable`. Thesis 6.4.1. */
+  /**
+   * Like `linearizable`, but relies on the leader's lease instead of messages. No clock may drift
+   * by more than `maxClockDrift`. Without a valid lease, the read is `linearizable`. Thesis 6.4.1.
+   */
   | "lease"
-  /** Answered from this server's state, which may be old, as soon as no batch is being applied. */
+  /** Reads this node's state, which may be old. Waits only for a batch that is being applied. */
   | "stale";
 
-/** An answer and the position of the state it was computed from. */
+/** An answer, and the position of the state from which it was computed. */
 export type Queried<Answer> = LogPosition & {
   readonly answer: Answer;
-  /** The level that was really used. */
+  /** The level that was used. A `lease` read may have become `linearizable`. */
   readonly consistency: Consistency;
 };
 
-/** Which state a query wants to see. */
+/** The options of a query. */
 export type QueryOptions = CallOptions & {
   /** Default `linearizable`. */
   readonly consistency?: Consistency;
-  /** For `linearizable` and `lease`: on a node that does not lead, ask the leader for the read index and answer here. */
+  /**
+   * Lets a follower answer a `linearizable` or `lease` read. The follower asks the leader for the
+   * read index, and answers when it has applied that index.
+   */
   readonly forward?: boolean;
   /**
-   * Wait until this index is applied here, to see one's own earlier write on any node. Every index that an answer of this
-   * cluster named is reached by linearizable reads anyway, so this matters to `stale`.
+   * Waits until this node has applied this index. With the index of your own write, a `stale` read
+   * sees that write on any node. A linearizable read sees it anyway.
    */
   readonly minIndex?: number;
   /**
-   * For `stale`: refuse with `QUORATE_STALE_TOO_OLD` if this node may have missed commits for longer than this, in ms, at the
-   * moment of the answer.
+   * For `stale`: rejects with `QUORATE_STALE_TOO_OLD` if, at the moment of the answer, this node
+   * may have missed commits for more than this many milliseconds.
    */
   readonly maxAgeMs?: number;
 };
 
 /** Options of a single call. */
 export type CallOptions = {
-  /** Give up after this many milliseconds. Default 5000. */
+  /** The call is rejected after this many milliseconds. Default 5000. */
   readonly timeoutMs?: number;
-  /** Stop waiting. A proposal that is aborted has an unknown outcome. */
+  /** Ends the wait. An aborted proposal has an unknown outcome. */
   readonly signal?: AbortSignal;
 };
 
@@ -82,25 +89,26 @@ export type NodeEvent =
     }
   | { readonly type: "loopStalled"; readonly stalledMs: number }
   /**
-   * The log was cut behind a snapshot that some peer is still being sent: keeping more of it had become too much. That peer
-   * will be sent a newer snapshot as well. If this repeats, transfers take longer than the log is kept.
+   * The log was compacted past a snapshot that is still being sent to a peer, because the entries
+   * after that snapshot had exceeded `pinnedBytes`. The peer will need a newer snapshot too. If
+   * this event repeats, transfers are too slow for the rate of writes.
    */
   | {
       readonly type: "snapshotOutrun";
       /** The last entry of the snapshot that is being sent. */
       readonly sendingIndex: number;
       readonly firstIndex: number;
-      /** The limit that was reached; `SnapshotOptions.pinnedBytes`. */
+      /** The value of the option `snapshots.pinnedBytes`. */
       readonly pinnedBytes: number;
     }
-  /** A snapshot did not fit on the disk, one of this node's own or one that it is being sent. It is tried again later. */
+  /** The disk had no space for a snapshot that this node took or received. The node retries. */
   | { readonly type: "snapshotPostponed"; readonly detail: string; readonly retryInMs: number }
-  /** The disk of this node's log has hardly any space left, or enough again. While it has not, this node takes no commands. */
+  /** The log's disk is nearly full, or has space again. While it is full, commands are refused. */
   | { readonly type: "spaceChanged"; readonly isShort: boolean }
   | NodeWarning
   | NodeFailed;
 
-/** The node works, but not for long or not as it should. */
+/** The node continues to work, but has a problem that needs an operator. */
 export type NodeWarning = { readonly type: "nodeWarning" } & MemberWarning;
 
 /** A problem that needs an operator: a `QUORATE_…` code, what is wrong, and what to do. */
@@ -113,26 +121,28 @@ export type MemberWarning = {
 };
 
 /**
- * The node has stopped for good: a `QUORATE_…` code, what happened, and what to do. Await `close()` before the process ends:
- * after `QUORATE_STORE_OUTDATED`, only then is it durable that no node may start from this store.
+ * The node has stopped permanently: a `QUORATE_…` code, what happened, and what to do.
+ *
+ * Await `close()` before the process ends. After `QUORATE_STORE_OUTDATED`, only then is the mark
+ * durable that prevents another start from this store.
  */
 export type NodeFailed = {
   readonly type: "failed";
   readonly code: string;
   readonly detail: string;
   readonly hint: string;
-  /** Facts for programs; after `QUORATE_APPLY_FAILED` the indexes of the commands, `firstIndex` and `lastIndex`. */
+  /**
+   * Facts for programs. For `QUORATE_APPLY_FAILED`: `firstIndex` and `lastIndex` of the commands.
+   */
   readonly details: Readonly<Record<string, unknown>>;
-  /** Where the error that caused it was thrown, for example in the state machine. */
+  /** The stack of the original error, for example in the state machine. */
   readonly stack: string | undefined;
 };
 
-/** The core's picture plus the driver's. */
+/** The status of the core, and the fields that the node adds. */
 export type NodeStatus = RaftStatus & {
   readonly clusterName: string;
-  /**
-   * The random id of the cluster; undefined while the store is empty. It never changes afterwards.
-   */
+  /** The random id of the cluster. It is undefined while the store is empty, and then constant. */
   readonly clusterId: string | undefined;
   /** The lasting problems of the membership. Each is also reported once, as `nodeWarning`. */
   readonly warnings: readonly MemberWarning[];
@@ -144,20 +154,23 @@ export type NodeStatus = RaftStatus & {
   readonly desiredVoters: number | undefined;
   /** With the option `voters`: true for a learner while a voter is missing, silent or leaving. */
   readonly isAwaitingVoters: boolean;
-  /** True from the beginning of the hand-over on. */
+  /** True once the hand-over of `leave` or `close` has begun. */
   readonly isLeaving: boolean;
   readonly incarnation: string;
-  /** A node that is not `running` reports the role `follower` and no leader, and rejects every call. */
+  /** A node that is not `running` rejects every call, and reports a follower without a leader. */
   readonly state: "running" | "failed" | "closed";
-  /** The disk of this node's log has hardly any space left: it takes no commands. */
+  /** True if the log's disk is nearly full. The node then refuses commands. */
   readonly isShortOfSpace: boolean;
-  /** The snapshot that this node receives or installs, because the leader's log no longer has the entries that it needs. */
+  /**
+   * The snapshot that this node receives or installs, if the leader's log no longer has the entries
+   * that this node needs.
+   */
   readonly incomingSnapshot: IncomingSnapshot | undefined;
 };
 
 /** A snapshot from the leader that is not installed yet. */
 export type IncomingSnapshot = {
-  /** The last entry in it. */
+  /** The index of the last entry in the snapshot. */
   readonly index: number;
   readonly receivedBytes: number;
   readonly sizeBytes: number;
@@ -167,28 +180,37 @@ export type IncomingSnapshot = {
 export type SnapshotOptions = SnapshotTuning & { readonly store: SnapshotStore };
 
 /**
- * When snapshots are taken and how much of the log stays behind them. A snapshot is taken when the log since the latest one
- * has four times its size, between 16 and 64 MiB. Above 32 MiB: twice its size, at most 1 GiB.
+ * When snapshots are taken, and how much of the log is kept before them.
+ *
+ * A snapshot is due when the log since the previous snapshot has four times that snapshot's size,
+ * but at least 16 MiB and at most 64 MiB. After a snapshot of more than 32 MiB, the log may grow to
+ * twice that size, but at most to 1 GiB.
  */
 export type SnapshotTuning = {
-  /** Take one after this many entries, if that comes first. No limit by default. */
+  /**
+   * Takes a snapshot after this many entries, even if the log is still small. Default: no limit.
+   */
   readonly everyEntries?: number | undefined;
   /**
-   * Entries that stay in the log behind a snapshot, for peers that lag a little. Default 10 000, or
-   * with a durable log one for each KiB of the snapshot, if that is more.
+   * The number of entries that stay in the log after a snapshot, for peers that lag a little.
+   * Default 10 000. A durable log keeps one entry for each KiB of the snapshot, if that is more.
    */
   readonly retainEntries?: number | undefined;
   /**
-   * Bytes of entries that stay in the log behind a snapshot, if that is less. Default 32 MiB, or
-   * with a durable log the size of the snapshot, if that is more.
+   * The most bytes that the retained entries may have. Default 32 MiB. A durable log keeps as many
+   * bytes as the snapshot has, if that is more.
    */
   readonly retainBytes?: number | undefined;
   /**
-   * Bytes of entries that stay in the log for a peer that is being sent an older snapshot. Beyond it the log is cut, and the
-   * peer is sent a newer snapshot as well. Default 256 MiB.
+   * The most bytes of entries that stay in the log for a peer that is receiving an older snapshot.
+   * Beyond this size the log is compacted, and the peer needs a newer snapshot too. Default 256
+   * MiB.
    */
   readonly pinnedBytes?: number | undefined;
 };
 
-/** Extracts the peer address from a member's address in the log. If it returns undefined, the transport uses its own options. */
+/**
+ * Extracts the address for the transport from a member's address in the log. If it returns
+ * undefined, the transport uses its own options.
+ */
 export type PeerAddress = (address: string) => string | undefined;

@@ -1,5 +1,5 @@
-// The errors that several parts of a node report, and the clean-up after a failure. An error without a hint has that of the
-// catalogue in `@quorate/contracts`.
+// The errors that several parts of a node report, and the clean-up after a failure. An error
+// without a hint gets the hint of its code from the catalogue in `@quorate/contracts`.
 
 import {
   codeOf,
@@ -13,7 +13,7 @@ import {
 import type { NodeId, RaftStatus } from "@quorate/core";
 import type { NodeFailed } from "./api.ts";
 
-/** This server does not lead; the leader is known or not. */
+/** Returns `QUORATE_NOT_LEADER`, or `QUORATE_NO_LEADER` if the leader is unknown. */
 export function notLeader({ id, leaderId, term }: RaftStatus): QuorateError {
   if (leaderId === undefined) {
     const message = `${id} knows no leader in term ${term}`;
@@ -29,7 +29,7 @@ export function notLeader({ id, leaderId, term }: RaftStatus): QuorateError {
   });
 }
 
-/** The leader is transferring its leadership: proposals are rejected until the next leader is elected. */
+/** Returns the error for a call that arrives while the leader transfers its leadership. */
 export function transferring({ id, transferringTo }: RaftStatus): QuorateError {
   const message = `${id} is handing its leadership to ${transferringTo ?? "another server"}`;
   const hint = "retry with backoff: the next leader takes over within an election timeout";
@@ -41,7 +41,7 @@ export function transferring({ id, transferringTo }: RaftStatus): QuorateError {
   });
 }
 
-/** A proposal that may or may not take effect. */
+/** Returns the error for a call that may or may not take effect. */
 export function outcomeUnknown(
   message: string,
   details: Readonly<Record<string, unknown>> = {},
@@ -61,26 +61,29 @@ export function storageFull(nodeId: NodeId): QuorateError {
   return new QuorateError({
     code: "QUORATE_STORAGE_FULL",
     message: `the disk of ${nodeId} has hardly any space left, so it takes no new commands`,
-    hint: "free space on it: the node goes on by itself; meanwhile it hands over to a server that may have more, and reads go on",
+    hint:
+      "free space on that disk, and the node continues by itself. Until then it answers reads, " +
+      "and hands its leadership to a server that may have more space",
   });
 }
 
-/** The state of `id` is older than a stale read allows. */
+/** Returns the error for a state that is older than a stale read allows. */
 export function tooOld(id: NodeId, details: { ageMs: number; maxAgeMs: number }): QuorateError {
   const { ageMs, maxAgeMs } = details;
   const age = Number.isFinite(ageMs) ? `${Math.round(ageMs)} ms` : "an unknown time";
-  const message = `${id} may have missed what was committed for ${age}, the limit is ${maxAgeMs} ms`;
+  const message =
+    `${id} may have missed what was committed for ${age}, ` + `the limit is ${maxAgeMs} ms`;
   return new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, details });
 }
 
-/** The caller stopped waiting. */
+/** Returns the error for a call whose signal has aborted. */
 export function aborted(reason: unknown, outcome: Outcome): QuorateError {
   const message =
     outcome === "unknown" ? "the call was aborted; the outcome is unknown" : "the call was aborted";
   return new QuorateError({ code: "QUORATE_ABORTED", message, outcome, cause: reason });
 }
 
-/** The node rejects all calls: it was closed, or has stopped because of the failure `cause`. */
+/** Returns the error for calls to a node that was closed, or that has failed because of `cause`. */
 export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError): QuorateError {
   if (cause === undefined) {
     const hint = "send the request to another server";
@@ -107,12 +110,19 @@ export function writesLost(details: LostWrites): QuorateError {
   return new QuorateError({ code: "QUORATE_WRITES_LOST", message, details });
 }
 
-/** The storage has lost what this node had acknowledged. Voting or acknowledging with the rest could lose committed writes. */
+/**
+ * Returns the error for a log that lacks entries which this node had acknowledged. The node must
+ * stop: with its shorter log, it could vote for a leader that lacks committed entries.
+ */
 export function lostEntries(leaderId: NodeId, { id, lastIndex }: RaftStatus): QuorateError {
   return new QuorateError({
     code: "QUORATE_LOG_CORRUPT",
-    message: `the log of ${id} ends at index ${lastIndex}, but ${leaderId} knows of later entries that it had made durable`,
-    hint: "its storage lost acknowledged entries: replace the disk, start with an empty data directory, and the other servers bring it up to date",
+    message:
+      `the log of ${id} ends at index ${lastIndex}, ` +
+      `but ${leaderId} knows of later entries that it had made durable`,
+    hint:
+      "its storage lost acknowledged entries: replace the disk, start with an empty data " +
+      "directory, and the other servers bring it up to date",
     details: { lastIndex },
   });
 }
@@ -137,10 +147,11 @@ export function storeOutdated(details: OlderCopy): QuorateError {
   return new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
 }
 
-/** Why a node stops. An error without a code or a hint of its own gets that of the code `fallback`. */
+/** Converts a thrown value to a `QuorateError`. A missing code or hint comes from `fallback`. */
 export function failureOf(error: unknown, fallback: string): QuorateError {
   if (error instanceof QuorateError) return error;
-  // An error of another copy of the contracts has a hint; an invariant of the core has a code alone.
+  // An error from a second installed copy of `@quorate/contracts` has a code and a hint. An
+  // invariant violation of the core has only a code.
   const hasHint = isQuorateError(error) && typeof error.hint === "string";
   const hint = hasHint ? error.hint : (errorCatalogue[fallback]?.hint ?? "");
   return new QuorateError({
@@ -158,15 +169,15 @@ export function failedEvent(failure: QuorateError): NodeFailed {
 
 type Closable = { close(): Promise<void> } | undefined;
 
-/** Closes all of them together and resolves with the errors; never rejects. */
+/** Closes the resources concurrently, and resolves with their errors. Never rejects. */
 export async function closeAll(resources: readonly Closable[]): Promise<readonly unknown[]> {
   const closings = await Promise.allSettled(resources.map(async (resource) => resource?.close()));
   return closings.flatMap((closing) => (closing.status === "rejected" ? [closing.reason] : []));
 }
 
 /**
- * Cleans up after `error` and resolves with it: it is the cause that its reader looks for. Errors of the clean-up are added to it
- * as the property `suppressed`.
+ * Closes the resources after a failure, and resolves with `error` for the caller to throw. Errors
+ * of the clean-up are added as its property `suppressed`, so that they do not hide the cause.
  */
 export async function closeAfter(error: unknown, resources: readonly Closable[]): Promise<unknown> {
   const suppressed = await closeAll(resources);

@@ -1,4 +1,5 @@
-// Starts a member of a cluster with a replicated state.
+// `startNode` assembles the layers of a member. It creates the replicated state, starts a Raft node
+// with that state as its machine, in this thread or in a worker, and returns a `StateNode`.
 
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { check } from "@quorate/contracts/internal";
@@ -48,16 +49,11 @@ import { startThread } from "./worker/thread.ts";
 type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
 
 /**
- * Starts a member of a cluster. From here on the node owns `storage` and `transport`: `close()` closes them, and so does a failed
- * start. Rejects like `RaftNode.start`; with the option `worker`, also with
- * `QUORATE_WORKER_MISSING` or `QUORATE_WORKER_FAILED`.
+ * Starts a member of a cluster with a replicated state.
  *
- * @example
- * const members = { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" };
- * const place = { id: "a", members, ...files("./data"), transport: tcp({ codec: msgpackCodec() }) };
- * await using node = await startNode({ cluster: "shop", state: { counters }, ...place });
- * await node.ready();
- * const hits = await node.call.counters.add({ name: "hits", by: 1 });
+ * The node then owns `storage` and `transport`: `close()` closes them, and so does a failed start.
+ * Rejects like `RaftNode.start`. With the option `worker`, it may also reject with
+ * `QUORATE_WORKER_MISSING` or `QUORATE_WORKER_FAILED`.
  */
 export async function startNode<S extends State>(
   options: StartNodeOptions<S> | WorkerNodeOptions<S> | EphemeralNodeOptions<S>,
@@ -93,7 +89,11 @@ async function startMember<S extends State>(
   options: AnyOptions<S>,
   ending: AbortController,
 ): Promise<StateNode<S>> {
-  (usesWorker(options) ? checkWorkerOptions : checkStartOptions)(options);
+  if (usesWorker(options)) {
+    checkWorkerOptions(options);
+  } else {
+    checkStartOptions(options);
+  }
   const { cluster, state, members = {} } = options;
   const address = checkedListenAddress(options);
   const { onEvent = printProblem, clock = systemClock, wallClock = Date.now } = options;
@@ -107,7 +107,7 @@ async function startMember<S extends State>(
   const listed = new Map(
     Object.entries(members).map(([member, entry]) => [member, recordOf(entry)]),
   );
-  // Members may call before the node is there to answer.
+  // Other members may call this member before its `StateNode` exists. Their calls wait.
   const started = Promise.withResolvers<StateNode<S>>();
   const onRaftEvent = (event: NodeEvent): void => {
     if (event.type === "failed") {
@@ -126,7 +126,10 @@ async function startMember<S extends State>(
     forwardsChanges: true,
     clock,
     wallClock,
-    onCall: async (data: Uint8Array) => (await started.promise).answer(data),
+    async onCall(data: Uint8Array) {
+      const node = await started.promise;
+      return node.answer(data);
+    },
     onEvent: onRaftEvent,
   };
   const { raft, store } = usesWorker(options)
@@ -149,12 +152,15 @@ async function startMember<S extends State>(
     onWarning,
   });
   started.resolve(stateNode);
-  // In virtual time, compiling costs nothing.
+  // The warm-up only saves the time for compiling, which a virtual clock does not count.
   if (clock === systemClock) warmUpWhenLeaderIsLost(stateNode, timeLimit);
   return stateNode;
 }
 
-/** Returns undefined for a member that runs alone. Throws if the options do not fit together. */
+/**
+ * Returns the address to listen on, or undefined for a member that runs alone. Throws if the
+ * options contradict each other.
+ */
 function checkedListenAddress<S extends State>(options: AnyOptions<S>): string | undefined {
   const { id, members, peers, listen, transport } = options;
   checkPlace(options, { id, members });
@@ -178,7 +184,7 @@ function warmUpWhenLeaderIsLost<S extends State>(node: StateNode<S>, timeLimit: 
   const unsubscribe = node.monitor.history.subscribe((event) => {
     if (event.type !== "peerDisconnected") return;
     if (event.peer !== node.raft.currentStatus().leaderId) return;
-    // Without it, the next leader is only slower.
+    // If the warm-up fails, the next leader is only slower.
     warmUp(timeLimit).catch(() => {});
   });
   node.signal.addEventListener("abort", unsubscribe);
@@ -208,7 +214,8 @@ async function startHere<S extends State>(
   { storage, snapshots, transport, host }: StartNodeOptions<S>,
   address: string | undefined,
 ) {
-  const raft = await (host?.startRaft ?? startRaft)({
+  const start = host?.startRaft ?? startRaft;
+  const raft = await start({
     ...setup,
     storage,
     transport: transportAt(address, transport),

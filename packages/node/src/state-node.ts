@@ -1,4 +1,6 @@
-// A node for replicated state: typed calls and queries that work on every member, whichever one leads.
+// The object that `startNode` returns: typed calls, reads and watches that work on every member,
+// whichever member leads. It checks the arguments and passes the work to the layers below: calls to
+// calls/, reads to raft/, watches and closing to state/.
 
 import { type ChecksummedSnapshot, codeOf, type StoredSnapshot } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
@@ -46,8 +48,8 @@ import { queryWatcher } from "./state/watch.ts";
 /** Options of a call. */
 export type StateCallOptions = CallOptions & {
   /**
-   * Recognises the call if another process repeats it, for the time `keyWindowMs` of the state's
-   * limits: a string of 1 to 128 bytes. `call` needs none for its own repetitions.
+   * Lets the cluster recognise the call if another process repeats it within `keyWindowMs` of the
+   * state's limits. A string of 1 to 128 bytes. `call` needs no key for its own retries.
    */
   readonly idempotencyKey?: string;
 };
@@ -64,12 +66,15 @@ const watchOptions = shape.exactObject(boundFields);
 /** Each attempt of a read gets its own timeout, so `RaftNode.query` checks all other options. */
 const readOptions = shape.object({ timeoutMs: boundFields.timeoutMs });
 
-/** A running member of a cluster with a replicated state. Made by `startNode`. */
+/** A running member of a cluster with a replicated state. `startNode` creates it. */
 export class StateNode<S extends State> implements AsyncDisposable {
   /**
-   * The commands of the state. A call resolves with the command's answer when it is committed, and takes effect once, also if the
-   * leader fails meanwhile. It rejects with the refusal of the command (see `refusalOf`), with the errors of `@quorate/state`, or
-   * with `QUORATE_NO_LEADER` or `QUORATE_PROPOSAL_TIMEOUT` if no leader answers in time.
+   * The commands of the state. A call resolves with the command's answer when it is committed. It
+   * takes effect once, even if the leader fails meanwhile.
+   *
+   * A call rejects with the refusal of the command (see `refusalOf`), or with an error of
+   * `@quorate/state`. If no leader answers in time, it rejects with `QUORATE_NO_LEADER` or
+   * `QUORATE_PROPOSAL_TIMEOUT`.
    */
   readonly call: Calls<S, StateCallOptions>;
   /**
@@ -77,31 +82,39 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * `batch((call) => [call.counters.add(…), …])`.
    */
   readonly batch: Batch<S, StateCallOptions>;
-  /** The queries of the state. They see every call that ended before; with `consistency: "stale"` they answer at once. */
+  /**
+   * The queries of the state. A read sees every call that ended before the read began. With
+   * `consistency: "stale"`, it answers at once from this member's state.
+   */
   readonly read: Reads<S, QueryOptions>;
   /**
-   * The queries of the state, with their present answer and every later one that differs. The first
-   * answer includes every acknowledged write. A watch ends when the node is closed. It throws
-   * `QUORATE_STALE_TOO_OLD` when the leader no longer confirms that this member is up to date.
+   * The queries of the state as watches. A watch yields the present answer, and then every answer
+   * that differs. The first answer includes every acknowledged write.
+   *
+   * A watch ends when the node is closed. It throws `QUORATE_STALE_TOO_OLD` when the leader no
+   * longer confirms that this member is up to date.
    */
   readonly watch: Watches<S>;
   /**
-   * The tables of the state, with every committed write: one item for each call, in order. Without
-   * `after`, a copy comes first, which includes every acknowledged write. A feed ends and throws
-   * like a watch. It throws `QUORATE_CURSOR_EXPIRED` if it cannot continue without a gap.
+   * The tables of the state as change feeds. A feed yields every committed write in order, with one
+   * item for each call. Without `after`, it begins with a copy that includes every acknowledged
+   * write.
+   *
+   * A feed ends and throws like a watch. It also throws `QUORATE_CURSOR_EXPIRED` if it cannot
+   * continue without a gap.
    */
   readonly changes: Changes<S>;
   readonly id: NodeId;
   readonly cluster: string;
   /** The definitions by name. */
   readonly state: S;
-  /** The node underneath: status, events, members. */
+  /** The Raft node underneath, for the status, events and membership changes. */
   readonly raft: StateRaft;
-  /** The state as this member holds it: its hash, its size, watches with indexes. */
+  /** This member's copy of the state, for its hash, its size, and watches with indexes. */
   readonly machine: ReplicatedState;
-  /** Where the members are. */
+  /** The addresses of the members. */
   readonly addresses: AddressBook;
-  /** Recent events, connection errors and measurements. See also `healthOf` and `registerMetrics`. */
+  /** Recent events, connection errors and measurements. See `healthOf` and `registerMetrics`. */
   readonly monitor: NodeMonitor;
   readonly #reports: LeaderReports;
   readonly #leaderChanges = new LeaderChanges();
@@ -160,26 +173,29 @@ export class StateNode<S extends State> implements AsyncDisposable {
     stepAsideIfOutdated(parts, this.#leaderChanges);
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, through which private fields cannot be read. */
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
   get [Symbol.toStringTag](): string {
     return "StateNode";
   }
 
-  /** Aborted when the node is closed or, with the error as its reason, when it has failed. */
+  /** Aborted when the node is closed or has failed. After a failure, the reason is the error. */
   get signal(): AbortSignal {
     return this.#parts.ending.signal;
   }
 
   /**
-   * Resolves when the cluster takes calls from this member, and the member has its place in it.
-   * After a start on an empty disk, that is when it has caught up and its vote counts again. In a
-   * rolling update, wait for it before the next member stops. With the option `voters`, a learner
-   * is ready only while all voters respond and none leaves.
+   * Resolves when the cluster accepts calls from this member, and the member has its final role.
    *
-   * Waits without limit, unless `timeoutMs` is given. Rejects with `QUORATE_NO_LEADER` or
-   * `QUORATE_MEMBER_BEHIND` after that time, with `QUORATE_CLOSED` if the node stops, and with
-   * `QUORATE_RELEASE_OUTDATED` if its release lacks a breaking migration that has begun.
-   * `close()` resolves before that `QUORATE_CLOSED`, so a handler of SIGTERM can exit first.
+   * After a start on an empty disk, that is when the member has caught up and its vote counts
+   * again. In a rolling update, wait for it before the next member stops. With the option `voters`,
+   * a learner is ready only while all voters respond and no voter is leaving.
+   *
+   * Waits without limit, unless `timeoutMs` is given. After that time it rejects with
+   * `QUORATE_NO_LEADER` or `QUORATE_MEMBER_BEHIND`. It rejects with `QUORATE_RELEASE_OUTDATED` if
+   * this release lacks a breaking migration that has begun.
+   *
+   * If the node is closed, it rejects with `QUORATE_CLOSED`, but only after `close()` has resolved.
+   * So a handler of SIGTERM can exit first.
    */
   async ready(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);
@@ -205,9 +221,13 @@ export class StateNode<S extends State> implements AsyncDisposable {
     await this.#closing.rejectLast(migrate(migrator, options));
   }
 
-  /** Asks the leader why it refuses writes, such as for a full disk. Empty if it accepts them; undefined if no leader answers. */
+  /**
+   * Asks the leader why it refuses writes, for example because of a full disk. Resolves with an
+   * empty list if the leader accepts writes, and with undefined if no leader answers.
+   */
   async writeRefusals(): Promise<readonly string[] | undefined> {
-    return (await this.#reports.request())?.refusals;
+    const report = await this.#reports.request();
+    return report?.refusals;
   }
 
   /** Answers a call of another member. Does not reject: errors are answers too. */
@@ -218,11 +238,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Runs a request, such as `encodeCall` of `@quorate/state` returns, once and only here. This
-   * method is for servers that send their callers to the leader; `call` works on every member.
+   * Runs an encoded request, such as the result of `encodeCall` of `@quorate/state`. The request is
+   * neither forwarded nor repeated. This method is for servers that redirect their callers to the
+   * leader. Other programs use `call`, which works on every member.
    *
-   * Resolves when the result is committed; `answerOf` reads it. Rejects like `RaftNode.propose`,
-   * and with `QUORATE_BYTES_MALFORMED`. The bytes must not change until then.
+   * Resolves when the result is committed; `answerOf` decodes it. The bytes must not change until
+   * then. Rejects like `RaftNode.propose`, or with `QUORATE_BYTES_MALFORMED`.
    */
   propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<CallResult>> {
     // Not `async`: its frame would stay in memory until the call is committed.
@@ -236,8 +257,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Takes a snapshot now, which shortens the log. Returns the facts of the latest one, which may have come from the leader meanwhile;
-   * undefined if this member keeps none.
+   * Takes a snapshot now, which shortens the log. Resolves with the latest snapshot, which may be a
+   * newer snapshot from the leader. Resolves with undefined if this member has no snapshot store.
    */
   async takeSnapshot(): Promise<StoredSnapshot | undefined> {
     await this.raft.takeSnapshot();
@@ -246,7 +267,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
     return reader?.snapshot;
   }
 
-  /** Like `takeSnapshot`, but opens the snapshot. It is closed when the iteration over its chunks ends: the caller must begin one. */
+  /**
+   * Like `takeSnapshot`, but also opens the snapshot for reading. The caller must iterate over its
+   * `chunks`, because the snapshot is closed only when that iteration ends.
+   */
   async openSnapshot(): Promise<SnapshotSource<ChecksummedSnapshot> | undefined> {
     await this.raft.takeSnapshot();
     const reader = await this.#parts.snapshots?.openLatest();
@@ -261,10 +285,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Adds work that `close()` awaits while calls still work, such as releasing a lock. All hooks run
-   * concurrently. Their signal aborts after nine tenths of the time limit, or if the node fails.
-   * They then have half of the remaining time. An error of a hook becomes the warning
-   * `QUORATE_CLOSE_HOOK_FAILED`. Returns a function that removes the hook.
+   * Adds work that `close()` awaits while calls still work, such as releasing a lock. Returns a
+   * function that removes the hook.
+   *
+   * All hooks run concurrently. Their signal aborts after nine tenths of the time limit, or if the
+   * node fails. After the abort, they have half of the remaining time. An error of a hook becomes
+   * the warning `QUORATE_CLOSE_HOOK_FAILED`.
    */
   beforeClose(hook: CloseHook): () => void {
     checkArgument(shape.callback, "hook", hook);
@@ -282,9 +308,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Awaits the hooks of `beforeClose` and the hand-over, and with the option `voters` the removal
-   * of this member. Then it stops the node and settles every waiting call. Idempotent.
-   * `close({ timeoutMs: 0 })` stops at once, even if an earlier call still waits.
+   * Awaits the hooks of `beforeClose`, the hand-over and, with the option `voters`, the removal of
+   * this member. Then it stops the node and rejects all pending calls. Idempotent.
+   *
+   * `close({ timeoutMs: 0 })` stops at once, even if an earlier `close` still waits.
    */
   async close(options: CloseOptions = {}): Promise<void> {
     checkArgument(optionsOf.close, "options", options);
@@ -309,6 +336,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     try {
       this.#checkCall(options);
       const { timeoutMs = DEFAULT_TIMEOUT_MS, signal, idempotencyKey } = options;
+      // The calls of a bundle share one request, which cannot be aborted or keyed for a single
+      // call.
       const canShare = signal === undefined && idempotencyKey === undefined;
       return canShare
         ? this.#bundler.call(call, timeoutMs)
@@ -337,9 +366,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
   async #read(given: Call, options: QueryOptions): Promise<unknown> {
     checkArgument(readOptions, "options", options);
     const call = copyCall(given);
-    const query = async (attempt: CallOptions) =>
-      (await this.raft.query(call, { forward: true, ...options, ...attempt })).answer;
-    return this.#repeat(options, query);
+    const attempt = async (bounds: CallOptions) => {
+      const { answer } = await this.raft.query(call, { forward: true, ...options, ...bounds });
+      return answer;
+    };
+    return this.#repeat(options, attempt);
   }
 
   #repeat<T>(options: CallOptions, attempt: (options: CallOptions) => Promise<T>): Promise<T> {
@@ -347,7 +378,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const isOpen = () => !this.signal.aborted && this.machine.outdated === undefined;
     const repeating = { ...options, clock, isOpen, leaderChanges: this.#leaderChanges };
     return repeat(repeating, attempt).catch((error: unknown) => {
-      // The last attempt has only found a closed node. The signal has the reason.
+      // If an ephemeral node has dropped its data, the last attempt only found a closed node. The
+      // signal has the real reason.
       const reason: unknown = this.signal.reason;
       throw codeOf(reason) === "QUORATE_CLUSTER_CHANGED" ? reason : error;
     });

@@ -1,15 +1,18 @@
-// How events reach their readers, and a default output of problems if no program listens.
+// Delivers events to `for await` loops, and prints problems if a program has passed no listener.
 
 import { errorCatalogue } from "@quorate/contracts";
 import type { CommandFailure } from "@quorate/state";
 import type { NodeEvent, NodeWarning } from "../api.ts";
 
-/** How many values wait for one reader before the oldest are dropped. */
+/** The number of values that wait for one reader. Beyond it, the oldest values are dropped. */
 const MAX_BUFFERED = 10_000;
 
 type Reader<T> = { readonly buffer: T[]; wake?: () => void };
 
-/** Sends values to any number of `for await` loops. A slow reader loses its oldest values and does not delay the node. */
+/**
+ * Sends values to any number of `for await` loops. A slow reader loses its oldest values, and does
+ * not delay the node.
+ */
 export class Broadcast<T> {
   readonly #readers = new Set<Reader<T>>();
   #isClosed = false;
@@ -26,13 +29,13 @@ export class Broadcast<T> {
     }
   }
 
-  /** Ends all loops after the values that they still have to read. */
+  /** Ends each loop after it has read its buffered values. */
   close(): void {
     this.#isClosed = true;
     for (const reader of this.#readers) reader.wake?.();
   }
 
-  /** Values from now on, after `first` if given. Reading begins at the call, not at the first `next()`. */
+  /** Yields `first`, and then every value published after this call, even before `next()`. */
   read(first: readonly T[] = []): AsyncIterableIterator<T> {
     const reader: Reader<T> = { buffer: [...first] };
     this.#readers.add(reader);
@@ -43,9 +46,15 @@ export class Broadcast<T> {
     try {
       for (;;) {
         const value = reader.buffer.shift();
-        if (value !== undefined) yield value;
-        else if (this.#isClosed) return undefined;
-        else await new Promise<void>((resolve) => (reader.wake = resolve));
+        if (value !== undefined) {
+          yield value;
+        } else if (this.#isClosed) {
+          return undefined;
+        } else {
+          await new Promise<void>((resolve) => {
+            reader.wake = resolve;
+          });
+        }
       }
     } finally {
       this.#readers.delete(reader);
@@ -53,12 +62,14 @@ export class Broadcast<T> {
   }
 }
 
-/** Nothing ever shortens the log of this node. */
+/** Returns the warning for a node that has a durable log but no snapshot store. */
 export function endlessLog(nodeId: string): NodeWarning {
   return {
     type: "nodeWarning",
     code: "QUORATE_NO_SNAPSHOTS",
-    detail: `${nodeId} keeps its whole log: it grows until the disk is full, and every start applies all of it`,
+    detail:
+      `${nodeId} keeps its whole log: ` +
+      "it grows until the disk is full, and every start applies all of it",
     hint: "set the option snapshots, for example { store: fileSnapshotStore({ directory }) }",
   };
 }
@@ -68,7 +79,7 @@ export function toDo(hint: string): string {
   return hint.endsWith(".") ? `To do: ${hint}` : `To do: ${hint}.`;
 }
 
-/** The listener of a node that was given none: a server must not stop, or fill its disk, without a word. */
+/** The default of `onEvent`. A node must not stop, or fill its disk, without any output. */
 export function printProblem(event: NodeEvent): void {
   if (event.type === "nodeWarning" || event.type === "transportWarning") printWarning(event);
   // After a deploy, peers dial a reused address for a while, and expect its previous owner.
@@ -76,14 +87,13 @@ export function printProblem(event: NodeEvent): void {
     printWarning({ code: event.code, detail: `refused ${event.peer}: ${event.detail}` });
   }
   if (event.type === "removed") {
-    console.warn(
-      `This node was removed from the cluster as of index ${event.index}. To do: stop it, or add it again.`,
-    );
+    const fact = `This node was removed from the cluster as of index ${event.index}.`;
+    console.warn(`${fact} ${toDo("stop it, or add it again")}`);
   }
-  if (event.type !== "failed") return;
-  console.error(
-    `${event.code}: the node has stopped: ${event.detail}. ${toDo(event.hint)}\n${event.stack ?? ""}`,
-  );
+  if (event.type === "failed") {
+    const { code, detail, hint, stack = "" } = event;
+    console.error(`${code}: the node has stopped: ${detail}. ${toDo(hint)}\n${stack}`);
+  }
 }
 
 function printWarning(warning: { code: string; detail: string; hint?: string }): void {
@@ -91,7 +101,9 @@ function printWarning(warning: { code: string; detail: string; hint?: string }):
   console.warn(hint === undefined ? `${code}: ${detail}` : `${code}: ${detail}. ${toDo(hint)}`);
 }
 
-/** The listener of a replicated state that was given none: the caller does not get the stack. */
+/**
+ * The default of `onCommandFailed`. It prints the stack, which the command's caller does not get.
+ */
 export function printCommandFailure({ path, error }: CommandFailure): void {
   console.error(`QUORATE_COMMAND_FAILED: ${path} threw an error, and has no effect:`, error);
 }

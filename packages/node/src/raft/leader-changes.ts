@@ -1,9 +1,10 @@
-// Ends the pauses between the attempts of reads when a new leader is known.
+// Pauses that end early when a new leader is known. A read or a migration pauses between its
+// attempts, and should not wait any longer once the election is over.
 
 import type { Clock } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
 
-/** The pauses of one node that end when another leader is elected. */
+/** The pauses in progress on one node. */
 export class LeaderChanges {
   readonly #waits = new RecentMap<() => void>();
   #nextKey = 0;
@@ -14,7 +15,7 @@ export class LeaderChanges {
     return this.#count;
   }
 
-  /** Ends all waits. */
+  /** Ends all pauses. */
   onNewLeader(): void {
     this.#count += 1;
     for (const end of this.#waits.values()) end();

@@ -1,11 +1,14 @@
-// Runs the log operations that the core requests, outside of the loop: writes in order, compactions between them, and reads
-// of old entries. Each completion is an input.
+// Starts the operations on the log storage that the core requests: writes, compactions and reads of
+// old entries. They run outside of the loop, and report their completion as an input.
 
 import { codeOf } from "@quorate/contracts";
 import type { Entry, Ready } from "@quorate/core";
 import type { Loop } from "./loop.ts";
 
-/** Pause between two transfers of a leader that is short of space. If the others are too, leadership must not circulate. */
+/**
+ * The pause between two leadership transfers of a node that is short of space. If all nodes are
+ * short of space, the leadership must not circulate quickly.
+ */
 const TRANSFER_EVERY_MS = 60_000;
 
 /** The storage work of one node. */
@@ -23,7 +26,9 @@ export class LogWork {
     return this.#writesInFlight > 0;
   }
 
-  /** True if new commands must be refused. Elections, reads and writes in flight continue with the remaining space. */
+  /**
+   * True if new commands must be refused. Elections and writes in flight use the remaining space.
+   */
   get isShortOfSpace(): boolean {
     return this.#loop.storage.isShortOfSpace === true;
   }
@@ -31,8 +36,9 @@ export class LogWork {
   /** Starts the operations that the core requests, without waiting for any of them. */
   perform({ compactTo, write, logReads }: Ready): void {
     const { storage, input, onStorageFailed: onError } = this.#loop;
-    if (compactTo !== undefined)
+    if (compactTo !== undefined) {
       storage.compact({ index: compactTo.index, term: compactTo.term }).catch(onError);
+    }
     if (write !== undefined) {
       const { sequence, hardState, truncateFrom, entries } = write;
       this.#writesInFlight += 1;
@@ -42,12 +48,14 @@ export class LogWork {
     }
     for (const { logReadId, ...range } of logReads) {
       const onRead = (entries: readonly Entry[]) => input({ type: "logRead", logReadId, entries });
-      // If the log was compacted while the read waited, the core requests what is there now.
-      storage
-        .read(range)
-        .then(onRead, (error: unknown) =>
-          codeOf(error) === "QUORATE_OUT_OF_RANGE" ? onRead([]) : onError(error),
-        );
+      storage.read(range).then(onRead, (error: unknown) => {
+        if (codeOf(error) === "QUORATE_OUT_OF_RANGE") {
+          // The log was compacted while the read waited. The core then requests what remains.
+          onRead([]);
+        } else {
+          onError(error);
+        }
+      });
     }
   }
 
@@ -56,7 +64,9 @@ export class LogWork {
     this.#writesInFlight -= 1;
   }
 
-  /** Reports a nearly full disk, and transfers leadership to a server that may have more space; called once per turn. */
+  /**
+   * Reports a nearly full disk, and transfers the leadership to a server that may have more space.
+   */
   checkSpace(nowMs: number): void {
     const { raft, publish } = this.#loop;
     const isShort = this.isShortOfSpace;

@@ -1,5 +1,6 @@
-// Calls between members: a follower sends to its leader what only the leader can do. They are messages like those of Raft,
-// so a call or its answer may be lost.
+// Requests and responses between members, with which a follower sends to its leader what only the
+// leader can do. They travel through the transport like the messages of Raft, so they may be lost
+// or duplicated.
 
 import type { CallRequest, CallResponse, Clock, Random } from "@quorate/contracts";
 import { RecentMap, type shape } from "@quorate/contracts/internal";
@@ -26,7 +27,7 @@ type Question = {
   readonly timeoutMs: number;
 };
 
-/** The first byte of each call. */
+/** The first byte of a call, which selects the part of the node that answers it. */
 export const callTypes = {
   requests: 0x01,
   leaderReport: 0x02,
@@ -34,23 +35,24 @@ export const callTypes = {
   changes: 0x04,
 } as const;
 
-/** Calls that may wait for answers, and calls of other members that may be under way. */
+/** The most outgoing calls that wait for a response, and the most incoming calls in progress. */
 const MAX_CALLS = 10_000;
-/** So many recent calls of each member are recognised if they arrive twice. */
+/** The number of recent calls of each member that are recognised if they arrive twice. */
 const REMEMBERED_CALLS = 1024;
 
 /** The calls between one node and the other members of its cluster. */
 export class PeerCalls {
   readonly #parts: PeerCallsParts;
   readonly #waiting = new RecentMap<Waiting<Uint8Array>>();
-  /** For each member, the ids of its recent calls, each at its remainder. */
+  /** For each member, the ids of its recent calls. An id is stored at `id % REMEMBERED_CALLS`. */
   readonly #received = new Map<NodeId, Float64Array>();
   #nextId: number;
   #serving = 0;
 
   constructor(parts: PeerCallsParts) {
     this.#parts = parts;
-    // A restarted member must not take an answer to its predecessor for one of its own.
+    // The ids begin at a random number. Otherwise a restarted member could mistake a late response
+    // to its previous run for the response to a new call.
     this.#nextId = Math.floor(parts.random() * 2 ** 40);
   }
 
@@ -59,7 +61,9 @@ export class PeerCalls {
     return "PeerCalls";
   }
 
-  /** Sends a call to another member. Rejects with an unknown outcome if no answer arrives in time. */
+  /**
+   * Sends a call to another member. Rejects with an unknown outcome if no response arrives in time.
+   */
   call(to: NodeId, data: Uint8Array, options: CallOptions): Promise<Uint8Array> {
     if (this.#waiting.size >= MAX_CALLS) return Promise.reject(busy("calls to other members"));
     const { clock, nodeId, send } = this.#parts;
@@ -76,13 +80,13 @@ export class PeerCalls {
     });
   }
 
-  /** Called by the node. */
+  /** Answers a request, or resolves the call to which a response belongs. The node calls it. */
   receive(message: CallRequest | CallResponse): void {
     if (message.type === "callRequest") void this.#serve(message);
     else this.#waiting.get(message.requestId)?.resolve(message.data);
   }
 
-  /** Called by the node when it stops. */
+  /** Rejects the pending calls. The node calls it when it stops. */
   rejectAll(): void {
     const { nodeId } = this.#parts;
     for (const caller of this.#waiting.values()) caller.reject(stopped(nodeId, "unknown"));
@@ -90,7 +94,7 @@ export class PeerCalls {
 
   async #serve({ from, requestId, data: request }: CallRequest): Promise<void> {
     const { nodeId, send, onCall } = this.#parts;
-    // Dropped like a message for which there is no room: the caller repeats it.
+    // The call is dropped like a message in a full queue. The caller repeats it.
     if (this.#serving >= MAX_CALLS) return;
     if (this.#isDuplicate(from, requestId)) return;
     this.#serving += 1;
@@ -100,7 +104,10 @@ export class PeerCalls {
     send({ type: "callResponse", from: nodeId, to: from, term: 0, requestId, data });
   }
 
-  /** If one copy were refused and the other one ran, the caller could get the refusal alone. */
+  /**
+   * A duplicate must not be answered. If one copy of a call were refused and the other copy ran,
+   * the caller could receive only the refusal, and assume that the call had no effect.
+   */
   #isDuplicate(from: NodeId, requestId: number): boolean {
     const ids = this.#received.get(from) ?? new Float64Array(REMEMBERED_CALLS).fill(Number.NaN);
     this.#received.set(from, ids);
@@ -112,8 +119,8 @@ export class PeerCalls {
 }
 
 /**
- * Sends a question: its type, and `about` as JSON. Resolves with the answer if it arrives in time
- * and is JSON of the expected shape.
+ * Sends a question to a member: its type, and `about` as JSON. Resolves with the answer, or with
+ * undefined if no JSON of the expected shape arrives in time.
  */
 export async function ask<Answer>(
   peers: Pick<PeerCalls, "call">,
@@ -121,6 +128,6 @@ export async function ask<Answer>(
 ): Promise<Answer | undefined> {
   const question = Uint8Array.of(type, ...(about === undefined ? [] : encodeJson(about)));
   const answer = await peers.call(to, question, { timeoutMs }).catch(() => undefined);
-  // The shape was checked.
+  // `decodeJson` checks the shape.
   return answer && (decodeJson(answer, expected) as Answer | undefined);
 }

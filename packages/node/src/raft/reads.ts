@@ -1,5 +1,8 @@
-// Answers queries by their consistency level. A linearizable read waits until a majority has confirmed the leader, and then until
-// the state machine has applied the index that was committed at its arrival. Thesis 6.4.
+// Answers queries at their consistency level. Thesis 6.4.
+//
+// A linearizable read has two waits. First it is unconfirmed, until a majority has confirmed the
+// leader. Then it is confirmed, and waits until the state machine has applied the index that was
+// committed at its arrival. Lease reads and stale reads skip the first wait, and often the second.
 
 import { QuorateError } from "@quorate/contracts";
 import { LeaseClock, RecentMap } from "@quorate/contracts/internal";
@@ -25,13 +28,13 @@ const rejections = {
   unanswered: "asked its leader about the read and got no answer",
 };
 
-/** The reads of one node. */
+/** The reads of one node that have not ended. */
 export class PendingReads<Query, Answer> {
   readonly #loop: Loop;
   readonly #replica: Replica<Query, Answer, unknown>;
   readonly #leaseClock: LeaseClock;
   readonly #unconfirmed = new RecentMap<PendingRead<Query, Answer>>();
-  /** These wait only for the state machine: until it has reached an index, and is not busy. */
+  /** The reads that wait until the state machine has applied `index` and is not busy. */
   #confirmed: { readonly index: number; readonly read: PendingRead<Query, Answer> }[] = [];
 
   constructor(loop: Loop, replica: Replica<Query, Answer, unknown>) {
@@ -44,7 +47,9 @@ export class PendingReads<Query, Answer> {
     return this.#unconfirmed.size + this.#confirmed.length;
   }
 
-  /** Answers, or waits until it can. Throws or rejects with the error that the caller gets. */
+  /**
+   * Returns the answer, or a promise if the read must wait. May throw the caller's error at once.
+   */
   run(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
     if (options.consistency === "stale") return this.#stale(query, options);
     if (options.consistency !== "lease") return this.#linearizable(query, options);
@@ -54,7 +59,9 @@ export class PendingReads<Query, Answer> {
     return underLease ?? this.#linearizable(query, options);
   }
 
-  /** Handles the reads that the core has confirmed or rejected, and answers those whose index is applied. */
+  /**
+   * Handles the reads that the core has confirmed or rejected, and answers the reads that are due.
+   */
   perform({ confirmedReads, rejectedReads }: Ready): void {
     for (const { readId, index } of confirmedReads) {
       const read = this.#unconfirmed.get(readId);
@@ -63,10 +70,9 @@ export class PendingReads<Query, Answer> {
     }
     for (const { readId, reason } of rejectedReads) {
       const message = `${this.#loop.raft.options.id} ${rejections[reason]}`;
-      const hint = "retry with backoff: another server may be on its way to be elected";
-      this.#unconfirmed
-        .get(readId)
-        ?.caller.reject(new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }));
+      const hint = "retry with backoff: an election may be in progress";
+      const error = new QuorateError({ code: "QUORATE_NO_LEADER", message, hint });
+      this.#unconfirmed.get(readId)?.caller.reject(error);
       this.#unconfirmed.delete(readId);
     }
     this.answerWaiting();
@@ -81,7 +87,7 @@ export class PendingReads<Query, Answer> {
     for (const { read } of due) this.#answer(read);
   }
 
-  /** Rejects reads whose time is over, and forgets aborted ones. */
+  /** Rejects the reads whose deadline has passed, and forgets the aborted reads. */
   expire(nowMs: number): void {
     for (const [readId, { caller }] of this.#unconfirmed.entries()) {
       if (nowMs >= caller.deadlineMs) caller.reject(this.#timeout(caller.timeoutMs));
@@ -117,17 +123,23 @@ export class PendingReads<Query, Answer> {
     throw result.reason === "busy" ? busy("reads") : notLeader(raft.status());
   }
 
-  /** Returns undefined if no lease covers the read from its beginning to its end: this machine may be stopped at any point. */
+  /**
+   * Answers at once under the lease, or returns undefined. The lease is checked before and after
+   * the query, because the process may be suspended at any point in between.
+   */
   #underLease(query: Query, { minIndex = 0 }: QueryOptions): Queried<Answer> | undefined {
     const { raft } = this.#loop;
     const index = raft.leaseReadIndex(this.#leaseClock.now());
-    if (index === undefined || this.#replica.last.index < Math.max(index, minIndex))
+    if (index === undefined || this.#replica.last.index < Math.max(index, minIndex)) {
       return undefined;
+    }
     const answer = this.#replica.answer(query, "lease");
     return raft.leaseReadIndex(this.#leaseClock.now()) === undefined ? undefined : answer;
   }
 
-  /** Answers after the running `apply`, if the lease lasts. Returns undefined without a lease. */
+  /**
+   * Answers after the `apply` in progress, if the lease lasts. Returns undefined without a lease.
+   */
   #leasedLater(query: Query, options: QueryOptions): Promise<Queried<Answer>> | undefined {
     const index = this.#loop.raft.leaseReadIndex(this.#leaseClock.now());
     if (index === undefined) return undefined;
@@ -140,8 +152,9 @@ export class PendingReads<Query, Answer> {
     // The core knows only the age of its commit index, and a slow machine may be far behind that.
     const index = maxAgeMs === undefined ? 0 : this.#loop.raft.status().commitIndex;
     if (last.index >= minIndex) {
-      if (maxAgeMs !== undefined && this.#needsHeartbeat(maxAgeMs))
+      if (maxAgeMs !== undefined && this.#needsHeartbeat(maxAgeMs)) {
         return this.#afterHeartbeat(query, options);
+      }
       this.#refuseIfOlder(maxAgeMs);
       if (!isBusy && last.index >= index) return this.#replica.answer(query, "stale");
     }
@@ -167,15 +180,16 @@ export class PendingReads<Query, Answer> {
     return isSlowed && stateAgeMs > maxAgeMs && stateAgeMs < contactTimeoutMs;
   }
 
-  /** Answers a stale read after the leader has confirmed the state. Waits at most an election timeout for that. */
+  /**
+   * Answers a stale read after the leader has confirmed the state. Waits for that confirmation for
+   * at most an election timeout.
+   */
   async #afterHeartbeat(query: Query, options: QueryOptions): Promise<Queried<Answer>> {
     const [, maxTimeoutMs] = this.#loop.raft.options.timing.electionTimeoutMs;
     const timeoutMs = Math.min(maxTimeoutMs, options.timeoutMs ?? maxTimeoutMs);
     try {
-      return {
-        ...(await this.#linearizable(query, { ...options, forward: true, timeoutMs })),
-        consistency: "stale",
-      };
+      const answered = await this.#linearizable(query, { ...options, forward: true, timeoutMs });
+      return { ...answered, consistency: "stale" };
     } catch (error) {
       if (options.signal?.aborted !== true) this.#refuseIfOlder(options.maxAgeMs);
       throw error;
@@ -215,7 +229,7 @@ export class PendingReads<Query, Answer> {
     return this.#loop.raft.leaseReadIndex(this.#leaseClock.now()) !== undefined;
   }
 
-  /** Makes a read linearizable whose lease has ended while it waited for the state machine. */
+  /** Turns a lease read into a linearizable read, because the lease has ended while it waited. */
   #confirmInstead(read: PendingRead<Query, Answer>): void {
     const readId = this.#requestConfirmation(read);
     this.#unconfirmed.set(readId, { ...read, consistency: "linearizable" });
@@ -224,9 +238,8 @@ export class PendingReads<Query, Answer> {
 
   #refuseIfOlder(maxAgeMs: number | undefined): void {
     if (maxAgeMs === undefined) return;
-    const { id, stateAgeMs = Number.POSITIVE_INFINITY } = this.#loop.raft.status(
-      this.#loop.clock.now(),
-    );
+    const { raft, clock } = this.#loop;
+    const { id, stateAgeMs = Number.POSITIVE_INFINITY } = raft.status(clock.now());
     if (stateAgeMs > maxAgeMs) throw tooOld(id, { ageMs: stateAgeMs, maxAgeMs });
   }
 
@@ -236,7 +249,9 @@ export class PendingReads<Query, Answer> {
       const message = `the read was not confirmed and applied within ${timeoutMs} ms`;
       return new QuorateError({ code: "QUORATE_READ_TIMEOUT", message });
     }
-    const message = `${this.#loop.raft.options.id} has applied up to index ${lastApplied}; index ${minIndex} was not reached within ${timeoutMs} ms`;
+    const message =
+      `${this.#loop.raft.options.id} has applied up to index ${lastApplied}; ` +
+      `index ${minIndex} was not reached within ${timeoutMs} ms`;
     return new QuorateError({
       code: "QUORATE_INDEX_NOT_REACHED",
       message,
@@ -244,7 +259,7 @@ export class PendingReads<Query, Answer> {
     });
   }
 
-  /** The core bounds the reads that wait for confirmation; this bounds those that wait for the state machine too. */
+  /** The core counts only the unconfirmed reads. This check counts the confirmed reads too. */
   #refuseBeyondLimit(): void {
     if (this.size >= this.#loop.raft.options.limits.maxPendingReads) throw busy("reads");
   }

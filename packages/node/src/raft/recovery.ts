@@ -1,5 +1,7 @@
-// Loads the state of a node at its start: identity, log and snapshot. A directory that was copied, swapped or taken from another
-// cluster must not vote, so its identity is checked before the node sends any message.
+// Loads the identity, the log and the snapshot of a node at its start.
+//
+// A directory that was copied, swapped or taken from another cluster must not vote. So the identity
+// is checked before the node sends any message.
 
 import {
   type DurableStateMachine,
@@ -9,43 +11,61 @@ import {
   type StoreIdentity,
 } from "@quorate/contracts";
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
-import type { RaftNodeOptions } from "./options.ts";
+import type { AnyNodeOptions } from "./options.ts";
 import { storeOutdated, writesLost } from "../errors.ts";
 import { clusterIdInNotes, type Notes, parseNotes } from "../members/identity/notes.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
 import { outlastEarlierPromise } from "./vote-promise.ts";
 
-/** Where a node goes on. */
+/** The stored state from which a node continues. */
 export type Recovered = {
   readonly identity: StoreIdentity;
   readonly restored: RestoredState;
   /** The last entry that is in the state machine. */
   readonly lastApplied: EntryId;
-  /** Size of the latest snapshot; 0 without one. */
+  /** The size of the latest snapshot, or 0 if there is none. */
   readonly snapshotBytes: number;
   /** The notes, including the run that this start added. Already on disk. */
   readonly notes: Notes;
 };
 
-type Options = RaftNodeOptions<never, unknown, unknown>;
+type Machine = DurableStateMachine<never, unknown, unknown>;
 
-/** Reads log and snapshot, checks their owner and that they fit, and installs the snapshot. */
-export async function recover(
-  options: Options,
-  machine: DurableStateMachine<never, unknown, unknown>,
-): Promise<Recovered> {
-  const { storage, random = secureRandom } = options;
-  const stored = await storage.load();
-  const { hardState, configurations } = stored;
-  refuseForgottenTerm(stored);
+/** Loads the stores, checks that they belong to this node, and installs the snapshot. */
+export async function recover(options: AnyNodeOptions, machine: Machine): Promise<Recovered> {
+  const stored = await options.storage.load();
+  checkSavedTerm(stored);
   const snapshot = await machine.snapshots?.load();
   const identity = await claimIdentity(stored, snapshot, options);
+  const notes = await recordNewRun({ stored, snapshot, identity }, options);
+  checkNoGap(stored.log.base.index, snapshot?.index ?? 0);
+  if (snapshot === undefined) {
+    const { hardState, log, configurations } = stored;
+    const restored = { hardState, log, configurations, applied: 0 };
+    return { identity, restored, lastApplied: log.base, snapshotBytes: 0, notes };
+  }
+  const restored = await alignLogWithSnapshot(options.storage, stored, snapshot);
+  await machine.install(snapshot);
+  const { index, term, sizeBytes } = snapshot;
+  return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, notes };
+}
+
+type Loaded = {
+  readonly stored: StoredState;
+  readonly snapshot: StoredSnapshot | undefined;
+  readonly identity: StoreIdentity;
+};
+
+/** Adds this run to the notes and writes them. Throws if the notes forbid a start. */
+async function recordNewRun(loaded: Loaded, options: AnyNodeOptions): Promise<Notes> {
+  const { stored, snapshot, identity } = loaded;
+  const { storage, random = secureRandom } = options;
   const previous = parseNotes(stored.notes);
   if (previous?.refusal !== undefined) throw storeOutdated(previous.refusal);
   if (previous?.lostWrites !== undefined) throw writesLost(previous.lostWrites);
-  // An empty store may have adopted the id of a cluster that is gone, or may be a clone. If it
-  // formed a cluster with that id, two clusters would have one id.
+  // An empty store gets a new id at each start. It may have adopted the id of a cluster that is
+  // gone, or may be a clone. If it formed a cluster with that id, two clusters would have one id.
   const clusterId = clusterIdOf(stored, snapshot) ?? randomId(random);
   const history = withNewRun(previous?.history, random);
   const promiseMs = await outlastEarlierPromise(options, identity, previous?.promiseMs);
@@ -54,43 +74,39 @@ export async function recover(
   // The new run is durable before peers learn of it, so that they can distinguish it from a start
   // on an older copy of the store.
   await storage.writeNotes(JSON.stringify(notes));
-  if (snapshot === undefined) {
-    refuseGap(stored.log.base.index, 0);
-    const restored = {
-      hardState,
-      log: stored.log,
-      configurations,
-      applied: 0,
-    };
-    return { identity, restored, lastApplied: stored.log.base, snapshotBytes: 0, notes };
-  }
-  const { index, term, configuration, sizeBytes } = snapshot;
-  refuseGap(stored.log.base.index, index);
-  const log = logBehind(snapshot, stored.log);
-  // A received snapshot may become durable before the leader's term does. The node cannot have voted in that term then.
-  const raised = term > hardState.term ? { term, votedFor: undefined } : undefined;
-  // Both calls begin at once: on a full disk, the compaction may free the space for the term.
-  await Promise.all([
-    raised && storage.write({ hardState: raised, entries: [] }),
-    log === stored.log ? undefined : storage.compact(log.base),
-  ]);
-  await machine.install(snapshot);
-  const kept = configurations.filter(
-    (entry) => entry.index > log.base.index && entry.index <= log.lastIndex,
-  );
-  const restored = {
-    hardState: raised ?? hardState,
-    log,
-    configuration,
-    configurations: kept,
-    applied: index,
-  };
-  return { identity, restored, lastApplied: { index, term }, snapshotBytes: sizeBytes, notes };
+  return notes;
 }
 
 /**
- * Returns the id of the cluster whose data a store has; undefined if it has neither an entry nor a
- * snapshot. Throws if the id is lost, or if the snapshot is of another cluster than the log.
+ * Returns the state from which the core continues after the snapshot. If the node crashed just
+ * after it had stored a snapshot of the leader, this completes the writes that should have
+ * followed.
+ */
+async function alignLogWithSnapshot(
+  storage: AnyNodeOptions["storage"],
+  stored: StoredState,
+  snapshot: StoredSnapshot,
+): Promise<RestoredState> {
+  const { index, term, configuration } = snapshot;
+  const log = logAfterSnapshot(snapshot, stored.log);
+  // A received snapshot may become durable before the leader's term does. The node then cannot have
+  // voted in that term.
+  const isTermBehind = stored.hardState.term < term;
+  const hardState = isTermBehind ? { term, votedFor: undefined } : stored.hardState;
+  // Both calls begin at once: on a full disk, the compaction may free the space for the term.
+  await Promise.all([
+    isTermBehind ? storage.write({ hardState, entries: [] }) : undefined,
+    log === stored.log ? undefined : storage.compact(log.base),
+  ]);
+  const configurations = stored.configurations.filter(
+    (entry) => entry.index > log.base.index && entry.index <= log.lastIndex,
+  );
+  return { hardState, log, configuration, configurations, applied: index };
+}
+
+/**
+ * Returns the id of the cluster whose data a store has, or undefined if the store has neither an
+ * entry nor a snapshot. Throws if the id is lost, or if snapshot and log are of different clusters.
  */
 export function clusterIdOf(
   stored: StoredState,
@@ -118,14 +134,17 @@ export function clusterIdOf(
   });
 }
 
-/** A snapshot that the log does not reach replaces the log: the node stopped between storing it and cutting the log. */
-export function logBehind({ index, term }: EntryId, log: LogSummary): LogSummary {
+/**
+ * Returns the log that is valid beside a snapshot. If the log does not contain the snapshot's last
+ * entry, the snapshot replaces it: the node stopped between storing the snapshot and compacting.
+ */
+export function logAfterSnapshot({ index, term }: EntryId, log: LogSummary): LogSummary {
   return termAt(log, index) === term
     ? log
     : { base: { index, term }, lastIndex: index, termRuns: [] };
 }
 
-/** The term of an entry that is in the log, or of its base; undefined for others. */
+/** Returns the term of an entry in the log or of the log's base, and otherwise undefined. */
 export function termAt(
   { base, lastIndex, termRuns }: LogSummary,
   index: number,
@@ -135,11 +154,19 @@ export function termAt(
   return termRuns.findLast(({ firstIndex }) => firstIndex <= index)?.term;
 }
 
-/** A server stores a term before any entry of it: one that knows no longer in which it voted could vote in it twice. */
-function refuseForgottenTerm({ hardState, log }: StoredState): void {
+/**
+ * Throws `QUORATE_LOG_CORRUPT` if the log has an entry of a later term than the saved term.
+ *
+ * A server saves a term no later than the first entry of that term. So such a log means that the
+ * saved term and vote were lost. If the server started, it could vote a second time in that term,
+ * and the term could have two leaders.
+ */
+function checkSavedTerm({ hardState, log }: StoredState): void {
   const lastTerm = log.termRuns.at(-1)?.term ?? log.base.term;
   if (lastTerm <= hardState.term) return;
-  const message = `the log ends with an entry of term ${lastTerm}, but the store knows no later term than ${hardState.term}`;
+  const message =
+    `corrupt store: the last entry has term ${lastTerm}, ` +
+    `but the saved term is ${hardState.term}`;
   throw new QuorateError({
     code: "QUORATE_LOG_CORRUPT",
     message,
@@ -147,11 +174,13 @@ function refuseForgottenTerm({ hardState, log }: StoredState): void {
   });
 }
 
-/** Throws if the log begins behind what the snapshot contains. */
-export function refuseGap(baseIndex: number, snapshotIndex: number): void {
+/** Throws `QUORATE_LOG_CORRUPT` if entries are missing between the snapshot and the log. */
+export function checkNoGap(baseIndex: number, snapshotIndex: number): void {
   if (baseIndex <= snapshotIndex) return;
   const found = snapshotIndex === 0 ? "there is none" : `the latest ends at index ${snapshotIndex}`;
-  const message = `the log begins after index ${baseIndex}, so a snapshot up to there is needed, but ${found}`;
+  const message =
+    `the log begins after index ${baseIndex}, ` +
+    `so a snapshot up to there is needed, but ${found}`;
   throw new QuorateError({
     code: "QUORATE_LOG_CORRUPT",
     message,
@@ -159,12 +188,15 @@ export function refuseGap(baseIndex: number, snapshotIndex: number): void {
   });
 }
 
-/** Returns the identity of a loaded store. Initialises a new store, and rejects the store of another server or cluster. */
+/**
+ * Returns the identity of a loaded store. Initialises a new store, and rejects the store of another
+ * node or cluster.
+ */
 async function claimIdentity(
   stored: StoredState,
   snapshot: StoredSnapshot | undefined,
-  options: Options,
-) {
+  options: AnyNodeOptions,
+): Promise<StoreIdentity> {
   const { clusterName, storage, random = secureRandom } = options;
   if (stored.identity === undefined) {
     checkFresh(stored, snapshot);
@@ -177,11 +209,13 @@ async function claimIdentity(
   return stored.identity;
 }
 
-function checkIdentity(stored: StoreIdentity, claimed: Options): void {
+function checkIdentity(stored: StoreIdentity, claimed: AnyNodeOptions): void {
   if (stored.clusterName !== claimed.clusterName) {
     throw new QuorateError({
       code: "QUORATE_CLUSTER_MISMATCH",
-      message: `the store belongs to cluster "${stored.clusterName}", but this node is configured for cluster "${claimed.clusterName}"`,
+      message:
+        `the store belongs to cluster "${stored.clusterName}", ` +
+        `but this node is configured for cluster "${claimed.clusterName}"`,
       hint: "use another data directory, or the cluster name that the directory was made with",
       details: { stored: stored.clusterName, configured: claimed.clusterName },
     });
@@ -189,7 +223,9 @@ function checkIdentity(stored: StoreIdentity, claimed: Options): void {
   if (claimed.nodeId !== undefined && stored.nodeId !== claimed.nodeId) {
     throw new QuorateError({
       code: "QUORATE_NODE_MISMATCH",
-      message: `the store belongs to node "${stored.nodeId}", but this node is configured as "${claimed.nodeId}"`,
+      message:
+        `the store belongs to node "${stored.nodeId}", ` +
+        `but this node is configured as "${claimed.nodeId}"`,
       hint: "give each node its own data directory; two directories may have been swapped",
       details: { stored: stored.nodeId, configured: claimed.nodeId },
     });
@@ -204,10 +240,10 @@ export function isBlank(
   return log.lastIndex === 0 && hardState.term === 0 && snapshot === undefined;
 }
 
-/** Throws unless a store without identity is empty: the origin of its entries would be unknown. */
+/** Throws unless a store without an identity is empty. The origin of its data would be unknown. */
 function checkFresh(stored: StoredState, snapshot: StoredSnapshot | undefined): void {
   if (isBlank(stored, snapshot)) return;
-  const { log } = stored;
-  const message = `the store has ${snapshot ? "a snapshot" : `a log up to index ${log.lastIndex}`} but no identity`;
+  const data = snapshot === undefined ? `a log up to index ${stored.log.lastIndex}` : "a snapshot";
+  const message = `the store has ${data} but no identity`;
   throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
 }

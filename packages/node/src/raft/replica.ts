@@ -1,5 +1,7 @@
-// The state machine of a node, and the last entry that it has applied. The machine does one thing
-// at a time: while it applies a batch or installs a snapshot asynchronously, other work waits here.
+// Applies committed entries to the state machine, and keeps the position of the last applied entry.
+//
+// The machine does one thing at a time. While it applies a batch or installs a snapshot
+// asynchronously, all other work for the machine waits here.
 
 import type { DurableStateMachine, StoredSnapshot } from "@quorate/contracts";
 import { startBatch } from "@quorate/contracts/internal";
@@ -15,7 +17,7 @@ type Host<Result> = {
   onEntry(entry: Entry, result: Result | undefined): void;
   readonly onBatch: (entries: readonly Entry[]) => void;
   readonly onInstalled: (index: number) => void;
-  /** Called after asynchronous work, before the next begins. The machine can answer queries. */
+  /** Called between two asynchronous tasks, while the machine can answer queries. */
   readonly onIdle: () => void;
 };
 
@@ -30,7 +32,7 @@ export class Replica<Query, Answer, Result> {
   /** True while `apply` or `install` is in progress. The machine must not be called then. */
   isBusy = false;
   readonly #host: Host<Result>;
-  /** The next batch. The core hands over no other until this one is applied. */
+  /** The next batch. The core hands over no further batch until this batch is applied. */
   #committed: readonly Entry[] = [];
   /** At most one install, and after it at most one `persist`. */
   #tasks: Task[] = [];
@@ -52,7 +54,7 @@ export class Replica<Query, Answer, Result> {
     if (entries.length > 0 && this.#stopError === undefined) this.#committed = entries;
   }
 
-  /** Applies the waiting entries or begins to, unless the machine is busy. */
+  /** Applies the waiting batch, unless the machine is busy. An asynchronous machine ends later. */
   apply(): void {
     const entries = this.#committed;
     if (entries.length === 0 || this.isBusy) return;
@@ -66,7 +68,9 @@ export class Replica<Query, Answer, Result> {
     this.#finishBatch(entries, results);
   }
 
-  /** Replaces the state with a snapshot that the core has adopted, after a batch in progress. */
+  /**
+   * Replaces the state with a snapshot that the core has adopted. Waits for a batch in progress.
+   */
   install(snapshot: StoredSnapshot, onDone: () => void): void {
     // The snapshot contains every entry that the core has handed over so far.
     this.#committed = [];
@@ -75,7 +79,8 @@ export class Replica<Query, Answer, Result> {
       this.#host.onInstalled(snapshot.index);
       onDone();
     };
-    // It goes before a waiting `persist`, whose position is no longer in the log.
+    // The install goes before a waiting `persist`. The position of the present state is no longer
+    // in the log, so that state cannot become a snapshot.
     this.#tasks.unshift({ run: () => void this.#stayBusy(this.#install(snapshot), finish) });
     this.#runTasks();
   }
@@ -89,7 +94,7 @@ export class Replica<Query, Answer, Result> {
     });
   }
 
-  /** An answer from the state of this moment. Throws what the state machine throws. */
+  /** Answers from the present state. Throws the error that the state machine throws. */
   answer(query: Query, consistency: Consistency): Queried<Answer> {
     const { index, term } = this.last;
     return { answer: this.machine.query(query), index, term, consistency };
@@ -132,16 +137,17 @@ export class Replica<Query, Answer, Result> {
     const onDone = (value: Value): void => {
       this.isBusy = false;
       finish(value);
-      // Reads go first. Otherwise they would never find the machine idle under constant load.
+      // Reads go before the next task. Under constant load they would otherwise never find the
+      // machine idle.
       onIdle();
       this.#runTasks();
     };
+    const onFailed = (error: unknown): never => {
+      throw error;
+    };
     return work.then(
       (value) => resume(() => onDone(value)),
-      (error: unknown) =>
-        resume(() => {
-          throw error;
-        }),
+      (error: unknown) => resume(() => onFailed(error)),
     );
   }
 

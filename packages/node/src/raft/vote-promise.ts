@@ -6,15 +6,14 @@
 
 import { type StoreIdentity, systemClock } from "@quorate/contracts";
 import { Raft } from "@quorate/core";
-import type { RaftNodeOptions } from "./options.ts";
-import { coreOptions } from "./options.ts";
+import { type AnyNodeOptions, coreOptions } from "./options.ts";
 
 /**
  * Waits for the part of the previous run's promise that the present settings do not cover. Resolves
  * with the promise of this run in milliseconds, which must be durable before the node responds.
  */
 export async function outlastEarlierPromise(
-  options: RaftNodeOptions<never, unknown, unknown>,
+  options: AnyNodeOptions,
   identity: StoreIdentity,
   earlierPromiseMs = 0,
 ): Promise<number> {

@@ -1,4 +1,4 @@
-// Calls that wait for an answer until a deadline or an abort, and their repetition after temporary failures.
+// A call that waits for its result until a deadline or an abort.
 
 import { type Clock, isQuorateError, type Outcome } from "@quorate/contracts";
 import type { CallOptions } from "../api.ts";
@@ -6,19 +6,19 @@ import { aborted, outcomeUnknown } from "../errors.ts";
 import type { LeaderChanges } from "./leader-changes.ts";
 import type { Operation } from "../monitor/measurements.ts";
 
-/** Default timeout of calls. */
+/** The timeout of a call without the option `timeoutMs`. */
 export const DEFAULT_TIMEOUT_MS = 5_000;
 
-/** One waiting call. */
+/** The promise of one call. It settles once. Its owner checks `deadlineMs`: it has no timer. */
 export class Waiting<T> {
   readonly promise: Promise<T>;
   readonly timeoutMs: number;
-  /** Milliseconds of the node's clock. */
+  /** A time of the node's clock. */
   deadlineMs: number;
   isSettled = false;
-  /** Records how the call ends. */
+  /** The measurement in which the end of the call is recorded. */
   operation: Operation | undefined;
-  /** How many calls it counts as there. */
+  /** The number of calls that `operation` counts for it. A bundle counts as several calls. */
   calls = 1;
   readonly #startMs: number;
   readonly #resolve: (value: T) => void;
@@ -61,9 +61,9 @@ export class Waiting<T> {
   }
 }
 
-/** How long the first attempt may take. The time doubles after each attempt that has used it up. */
+/** The time for the first attempt. It doubles after each attempt that has used all of it. */
 export const FIRST_ATTEMPT_MS = 500;
-/** A lost message delays a call by the time of one attempt, so that time needs a limit. */
+/** The most time for one attempt. A lost message delays a call by the time of one attempt. */
 export const MAX_ATTEMPT_MS = 8_000;
 const FIRST_PAUSE_MS = 10;
 const MAX_PAUSE_MS = 200;
@@ -81,8 +81,9 @@ type RepeatOptions = CallOptions & {
 };
 
 /**
- * Repeats an attempt until it succeeds, fails with an error that is not retryable, or the time is over. Rejects with the last
- * error; if an earlier attempt may have taken effect, its outcome is unknown.
+ * Repeats an attempt until it succeeds, fails with an error that is not retryable, or the deadline
+ * passes. Rejects with the last error. The outcome of that error is `unknown` if an earlier attempt
+ * may have taken effect.
  */
 export async function repeat<T>(
   { clock, isOpen, leaderChanges, timeoutMs = DEFAULT_TIMEOUT_MS, signal }: RepeatOptions,
@@ -112,8 +113,10 @@ export async function repeat<T>(
       const pauseMs = hasNewLeader ? 0 : pauseMsAfter(tries);
       const isLast =
         !error.retryable || !isOpen() || isAborted(signal) || clock.now() + pauseMs >= deadlineMs;
-      if (isLast)
-        throw mayHaveEffect && error.outcome === "none" ? outcomeUnknown(error.message) : error;
+      if (isLast) {
+        const hidesEffect = mayHaveEffect && error.outcome === "none";
+        throw hidesEffect ? outcomeUnknown(error.message) : error;
+      }
       await leaderChanges.pause(clock, pauseMs, signal);
     }
   }

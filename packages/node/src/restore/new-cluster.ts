@@ -1,10 +1,14 @@
-// Creates a new cluster from the data of one server of a lost cluster, or from a saved snapshot. This cannot be safe: entries
-// that a majority had committed and this server never received are lost. So a node never does it, only a tool that an
-// operator starts explicitly. It writes a new store with another cluster id and does not change the old one.
-// `copyStores` is safe: it keeps the member, its votes and its cluster, and changes only the adapters.
+// Tools for the stores of stopped servers. A running node never calls them.
 //
-// Both write the identity last. No node starts from data without an identity, so a store that was
-// written in part is refused. With the identity first, it could start without its entries or vote.
+// `writeNewCluster` creates a new cluster from the data of one server of a lost cluster, or from a
+// saved snapshot. That loses the committed entries which this server never received, so only an
+// operator may decide it. The new store has another cluster id, and the old store is not changed.
+//
+// `copyStores` loses nothing. It keeps the member, its vote and its cluster, and changes only the
+// adapters.
+//
+// Both write the identity last. No node starts from data without an identity, so a partly written
+// store is refused. With the identity first, a node could start without its entries or its vote.
 
 import { QuorateError, type Random } from "@quorate/contracts";
 import type {
@@ -23,10 +27,10 @@ import type { Notes } from "../members/identity/notes.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
 import { configurationShape, snapshotStoreShape, storageShape } from "../raft/arguments.ts";
-import { clusterIdOf, isBlank, logBehind, refuseGap, termAt } from "../raft/recovery.ts";
+import { clusterIdOf, isBlank, logAfterSnapshot, checkNoGap, termAt } from "../raft/recovery.ts";
 import { chunksOf } from "../raft/snapshots/bytes.ts";
 
-/** Log and snapshots of one server. The caller opens and closes both. */
+/** The log and the snapshots of one server. The caller creates and closes both. */
 export type Stores = { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
 
 /** A snapshot and its bytes, from a store or a file. */
@@ -35,31 +39,34 @@ export type SnapshotSource<Snapshot extends StoredSnapshot = StoredSnapshot> = {
   readonly chunks: () => AsyncIterable<Uint8Array>;
 };
 
-/** The initial contents of a new cluster. */
+/** The data of an old cluster, from which `writeNewCluster` creates a new cluster. */
 export type ClusterData = {
   /** The id of the cluster that the data comes from. */
   readonly clusterId: string;
-  /** Whose it was; undefined for a snapshot alone. */
+  /** The server that stored the data. It is undefined if the data is only a snapshot. */
   readonly identity: StoreIdentity | undefined;
-  /** Latest term of it. */
+  /** The latest term that the data records. */
   readonly term: number;
-  /** Just before the first entry. */
+  /** The position just before the first entry. */
   readonly base: EntryId;
   readonly last: EntryId;
-  /** The members that it names last. */
+  /** The latest configuration in the data. */
   readonly configuration: Configuration;
   readonly entries: () => AsyncIterable<readonly Entry[]>;
   readonly source: SnapshotSource | undefined;
 };
 
-/** Who the only member of a new cluster is. */
+/** The only member of a new cluster. */
 export type Founder = {
   /** May be the name of the old cluster. The new cluster has a new id in any case. */
   readonly clusterName: string;
   readonly nodeId: NodeId;
-  /** Where it is reached, as the log keeps it. */
+  /** The member's address in the form that the log stores: see `encodeAddress`. */
   readonly address?: string;
-  /** The first commands of the new cluster. Default: the entry that runs `onRestore` of a state. Pass `[]` for another state machine. */
+  /**
+   * The first commands of the new cluster. Default: the entry that runs `onRestore` of a state.
+   * Pass `[]` for a state machine of your own.
+   */
   readonly commands?: readonly Uint8Array[];
   /** The source of the new cluster id. Default: `crypto`. */
   readonly random?: Random;
@@ -75,10 +82,11 @@ export function encodeRestore(restoredAt: number): Uint8Array {
 }
 
 /**
- * Reads what a server that does not run has. `stores` are freshly made and not loaded. Opening them may repair what a crash
- * left: give a copy if the original must stay as it is. Rejects with `QUORATE_LOG_CORRUPT` if the
- * store is damaged, with `QUORATE_ARGUMENT_INVALID` if it is empty, and with
- * `QUORATE_CLUSTER_MISMATCH` if its snapshot is of another cluster than its log.
+ * Reads the data of a stopped server. The `stores` must not be loaded yet. Loading them may repair
+ * the damage of a crash, so pass a copy if the original must not change.
+ *
+ * Rejects with `QUORATE_LOG_CORRUPT` if the store is damaged, with `QUORATE_ARGUMENT_INVALID` if it
+ * is empty, and with `QUORATE_CLUSTER_MISMATCH` if snapshot and log are of different clusters.
  */
 export async function readClusterData(stores: Stores): Promise<ClusterData> {
   checkArgument(storesShape, "stores", stores);
@@ -88,8 +96,8 @@ export async function readClusterData(stores: Stores): Promise<ClusterData> {
   const { identity, hardState, configurations } = stored;
   if (identity === undefined) throw unusedStore();
   const clusterId = clusterIdOf(stored, snapshot);
-  refuseGap(stored.log.base.index, snapshot?.index ?? 0);
-  const log = snapshot === undefined ? stored.log : logBehind(snapshot, stored.log);
+  checkNoGap(stored.log.base.index, snapshot?.index ?? 0);
+  const log = snapshot === undefined ? stored.log : logAfterSnapshot(snapshot, stored.log);
   const { base, lastIndex } = log;
   const latest = log === stored.log ? configurations.at(-1) : undefined;
   const configuration =
@@ -108,7 +116,7 @@ export async function readClusterData(stores: Stores): Promise<ClusterData> {
   };
 }
 
-/** A new cluster from a snapshot alone. */
+/** Returns the data for a new cluster that consists of a snapshot alone. */
 export function clusterDataFromSnapshot(source: SnapshotSource): ClusterData {
   const snapshotShape = shape.object({ clusterId: shape.text, configuration: configurationShape });
   checkArgument(
@@ -131,17 +139,20 @@ export function clusterDataFromSnapshot(source: SnapshotSource): ClusterData {
 }
 
 /**
- * Writes the fresh stores of the only member of a new cluster: everything of the beginning, and behind it a configuration of
- * that member alone and `commands`. Entries that were never committed count as committed from then on. Resolves when it is
- * durable, with the new cluster id and the place of the new configuration. Rejects with
- * `QUORATE_ALREADY_INITIALISED` if the stores are not fresh. After a failure, delete the stores.
+ * Writes the empty stores of the only member of a new cluster: first `data`, then a configuration
+ * with only that member, then `founder.commands`. Entries of `data` that were never committed count
+ * as committed from then on.
+ *
+ * Resolves when everything is durable, with the new cluster id and the position of the new
+ * configuration. Rejects with `QUORATE_ALREADY_INITIALISED` if the stores are not empty. After a
+ * failure, delete the stores.
  */
 export async function writeNewCluster(
-  beginning: ClusterData,
+  data: ClusterData,
   founder: Founder,
   stores: Stores,
 ): Promise<EntryId & { readonly clusterId: string }> {
-  checkArgument(shape.object({ entries: shape.callback }), "beginning", beginning);
+  checkArgument(shape.object({ entries: shape.callback }), "data", data);
   checkArgument(founderShape(), "founder", founder);
   checkArgument(storesShape, "stores", stores);
   const { storage } = stores;
@@ -159,38 +170,41 @@ export async function writeNewCluster(
   const clusterId = randomId(random);
   const notes: Notes = { clusterId, incarnation, history, peers: [] };
   await loadFresh(stores);
-  if (beginning.source !== undefined) {
-    await writeSnapshot(stores.snapshots, beginning.source, clusterId);
+  if (data.source !== undefined) {
+    await writeSnapshot(stores.snapshots, data.source, clusterId);
   }
-  if (beginning.base.index > 0) await storage.compact(beginning.base);
-  // Use a new term, in which no leader was elected, so that no entry of the old cluster can be mistaken for this one.
-  const term = Math.max(beginning.term, beginning.last.term) + 1;
+  if (data.base.index > 0) await storage.compact(data.base);
+  // The new entries get a term that the data does not have. Otherwise an entry of the old cluster
+  // could have the same index and term as a new entry, and be mistaken for it.
+  const term = Math.max(data.term, data.last.term) + 1;
   const hardState = { term, votedFor: undefined };
-  for await (const entries of beginning.entries()) await storage.write({ hardState, entries });
-  const index = beginning.last.index + 1;
+  for await (const entries of data.entries()) await storage.write({ hardState, entries });
+  const index = data.last.index + 1;
   const founding: Entry = {
     index,
     term,
     kind: "configuration",
     data: encodeConfiguration(configuration),
   };
-  const first = commands.map(
-    (data, at): Entry => ({ index: index + 1 + at, term, kind: "command", data }),
-  );
-  await storage.write({ hardState, entries: [founding, ...first] });
+  const commandEntries = commands.map((command, offset): Entry => {
+    return { index: index + 1 + offset, term, kind: "command", data: command };
+  });
+  await storage.write({ hardState, entries: [founding, ...commandEntries] });
   await storage.writeNotes(JSON.stringify(notes));
   await storage.initialise({ clusterName, nodeId, incarnation });
   return { clusterId, index, term };
 }
 
 /**
- * Copies everything that a stopped server has stored, so that the same member can continue with other adapters. `stored` is the
- * result of `from.storage.load()`; the other stores are not loaded yet. Resolves when the copy is durable.
+ * Copies everything that a stopped server has stored, so that the same member can continue with
+ * other adapters. `from.stored` is the result of `from.storage.load()`. The other three stores must
+ * not be loaded yet. Resolves when the copy is durable.
  *
- * Never start a server from the original afterwards: its votes would be outdated.
+ * Never start a server from the original afterwards: its vote would be outdated.
+ *
  * Rejects with `QUORATE_ALREADY_INITIALISED` if `to` is not empty, and with
- * `QUORATE_CLUSTER_MISMATCH` if the snapshot is of another cluster than the log. After a failure,
- * delete the copy.
+ * `QUORATE_CLUSTER_MISMATCH` if snapshot and log are of different clusters. After a failure, delete
+ * the copy.
  */
 export async function copyStores(stores: {
   readonly from: Stores & { readonly stored: StoredState };
@@ -216,7 +230,7 @@ export async function copyStores(stores: {
   await to.storage.initialise(identity);
 }
 
-/** Throws unless the stores are empty: the new data would be mixed with the old. */
+/** Loads the stores, and throws unless they are empty. New data would be mixed with their data. */
 async function loadFresh({ storage, snapshots }: Stores): Promise<void> {
   const stored = await storage.load();
   const snapshot = await snapshots.load();

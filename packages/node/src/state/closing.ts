@@ -1,4 +1,4 @@
-// The end of a member, in three steps:
+// Closes a member in three steps:
 //
 // 1. The hooks of the application run. Meanwhile, the node hands over its leadership and its vote.
 // 2. The node is removed from the cluster. Its calls no longer work then.
@@ -23,9 +23,15 @@ export type CloseOptions = {
 };
 
 export const DEFAULT_CLOSE_TIMEOUT_MS = 10_000;
-/** The hooks get this share of the time. A hook that hangs must not prevent the last step. */
+/**
+ * The share of the time limit after which the hooks' signal aborts. A hook that hangs must not
+ * prevent the last step.
+ */
 const SHARE_OF_HOOKS = 0.9;
-/** A hook whose signal has aborted may still need a call, for example to release a lock. */
+/**
+ * The share of the time limit after which hooks are no longer awaited. A hook whose signal has
+ * aborted may still need a call, for example to release a lock.
+ */
 const SHARE_WITH_CLEAN_UP = 0.95;
 
 type Parts = {
@@ -36,7 +42,6 @@ type Parts = {
   readonly onWarning: (warning: NodeWarning) => void;
 };
 
-/** Closes one member. */
 export class Closing {
   readonly #parts: Parts;
   readonly #hooks = new Set<{ readonly run: CloseHook }>();
@@ -72,7 +77,7 @@ export class Closing {
     cancelTimer();
   }
 
-  /** A later call can shorten the time, but cannot extend it. */
+  /** Resolves when the node has stopped. A later call can shorten the time limit, not extend it. */
   close(timeoutMs: number): Promise<void> {
     if (timeoutMs === 0 || this.#parts.ending.signal.aborted) {
       this.#stop();
@@ -91,8 +96,9 @@ export class Closing {
   }
 
   /**
-   * Settles like the wait. If closing has ended the wait, it rejects only after `close()` has
-   * resolved. Otherwise a program that awaits it at its start crashes before it can exit in order.
+   * Settles like `wait`. If closing has made `wait` reject, the rejection comes only after
+   * `close()` has resolved. Otherwise a program that awaits `ready()` would crash before it can
+   * exit in order.
    */
   async rejectLast(wait: Promise<void>): Promise<void> {
     try {

@@ -1,9 +1,12 @@
-// Watches that are current, or end. Every watch of a member follows this rule, at a port too.
+// Ends the watches of a member that may have missed writes. All watches go through this file,
+// including the watches of remote clients.
 //
 // While a member has watches, it repeats a linearizable read of nothing (thesis 6.4). That read
-// succeeds only if the leader has a majority and this member has applied all that was committed.
-// So one check covers a member that is cut off, removed, failed, or stuck behind its leader.
-// The status would not do: a follower that cannot finish a snapshot still receives heartbeats.
+// succeeds only if the leader has a majority and this member has applied all committed entries. So
+// one check covers a member that is cut off, removed, failed, or stuck behind its leader.
+//
+// The status would not be sufficient: a follower that cannot finish a snapshot still receives
+// heartbeats.
 
 import { type Clock, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { type Call, emptyQuery, type Watcher } from "@quorate/state/internal";
@@ -17,12 +20,13 @@ export type CurrentWatchesParts = {
 };
 
 /**
- * How long confirmations may fail before a watch ends, in ms. With 0, the first failure ends it.
+ * The milliseconds for which confirmations may fail before a watch ends. With 0, the first failure
+ * ends the watch.
  */
 export type WatchPatience = {
-  /** Until the first confirmation. */
+  /** The limit before the first confirmation. */
   readonly startMs: number;
-  /** Afterwards. Default 4,000, which outlasts an election. */
+  /** The limit after the first confirmation. Default 4,000, which outlasts an election. */
   readonly outageMs?: number | undefined;
 };
 
@@ -35,7 +39,7 @@ type OpenWatch = {
   stop: (() => void) | undefined;
 };
 
-/** A read ends the idleness of the leader, so a much shorter pause would keep it busy. */
+/** The pause between confirmations. A much shorter pause would keep the leader from being idle. */
 const PAUSE_MS = 2000;
 const RETRY_PAUSE_MS = 100;
 const DEFAULT_OUTAGE_MS = 4000;
@@ -44,7 +48,7 @@ const DEFAULT_OUTAGE_MS = 4000;
 export class CurrentWatches {
   readonly #parts: CurrentWatchesParts;
   readonly #open = new Set<OpenWatch>();
-  /** They wait for a confirmation that begins after they were added. */
+  /** The watches that wait for their first confirmation, which must begin after they were added. */
   readonly #starting = new Set<OpenWatch>();
   /** The start of the first confirmation that has failed since the last success. */
   #failingSinceMs: number | undefined;
@@ -60,11 +64,14 @@ export class CurrentWatches {
   }
 
   /**
-   * Starts a watch, and returns the function that ends it. The watcher is never called at once.
+   * Starts a watch, and returns the function that ends it. The watcher is never called
+   * synchronously.
    *
-   * The first answer includes every write that was acknowledged before this call, and so it is not
-   * older than any answer of another member. The watch ends with `QUORATE_STALE_TOO_OLD` when its
-   * patience is used up, with the error of its query, or with the error that stopped the member.
+   * The first answer includes every write that was acknowledged before this call. So it is not
+   * older than any earlier answer of another member.
+   *
+   * The watch ends with `QUORATE_STALE_TOO_OLD` when its patience is used up. It also ends with the
+   * error of its query, or with the error that stopped the member.
    */
   add(call: Call, watcher: Watcher, patience: WatchPatience): () => void {
     const addedAtMs = this.#parts.clock.now();
@@ -118,7 +125,8 @@ export class CurrentWatches {
 
   #start(watch: OpenWatch, confirmedIndex: number): void {
     const onError = (error: unknown): void => this.#fail(watch, error);
-    // Entries without a command count for a read, but the state does not see them.
+    // The state's index may be lower than the confirmed index, because the state does not see
+    // entries without a command.
     const onAnswer = (answer: unknown, index: number): void =>
       watch.watcher.onAnswer(answer, Math.max(index, confirmedIndex));
     try {
@@ -131,7 +139,10 @@ export class CurrentWatches {
   #onUnconfirmed(cause: unknown, startedAtMs: number): void {
     const { raft, clock } = this.#parts;
     const { id, state, contactTimeoutMs } = raft.currentStatus();
-    if (state !== "running") return this.failAll(cause);
+    if (state !== "running") {
+      this.failAll(cause);
+      return;
+    }
     this.#failingSinceMs ??= startedAtMs;
     // An election takes longer in a cluster with long timeouts.
     const defaultOutageMs = Math.max(DEFAULT_OUTAGE_MS, 2 * contactTimeoutMs);

@@ -1,10 +1,8 @@
-// The memory that this process may use, from which the default limits of a member follow.
+// Finds out how much memory this process may use. The default limits of a member depend on it.
 
 import { defaultLimits } from "@quorate/core";
 import type { Memory } from "@quorate/state/internal";
-import type { RaftNodeOptions } from "../raft/options.ts";
-
-type LogLimits = NonNullable<RaftNodeOptions<never, unknown, unknown>["limits"]>;
+import type { NodeLimits } from "../raft/options.ts";
 
 type NodeProcess = {
   constrainedMemory?(): number | undefined;
@@ -30,10 +28,12 @@ export function memoryOfProcess(): Memory {
 }
 
 /**
- * Adds a default that fits the memory. A leader holds waiting calls, their effects and the entries
- * at once, and the copies stay until the garbage collector runs. So the limit gets a small share.
+ * Returns the limits with a default for `maxUncommittedBytes` that fits the memory.
+ *
+ * The default is a small share of the memory. A leader holds the waiting calls, their effects and
+ * the entries at the same time, and all copies stay until the garbage collector runs.
  */
-export function logLimitsWithin({ processBytes }: Memory, given: LogLimits = {}): LogLimits {
+export function logLimitsWithin({ processBytes }: Memory, given: NodeLimits = {}): NodeLimits {
   const { maxCommandBytes = defaultLimits.maxCommandBytes } = given;
   const shareBytes = Math.max(Math.floor(processBytes / 64), 2 * maxCommandBytes);
   const { maxUncommittedBytes = Math.min(defaultLimits.maxUncommittedBytes, shareBytes) } = given;
@@ -41,8 +41,8 @@ export function logLimitsWithin({ processBytes }: Memory, given: LogLimits = {})
 }
 
 /**
- * Estimates the room for objects that stay. The limit that V8 reports includes the young
- * generation, which can be three times as large as a small old one.
+ * Estimates the room for long-lived objects. The limit that V8 reports includes the young
+ * generation, which can be three times as large as a small old generation.
  */
 function oldGenerationOf(heapBytes: number): number {
   return Math.max(heapBytes - MAX_YOUNG_BYTES, heapBytes / 4);

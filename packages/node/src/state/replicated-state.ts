@@ -1,5 +1,5 @@
-// A state as one member holds it: the engine for tables under the layer for calls, with its
-// watches. The Raft node drives it as its state machine.
+// One member's copy of a replicated state. It joins the engine for tables, the call layer above
+// that engine, and the watches. The Raft node drives it as its state machine.
 
 import {
   type Clock,
@@ -36,9 +36,9 @@ export type ReplicatedStateParts = {
   readonly onWarning: (warning: QuorateError) => void;
 };
 
-/** How much a state holds. */
+/** The size of a state. */
 export type StateSize = AnswersSize & {
-  /** Of all tables. */
+  /** The number of keys in all tables. */
   readonly keys: number;
   /** The memory of all records, which `maxStateBytes` limits. */
   readonly bytes: number;
@@ -47,13 +47,13 @@ export type StateSize = AnswersSize & {
 /** The runs of one command on this member, and the size of their writes and answers. */
 export type CommandEffects = { runs: number; sizeBytes: number };
 
-/** The state as one member holds it: its records, sessions, limits and watches. */
+/** One member's copy of the state: its records, sessions, limits and watches. */
 export class ReplicatedState implements StreamingStateMachine<Call, unknown, undefined> {
   /** The limits of this member, which apply while it leads. */
   readonly limits: StateLimits;
   readonly tables: TableEngine;
   readonly layer: CallLayer;
-  /** Returns the id for cursors. The node sets it, before the first watch. */
+  /** Returns the cluster id, which cursors contain. The node sets it before the first watch. */
   clusterId = (): string | undefined => undefined;
   readonly #effects = new Map<string, CommandEffects>();
   readonly #watches: Watches;
@@ -111,12 +111,12 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     return missing.length === 0 ? undefined : releaseOutdated(missing);
   }
 
-  /** By command, since the start. Only the leader runs commands. */
+  /** The runs of each command since the start. Only the leader runs commands. */
   get effects(): ReadonlyMap<string, Readonly<CommandEffects>> {
     return this.#effects;
   }
 
-  /** The results are empty: the layer answers the callers itself. */
+  /** Returns undefined for each entry, because the call layer answers the callers itself. */
   apply(entries: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
     if (this.#isInUserCode) return this.#applyLater(entries);
     const results = entries.map(() => undefined);
@@ -140,12 +140,14 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     this.#watches.replaced();
   }
 
-  /** Answers a query now and whenever its answer changes. Returns the function that ends that. */
+  /**
+   * Answers a query now and whenever its answer changes. Returns a function that ends the watch.
+   */
   watch(call: Call, watcher: Watcher): () => void {
     return this.#watches.add(call, watcher);
   }
 
-  /** 16 hexadecimal digits that are equal on members with equal records. */
+  /** Returns 16 hexadecimal digits that are equal on members with equal records. */
   stateHash(): string {
     return this.tables.hash;
   }
@@ -176,8 +178,10 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   }
 
   /**
-   * A command or query has used its node, whose methods first apply the committed entries. The
-   * records must not change under it: its scans would skip keys, or read memory that was freed.
+   * Applies the entries after the user's code has returned.
+   *
+   * A command or query may call its own node, whose methods first apply the committed entries. The
+   * records must not change during that code: its scans would skip keys, or read freed memory.
    */
   async #applyLater(entries: readonly CommittedCommand[]): Promise<undefined[]> {
     await Promise.resolve();
@@ -186,7 +190,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     return this.apply(entries);
   }
 
-  /** A member has the id in its store a moment after its first contact with the leader. */
+  /** A new member stores the cluster id a moment after its first contact with the leader. */
   #knownClusterId(): string {
     const clusterId = this.clusterId();
     if (clusterId !== undefined) return clusterId;
@@ -194,7 +198,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
   }
 
-  /** Callers cannot make the map grow: an unknown command does not run. */
+  /** Callers cannot make the map grow, because an unknown command does not run. */
   #countRun(path: string, effectBytes: number): void {
     const effects = this.#effects.get(path) ?? { runs: 0, sizeBytes: 0 };
     if (effects.runs === 0) this.#effects.set(path, effects);

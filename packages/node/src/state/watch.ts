@@ -1,4 +1,4 @@
-// A watch on a query as an async iterable. A slow reader misses answers, but never the latest one.
+// Presents a watch as an async iterable. A slow reader misses answers, but never the latest answer.
 
 import { isQuorateError } from "@quorate/contracts";
 import type { WatchOptions } from "@quorate/state";
@@ -19,17 +19,17 @@ type Shared = {
 };
 
 /**
- * Returns the function that watches a query: it yields the present answer, and every later one that
- * differs. It throws the errors of `CurrentWatches.add`, and the reason of its signal if that is a
- * `QuorateError`.
+ * Returns the function that watches a query. A watch yields the present answer, and then every
+ * answer that differs. It throws the errors of `CurrentWatches.add`, and the reason of its signal
+ * if that reason is a `QuorateError`.
  */
 export function queryWatcher(
   parts: WatchParts,
 ): (call: Call, options: WatchOptions) => AsyncGenerator {
   const { closing } = parts;
   const watches = new CurrentWatches(parts);
-  // Not `AbortSignal.any`: Node keeps its listeners, and so the whole node, until it aborts. A
-  // simulated crash never aborts it.
+  // `AbortSignal.any` would leak. Node keeps its listeners, and through them the whole node, until
+  // the signal aborts. A simulated crash never aborts the signal.
   const open = new Set<() => void>();
   closing.addEventListener("abort", () => open.forEach((onAbort) => onAbort()), { once: true });
   return (call, options) => watchQuery({ watches, closing, open }, call, options);

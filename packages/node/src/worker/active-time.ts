@@ -1,4 +1,4 @@
-// The time in which both threads have run. It is the source of `elapsedMs` on a leader.
+// Measures the time in which both threads have run. It is the source of `elapsedMs` on a leader.
 //
 // While either thread is blocked, no holder can renew its lock. If that time counted, the first
 // turn after the pause would expire the claims whose renewals wait in the channel.
@@ -6,7 +6,7 @@
 import type { Clock } from "@quorate/contracts";
 
 export class ActiveTime {
-  /** How much of one pause counts. The worker sends at least two batches in this time. */
+  /** The most that one pause counts. A running worker sends at least two batches in this time. */
   maxPauseMs = 0;
   readonly #clock: Clock;
   #contactAtMs: number;
@@ -22,7 +22,7 @@ export class ActiveTime {
     return this.#countedUntil(this.#clock.now());
   }
 
-  /** This thread has received a batch from the worker. */
+  /** Called when this thread has received a batch from the worker. */
   onContact(): void {
     const nowMs = this.#clock.now();
     this.#countedMs = this.#countedUntil(nowMs);

@@ -1,4 +1,5 @@
-// Makes the adapters that the options name. This runs in the worker.
+// Imports the modules that the options name, and creates the adapters. This file runs in the
+// worker.
 
 import {
   isQuorateError,
@@ -25,13 +26,10 @@ export type AdapterModules = {
 /** Rejects with `QUORATE_OPTIONS_INVALID`, or with the coded error of an adapter. */
 export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
   const stores = await make(modules.storage, "storage");
-  const { storage, snapshots } =
-    isPlainObject(stores) && "storage" in stores
-      ? stores
-      : {
-          storage: stores,
-          snapshots: undefined,
-        };
+  // `files` returns both stores. Other functions return only the log storage.
+  const hasBothStores = isPlainObject(stores) && "storage" in stores;
+  const storage = hasBothStores ? stores["storage"] : stores;
+  const snapshots = hasBothStores ? stores["snapshots"] : undefined;
   const includedStore = isPlainObject(snapshots) ? snapshots["store"] : undefined;
   const store = modules.store ? await make(modules.store, "snapshots.store") : includedStore;
   const transport = await makeTransport(modules);

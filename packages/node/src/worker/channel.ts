@@ -26,16 +26,16 @@ type ChannelParts = {
   readonly port: Port;
   readonly clock: Clock;
   readonly methods: Methods;
-  /** Called if a method throws on a notification, which has no caller to get the error. */
+  /** Called if a method throws on a notification, which has no caller to receive the error. */
   readonly onError: (error: unknown) => void;
   /** Returns a message that goes before all others of a batch. */
   readonly firstMessage?: () => Message | undefined;
 };
 
-/** `outcome` is that of a call that is aborted, or whose channel closes. Default `none`. */
+/** `outcome` is reported if the call is aborted, or if the channel closes. Default `none`. */
 type Bounds = { readonly signal?: AbortSignal | undefined; readonly outcome?: Outcome };
 
-/** One thread's end. `Remote` has the methods of the other thread. */
+/** One thread's end of the channel. `Remote` has the methods of the other thread. */
 export class Channel<Remote extends Methods> {
   readonly #parts: ChannelParts;
   readonly #calls = new RecentMap<{ caller: Waiting<unknown>; outcome: Outcome }>();
@@ -55,7 +55,7 @@ export class Channel<Remote extends Methods> {
     });
   }
 
-  /** Settles like the method. The argument must not change before the end of this turn. */
+  /** Calls a method of the other thread. The argument must not change before this turn ends. */
   call<Name extends keyof Remote & string>(
     method: Name,
     argument: Parameters<Remote[Name]>[0],
@@ -67,7 +67,9 @@ export class Channel<Remote extends Methods> {
     this.#calls.set(id, { caller, outcome });
     this.#send(["call", method, argument, id, signal !== undefined]);
     if (signal !== undefined) {
-      caller.promise.catch(() => signal.aborted && this.#send(["abort", id]));
+      caller.promise.catch(() => {
+        if (signal.aborted) this.#send(["abort", id]);
+      });
     }
     // Both threads run the same version of this package.
     return caller.promise as Promise<Awaited<ReturnType<Remote[Name]>>>;
@@ -120,15 +122,20 @@ export class Channel<Remote extends Methods> {
     if (this.#closedError !== undefined) return;
     switch (message[0]) {
       case "notify":
-        return this.#onNotify(message);
+        this.#onNotify(message);
+        break;
       case "call":
-        return this.#onCall(message);
+        this.#onCall(message);
+        break;
       case "abort":
-        return this.#abortable.get(message[1])?.abort();
+        this.#abortable.get(message[1])?.abort();
+        break;
       case "result":
-        return this.#takeCaller(message[1])?.resolve(message[2]);
+        this.#takeCaller(message[1])?.resolve(message[2]);
+        break;
       case "error":
-        return this.#takeCaller(message[1])?.reject(decodeError(message[2]));
+        this.#takeCaller(message[1])?.reject(decodeError(message[2]));
+        break;
     }
   }
 
@@ -173,10 +180,12 @@ export function withOwnBuffer(bytes: Uint8Array): Uint8Array {
   return bytes.byteLength === bytes.buffer.byteLength ? bytes : new Uint8Array(bytes);
 }
 
-/** Returns a copy without the signal, and without other properties that a port may refuse. */
+/**
+ * Returns a copy with only strings, numbers and booleans. A port refuses a signal or a function.
+ */
 export function scalarsOf<Value extends object>(value: Value): Value {
   const scalars: Record<string, unknown> = {};
-  // A port would omit inherited properties.
+  // `for…in` includes inherited properties, which a port would omit.
   for (const key in value) {
     if (["string", "number", "boolean"].includes(typeof value[key])) scalars[key] = value[key];
   }

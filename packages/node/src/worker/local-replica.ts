@@ -1,5 +1,6 @@
-// The state machine in the application's thread, and the reads of its state. The worker decides
-// when a query may run. Only a stale read without a limit of age needs no message.
+// The state machine in the application's thread, and the reads of its state.
+//
+// The worker decides when a query may run. Only a stale read without `maxAgeMs` needs no message.
 
 import type {
   Clock,
@@ -23,7 +24,7 @@ type ReplicaParts<Query> = {
 type Read<Query> = { readonly query: Query; answer?: unknown; thrown?: { error: unknown } };
 
 export class LocalReplica<Query> {
-  /** The last entry that is known to be in the state. Entries without a command do not arrive. */
+  /** The last entry that is known to be applied. The worker sends only entries with commands. */
   last: LogPosition = { index: 0, term: 0 };
   readonly #parts: ReplicaParts<Query>;
   readonly #reads = new RecentMap<Read<Query>>();
@@ -38,7 +39,8 @@ export class LocalReplica<Query> {
   async apply(batch: readonly CommittedCommand[]): Promise<void> {
     this.#isBusy = true;
     const results = startBatch(this.#parts.machine, batch);
-    // The callers of this batch continue before an `await` would.
+    // An unconditional `await` would let the callers of this batch continue first, and they would
+    // find the replica still busy.
     if (results instanceof Promise) await results;
     this.#isBusy = false;
     this.#advanceTo(batch.at(-1) ?? this.last);
@@ -62,7 +64,10 @@ export class LocalReplica<Query> {
     return { answer: this.#parts.machine.query(query), index, term, consistency };
   }
 
-  /** The query runs again if a lease has ended meanwhile. The last run counts. */
+  /**
+   * Runs the query of a read. The worker requests a second run if the lease has ended during the
+   * first run, and the last run counts.
+   */
   runQuery(readId: number): void {
     const read = this.#reads.get(readId);
     if (read === undefined) return;

@@ -8,13 +8,14 @@ import { clockOriginMs, type WorkerData } from "./thread.ts";
 const { parentPort, workerData } = process.getBuiltinModule("node:worker_threads");
 const { adapters, originMs }: WorkerData = workerData;
 
-// The application's thread compares the times in reports with its own clock.
+// The worker's clock gets the origin of the application's thread, which compares the times in
+// reports with its own clock.
 const shiftMs = clockOriginMs() - originMs;
 const clock: Clock = {
   ...systemClock,
   now: () => systemClock.now() + shiftMs,
   schedule: (atMs, callback) => {
-    // Rounding may leave the shifted clock a trace before `atMs`.
+    // The extra microsecond keeps rounding from firing the timer just before `atMs`.
     return systemClock.schedule(atMs - shiftMs + 0.001, callback);
   },
 };

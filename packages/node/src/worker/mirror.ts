@@ -1,5 +1,5 @@
-// The state of the worker's node as the application's thread knows it. `currentStatus` cannot wait
-// for an answer, so the worker puts a report before each batch of messages.
+// The application thread's copy of the status of the worker's node. `currentStatus` is synchronous
+// and cannot ask the worker, so the worker puts a report before each batch of messages.
 
 import type { Clock, QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "../api.ts";
@@ -10,7 +10,9 @@ import type { Report } from "./protocol.ts";
 type MirrorParts = {
   readonly clock: Clock;
   readonly hangMs: number;
-  /** The worker learns only later that this thread has applied an entry. */
+  /**
+   * The last index that this thread has applied. The worker's report may still have an older index.
+   */
   readonly lastApplied: () => number;
 };
 
@@ -57,7 +59,8 @@ export class Mirror {
       lastApplied: Math.max(status.lastApplied, lastApplied()),
       stateAgeMs: status.stateAgeMs === undefined ? undefined : status.stateAgeMs + reportAgeMs,
     };
-    // After so long a block, the news of the transfer waits in the channel.
+    // After a block of this length, the watchdog has transferred the leadership. The report of that
+    // transfer still waits in the channel.
     const isOutdatedLeader = status.role === "leader" && reportAgeMs > Math.max(hangMs, 1000);
     return this.state !== "running" || isOutdatedLeader ? withoutLeader(current) : current;
   }

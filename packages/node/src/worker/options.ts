@@ -1,5 +1,5 @@
 // The options of a node whose Raft runs in a worker thread. Objects cannot move between threads, so
-// adapters are named by their modules, and the worker makes them.
+// the options name the modules of the adapters, and the worker creates the adapters.
 
 import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
@@ -25,11 +25,11 @@ export type AdapterModule = {
 /** The settings of the worker thread. */
 export type WorkerOptions = {
   /**
-   * A member whose application's thread has not answered for so many milliseconds transfers its
-   * leadership, and accepts none. Default 5000.
+   * If the application's thread does not respond for this many milliseconds, the member transfers
+   * its leadership and accepts no transfer. Default 5000.
    */
   readonly hangMs?: number;
-  /** The limit of the worker's heap, at least 16 MiB. Default: that of Node. */
+  /** The limit of the worker's heap, at least 16 MiB. Default: Node's own limit. */
   readonly maxHeapBytes?: number;
 };
 
@@ -53,7 +53,7 @@ export type WorkerNodeOptions<S extends State> = Omit<
 };
 
 export const DEFAULT_HANG_MS = 5000;
-/** Ends the check of options that contain themselves. */
+/** The deepest nesting of options. It ends the check of an object that contains itself. */
 const MAX_DEPTH = 32;
 
 const { is, object, optional, text, wholeNumber } = shape;
@@ -79,7 +79,7 @@ export const workerFields: Readonly<Record<keyof WorkerOptions, shape.Shape>> = 
   maxHeapBytes: optional(wholeNumber({ from: 16 * 2 ** 20 })),
 };
 const adapter: shape.Shape = (value, path) => notAnObject(value, path) ?? moduleAt(0)(value, path);
-/** The type check of a group of options, and the check that a port can copy it. */
+/** Extends the shape of a group of options with the check that a port can copy the group. */
 const copied =
   (group: shape.Shape): shape.Shape =>
   (value, path) =>
@@ -128,7 +128,7 @@ function moduleAt(depth: number): shape.Shape {
   return object<AdapterModule>({ module: moduleUrl, export: text, options: plainAt(depth + 1) });
 }
 
-/** A port refuses a function, and would silently strip an instance of its methods. */
+/** Accepts only plain data. A port refuses a function, and silently drops an instance's methods. */
 function plainAt(depth: number): shape.Shape {
   return (value, path) => {
     if (depth > MAX_DEPTH) return { path, expected: "data without a cycle", value };

@@ -41,7 +41,10 @@ export type Started = {
   readonly timing: NodeMonitor["timing"];
 };
 
-/** The first message of each batch from the worker. No event is newer than the known status. */
+/**
+ * The first message of each batch from the worker. It goes first, so that the application never
+ * sees an event that is newer than the status.
+ */
 export type Report = {
   /** The clocks of both threads have the same origin. */
   readonly atMs: number;
@@ -55,7 +58,7 @@ export type Report = {
 /** A read whose query has run. `contactAtMs` is given if the read has a `maxAgeMs`. */
 export type Confirmed = api.Queried<undefined> & { readonly contactAtMs?: number };
 
-/** The channel carries the signal of a call. */
+/** A method that can be aborted. The channel carries the signal separately from the argument. */
 type Call<Argument, Options, Result> = (
   argument: Argument & { readonly options: Omit<Options, "signal"> },
   signal?: AbortSignal,

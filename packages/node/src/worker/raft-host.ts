@@ -28,20 +28,20 @@ export type Adapters = {
 
 type HostParts = {
   readonly port: Port;
-  /** It has the same origin as the clock of the application's thread. */
+  /** This clock has the same origin as the clock of the application's thread. */
   readonly clock: Clock;
   readonly loadAdapters: () => Promise<Adapters>;
   readonly random?: Random | undefined;
 };
 
 type Running = {
-  /** A query is the id of a read. */
+  /** The node's queries are ids of reads. The real queries stay in the application's thread. */
   readonly raft: RaftNode<number, undefined, undefined>;
   readonly reporter: Reporter;
   readonly watchdog: Watchdog;
 };
 
-/** With long election timeouts, a hang would otherwise be noticed late. */
+/** Limits the interval for long election timeouts, with which a hang would be noticed late. */
 const MAX_PING_INTERVAL_MS = 250;
 
 export class RaftHost {
@@ -50,7 +50,7 @@ export class RaftHost {
   #store: SnapshotStore | undefined;
   #running: Running | undefined;
 
-  /** Waits for the call `start`. */
+  /** Listens on the port. The node starts when the application's thread calls `start`. */
   constructor(parts: HostParts) {
     this.#parts = parts;
     this.#channel = new Channel({
@@ -108,7 +108,9 @@ export class RaftHost {
       wallClock: () => clock.wallTime() + wallClockAheadMs,
       peerAddress: peerAddressIn,
       onCall: (data) => channel.call("answerPeer", withOwnBuffer(data)).catch(noAnswer),
-      onEvent: ({ type }) => type === "failed" && this.#stopTimers(),
+      onEvent: ({ type }) => {
+        if (type === "failed") this.#stopTimers();
+      },
     });
     const { electionTimeoutMs, heartbeatMs } = reporter.timing;
     const watchdog = new Watchdog({
@@ -182,7 +184,7 @@ function withSignal<Options>(
   return { ...options, ...(signal !== undefined && { signal }) };
 }
 
-/** An empty response is unreadable, so the member repeats its call. */
+/** Returns an empty response. The other member cannot decode it, and repeats its call. */
 function noAnswer(): Uint8Array {
   return new Uint8Array(0);
 }

@@ -1,5 +1,5 @@
-// The application's side: stands in for a Raft node that runs in a worker thread. The methods are
-// documented at `RaftNode`.
+// The application's side: a proxy for the Raft node that runs in the worker thread. `RaftNode`
+// documents the methods.
 
 import { type Outcome, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
@@ -27,7 +27,7 @@ import type { CommonSetup } from "../state/state-raft.ts";
 export type Thread = Port & {
   /** The listener is called if the thread ends before `end`. */
   onCrash(listener: (error: QuorateError) => void): void;
-  /** Sets whether the thread keeps the process alive. At first it does. */
+  /** Sets whether the thread keeps the process alive. A new thread does. */
   keepProcessAlive(isKept: boolean): void;
   end(): Promise<void>;
 };
@@ -75,7 +75,9 @@ export class RemoteRaft implements StateRaft {
     return "RemoteRaft";
   }
 
-  /** Rejects like `RaftNode.start`, or with the error of the thread. The thread has ended then. */
+  /**
+   * Rejects like `RaftNode.start`, or with the error of the thread. A failed start ends the thread.
+   */
   static async start(setup: RemoteSetup, thread: Thread): Promise<RemoteRaft> {
     const raft = new RemoteRaft(setup, thread);
     try {
@@ -179,7 +181,8 @@ export class RemoteRaft implements StateRaft {
   }
 
   close(): Promise<void> {
-    return (this.#closing ??= this.#close());
+    this.#closing ??= this.#close();
+    return this.#closing;
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -217,15 +220,23 @@ export class RemoteRaft implements StateRaft {
   }
 
   async #start(): Promise<void> {
-    const { clusterName, nodeId, configuration, formUntil, voters, snapshots, hangMs } =
-      this.#setup;
-    const { raft = {}, limits = {}, monitor, clock, wallClock } = this.#setup;
-    const wallClockAheadMs = wallClock() - clock.wallTime();
-    const identity = { clusterName, nodeId, configuration, formUntil, voters };
-    const { peers, address, advertise } = this.#setup;
-    const place = { peers, address, advertise };
-    const settings = { ...identity, ...place, raft, limits, snapshots, hangMs, wallClockAheadMs };
-    const started = await this.#channel.call("start", settings);
+    const setup = this.#setup;
+    const { monitor, clock, wallClock } = setup;
+    const started = await this.#channel.call("start", {
+      clusterName: setup.clusterName,
+      nodeId: setup.nodeId,
+      configuration: setup.configuration,
+      formUntil: setup.formUntil,
+      voters: setup.voters,
+      peers: setup.peers,
+      address: setup.address,
+      advertise: setup.advertise,
+      raft: setup.raft ?? {},
+      limits: setup.limits ?? {},
+      snapshots: setup.snapshots,
+      hangMs: setup.hangMs,
+      wallClockAheadMs: wallClock() - clock.wallTime(),
+    });
     this.#limits = started.limits;
     this.#thread.keepProcessAlive(this.#mirror.state === "running");
     this.#activeTime.maxPauseMs = started.timing.electionTimeoutMs[1];
@@ -246,7 +257,7 @@ export class RemoteRaft implements StateRaft {
       await this.#replica.apply(batch);
       this.#mirror.statuses.onChange();
     } catch (error) {
-      // Watches must not read the incomplete state until the worker has the error.
+      // Fail here at once. Until the worker had the error, watches would read the incomplete state.
       this.fail(failureOf(error, "QUORATE_APPLY_FAILED"));
       throw error;
     }
@@ -269,7 +280,7 @@ export class RemoteRaft implements StateRaft {
   }
 
   #onEvent(event: api.NodeEvent, atMs: number): void {
-    // A late role event would make the layer for calls lead again.
+    // A late role event would make the call layer of a stopped node lead again.
     if (this.#mirror.state !== "running") return;
     if (event.type === "failed") {
       this.#onFailed(new QuorateError({ ...event, message: event.detail }), event);

@@ -1,5 +1,5 @@
-// The worker's snapshot store, for the application's thread. Only one chunk of each writer or
-// reader is in flight, so a snapshot is never whole in memory.
+// Lets the application's thread use the snapshot store, which is in the worker. Only one chunk of
+// each writer or reader is in flight, so a snapshot is never whole in memory.
 
 import type {
   SnapshotPosition,

@@ -7,13 +7,17 @@ import type { Channel } from "./channel.ts";
 import type { ApplicationMethods } from "./protocol.ts";
 
 /**
- * So many events, and so many measurements, wait for a blocked application. Later ones are lost.
+ * The most events, and the most measurements, that wait for a blocked application. Later events and
+ * measurements are dropped.
  */
 export const MAX_UNREAD = 10_000;
 /** These events are never lost, because the calls of the application depend on them. */
 const essential = new Set<NodeEvent["type"]>(["roleChanged", "leaderChanged", "failed"]);
 
-/** It is a monitor itself, because the node reads its measurements to warn of slowness. */
+/**
+ * The worker's monitor. It also records everything, because the node's warnings of slowness need
+ * the measurements in this thread.
+ */
 export class Reporter extends NodeMonitor {
   /** True if an event waits for the next batch. */
   hasEvents = false;
@@ -47,7 +51,7 @@ export class Reporter extends NodeMonitor {
     if (this.#admitMeasurement()) this.#channel.notifyLater("observe", observation);
   }
 
-  /** The application has answered a ping, so it reads its messages. */
+  /** Called when the application has answered a ping, which shows that it reads its messages. */
   onPong(): void {
     this.#unread = { events: 0, measurements: 0 };
   }
@@ -56,7 +60,10 @@ export class Reporter extends NodeMonitor {
     this.#cancelFlush?.();
   }
 
-  /** A measurement travels with the next batch, which follows well within a heartbeat interval. */
+  /**
+   * Returns false if a measurement must be dropped. Otherwise ensures that a batch leaves within a
+   * quarter of the heartbeat interval, and takes the measurement along.
+   */
   #admitMeasurement(): boolean {
     this.#unread.measurements += 1;
     if (this.#unread.measurements > MAX_UNREAD) return false;

@@ -37,8 +37,12 @@ export function startThread(adapters: AdapterModules, maxHeapBytes: number | und
     onCrash(listener) {
       // Node delivers the worker's last messages, and closes its files and sockets, before `exit`.
       let cause: unknown;
-      worker.on("error", (error) => (cause ??= error));
-      worker.on("exit", (exitCode) => isEnding || listener(crashed(cause, exitCode)));
+      worker.on("error", (error) => {
+        cause ??= error;
+      });
+      worker.on("exit", (exitCode) => {
+        if (!isEnding) listener(crashed(cause, exitCode));
+      });
     },
     keepProcessAlive: (isKept) => (isKept ? worker.ref() : worker.unref()),
     async end() {
@@ -54,7 +58,7 @@ export function clockOriginMs(): number {
 }
 
 function mainUrl(): string {
-  // A bundle for CommonJS has no URL, and one for ES modules has that of the bundle.
+  // In a CommonJS bundle there is no URL. In a bundle of ES modules, it is the URL of the bundle.
   const meta: { readonly url?: string } = import.meta;
   const url = meta.url ?? "";
   const main = url.replace(/\/worker\/thread\.([jt]s)(\?.*)?$/, "/worker/main.$1");
@@ -64,7 +68,7 @@ function mainUrl(): string {
   throw new QuorateError({ code: "QUORATE_WORKER_MISSING", message });
 }
 
-/** A port cannot copy a `URL`. */
+/** Replaces each `URL` with its string, because a port cannot copy a `URL`. */
 function withTextUrls(value: unknown): unknown {
   if (value instanceof URL) return value.href;
   if (Array.isArray(value)) return value.map(withTextUrls);

@@ -1,5 +1,5 @@
-// Errors as plain data. A port copies only the message and the stack of an error, but callers
-// decide by its code and outcome whether to repeat a call.
+// Converts errors to plain data and back. A port copies only the message and the stack of an error,
+// but callers need its code and outcome to decide whether to repeat a call.
 
 import { messageOf, QuorateError } from "@quorate/contracts";
 
@@ -12,7 +12,7 @@ export type EncodedError = {
   readonly suppressed: readonly EncodedError[];
 };
 
-/** A chain of causes may be a cycle. */
+/** The most causes that are encoded, because a chain of causes may be a cycle. */
 const MAX_DEPTH = 8;
 
 export function encodeError(thrown: unknown, depth = 0): EncodedError {
@@ -39,7 +39,8 @@ export function decodeError(encoded: EncodedError): Error {
   const suppressed = encoded.suppressed.map(decodeError);
   const { stack, ...others } = properties;
   error.stack = String(stack);
-  return Object.assign(error, others, suppressed.length > 0 && { suppressed });
+  Object.assign(error, others);
+  return suppressed.length > 0 ? Object.assign(error, { suppressed }) : error;
 }
 
 /** One function among the properties would make the port refuse the whole batch. */

@@ -1,5 +1,5 @@
-// Keeps leadership away from a member whose application hangs. The worker's heartbeats continue, so
-// no other member would replace a leader that runs no calls.
+// Keeps the leadership away from a member whose application hangs. The worker's heartbeats continue
+// during a hang, so no other member would replace a leader that runs no calls.
 
 import type { Clock, Transport } from "@quorate/contracts";
 import type { NodeWarning } from "../api.ts";
@@ -21,7 +21,9 @@ type WatchdogParts = {
 export class Watchdog {
   isHanging = false;
   readonly #parts: WatchdogParts;
-  /** The time of the unanswered ping. It is `activeMs`: a pause of the whole process is no hang. */
+  /**
+   * When the unanswered ping was sent, in `activeMs`. A pause of the whole process is not a hang.
+   */
   #pingAtMs: number | undefined;
   #transfers = 0;
   #cancelTimer = (): void => {};

@@ -4,7 +4,8 @@ import type { SnapshotReader, SnapshotStore } from "@quorate/contracts";
 import type { Message, SnapshotRequest, SnapshotResponse } from "@quorate/core";
 import { memoryDisk, memorySnapshotStore, VirtualClock } from "@quorate/memory";
 import type { Input, Loop } from "../../src/raft/loop.ts";
-import { SnapshotReceiver, SnapshotSender } from "../../src/raft/snapshots/transfer.ts";
+import { SnapshotReceiver } from "../../src/raft/snapshots/receiver.ts";
+import { SnapshotSender } from "../../src/raft/snapshots/sender.ts";
 
 export const CHUNK_BYTES = 4096;
 export const HEARTBEAT_MS = 50;
@@ -163,6 +164,6 @@ export class SnapshotLink {
     // The core drops messages of earlier terms.
     if (message.term < this.#term) return;
     if (message.type === "snapshotRequest") this.#receiver?.take(message);
-    else this.#sender?.answered(message);
+    else this.#sender?.onResponse(message);
   }
 }

@@ -100,8 +100,8 @@ export const stateMutants: readonly Mutant[] = [
       {
         package: "node",
         file: "raft/recovery.ts",
-        find: "refuseGap(stored.log.base.index, 0);",
-        replace: "",
+        find: "checkNoGap(stored.log.base.index, snapshot?.index ?? 0);",
+        replace: "if (snapshot !== undefined) checkNoGap(stored.log.base.index, snapshot.index);",
       },
       { file: "state/restored-state.ts", find: "checkApplied(restored, log);", replace: "" },
     ],

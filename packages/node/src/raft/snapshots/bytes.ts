@@ -1,4 +1,7 @@
-// The bytes of a snapshot: a state machine produces them in slices of limited size, and a store returns them in chunks.
+// Reads the bytes of a snapshot from a state machine or from a store.
+//
+// A state machine yields pieces of any size. They are cut or joined to slices of a fixed size, so
+// that each slice takes a short time. A store returns its bytes in chunks.
 
 import {
   isQuorateError,
@@ -14,7 +17,7 @@ export const SLICE_BYTES: number = 64 * 1024;
 /** Bytes that are read from the store at once. */
 const READ_BYTES = 256 * 1024;
 
-/** The state of one moment in slices, which are made on demand. Only the last one is shorter. */
+/** The state of one moment in slices, which are made on demand. Only the last slice is shorter. */
 export class SnapshotSlices {
   /** Undefined after the last piece. */
   #pieces: Iterator<Uint8Array> | undefined;
@@ -46,7 +49,7 @@ export class SnapshotSlices {
     inMachine(() => pieces?.return?.());
   }
 
-  /** A store can take a full slice as one block, without a further copy. */
+  /** Every slice is filled, so that a store can write it as one block without a further copy. */
   #fillSlice(): Uint8Array {
     const parts: Uint8Array[] = [];
     let missingBytes = SLICE_BYTES;
@@ -69,7 +72,7 @@ export class SnapshotSlices {
   }
 }
 
-/** Marks an error of the state machine, to distinguish it from a disk failure. */
+/** Gives an error of the state machine a code that distinguishes it from a disk failure. */
 function inMachine<Value>(work: () => Value): Value {
   try {
     return work();
@@ -82,7 +85,9 @@ function inMachine<Value>(work: () => Value): Value {
   }
 }
 
-/** Marks an error of the state machine's `restore`, unless it has a code of its own. */
+/**
+ * Returns the error for a failed `restore` of the state machine. A `QuorateError` stays as it is.
+ */
 export function restoreFailed(cause: unknown): unknown {
   if (isQuorateError(cause)) return cause;
   const message = `the state machine could not restore a snapshot: ${messageOf(cause)}`;

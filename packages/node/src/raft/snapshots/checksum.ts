@@ -1,4 +1,4 @@
-// Computes the checksum of a snapshot while its chunks are read, so that a store need not know the
+// Computes the checksum of a snapshot while its chunks are read, so that a store need not have the
 // checksum before a transfer.
 
 import {
@@ -36,11 +36,13 @@ export class ChecksumReader {
   }
 
   /**
-   * Reads a chunk. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if bytes are missing, or if the store
-   * has another checksum. The peer would accept such damage, because it matches the sent checksum.
+   * Reads a chunk. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if bytes are missing, or if the checksum
+   * differs from the stored checksum. The peer could not detect such damage, because the checksum
+   * that it receives is computed from the damaged bytes.
    */
   async read(range: ByteRange): Promise<ChunkContent> {
-    // If a read returned wrong bytes once, the repeated transfer must not keep their checksum.
+    // A transfer that starts again computes a new checksum. A read of the first attempt may have
+    // returned wrong bytes.
     if (range.offsetBytes === 0) {
       this.#checksum = 0;
       this.#checkedBytes = 0;
@@ -56,7 +58,7 @@ export class ChecksumReader {
     return { data, checksum };
   }
 
-  /** Returns the snapshot with its checksum. Reads everything if the store does not know it. */
+  /** Returns the snapshot with its checksum. Reads all bytes if the store has no checksum. */
   async describe(): Promise<ChecksummedSnapshot> {
     const { snapshot } = this.#reader;
     if (snapshot.checksum === undefined) await this.#skipTo(snapshot.sizeBytes);

@@ -36,7 +36,9 @@ export type StreamingStateMachine<Query, Answer, Result> = {
    * called, at the latest before `restore`.
    */
   snapshot(): SnapshotContent;
-  /** Replaces the whole state. The chunks have other boundaries than the pieces had. */
+  /**
+   * Replaces the whole state. The chunks may have other boundaries than the pieces of `snapshot`.
+   */
   restore(chunks: AsyncIterable<Uint8Array>, snapshot: StoredSnapshot): Promise<void>;
 };
 
@@ -56,7 +58,7 @@ const partsShape = shape.object<Parts>({
  * Returns a machine for the option `durableStateMachine` that keeps its snapshots in `parts.store`.
  *
  * `persist` and `install` reject with `QUORATE_SNAPSHOT_FAILED` if `snapshot` or `restore` throws
- * an error that is no `QuorateError`.
+ * an error that is not a `QuorateError`.
  */
 export function withSnapshots<Query, Answer, Result>(
   machine: StreamingStateMachine<Query, Answer, Result>,
@@ -88,7 +90,7 @@ export function asStreaming<Query, Answer, Result>(
   };
 }
 
-/** Returns the machine that a node drives. The options are checked: they have exactly one. */
+/** Returns the machine that a node drives, from either `stateMachine` or `durableStateMachine`. */
 export function durableMachineOf<Query, Answer, Result>(
   options: RaftNodeOptions<Query, Answer, Result>,
 ): DurableStateMachine<Query, Answer, Result> {
@@ -105,7 +107,7 @@ class SnapshottingMachine<Query, Answer, Result>
   readonly snapshots: SnapshotStore | undefined;
   readonly #machine: StreamingStateMachine<Query, Answer, Result>;
   readonly #clock: Clock;
-  /** The state that the latest `persist` writes, while it is in progress. */
+  /** The slices of the `persist` in progress. */
   #persisting: SnapshotSlices | undefined;
 
   constructor(machine: StreamingStateMachine<Query, Answer, Result>, { store, clock }: Parts) {
@@ -135,7 +137,7 @@ class SnapshottingMachine<Query, Answer, Result>
   }
 
   async install(snapshot: StoredSnapshot): Promise<void> {
-    // Otherwise the old state stays in memory beside the new one.
+    // End a `persist` in progress. Otherwise the old state stays in memory beside the new state.
     this.#persisting?.release();
     const reader = await this.#requireStore().openLatest();
     try {
@@ -151,7 +153,7 @@ class SnapshottingMachine<Query, Answer, Result>
     try {
       for (let slice = slices.next(); slice !== undefined; slice = slices.next()) {
         await writer.write(slice);
-        // A shorter slice is the last one.
+        // A shorter slice is the last slice.
         if (slice.byteLength === SLICE_BYTES) await this.#nextTurn();
       }
       return await writer.commit();
@@ -170,7 +172,7 @@ class SnapshottingMachine<Query, Answer, Result>
     } catch (cause) {
       if (readErrors.length === 0) throw restoreFailed(cause);
     }
-    // A machine that catches this error must not continue with a part of its state.
+    // A read error counts even if the machine has caught it, because the state is then incomplete.
     if (readErrors.length > 0) throw readErrors[0];
   }
 

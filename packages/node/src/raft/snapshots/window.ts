@@ -1,8 +1,9 @@
 // Decides which chunk of a snapshot is sent next, and how many chunks may be in flight. It performs
 // no IO and holds no data: a lost chunk is read again.
 //
-// Silence never causes a repetition, because the link or the peer's disk may only be slow. It
-// causes a probe: a request without data. A chunk counts as lost when a later request was answered.
+// A missing response alone never causes a chunk to be sent again, because the link or the peer's
+// disk may only be slow. It causes a probe, which is a request without data. A chunk counts as lost
+// only when a later request was answered.
 
 import type { SnapshotResponse } from "@quorate/core";
 
@@ -18,7 +19,7 @@ export type ByteRange = { readonly offsetBytes: number; readonly endBytes: numbe
 
 type Request = { readonly sequence: number; readonly sentAtMs: number };
 
-/** The peer holds a chunk in memory if an earlier chunk is missing. */
+/** A chunk is `held` when the peer keeps it in memory, because an earlier chunk is missing. */
 type Chunk = ByteRange & Request & { state: "inFlight" | "held" | "lost" };
 
 type WindowOptions = {
@@ -41,9 +42,11 @@ export class SnapshotWindow {
   #probeAtMs = 0;
   #lastSent = 0;
   #lastAnswered = 0;
-  /** The values of `#lastSent` when the peer last advanced, started again, and lost a chunk. */
+  /** The value of `#lastSent` when the peer last reported more bytes. */
   #advancedAt = 0;
+  /** The value of `#lastSent` when the peer last discarded its bytes. */
   #restartedAt: number;
+  /** The value of `#lastSent` when a loss last lowered the limit. */
   #lostAt = 0;
 
   constructor(options: WindowOptions) {
@@ -52,13 +55,13 @@ export class SnapshotWindow {
     this.#restartedAt = options.nextSequence();
   }
 
-  /** When a probe is due, or an overtaken chunk counts as lost. */
+  /** The time at which a probe is due, or at which an overtaken chunk counts as lost. */
   get deadlineMs(): number {
     const lossesAtMs = this.#overtaken().map(({ sentAtMs }) => sentAtMs + this.#limit.patienceMs);
     return Math.min(this.#probeAtMs, ...lossesAtMs);
   }
 
-  /** Returns the chunk to send now, a lost chunk first. Undefined if none may be sent. */
+  /** Returns the chunk to send now, or undefined if none may be sent. Lost chunks go first. */
   next(): ByteRange | undefined {
     const { sizeBytes, chunkBytes } = this.#options;
     const inFlight = this.#chunks.filter(({ state }) => state === "inFlight");
@@ -81,7 +84,7 @@ export class SnapshotWindow {
     return chunk.sequence;
   }
 
-  /** Returns the sequence number of a probe to send now. Undefined if no probe is due. */
+  /** Returns the sequence number of a probe to send now, or undefined if no probe is due. */
   takeProbe(nowMs: number): number | undefined {
     if (nowMs < this.#probeAtMs) return undefined;
     this.#probe = this.#newRequest(nowMs);
@@ -99,7 +102,7 @@ export class SnapshotWindow {
     if (receivedBytes > this.#receivedBytes) {
       this.#advanceTo(receivedBytes);
     } else if (receivedBytes < this.#receivedBytes && sequence > this.#advancedAt) {
-      // The request was sent after the peer had reported more, so this is no late response.
+      // The request was sent after the peer had reported more bytes, so the response is not late.
       this.#restartAt(receivedBytes);
     }
   }
@@ -120,7 +123,7 @@ export class SnapshotWindow {
   /** Returns the chunks that the peer lacks, although it has answered a later request. */
   #overtaken(): readonly Chunk[] {
     return this.#chunks.filter(({ state, sequence }, position) => {
-      // A peer that still held the first chunk would have written it.
+      // A peer that still held the first chunk would have written it. So that chunk is gone.
       const isMissing = state === "inFlight" || (state === "held" && position === 0);
       return isMissing && sequence < this.#lastAnswered;
     });

@@ -2,7 +2,7 @@
 import type { CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
-import { hasOutgrown } from "../../../src/raft/snapshots/snapshots.ts";
+import { hasOutgrown } from "../../../src/raft/snapshots/growth.ts";
 import { TestCluster, type TestNode } from "../../support/cluster.ts";
 
 const MiB = 2 ** 20;

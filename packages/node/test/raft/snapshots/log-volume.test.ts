@@ -1,6 +1,6 @@
 // How far back a number of bytes reaches in the log.
 import { expect, test } from "vitest";
-import { LogVolume } from "../../../src/raft/snapshots/snapshots.ts";
+import { LogVolume } from "../../../src/raft/snapshots/growth.ts";
 
 const KiB = 1024;
 

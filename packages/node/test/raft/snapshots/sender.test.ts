@@ -7,7 +7,7 @@ import {
 } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import type { Loop } from "../../../src/raft/loop.ts";
-import { SnapshotSender } from "../../../src/raft/snapshots/transfer.ts";
+import { SnapshotSender } from "../../../src/raft/snapshots/sender.ts";
 
 const closed = new QuorateError({ code: "QUORATE_CLOSED", message: "closed", hint: "none" });
 

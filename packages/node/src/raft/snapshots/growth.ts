@@ -1,0 +1,81 @@
+// Measures the growth of the log, which decides when a snapshot is due and how far the log is
+// compacted. Thesis 5.1.2.
+
+import type { Entry } from "@quorate/core";
+
+const MiB = 2 ** 20;
+
+/** A snapshot is due when the log since the previous snapshot has this many times its size. */
+const GROWTH_FACTOR = 2;
+/**
+ * A small state gets a larger factor, because fewer snapshots slow the writes less. A log of up to
+ * `maxBytes` is still applied quickly after a restart.
+ */
+const SMALL_GROWTH = { factor: 4, maxBytes: 64 * MiB };
+/** Prevents constant snapshots of a small state. */
+const MIN_GROWTH_BYTES = 16 * MiB;
+/** Limits the log that is applied again after a restart. */
+const MAX_GROWTH_BYTES = 1024 * MiB;
+/** Added for each entry, so that the limits in bytes also limit the number of small entries. */
+const ENTRY_OVERHEAD_BYTES = 64;
+
+/**
+ * Returns true if the log since a snapshot of `sizeBytes` is large enough for the next snapshot.
+ */
+export function hasOutgrown(
+  log: { readonly entries: number; readonly bytes: number },
+  sizeBytes: number,
+): boolean {
+  const ofSmallState = Math.min(SMALL_GROWTH.factor * sizeBytes, SMALL_GROWTH.maxBytes);
+  const growthBytes = Math.max(MIN_GROWTH_BYTES, ofSmallState, GROWTH_FACTOR * sizeBytes);
+  const wantedBytes = Math.min(MAX_GROWTH_BYTES, growthBytes);
+  return log.bytes + log.entries * ENTRY_OVERHEAD_BYTES >= wantedBytes;
+}
+
+/** An index, and the bytes of all entries that were applied up to it since the start. */
+export type Mark = { readonly index: number; readonly totalBytes: number };
+
+/** The distance between two marks. A mark for each entry would need too much memory. */
+const MARK_BYTES = 64 * 1024;
+
+/**
+ * Counts the bytes of the entries applied since the start, to find the index from which the log has
+ * a given size.
+ */
+export class LogVolume {
+  #totalBytes = 0;
+  /** Oldest first. */
+  #marks: Mark[] = [];
+
+  get totalBytes(): number {
+    return this.#totalBytes;
+  }
+
+  /** Counts entries that were applied. */
+  add(entries: readonly Entry[]): void {
+    for (const { index, data } of entries) {
+      const { totalBytes = Number.NEGATIVE_INFINITY } = this.#marks.at(-1) ?? {};
+      if (this.#totalBytes - totalBytes >= MARK_BYTES) {
+        this.#marks.push({ index: index - 1, totalBytes: this.#totalBytes });
+      }
+      this.#totalBytes += data.byteLength;
+    }
+  }
+
+  /**
+   * Returns the lowest index after which the entries up to `upTo` have at most `bytes`. Returns 0
+   * if all counted entries fit. The result may be too high by the distance between two marks.
+   */
+  reach(upTo: number, bytes: number): number {
+    const end = this.#marks.find(({ index }) => index >= upTo)?.totalBytes ?? this.#totalBytes;
+    const position = this.#marks.findIndex(({ totalBytes }) => end - totalBytes <= bytes);
+    if (position === 0) return 0;
+    return Math.min(upTo, this.#marks[position]?.index ?? upTo);
+  }
+
+  /** Drops the marks that a compaction up to `index` has made useless. */
+  forget(index: number): void {
+    const position = this.#marks.findLastIndex((mark) => mark.index <= index);
+    this.#marks = this.#marks.slice(Math.max(0, position));
+  }
+}

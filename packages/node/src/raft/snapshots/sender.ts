@@ -1,0 +1,182 @@
+// The leader's side of a snapshot transfer: sends the latest snapshot to each peer that needs
+// entries before the start of the log. Thesis figure 5.3. window.ts decides which chunk is sent
+// next.
+
+import type { SnapshotReader, SnapshotStore } from "@quorate/contracts";
+import { encodeConfiguration } from "@quorate/core";
+import type { NodeId, SnapshotRequest, SnapshotResponse } from "@quorate/core";
+import type { Loop } from "../loop.ts";
+import { ChecksumReader, type ChunkContent } from "./checksum.ts";
+import { SnapshotWindow } from "./window.ts";
+
+/** The room that a message needs around a chunk. */
+const MESSAGE_OVERHEAD_BYTES = 8 * 1024;
+const MAX_CHUNK_BYTES = 256 * 1024;
+
+type Transfer = {
+  readonly peer: NodeId;
+  /**
+   * The term in which the transfer began. A read may end after this node has moved to the term of
+   * another leader, and its chunk must not carry that term.
+   */
+  readonly term: number;
+  readonly reader: SnapshotReader;
+  readonly content: ChecksumReader;
+  readonly window: SnapshotWindow;
+  isReading: boolean;
+};
+
+/** The transfers of one leader, one per peer. */
+export class SnapshotSender {
+  readonly #loop: Loop;
+  readonly #store: SnapshotStore;
+  readonly #chunkBytes: number;
+  readonly #transfers = new Map<NodeId, Transfer>();
+  readonly #opening = new Set<NodeId>();
+  #sequence = 0;
+
+  constructor(loop: Loop, store: SnapshotStore) {
+    this.#loop = loop;
+    this.#store = store;
+    // With a very small limit for messages, a chunk gets half of a message.
+    const { maxMessageBytes } = loop.transport;
+    const room = Math.max(
+      maxMessageBytes - MESSAGE_OVERHEAD_BYTES,
+      Math.floor(maxMessageBytes / 2),
+    );
+    this.#chunkBytes = Math.min(MAX_CHUNK_BYTES, room);
+  }
+
+  /**
+   * The index of the oldest snapshot that is being sent, or Infinity without transfers. The entries
+   * after that index are still needed.
+   */
+  get oldestIndex(): number {
+    return Math.min(...[...this.#transfers.values()].map(({ reader }) => reader.snapshot.index));
+  }
+
+  /** Returns when {@link tick} must be called next, or Infinity without transfers. */
+  nextDeadline(): number {
+    return Math.min(...[...this.#transfers.values()].map(({ window }) => window.deadlineMs));
+  }
+
+  /**
+   * Begins to send the latest snapshot to a peer, unless a transfer to that peer is in progress.
+   */
+  begin(peer: NodeId): void {
+    if (this.#transfers.has(peer) || this.#opening.has(peer)) return;
+    this.#opening.add(peer);
+    this.#open(peer).catch(this.#loop.onStorageFailed);
+  }
+
+  /** Handles a response, and sends the chunks for which it makes room. */
+  onResponse(response: SnapshotResponse): void {
+    const transfer = this.#transfers.get(response.from);
+    if (transfer?.reader.snapshot.index !== response.lastIncludedIndex) return;
+    const nowMs = this.#loop.clock.now();
+    transfer.window.onResponse(response, nowMs);
+    this.#continue(transfer, nowMs);
+  }
+
+  /** Sends probes and lost chunks, and ends transfers to peers that no longer need a snapshot. */
+  tick(nowMs: number): void {
+    const { term, peers } = this.#loop.raft.status();
+    const waiting = peers.filter(({ mode }) => mode === "snapshot");
+    for (const [peer, transfer] of this.#transfers) {
+      // If the peer has this snapshot and still waits, the entries after the snapshot are gone. The
+      // transfer then ends, and the loop below begins a transfer of a newer snapshot.
+      const isNeeded = waiting.some(
+        ({ id, matchIndex }) => id === peer && matchIndex < transfer.reader.snapshot.index,
+      );
+      if (isNeeded && transfer.term === term) this.#continue(transfer, nowMs);
+      else this.#end(peer, transfer);
+    }
+    for (const { id } of waiting) this.begin(id);
+  }
+
+  /** Ends all transfers. */
+  close(): void {
+    // A follower calls this in every turn, and `clear` allocates.
+    if (this.#opening.size > 0) this.#opening.clear();
+    for (const [peer, transfer] of this.#transfers) this.#end(peer, transfer);
+  }
+
+  async #open(peer: NodeId): Promise<void> {
+    const { raft, clock } = this.#loop;
+    const { term } = raft.status();
+    const reader = await this.#store.openLatest();
+    const isStillWanted = this.#opening.delete(peer);
+    if (reader === undefined || !isStillWanted) {
+      await reader?.close();
+      return;
+    }
+    const window = new SnapshotWindow({
+      sizeBytes: reader.snapshot.sizeBytes,
+      chunkBytes: this.#chunkBytes,
+      heartbeatMs: raft.options.timing.heartbeatMs,
+      nextSequence: () => this.#nextSequence(),
+    });
+    const content = new ChecksumReader(reader, clock);
+    const transfer = { peer, term, reader, content, window, isReading: false };
+    this.#transfers.set(peer, transfer);
+    this.#continue(transfer, clock.now());
+  }
+
+  #nextSequence(): number {
+    this.#sequence += 1;
+    return this.#sequence;
+  }
+  #continue(transfer: Transfer, nowMs: number): void {
+    transfer.window.detectLosses(nowMs);
+    const sequence = transfer.window.takeProbe(nowMs);
+    if (sequence !== undefined) {
+      this.#send(transfer, { sequence, offsetBytes: 0, data: new Uint8Array(0) });
+    }
+    if (!transfer.isReading) void this.#fillWindow(transfer);
+  }
+
+  async #fillWindow(transfer: Transfer): Promise<void> {
+    const { clock, onStorageFailed } = this.#loop;
+    const { peer, content, window } = transfer;
+    transfer.isReading = true;
+    try {
+      for (let range = window.next(); range !== undefined; range = window.next()) {
+        const chunk = await content.read(range);
+        if (this.#transfers.get(peer) !== transfer) return;
+        // A response that arrived during the read may have moved the window.
+        const wanted = window.next();
+        if (wanted?.offsetBytes !== range.offsetBytes) continue;
+        if (wanted.endBytes !== range.endBytes) continue;
+        const sequence = window.addChunk(range, clock.now());
+        this.#send(transfer, { sequence, offsetBytes: range.offsetBytes, ...chunk });
+      }
+    } catch (error) {
+      // A reader that was closed because the transfer has ended may reject an earlier read.
+      if (this.#transfers.get(peer) === transfer) onStorageFailed(error);
+    } finally {
+      transfer.isReading = false;
+    }
+  }
+
+  #send(
+    { peer, term, reader: { snapshot } }: Transfer,
+    chunk: ChunkContent & Pick<SnapshotRequest, "sequence" | "offsetBytes">,
+  ): void {
+    this.#loop.send({
+      type: "snapshotRequest",
+      from: this.#loop.raft.options.id,
+      to: peer,
+      term,
+      lastIncludedIndex: snapshot.index,
+      lastIncludedTerm: snapshot.term,
+      configuration: encodeConfiguration(snapshot.configuration),
+      sizeBytes: snapshot.sizeBytes,
+      ...chunk,
+    });
+  }
+
+  #end(peer: NodeId, { reader }: Transfer): void {
+    this.#transfers.delete(peer);
+    reader.close().catch(this.#loop.onStorageFailed);
+  }
+}
