@@ -71,8 +71,7 @@ export function storageFull(nodeId: NodeId): QuorateError {
 export function tooOld(id: NodeId, details: { ageMs: number; maxAgeMs: number }): QuorateError {
   const { ageMs, maxAgeMs } = details;
   const age = Number.isFinite(ageMs) ? `${Math.round(ageMs)} ms` : "an unknown time";
-  const message =
-    `${id} may have missed what was committed for ${age}, ` + `the limit is ${maxAgeMs} ms`;
+  const message = `${id} may have missed commits for ${age}, the limit is ${maxAgeMs} ms`;
   return new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, details });
 }
 

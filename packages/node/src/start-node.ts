@@ -25,12 +25,7 @@ import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
 import { transportShape } from "./raft/arguments.ts";
 import { limitFields, raftFields, tuningFields } from "./raft/options.ts";
-import {
-  checkPlace,
-  listenAddress,
-  noTransport,
-  type PeersOptions,
-} from "./members/peers/peer-options.ts";
+import { checkPlace, listenAddress, noTransport } from "./members/peers/peer-options.ts";
 import { RaftNode } from "./raft/raft-node.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
 import { StateNode } from "./state-node.ts";

@@ -1,4 +1,5 @@
-// A replicated state in a cluster: calls from every member, each with one effect, whatever happens to leaders and messages.
+// A replicated state in a cluster: every member takes calls, and each call takes effect once, even
+// if leaders fail and messages are lost.
 import { memorySnapshotStore } from "@quorate/memory";
 import { refusalOf } from "@quorate/state";
 import { encodeCall } from "@quorate/state/internal";
@@ -23,14 +24,16 @@ afterEach(async () => {
 test("every member takes calls and answers queries, whichever one leads", async () => {
   const { nodes } = await started();
   const answers = [];
-  for (const node of nodes.values())
+  for (const node of nodes.values()) {
     answers.push(await cluster.settle(node.call.counters.add(hit)));
+  }
   expect(answers).toEqual([1, 2, 3]);
-  for (const node of nodes.values())
+  for (const node of nodes.values()) {
     expect(await cluster.settle(node.read.counters.get("hits"))).toBe(3);
+  }
 });
 
-test("the entry of a caller elsewhere is taken by the leader alone, with its position", async () => {
+test("only the leader accepts an encoded request, and returns its position", async () => {
   const { leader } = await started();
   const entry = encodeCall({ path: "counters.add", input: hit });
   const { index, term, result } = await cluster.settle(cluster.node(leader).propose(entry));
@@ -93,7 +96,7 @@ test("a batch of a follower takes effect once when its answer gets lost and anot
   ]);
 });
 
-test("a call fails in its time when there is no majority, with an outcome that is true", async () => {
+test("a call without a majority fails by its deadline, and reports the correct outcome", async () => {
   await started();
   for (const id of ["b", "c"]) await cluster.node(id).close();
   const begin = cluster.clock.now();
@@ -120,7 +123,7 @@ test("a call with an idempotency key is recognised when another member repeats i
   expect([await call("a"), await call("b"), await call("c")]).toEqual([1, 1, 1]);
 });
 
-test("a watch on any member shows the state of its beginning and the latest one after each change", async () => {
+test("a watch on any member yields the present answer, and the latest answer after each change", async () => {
   await started();
   const watch = cluster.node("a").watch.counters.get("hits");
   const next = () => cluster.settle(watch.next());
@@ -160,7 +163,7 @@ test("a member joins a running cluster, and takes the addresses of the others fr
   expect(cluster.node("a").addresses.of("d")).toEqual(given.d);
 });
 
-test("a member gives its snapshot with everything that was committed", async () => {
+test("a member opens a snapshot that contains every committed write", async () => {
   const store = memorySnapshotStore();
   cluster = new Cluster();
   const node = await cluster.start("a", counters, { members: { a: "a" }, snapshots: { store } });

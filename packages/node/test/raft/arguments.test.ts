@@ -1,4 +1,5 @@
-// Callers without a type checker: what has the wrong type is refused before it has any effect, with an error that names it.
+// Programs without a type checker: a value of a wrong type is rejected before it has any effect,
+// with an error that names the value.
 import { memoryNetwork, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { defineState } from "@quorate/state";
 import { afterEach, describe, expect, test } from "vitest";
@@ -16,7 +17,7 @@ import { TestCluster, type TestNode, WordList, word } from "../support/cluster.t
 let cluster: TestCluster;
 afterEach(() => cluster?.close());
 
-/** As a program without types would call it. */
+/** The methods of a node as a program without types sees them. */
 type Untyped = Readonly<
   Record<
     "propose" | "query" | "changeMembership" | "transferLeadership",
@@ -83,7 +84,7 @@ describe("a call with a wrong argument", () => {
   ])("%s(%j) is rejected", async (call, values, message) => {
     const node = await leader();
     const { lastIndex } = node.currentStatus();
-    // The types say what these calls refuse.
+    // The real types would not allow these calls.
     const untyped = node as unknown as Untyped;
     await expect(untyped[call](...values)).rejects.toMatchObject({
       code: "QUORATE_ARGUMENT_INVALID",
@@ -94,7 +95,7 @@ describe("a call with a wrong argument", () => {
   });
 });
 
-test("a command reaches every state machine as the bytes that it had at the call, whatever they were in", async () => {
+test("a command reaches every state machine as the bytes that it had at the call, in any kind of buffer", async () => {
   cluster = new TestCluster(3);
   const seen = new Map<string, unknown[]>();
   for (const id of cluster.ids) {
@@ -248,7 +249,7 @@ describe("a node for replicated state", () => {
     expect(node.raft.currentStatus().firstIndex - 1).toBe(snapshot?.index);
   });
 
-  test("a call that waits for a session has the input of its beginning", async () => {
+  test("a call that waits for a session keeps the input that it had at the call", async () => {
     const echo = defineState({
       tables: {},
       commands: { run: (_, input: { n: number }) => input.n },
@@ -264,7 +265,7 @@ describe("a node for replicated state", () => {
     expect(await calls).toEqual([1, [{ status: "fulfilled", value: 1 }]]);
   });
 
-  test("a read and a watch have the input of their beginning", async () => {
+  test("a read and a watch keep the input that they had at the call", async () => {
     const echo = defineState({
       tables: {},
       commands: {},

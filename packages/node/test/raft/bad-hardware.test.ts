@@ -41,7 +41,7 @@ class SlowCluster extends Cluster {
     await this.settle(this.start(id, counters, { raft, storage, transport }));
   }
 
-  /** Writes through a member, and returns how long that took. */
+  /** Writes through a member, and returns the duration of the write. */
   async write(id: string): Promise<number> {
     const startMs = this.clock.now();
     await this.settle(this.node(id).call.counters.add(hit, { timeoutMs: 20_000 }));

@@ -1,4 +1,5 @@
-// However a node ends, it must not look like a leader: programs decide by its status whether to do a leader's work.
+// A node that has stopped for any reason must not report that it leads. Programs decide by its
+// status whether to do a leader's work.
 import { afterEach, describe, expect, test, vi } from "vitest";
 import type { NodeEvent, NodeStatus } from "../../src/index.ts";
 import { rejectionOf, TestCluster, type TestNode, WordList, word } from "../support/cluster.ts";
@@ -14,14 +15,15 @@ function fragile(): WordList {
   const machine = new WordList();
   const apply = machine.apply.bind(machine);
   machine.apply = (batch) => {
-    if (batch.some(({ data }) => new TextDecoder().decode(data) === "bad"))
+    if (batch.some(({ data }) => new TextDecoder().decode(data) === "bad")) {
       throw new Error("cannot read bad");
+    }
     return apply(batch);
   };
   return machine;
 }
 
-/** Everything that a loop over the status sees until it ends by itself. */
+/** Collects the values of `status()` until the iteration ends. */
 async function watch(node: TestNode): Promise<readonly NodeStatus[]> {
   const seen: NodeStatus[] = [];
   for await (const status of node.status()) seen.push(status);
@@ -67,7 +69,7 @@ test("a leader whose process did not run for longer than an election takes does 
   });
 });
 
-test("a sole voter leads on after a pause: nobody else can have been elected", async () => {
+test("a sole voter still leads after a pause, because no other node can have been elected", async () => {
   cluster = await TestCluster.started(1);
   const node = cluster.node(await cluster.elect());
   cluster.clock.skip(1_000);
@@ -80,13 +82,15 @@ test("a command at which the state machine fails stops every server, again after
   const listener = (id: string) => (event: NodeEvent) => {
     if (event.type === "failed") failures.set(id, event);
   };
-  for (const id of cluster.ids)
+  for (const id of cluster.ids) {
     await cluster.start(id, { stateMachine: fragile(), onEvent: listener(id) });
+  }
   const leader = cluster.node(await cluster.elect());
   const failed = rejectionOf(leader.propose(word("bad")));
   await cluster.clock.run(2_000);
   expect(await failed).toMatchObject({ code: "QUORATE_APPLY_FAILED", outcome: "unknown" });
-  // The followers learn that the command is committed from the next leader, which then fails as well; the last one has no majority.
+  // The followers learn from the next leader that the command is committed. That leader fails too,
+  // and the last member has no majority.
   expect(failures.size).toBeGreaterThan(1);
   for (const failure of failures.values()) {
     expect(failure).toMatchObject({
@@ -103,15 +107,16 @@ test("a command at which the state machine fails stops every server, again after
   }
   for (const id of cluster.ids) await cluster.node(id).close();
   const mended = cluster.ids.map(() => new WordList());
-  for (const [at, id] of cluster.ids.entries())
+  for (const [at, id] of cluster.ids.entries()) {
     await cluster.start(id, { stateMachine: mended[at] ?? new WordList() });
+  }
   await cluster.elect();
   await cluster.clock.run(100);
   expect(mended.map(({ words }) => words)).toEqual([["bad"], ["bad"], ["bad"]]);
 });
 
 describe("a node without a listener prints what must not go unnoticed", () => {
-  test("a durable log that nothing shortens", async () => {
+  test("a durable log without snapshots", async () => {
     const warn = vi.spyOn(console, "warn").mockReturnValue();
     cluster = new TestCluster(1);
     await cluster.start("n1", {
@@ -137,7 +142,7 @@ describe("a node without a listener prints what must not go unnoticed", () => {
 });
 
 describe("a start that fails", () => {
-  test("is rejected with its cause, also if closing fails afterwards", async () => {
+  test("is rejected with its cause, even if closing fails afterwards", async () => {
     cluster = new TestCluster(1);
     const storage = cluster.storage("n1");
     const [cause, other] = [new Error("the disk is not there"), new Error("not open")];

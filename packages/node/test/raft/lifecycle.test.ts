@@ -1,4 +1,5 @@
-// Start, restart, failure and close: whose store it is, what comes back, and that nothing is left behind.
+// Start, restart, failure and close: a node accepts only its own store, recovers its data, and
+// leaves no timer behind.
 import type { LogStorage } from "@quorate/contracts";
 import { afterEach, describe, expect, test } from "vitest";
 import { type TestNode, rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
@@ -6,7 +7,7 @@ import { type TestNode, rejectionOf, TestCluster, WordList, word } from "../supp
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-/** A leader that has committed these words. */
+/** Returns a leader that has committed these words. */
 async function leaderWith(size: number, ...words: readonly string[]): Promise<TestNode> {
   cluster = await TestCluster.started(size);
   const leader = cluster.node(await cluster.elect());
@@ -56,7 +57,7 @@ test("a follower that was down for many entries is brought up to date from the l
   expect(machine.words.length).toBe(1_000);
 });
 
-test("what happens during the start is heard by the option onEvent", async () => {
+test("the option onEvent receives the events of the start", async () => {
   cluster = new TestCluster(1);
   const heard: string[] = [];
   await cluster.start("n1", { onEvent: ({ type }) => heard.push(type) });
@@ -112,12 +113,12 @@ describe("a store belongs to one node of one cluster", () => {
     if (disk !== undefined) disk.hardState = { term: 0, votedFor: undefined };
     await expect(cluster.start("n1")).rejects.toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
-      message: "the log ends with an entry of term 1, but the store knows no later term than 0",
+      message: "corrupt store: the last entry has term 1, but the saved term is 0",
     });
   });
 });
 
-describe("failures stop the node instead of letting it guess", () => {
+describe("a failure stops the node", () => {
   /** Storage whose writes fail from the moment `fail` is called. */
   function failing(storage: LogStorage): { readonly storage: LogStorage; fail(): void } {
     let hasFailed = false;
@@ -139,11 +140,12 @@ describe("failures stop the node instead of letting it guess", () => {
     };
   }
 
-  test("P04 a failed write: no acknowledgement, every call is told, and the others elect a new leader", async () => {
+  test("P04 a failed write: no acknowledgement, every call is rejected, and the others elect a new leader", async () => {
     cluster = new TestCluster(3);
     const disks = new Map(cluster.ids.map((id) => [id, failing(cluster.storage(id))]));
-    for (const id of cluster.ids)
+    for (const id of cluster.ids) {
       await cluster.start(id, { storage: disks.get(id)?.storage ?? cluster.storage(id) });
+    }
     const id = await cluster.elect();
     disks.get(id)?.fail();
     const leader = cluster.node(id);
@@ -176,7 +178,7 @@ describe("failures stop the node instead of letting it guess", () => {
   });
 });
 
-test("status begins with the current value and follows every change; events tell why", async () => {
+test("status begins with the current value and follows every change, and events give the reasons", async () => {
   cluster = await TestCluster.started(1);
   const node = cluster.node("n1");
   const roles: string[] = [];
@@ -248,12 +250,13 @@ test("a leader whose process was stopped asks a majority before it answers any r
 test("close is idempotent and leaves no timer behind", async () => {
   cluster = await TestCluster.started(3);
   await cluster.elect();
-  for (const id of cluster.ids)
+  for (const id of cluster.ids) {
     await Promise.all([cluster.node(id).close(), cluster.node(id).close()]);
+  }
   expect(cluster.clock.dueTimesMs).toEqual([]);
 });
 
-test("P75 a peer whose connection hangs holds up nobody else", async () => {
+test("P75 a peer whose connection hangs delays no other peer", async () => {
   cluster = new TestCluster(3);
   let isHanging = false;
   for (const id of cluster.ids) {

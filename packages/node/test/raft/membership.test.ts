@@ -1,4 +1,4 @@
-// Changing who belongs to a running cluster.
+// Changes of the members of a running cluster.
 import { afterEach, expect, test } from "vitest";
 import { rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
 
@@ -7,7 +7,7 @@ afterEach(() => cluster.close());
 
 const founders = { voters: ["n1", "n2", "n3"], learners: [] };
 
-/** Three founders and n4, which runs without belonging to the cluster yet. */
+/** Starts three founders, and the node n4, which is not a member yet. */
 async function withSpareNode(): Promise<{ readonly leaderId: string; readonly machine: WordList }> {
   cluster = new TestCluster(4);
   const machine = new WordList();
@@ -63,7 +63,7 @@ test("all nodes restart with the members of the log, whatever the cluster was fo
   }
 });
 
-test("refusals say why, and an outcome that nobody knows is called unknown", async () => {
+test("a refusal has a reason, and an undecided change has an unknown outcome", async () => {
   const { leaderId } = await withSpareNode();
   const leader = cluster.node(leaderId);
   expect(await rejectionOf(leader.changeMembership([{ type: "promote", id: "n4" }]))).toMatchObject(

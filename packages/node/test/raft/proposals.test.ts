@@ -1,4 +1,4 @@
-// How proposals end: committed, refused, certainly lost, or unknown; and that every one of them ends.
+// Every proposal ends: as committed, as refused, as dropped, or with an unknown outcome.
 import type { CommittedCommand, LogStorage } from "@quorate/contracts";
 import { afterEach, expect, test } from "vitest";
 import { rejectionOf, TestCluster, word, WordList } from "../support/cluster.ts";
@@ -6,7 +6,7 @@ import { rejectionOf, TestCluster, word, WordList } from "../support/cluster.ts"
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-test("a proposal resolves with the state machine's result and its place, and reaches every node", async () => {
+test("a proposal resolves with the state machine's result and its position, and reaches every node", async () => {
   cluster = await TestCluster.started(3);
   const leader = cluster.node(await cluster.elect());
   const first = leader.propose(word("hello"));
@@ -45,7 +45,7 @@ test("without a known leader a proposal is refused at once", async () => {
   });
 });
 
-test("S21 a proposal whose place was taken by another leader's entry is reported as certainly lost", async () => {
+test("S21 a proposal whose index was taken by another leader's entry is reported as certainly lost", async () => {
   cluster = await TestCluster.started(3);
   const old = await cluster.elect();
   cluster.isolate(old);
@@ -56,7 +56,7 @@ test("S21 a proposal whose place was taken by another leader's entry is reported
   expect(await lost).toMatchObject({ code: "QUORATE_PROPOSAL_DROPPED", outcome: "none" });
 });
 
-test("a proposal of a deposed leader that nobody decides ends as unknown, soon after the leadership", async () => {
+test("an undecided proposal of a deposed leader ends as unknown soon after the leadership ends", async () => {
   cluster = await TestCluster.started(3);
   const old = await cluster.elect();
   cluster.isolate(old);
@@ -65,7 +65,7 @@ test("a proposal of a deposed leader that nobody decides ends as unknown, soon a
   expect(await unknown).toMatchObject({ code: "QUORATE_PROPOSAL_TIMEOUT", outcome: "unknown" });
 });
 
-test("P73 every proposal settles, also when the quorum is gone, the call is aborted or the node closes", async () => {
+test("P73 every proposal settles, even if the quorum is gone, the call is aborted or the node closes", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const leader = cluster.node(id);
@@ -103,8 +103,9 @@ test("a call that is aborted before it begins has no effect", async () => {
 
 test("commands over the size limit and floods beyond the byte limit are refused", async () => {
   cluster = new TestCluster(3);
-  for (const id of cluster.ids)
+  for (const id of cluster.ids) {
     await cluster.start(id, { limits: { maxCommandBytes: 100, maxUncommittedBytes: 1_000 } });
+  }
   const id = await cluster.elect();
   cluster.isolate(id);
   const leader = cluster.node(id);
@@ -128,7 +129,7 @@ test("commands over the size limit and floods beyond the byte limit are refused"
   ).toBe(20);
 });
 
-test("what is proposed while a disk write runs becomes one next write, and one message to each peer", async () => {
+test("the proposals during a disk write share the next write, and one message to each peer", async () => {
   cluster = new TestCluster(1);
   const writes: number[] = [];
   const disk = cluster.storage("n1");
@@ -165,7 +166,7 @@ test("what is proposed while a disk write runs becomes one next write, and one m
   await Promise.all(later);
 });
 
-test("what is committed is applied after the writes and messages of its turn are under way", async () => {
+test("committed entries are applied after the writes and messages of their turn have left", async () => {
   cluster = new TestCluster(2);
   const steps: string[] = [];
   class TracedWords extends WordList {
@@ -183,7 +184,7 @@ test("what is committed is applied after the writes and messages of its turn are
     read: (range) => disk.read(range),
     compact: (base) => disk.compact(base),
     close: () => disk.close(),
-    // As stores do that gather the writes of a turn.
+    // Like a store that collects the writes of one turn.
     write: async (write) => {
       await Promise.resolve();
       steps.push("write");
@@ -194,7 +195,7 @@ test("what is committed is applied after the writes and messages of its turn are
   await cluster.start("n2", { storage, stateMachine: new TracedWords(), raft: patient });
   const transport = cluster.network.transport("n1");
   const send = transport.send.bind(transport);
-  // Without notices of a new commit index, the next entries bring it.
+  // Without messages that carry only a new commit index, followers learn it with the next entries.
   transport.send = (message) => {
     if (message.type !== "heartbeatRequest" || message.round > 0) send(message);
   };
@@ -211,7 +212,7 @@ test("what is committed is applied after the writes and messages of its turn are
   expect(steps).toEqual(["write", "write", "apply"]);
 });
 
-test("a proposal that a hung disk kept from being proposed ends as certainly without effect", async () => {
+test("a proposal that waits behind a hung disk write ends without effect", async () => {
   cluster = new TestCluster(1);
   const disk = cluster.storage("n1");
   let isHung = false;

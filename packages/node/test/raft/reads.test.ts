@@ -1,4 +1,4 @@
-// What queries see, at which level, and when they are refused.
+// The state that a query sees at each consistency level, and the cases in which it is refused.
 import { afterEach, expect, test } from "vitest";
 import { rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
 
@@ -16,7 +16,7 @@ test("a linearizable query sees every write that was acknowledged before it", as
   expect(await read).toEqual({ answer: ["x"], index, term: 1, consistency: "linearizable" });
 });
 
-test("a stale query answers at once from what this node has applied, and says so", async () => {
+test("a stale query answers at once from this node's state, and reports its level", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const behind = cluster.ids.find((other) => other !== id) ?? "";
@@ -54,7 +54,7 @@ test("a leader that wakes from a long pause confirms its leadership before it an
   expect(["answered", "QUORATE_NO_LEADER"]).toContain(await read);
 });
 
-test("a query that nobody confirms ends at its deadline", async () => {
+test("a query that no majority confirms ends at its deadline", async () => {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) await cluster.start(id, { raft: { checkQuorum: false } });
   const id = await cluster.elect();
@@ -64,7 +64,7 @@ test("a query that nobody confirms ends at its deadline", async () => {
   expect(await read).toMatchObject({ code: "QUORATE_READ_TIMEOUT", outcome: "none" });
 });
 
-test("a query that the state machine cannot answer rejects for its caller, and the node goes on", async () => {
+test("a query that the state machine cannot answer is rejected, and the node continues", async () => {
   cluster = new TestCluster(1);
   const machine = new WordList();
   await cluster.start("n1", { stateMachine: machine });
@@ -85,7 +85,7 @@ test("a query that the state machine cannot answer rejects for its caller, and t
   expect((await read).answer).toEqual([]);
 });
 
-test("a lease read is answered at once while the lease lasts, and says so", async () => {
+test("a lease read is answered at once while the lease lasts, and reports its level", async () => {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) await cluster.start(id, { raft: { leaseReads: true } });
   const id = await cluster.elect();
@@ -105,7 +105,7 @@ test("a lease read is answered at once while the lease lasts, and says so", asyn
   });
 });
 
-test("a lease read without lease reads is answered as a linearizable one, and says so", async () => {
+test("a lease read without lease reads is answered as a linearizable read, and reports that level", async () => {
   cluster = await TestCluster.started(3);
   const leader = cluster.node(await cluster.elect());
   const read = leader.query("all", { consistency: "lease" });
@@ -229,7 +229,7 @@ test("reads that wait for an index are bounded", async () => {
   expect(await node.query("all", { consistency: "stale" })).toMatchObject({ answer: [] });
 });
 
-test("the age of a stale read is that of its answer, also if it had to wait for it", async () => {
+test("the age of a stale read is measured at its answer, even if the read had to wait", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const other = cluster.ids.find((one) => one !== id) ?? "";

@@ -1,4 +1,4 @@
-// What a caller learns when attempts are repeated.
+// The timeouts of repeated attempts, and the error that their caller gets.
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { expect, test } from "vitest";

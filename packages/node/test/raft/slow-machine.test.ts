@@ -24,7 +24,7 @@ class SlowWords {
   /** The calls that arrived during another call. */
   readonly overlaps: string[] = [];
   running: string | undefined;
-  /** The end of the next call. */
+  /** The next call ends when this promise resolves. */
   wait = (): Promise<void> => Promise.resolve();
   resume = (): void => {};
   readonly #inner = asStreaming(this.list);

@@ -1,4 +1,4 @@
-// A disk that has hardly any space left: no new commands at a leader that has it, and everything else goes on.
+// A leader with a nearly full disk refuses new commands. Reads and elections still work.
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
@@ -6,7 +6,7 @@ import type { NodeEvent } from "../../src/index.ts";
 import { rejectionOf, TestCluster, type TestNode, word } from "../support/cluster.ts";
 
 let cluster: TestCluster;
-/** Who is short of space. */
+/** The ids of the nodes that are short of space. */
 const short = new Set<string>();
 afterEach(async () => {
   await cluster.close();
@@ -42,7 +42,7 @@ async function proposed(id: string, text: string): Promise<unknown> {
   return proposing;
 }
 
-/** All that a node tells from now on. */
+/** Collects the events of a node from now on. */
 function eventsOf(node: TestNode): NodeEvent[] {
   const events: NodeEvent[] = [];
   void (async () => {
@@ -51,7 +51,7 @@ function eventsOf(node: TestNode): NodeEvent[] {
   return events;
 }
 
-test("a leader that is short of space refuses commands, certainly without effect, and hands over", async () => {
+test("a leader that is short of space refuses commands without effect, and hands over", async () => {
   const leaderId = await startAll();
   const events = eventsOf(cluster.node(leaderId));
   short.add(leaderId);
@@ -70,7 +70,7 @@ test("a leader that is short of space refuses commands, certainly without effect
   expect(events).toContainEqual({ type: "spaceChanged", isShort: true });
 });
 
-test("where all are short of space one of them leads on: reads are answered, and elections are won", async () => {
+test("if all nodes are short of space, one node still leads, and reads and elections work", async () => {
   await startAll();
   for (const id of cluster.ids) short.add(id);
   await cluster.clock.run(3_000);
@@ -109,7 +109,7 @@ test("a node that has space again takes commands again, without a restart", asyn
   ]);
 });
 
-test("a snapshot for which there is no space is postponed, and the node goes on", async () => {
+test("a snapshot for which there is no space is postponed, and the node continues", async () => {
   cluster = new TestCluster(1);
   let attempts = 0;
   let isFull = true;

@@ -38,7 +38,7 @@ async function write(cluster: TestCluster, count: number): Promise<void> {
   }
 }
 
-/** Runs a new cluster of one node, always with the same name, and returns what it leaves. */
+/** Runs and stops a new cluster of one node, always with the same name. Returns its stored data. */
 async function stoppedNode(cluster: TestCluster, words: number) {
   const disk = memoryDisk();
   const node = await start(cluster, storesOn(disk));
@@ -56,7 +56,7 @@ async function restore(from: Stores, to: Stores) {
   return writeNewCluster(await readClusterData(from), founder, to);
 }
 
-describe("the snapshot of a namesake", () => {
+describe("the snapshot of another cluster with the same name", () => {
   const uses = {
     "a start": start,
     readClusterData: (_: TestCluster, stores: Stores) => readClusterData(stores),

@@ -1,4 +1,4 @@
-// What becomes of a node that comes back without its disk, of one whose disk forgot, and of one that was away for long.
+// Nodes that return with an empty disk, with a disk that has lost entries, or after a long absence.
 import { memoryDisk } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
 import { rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
@@ -41,11 +41,12 @@ test("P55 two of three nodes without their disks do not make a cluster of their 
   await cluster.node(leaderId).close();
   for (const id of others) await wipe(id);
   await cluster.clock.run(5_000);
-  for (const id of others)
+  for (const id of others) {
     expect(cluster.node(id).currentStatus()).toMatchObject({ term: 0, lastIndex: 0 });
+  }
 });
 
-test("P12 a node whose storage lost acknowledged entries stops with a clear text instead of voting", async () => {
+test("P12 a node whose storage lost acknowledged entries stops with a clear error instead of voting", async () => {
   const { others } = await withWords(["a", "b", "c"]);
   const [victim = ""] = others;
   await cluster.node(victim).close();

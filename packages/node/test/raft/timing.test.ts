@@ -22,8 +22,9 @@ test.each([1, 3, 5])("a new cluster of %i elects its leader at once", async (siz
 
 test("explicit timeouts are fixed", async () => {
   const cluster = new TestCluster(3);
-  for (const id of cluster.ids)
+  for (const id of cluster.ids) {
     await cluster.start(id, { raft: { electionTimeoutMs: [150, 300] } });
+  }
   await cluster.clock.run(1500);
   expect(cluster.node("n2").currentStatus()).toMatchObject({
     commitIndex: 1,

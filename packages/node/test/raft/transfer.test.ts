@@ -1,4 +1,4 @@
-// Handing leadership over on purpose.
+// Transfers of leadership. Thesis 3.10.
 import { afterEach, expect, test } from "vitest";
 import { rejectionOf, TestCluster, word } from "../support/cluster.ts";
 
@@ -16,7 +16,7 @@ test("leadership goes to the chosen node, and the caller learns when it has arri
   expect(cluster.node(target).currentStatus().role).toBe("leader");
 });
 
-test("proposals during a transfer are refused as certainly without effect", async () => {
+test("proposals during a transfer are refused without effect", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   cluster.isolate(id);
@@ -46,7 +46,7 @@ test("a change of members during a transfer is refused with the name of the next
   await transferred;
 });
 
-test("a transfer that cannot be is refused with the reason", async () => {
+test("an impossible transfer is refused with the reason", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const other = cluster.ids.find((one) => one !== id) ?? "";
@@ -60,7 +60,7 @@ test("a transfer that cannot be is refused with the reason", async () => {
   });
 });
 
-test("a leader that hands over before it closes is not missed: the next write is committed at once", async () => {
+test("after a leader has handed over and closed, the next write commits at once", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   await cluster.clock.run(60);
@@ -76,7 +76,7 @@ test("a leader that hands over before it closes is not missed: the next write is
   expect((await written).result).toBe(1);
 });
 
-test("a leader that is only closed is missed until an election timeout has passed", async () => {
+test("after a leader has closed without a hand-over, writes wait for an election timeout", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   await cluster.clock.run(60);
@@ -93,7 +93,7 @@ function otherLeader(id: string): string | undefined {
   );
 }
 
-test("a target that does not take over: the transfer is given up and the leader goes on", async () => {
+test("a target that does not take over: the transfer is aborted and the leader continues", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const target = cluster.ids.find((other) => other !== id) ?? "";

@@ -1,4 +1,4 @@
-// One server is left of a cluster: what it has goes on in a new cluster, and nobody of the old one is mistaken for a member.
+// The data of a cluster's last server continues in a new cluster, which refuses the old members.
 import type { StoredSnapshot } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 import {
@@ -33,7 +33,7 @@ async function write(node: TestNode, count: number): Promise<void> {
   }
 }
 
-/** Three nodes with these many words; then only the disk of a follower is left. */
+/** Commits `count` words on three nodes and stops them. Returns the id of a follower. */
 async function survivorOf(count: number, everyEntries = 1000): Promise<string> {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) {
@@ -47,7 +47,7 @@ async function survivorOf(count: number, everyEntries = 1000): Promise<string> {
   return cluster.ids.find((id) => id !== leader) ?? "";
 }
 
-/** Starts the only member of the new cluster and returns what its machine has when it leads. */
+/** Starts the only member of the new cluster, and returns its state machine when it leads. */
 async function restart(id: string, disk: MemoryDisk): Promise<WordList> {
   const stateMachine = new WordList();
   const founded = {
@@ -142,7 +142,7 @@ test("a new cluster begins from a snapshot alone", async () => {
   expect((await restart("n1", target)).words).toEqual(all(4));
 });
 
-test("a store that was never used, and one that is used, are refused", async () => {
+test("an unused source store and a used target store are refused", async () => {
   const id = await survivorOf(1);
   expect(await rejectionOf(readClusterData(storesOn(memoryDisk())))).toMatchObject({
     code: "QUORATE_ARGUMENT_INVALID",

@@ -47,7 +47,7 @@ test("a copy comes first, then an item for each call", async () => {
   expect((await next(feed)).writes).toEqual([{ key: "hits", value: 3 }]);
 });
 
-test("a copy in parts is the table of one moment, although writes go on", async () => {
+test("a copy in parts is the table of one moment, although writes continue", async () => {
   await add(...names(5000));
   const feed = feedAt(follower);
   const copy = new Map<string, number | undefined>();

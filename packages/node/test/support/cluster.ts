@@ -10,7 +10,7 @@ import {
 } from "@quorate/memory";
 import { RaftNode, type RaftNodeOptions } from "../../src/index.ts";
 
-/** Remembers all words; answers a command with its place in the list. */
+/** Stores all words. The result of a command is its position in the list. */
 export class WordList implements StateMachine<"all", readonly string[], number> {
   readonly words: string[] = [];
 
@@ -86,7 +86,7 @@ export class TestCluster {
     return node;
   }
 
-  /** Runs until exactly one running node leads and has committed; returns its id. */
+  /** Runs until exactly one running node leads and has committed, and returns its id. */
   async elect(): Promise<string> {
     for (let ms = 0; ms < 5_000; ms += 5) {
       const leaders = this.ids.filter((id) => {
@@ -122,7 +122,10 @@ export class TestCluster {
   }
 }
 
-/** The error that a promise ends with. Attached at once, so that an early rejection is not called unhandled. */
+/**
+ * The error that a promise ends with. Attached at once, so that an early rejection is not called
+ * unhandled.
+ */
 export function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
   return promise.then(
     () => Promise.reject(new Error("resolved, but a rejection was expected")),

@@ -163,7 +163,7 @@ export class SnapshotLink {
   #deliver(message: Sent): void {
     // The core drops messages of earlier terms.
     if (message.term < this.#term) return;
-    if (message.type === "snapshotRequest") this.#receiver?.take(message);
+    if (message.type === "snapshotRequest") this.#receiver?.onRequest(message);
     else this.#sender?.onResponse(message);
   }
 }

@@ -93,8 +93,9 @@ export class Cluster {
       storage: memoryLogStorage(this.#disk(id)),
       transport: this.#transport(id),
       onEvent: (event) => {
-        if (event.type === "failed" || event.type === "nodeWarning")
+        if (event.type === "failed" || event.type === "nodeWarning") {
           this.problems.push({ id, event, leader: this.leader });
+        }
       },
       // Time stands still while a test awaits `close()`, which stands for a crash there.
       closeTimeoutMs: 0,

@@ -1,4 +1,4 @@
-// What happens while the application's thread, or the worker, is blocked.
+// A node whose application's thread or whose worker is blocked.
 
 import { expect, test } from "vitest";
 import { MAX_UNREAD } from "../../src/worker/reporter.ts";

@@ -1,4 +1,5 @@
-// Snapshots and the log are stored independently: either may be slow, full or damaged while the other works.
+// The snapshots and the log are stored independently. One store may be slow, full or damaged while
+// the other store works.
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
@@ -18,7 +19,10 @@ function start(id: string, options: TestOptions = {}): Promise<TestNode> {
   return cluster.start(id, { snapshots: { store, retainEntries: 0 }, ...options });
 }
 
-/** Stops the first leader and returns its id. The next leader has compacted entries that the first one lacks. */
+/**
+ * Stops the first leader and returns its id. The next leader compacts entries that the first leader
+ * lacks.
+ */
 async function leftBehind(text = "a"): Promise<string> {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) await start(id);

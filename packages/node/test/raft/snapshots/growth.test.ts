@@ -11,7 +11,7 @@ const command = new Uint8Array(MiB);
 let cluster: TestCluster;
 afterEach(() => cluster?.close());
 
-/** A state whose size the test sets, whatever is applied. */
+/** A state whose size only the test changes. */
 class SizedState implements StateMachine<"all", readonly string[], number> {
   sizeMiB: number;
 
@@ -47,7 +47,10 @@ async function startNew(stateMachine: SizedState): Promise<TestNode> {
   return start(stateMachine);
 }
 
-/** Writes commands of 1 MiB, one at a time, and returns after how many of them each snapshot was taken. */
+/**
+ * Writes commands of 1 MiB, one at a time. Returns for each snapshot how many commands were written
+ * before it.
+ */
 async function write(leader: TestNode, count: number): Promise<readonly number[]> {
   const latestIndex = () => cluster.disks.get("n1")?.snapshot?.stored.index ?? 0;
   const taken: number[] = [];

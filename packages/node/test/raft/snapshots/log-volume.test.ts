@@ -1,4 +1,4 @@
-// How far back a number of bytes reaches in the log.
+// `LogVolume` finds the index after which the log has a given size.
 import { expect, test } from "vitest";
 import { LogVolume } from "../../../src/raft/snapshots/growth.ts";
 
@@ -31,7 +31,7 @@ test("a reach covers no more bytes than asked for, and at most a mark less", () 
   }
 });
 
-test("what lies before the first entry that is known has unknown bytes, so it bounds nothing", () => {
+test("entries before the first counted entry have an unknown size, and limit nothing", () => {
   expect(volumeOf(501, 510).reach(510, 64 * KiB)).toBeGreaterThan(501);
   expect(volumeOf(501, 510).reach(510, 1000 * KiB)).toBe(0);
   expect(new LogVolume().reach(500, 1)).toBe(500);
@@ -41,13 +41,13 @@ test("fewer bytes than one mark reach nothing but the end itself", () => {
   expect(volumeOf(1, 100).reach(100, 1)).toBe(100);
 });
 
-test("a reach from the middle of the log does not count what is behind it", () => {
+test("a reach from the middle of the log does not count later entries", () => {
   const reachedBytes = (50 - volumeOf(1, 100).reach(50, 320 * KiB)) * 32 * KiB;
   expect(reachedBytes).toBeGreaterThan(128 * KiB);
   expect(reachedBytes).toBeLessThanOrEqual(320 * KiB);
 });
 
-test("what the log forgets is forgotten here", () => {
+test("a compaction drops the marks of the compacted entries", () => {
   const volume = volumeOf(1, 100);
   volume.forget(90);
   expect(volume.reach(100, 10 * 32 * KiB), "within what is known").toBe(0);

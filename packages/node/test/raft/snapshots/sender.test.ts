@@ -1,4 +1,5 @@
-// A transfer may end while a piece of it is being read: the peer needs it no more, or somebody else leads.
+// A transfer may end while a chunk is being read, because the peer has caught up or the leader has
+// changed.
 import {
   QuorateError,
   type SnapshotReader,
@@ -11,7 +12,7 @@ import { SnapshotSender } from "../../../src/raft/snapshots/sender.ts";
 
 const closed = new QuorateError({ code: "QUORATE_CLOSED", message: "closed", hint: "none" });
 
-/** A store whose reader reads until it is closed, and rejects then, as the port says. */
+/** A store whose reads never end. They reject when the reader is closed, as the port allows. */
 function endlessStore(): { readonly store: SnapshotStore; readonly reading: Promise<void> } {
   const begun = Promise.withResolvers<void>();
   const ended = Promise.withResolvers<Uint8Array>();
@@ -33,11 +34,11 @@ function endlessStore(): { readonly store: SnapshotStore; readonly reading: Prom
   return { store, reading: begun.promise };
 }
 
-test("a piece that was being read when its transfer ended is no failure of the disk", async () => {
+test("a read that fails because its transfer has ended is not a failure of the disk", async () => {
   const { store, reading } = endlessStore();
   const errors: unknown[] = [];
   const onStorageFailed = (error: unknown): void => void errors.push(error);
-  // A sender that never gets a piece uses no other part of the loop.
+  // A sender that never gets a chunk uses no other part of the loop.
   const raft = { options: { id: "n1", timing: { heartbeatMs: 50 } }, status: () => ({ term: 1 }) };
   const transport = { maxMessageBytes: 20 };
   const parts: unknown = { raft, clock: systemClock, transport, send: () => {}, onStorageFailed };

@@ -1,4 +1,5 @@
-// A large state does not stop the node that takes its snapshot, and the log is cut by entries and by bytes.
+// A node continues to work during the snapshot of a large state. Its log is compacted by entries
+// and by bytes.
 import type { Clock, CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
@@ -10,7 +11,9 @@ afterEach(() => cluster.close());
 
 const PIECE_BYTES = 64 * 1024;
 
-/** Counts its commands beside a state of many pieces, and notes what is done to it, in order. */
+/**
+ * A state of many pieces that counts its commands, and records the calls of its methods in order.
+ */
 class LargeState implements StateMachine<"all", readonly string[], number> {
   readonly #pieces: number;
   readonly done: string[] = [];
@@ -71,12 +74,12 @@ async function startWith(
   return cluster.node(await cluster.elect());
 }
 
-/** Proposes one after the other, each when the one before it is answered, until `isEnough`. */
+/** Proposes one command after the other until `isEnough` returns true. */
 async function keepWriting(leader: TestNode, isEnough: () => boolean): Promise<void> {
   while (!isEnough()) await leader.propose(word("x"));
 }
 
-test("writes go on while a snapshot of a large state is taken, and no turn makes more than a slice of it", async () => {
+test("writes continue while a snapshot of a large state is taken, and no turn makes more than a slice of it", async () => {
   const pieces = 50;
   const machine = new LargeState(pieces);
   const turns = new Macrotasks();
@@ -92,7 +95,10 @@ test("writes go on while a snapshot of a large state is taken, and no turn makes
   expect(longest).toBe(1);
 });
 
-/** The cluster's clock, of which deferred work can be real turns of the event loop: all promises settle between two. */
+/**
+ * The cluster's clock, but deferred work can run in real turns of the event loop. All promises
+ * settle between two such turns.
+ */
 class Macrotasks implements Clock {
   areReal = false;
   now = (): number => cluster.clock.now();
@@ -133,7 +139,7 @@ test("a snapshot is the state of the moment when it was begun, whatever is appli
   expect(new Set(stored?.content)).toEqual(new Set([0]));
 });
 
-test("a snapshot that is asked for while one is taken is taken after it", async () => {
+test("a snapshot that is requested during another snapshot is taken afterwards", async () => {
   const machine = new LargeState(5);
   const leader = await startWith({ everyEntries: 10_000 }, machine);
   const first = leader.takeSnapshot();
@@ -148,7 +154,7 @@ test("a snapshot that is asked for while one is taken is taken after it", async 
   expect(between.filter(isPiece)).toHaveLength(5);
 });
 
-test("a state machine that throws while it is asked for its state stops the node, and says so", async () => {
+test("a state machine that throws while it is asked for its state stops the node with QUORATE_SNAPSHOT_FAILED", async () => {
   const broken = new WordList();
   broken.snapshot = (): Uint8Array => {
     throw new Error("out of ideas");
@@ -170,7 +176,7 @@ test("a state machine that throws while it is asked for its state stops the node
   }
 });
 
-test("a snapshot that the disk refuses lets go of the state and of what was written", async () => {
+test("a snapshot that the disk refuses releases the state and deletes the written bytes", async () => {
   const machine = new LargeState(20);
   cluster = new TestCluster(1);
   const store = memorySnapshotStore(cluster.disks.get("n1"));
@@ -194,7 +200,7 @@ test("a snapshot that the disk refuses lets go of the state and of what was writ
   expect(machine.done).toEqual(["piece", "end", "aborted"]);
 });
 
-test("a tail of no more bytes than allowed stays behind a snapshot", async () => {
+test("the log keeps at most retainBytes after a snapshot", async () => {
   const leader = await startLeader({ everyEntries: 32, retainBytes: 2 ** 19 });
   const stored = () => cluster.disks.get("n1")?.snapshot?.stored.index ?? 0;
   await write(leader, 40, "x".repeat(2 ** 15));

@@ -1,4 +1,4 @@
-// Snapshots: the log stays short, a restart begins from one, and a node that lags too far gets one.
+// Snapshots keep the log short, are the start of a restart, and bring a lagging node up to date.
 import type { SnapshotStore, Transport } from "@quorate/contracts";
 import { faultyNetwork, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
@@ -15,7 +15,7 @@ type Settings = {
   readonly pinnedBytes?: number;
   readonly founders?: readonly string[];
   readonly transport?: (id: string) => Transport;
-  /** Puts something between the node and its snapshots. */
+  /** Wraps the node's snapshot store. */
   readonly decorate?: (store: SnapshotStore) => SnapshotStore;
 };
 
@@ -40,7 +40,7 @@ async function startAll(size: number, settings: Settings = {}): Promise<TestNode
   return cluster.node(await cluster.elect());
 }
 
-/** Has these many words committed, numbered from `from`. */
+/** Commits `count` numbered words. */
 async function write(leader: TestNode, count: number, text = "word"): Promise<void> {
   for (let done = 0; done < count; done += 10) {
     const batch = Array.from({ length: Math.min(10, count - done) }, (_, at) =>
@@ -64,7 +64,7 @@ test("the log is cut behind each snapshot, on every node, and a short tail stays
   }
 });
 
-test("a restart begins from the snapshot and goes on with the log behind it", async () => {
+test("a restart begins from the snapshot and applies the log after it", async () => {
   const leader = await startAll(1);
   await write(leader, 90);
   await leader.close();
@@ -112,7 +112,7 @@ test("a read that waits for an index is answered from the snapshot that brings i
   for await (const { type } of events) if (type === "snapshotInstalled") break;
 });
 
-test("P73 a proposal whose place lies in a snapshot that the next leader sent ends as unknown", async () => {
+test("P73 a proposal whose index is in a snapshot that the next leader sent ends as unknown", async () => {
   const leader = await startAll(3);
   const { id } = leader.currentStatus();
   cluster.isolate(id);
@@ -154,7 +154,7 @@ test("a transport that carries only small messages carries snapshots in small ch
   expect(Math.max(...chunks)).toBe(maxMessageBytes / 2);
 });
 
-test("a large snapshot travels in chunks and goes on where a cut link stopped it", async () => {
+test("a large snapshot travels in chunks and resumes where a cut link stopped it", async () => {
   const leader = await startAll(3, { everyEntries: 40 });
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
   await cluster.node(down).close();
@@ -197,7 +197,7 @@ test("a node reports the snapshot that it receives until it is installed", async
   await write(leader, 60, "x".repeat(40_000));
   const incoming = () => cluster.node(down).currentStatus().incomingSnapshot;
   const reported: ReturnType<typeof incoming>[] = [];
-  // Looks before each chunk is written.
+  // Reads the status before each chunk is written.
   const decorate = (store: SnapshotStore): SnapshotStore => ({
     load: () => store.load(),
     openLatest: () => store.openLatest(),
@@ -239,7 +239,7 @@ test("P51 a new member that joins by snapshot learns the configuration with it",
   });
 });
 
-test("a snapshot can be asked for, and is refused after the node was closed", async () => {
+test("a snapshot can be requested, and is refused after the node was closed", async () => {
   const leader = await startAll(1, { everyEntries: 1_000, retainEntries: 2 });
   await write(leader, 30);
   expect(await leader.takeSnapshot()).toEqual({ index: 31, term: 1 });
@@ -261,7 +261,7 @@ test("a log that begins after its snapshots end is refused", async () => {
   });
 });
 
-test("a node that stopped between storing a snapshot and cutting its log goes on from the snapshot", async () => {
+test("a node that stopped between storing a snapshot and compacting its log restarts from the snapshot", async () => {
   const leader = await startAll(3);
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
   await cluster.node(down).close();
@@ -300,7 +300,7 @@ test("P62 a snapshot that becomes due while another one is stored is taken right
   expect(leader.currentStatus().firstIndex).toBeGreaterThan(50);
 });
 
-test("P61 the log that a peer will need right behind its snapshot stays while that is being sent", async () => {
+test("P61 the entries after a snapshot stay in the log while that snapshot is being sent", async () => {
   const { leader, down, sentIndex, release } = await stalledTransfer();
   const outruns = reportsOf(leader, "snapshotOutrun");
   await write(leader, 100);
@@ -334,7 +334,7 @@ test("P61 a peer that takes too long does not keep the log growing, and is sent 
   expect(machines.get(down)?.words).toHaveLength(200);
 });
 
-/** What the node reports of this type, as it happens. */
+/** Collects the node's events of one type. */
 function reportsOf(node: TestNode, type: NodeEvent["type"]): readonly NodeEvent[] {
   const reports: NodeEvent[] = [];
   const collect = async () => {
@@ -344,7 +344,7 @@ function reportsOf(node: TestNode, type: NodeEvent["type"]): readonly NodeEvent[
   return reports;
 }
 
-/** A leader that sends a snapshot to a peer, of which no piece comes from the disk before it is released. */
+/** Returns a leader whose transfer of a snapshot reads no chunk until the test releases it. */
 async function stalledTransfer(settings: Settings = {}) {
   let release = (): void => {};
   const isReleased = new Promise<void>((resolve) => (release = resolve));
@@ -365,8 +365,9 @@ async function stalledTransfer(settings: Settings = {}) {
   await cluster.node(down).close();
   await write(leader, 100);
   await start(down);
-  for (let ms = 0; ms < 1_000 && modeOf(leader, down) !== "snapshot"; ms++)
+  for (let ms = 0; ms < 1_000 && modeOf(leader, down) !== "snapshot"; ms++) {
     await cluster.clock.run(1);
+  }
   return { leader, down, sentIndex: latestIndex(leader), release: () => release() };
 }
 

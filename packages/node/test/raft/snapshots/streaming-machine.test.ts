@@ -47,7 +47,7 @@ const positionAt = (index: number) => ({
   configuration: { voters: ["a"], learners: [] },
 });
 
-/** A large state that notes what is done to it. `changes` replaces methods. */
+/** A large state that records the calls of its methods. `changes` replaces methods. */
 async function largeState(changes: Partial<StreamingStateMachine<never, never, never>> = {}) {
   const done: string[] = [];
   const store = memorySnapshotStore();
