@@ -1,12 +1,25 @@
-// The layer for calls: the leader runs each call in an engine, and the log carries the effects.
-// Start reading here.
+// The layer for calls: only the leader runs a call, and the log carries its effects. This file is
+// the state machine that Raft drives on every member. Start reading here.
 //
-// 1. Run: the leader runs the calls of a turn on top of its pending writes (leader.ts,
-//    pipeline.ts).
-// 2. Seal: their effects and answers form a batch, which names its predecessor (batch.ts).
-// 3. Apply: every member copies the batch, or skips it if the predecessor is not the last applied
-//    batch (committed-state.ts). The leader then releases the answers (held-answers.ts).
-// 4. Undo: whenever a pending batch is in doubt, the leader drops all pending writes.
+// The path of a write:
+//
+// 1. Submit. `submit` below passes the request to the leader's queue (leader/leader.ts).
+// 2. Run. In its next turn, the leader runs all queued requests in an engine (leader/pipeline.ts).
+//    Their writes are "pending": later calls see them, but queries do not.
+// 3. Seal. The effects and answers of that turn form a batch, which names its predecessor. The
+//    leader proposes the batch, and the callers wait (leader/sealed-batches.ts).
+// 4. Apply. Raft commits the batch, and `apply` below receives it. The leader confirms its pending
+//    writes and answers the callers. A follower copies the effects.
+//
+// If a proposal fails or the leader changes, a pending batch may never commit. The leader then
+// drops all pending writes, which is called an undo. Every member skips a batch whose predecessor
+// was not applied, so no value that was computed from a lost write takes effect.
+//
+//   node-calls.ts   connects this layer to a node
+//   callers/        the sources of requests: this member, its clients, other members
+//   leader/         runs requests, detects duplicates, proposes batches
+//   committed/      the state that every member derives from the log
+//   format/         the bytes of entries and snapshots
 
 import {
   type Clock,
@@ -16,15 +29,15 @@ import {
   QuorateError,
 } from "@quorate/contracts";
 import type { CallRequest, Place } from "@quorate/state/internal";
-import { decodeBatch } from "./format/batch.ts";
-import { CommittedState } from "./committed/committed-state.ts";
-import { decodeEntry, type Fragment } from "./format/entries.ts";
-import { WaitingCallers } from "./leader/sealed-batches.ts";
 import type { AnswersSize } from "./committed/answer-cache.ts";
-import { Leader, type LeaderDependencies } from "./leader/leader.ts";
-import type { Log } from "./log.ts";
+import { CommittedState } from "./committed/committed-state.ts";
+import { decodeBatch } from "./format/batch.ts";
+import { type BatchName, decodeEntry, type Fragment } from "./format/entries.ts";
 import { join } from "./format/fragments.ts";
 import { loadSnapshot, takeSnapshot } from "./format/snapshot.ts";
+import { Leader, type LeaderDependencies } from "./leader/leader.ts";
+import { WaitingCallers } from "./leader/sealed-batches.ts";
+import type { Log } from "./log.ts";
 import type { EncodedResult, Submission } from "./submission.ts";
 
 export type CallLayerOptions = Omit<LeaderDependencies, "committed" | "callers" | "log"> & {
@@ -33,17 +46,17 @@ export type CallLayerOptions = Omit<LeaderDependencies, "committed" | "callers" 
 };
 
 export class CallLayer {
-  /** The index of the last entry that was applied here, or that a snapshot has included. */
+  /** The index of the last entry that was applied, or that a restored snapshot includes. */
   lastIndex = 0;
   readonly #options: CallLayerOptions;
   readonly #clock: Clock;
   readonly #committed: CommittedState;
   readonly #callers = new WaitingCallers();
   #log: Log | undefined;
-  /** The term in which this member leads. It can begin before the log is connected. */
+  /** The term in which this member leads. It may be set before the log is connected. */
   #leadingTerm: number | undefined;
   #leader: Leader | undefined;
-  /** The monotonic time at which the committed `elapsedMs` was last known to be current. */
+  /** The monotonic time at which the committed `elapsedMs` was last current. */
   #elapsedAtMs: number;
 
   constructor(options: CallLayerOptions) {
@@ -57,7 +70,7 @@ export class CallLayer {
     return this.#leader?.term;
   }
 
-  /** The reason for which this member refuses all writes as the leader, if there is one. */
+  /** The error with which this leader refuses all writes after `onRestore` has failed. */
   get refusal(): QuorateError | undefined {
     return this.#leader?.refusal;
   }
@@ -66,19 +79,19 @@ export class CallLayer {
     return this.#committed.answers.size;
   }
 
-  /** The name, the last revision and the time of the last batch that was applied. */
+  /** The name, the revision and the time of the last batch that was applied. */
   get progress(): Readonly<Pick<CommittedState, "lastBatch" | "revision" | "elapsedMs">> {
     const { lastBatch, revision, elapsedMs } = this.#committed;
     return { lastBatch, revision, elapsedMs };
   }
 
-  /** Call it once, when the Raft node has started. */
+  /** Connects the layer to its log. Call it once, when the Raft node has started. */
   connect(log: Log): void {
     this.#log = log;
     this.setRole(this.#leadingTerm);
   }
 
-  /** Call it at each change of role: with the term if this member leads, else with undefined. */
+  /** Call it at each change of role. `leadingTerm` is undefined unless this member leads. */
   setRole(leadingTerm: number | undefined): void {
     const log = this.#log;
     const previous = this.#leader;
@@ -110,7 +123,7 @@ export class CallLayer {
     }
   }
 
-  /** Returns the committed answer to one of this member's own numbered calls, if it has it. */
+  /** Returns the committed answer to a call in this member's own session, if it is cached. */
   committedResult({ numbered }: CallRequest): EncodedResult | undefined {
     const session = numbered && this.#committed.answers.sessions.get(numbered.session);
     if (numbered === undefined || session?.opened.secret !== numbered.secret) return undefined;
@@ -119,7 +132,7 @@ export class CallLayer {
     return { index: answer.index, term: answer.term, outcome: answer.outcome, replayed: true };
   }
 
-  /** The facts for a query. On other members than the leader, `elapsedMs` is an estimate. */
+  /** Returns the context for a query. On a follower, `elapsedMs` is an estimate. */
   queryContext(): EngineContext {
     const { revision, elapsedMs: loggedMs } = this.#committed;
     const elapsedMs =
@@ -150,29 +163,34 @@ export class CallLayer {
   #applyEntry({ index, term, data }: CommittedCommand): Promise<void> | undefined {
     const entry = decodeEntry(data);
     this.lastIndex = index;
-    if (entry?.type === "fragment") return this.#applyFragment(entry, { index, term });
-    if (entry?.type === "barrier") {
-      this.#committed.assembler.discard();
-      // A new leader continues from the logged time.
-      if (term !== this.#committed.lastBatch.term) this.#elapsedAtMs = this.#clock.now();
-      this.#leader?.onBarrier(entry.name);
-    }
-    if (entry?.type === "restore") {
-      this.#leader?.undo();
-      this.#committed.restore(entry.restoredAt);
+    switch (entry?.type) {
+      case "fragment":
+        return this.#applyFragment(entry, { index, term });
+      case "barrier":
+        this.#applyBarrier(entry.name, term);
+        break;
+      case "restore":
+        this.#leader?.undo();
+        this.#committed.restore(entry.restoredAt);
+        break;
+      case undefined:
+        break;
     }
     return undefined;
   }
 
+  /** Applies a batch when its last fragment arrives. Most batches have only one fragment. */
   #applyFragment(fragment: Fragment, place: Place): Promise<void> | undefined {
     const committed = this.#committed;
     const leader = this.#leader;
     const fragments = committed.assembler.add(fragment);
     if (fragments === undefined) return undefined;
+    // The leader still has its own batch in memory, and does not need to decode it.
     const pending = leader?.pendingBatch(fragment.name);
     const batch = pending ?? decodeBatch(fragment.name, join(fragments));
     const isAccepted = committed.accepts(batch, place);
-    // The pending writes build on a batch that is skipped, or they lack the writes of this one.
+    // The leader's pending writes are invalid in two cases: they lack the writes of this batch, or
+    // they build on this batch and it is skipped.
     if (pending === undefined || !isAccepted) leader?.undo();
     if (!isAccepted) return undefined;
     this.#elapsedAtMs = this.#clock.now();
@@ -186,8 +204,16 @@ export class CallLayer {
     this.#callers.resolve(batch.name, place);
     return undefined;
   }
+
+  #applyBarrier(name: BatchName, term: number): void {
+    this.#committed.assembler.discard();
+    // A new leader continues from the logged time, so the estimate must restart from there too.
+    if (term !== this.#committed.lastBatch.term) this.#elapsedAtMs = this.#clock.now();
+    this.#leader?.onBarrier(name);
+  }
 }
 
+/** Returns the error for a call that exceeds `maxCommandBytes`. */
 export function tooLarge(sizeBytes: number, limitBytes: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",

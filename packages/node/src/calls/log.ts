@@ -4,14 +4,15 @@ import type { QuorateError } from "@quorate/contracts";
 
 export type Log = {
   /**
-   * Resolves when the entry was applied on this member. Rejects with a `QuorateError`, whose
-   * outcome says whether the entry may still commit. Entries enter the log in the order of the
-   * calls.
+   * Appends an entry. Entries enter the log in the order of the calls to this method.
+   *
+   * Resolves when the entry was applied on this member. Rejects with a `QuorateError` whose
+   * `outcome` says whether the entry may still commit.
    */
   propose(entry: Uint8Array): Promise<unknown>;
-  /** Monotonic milliseconds, without long pauses of Raft's loop. */
+  /** Returns monotonic milliseconds that exclude long pauses of Raft's loop. */
   activeMs(): number;
-  /** Tells the followers that this leader may block its loop for so long. 0 ends that. */
+  /** Tells the followers that this leader may block its loop for `ms`. The value 0 cancels that. */
   expectPause(ms: number): void;
   /** Returns the error for a request that this member cannot run, because it does not lead. */
   notLeading(): QuorateError;

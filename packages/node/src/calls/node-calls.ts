@@ -1,5 +1,8 @@
-// Connects the layer for calls to a Raft node, and offers the three ways into it: calls of this
-// member, requests of its clients, and requests that other members forward.
+// Connects the layer for calls to a Raft node. Requests enter in three ways:
+//
+//   call      a call of this member, repeated until it is answered   callers/member-calls.ts
+//   runHere   a request of a client, tried once                      callers/client-requests.ts
+//   answer    the requests that a follower has forwarded             callers/forwarding.ts
 
 import { type Clock, isQuorateError, type Outcome, type QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -28,14 +31,14 @@ type NodeCallsDependencies = {
   >;
   readonly clock: Clock;
   readonly monitor: NodeMonitor;
-  /** Aborted when the node is closed or, with an error as its reason, when it has failed. */
+  /** Aborted when the node is closed or has failed. After a failure, its reason is the error. */
   readonly ending: AbortSignal;
 };
 
-/** A proposal ends when the log has decided on it, or soon after its leader has stepped down. */
+/** A proposal needs no timeout. It ends when it is applied or lost, or its leader steps down. */
 const untilDecided: CallOptions = { timeoutMs: Infinity };
 
-/** A small limit of the log slows a burst of calls down, but must not refuse it. */
+/** A small `maxUncommittedBytes` may slow a burst of calls down, but must not make them fail. */
 const MIN_OWN_CALLS_BYTES = 8 * 1024 * 1024;
 
 export class NodeCalls {
@@ -70,11 +73,11 @@ export class NodeCalls {
     ending.addEventListener("abort", () => this.#close());
   }
 
-  /** Sends a call to whichever member leads, until it is answered. */
+  /** Sends a call to the current leader, and repeats it until it is answered or times out. */
   call(call: Omit<CallRequest, "numbered">, options: CallOptions): Promise<CallResult> {
     const { maxCommandBytes } = this.#dependencies.raft.limits;
     try {
-      // A transport would drop it on its way to the leader.
+      // Check the size before forwarding, because a transport would silently drop the message.
       if (call.body.length > maxCommandBytes) throw tooLarge(call.body.length, maxCommandBytes);
       return this.#memberCalls.submit(call, options);
     } catch (error) {
@@ -88,7 +91,9 @@ export class NodeCalls {
     return this.#memberCalls.submit({ type: "keepSession" }, options);
   }
 
-  /** Tries a request once, on this member. Throws if it cannot begin. */
+  /**
+   * Tries a request once, on this member. Throws if the node has stopped or the signal is aborted.
+   */
   runHere(request: Request, options: CallOptions | undefined): Promise<Proposed<CallResult>> {
     if (this.#dependencies.ending.aborted) this.#refuse(this.#stopped("none"));
     if (options?.signal?.aborted === true) this.#refuse(aborted(options.signal.reason, "none"));
@@ -104,13 +109,13 @@ export class NodeCalls {
         notLeading: () => this.#notLeading(),
       });
     } catch {
-      // The message is malformed. An empty response is unreadable too, so the member repeats it.
+      // The message is malformed. The sender cannot read an empty response, and repeats its calls.
       return new Uint8Array(0);
     }
   }
 
   onNewLeader(): void {
-    // The event that makes this member the leader may follow in the same turn.
+    // Wait for the end of this turn. The event that makes this member the leader may still follow.
     this.#dependencies.clock.defer(() => this.#memberCalls.onNewLeader());
   }
 
@@ -120,11 +125,13 @@ export class NodeCalls {
   }
 
   #notLeading(): QuorateError {
-    // Another member may still take the request, whatever has stopped this one.
+    // The error omits why this member has stopped, so that the caller tries another member.
     if (this.#dependencies.ending.aborted) return stopped(this.#dependencies.id, "none");
     const status = this.#dependencies.raft.currentStatus();
-    // The role in the status changes a moment before the layer begins to lead.
-    return notLeader(status.leaderId === status.id ? { ...status, leaderId: undefined } : status);
+    // The status names this member as the leader a moment before `setRole` is called. The error
+    // must not direct the caller back to this member.
+    const leaderId = status.leaderId === status.id ? undefined : status.leaderId;
+    return notLeader({ ...status, leaderId });
   }
 
   #refuse(error: QuorateError): never {

@@ -1,4 +1,5 @@
-// A request on its way through the leader, and the queue in which it waits.
+// A submission connects the two sides of this layer: callers/ creates it, and leader/ queues it,
+// runs it and reports its result.
 
 import type { QuorateError } from "@quorate/contracts";
 import { bundleSize, type Place, type Request } from "@quorate/state/internal";
@@ -11,9 +12,9 @@ export type Submission = {
   readonly request: Request;
   /** True if a member makes the request for itself, and not for a client. */
   readonly isOfMember?: boolean;
-  /** True if the caller has given up. The leader then drops the request, unless it has run. */
+  /** True if the caller has given up. The leader then drops the request if it is still queued. */
   readonly isAbandoned: boolean;
-  /** From now on, the request may take effect. */
+  /** Called when the request has run or was forwarded. From then on, it may take effect. */
   onRun(): void;
   onResult(result: EncodedResult): void;
   onFailure(error: QuorateError): void;
@@ -27,10 +28,10 @@ export function callsIn(request: {
   return request.isBundle ? bundleSize(request.body) : 1;
 }
 
-/** The memory of the objects around a waiting request. */
+/** The estimated memory of the objects around a queued request. */
 const OVERHEAD_BYTES = 512;
 
-/** Submissions in the order of their arrival. */
+/** A first-in, first-out queue. It uses two stacks, so that `take` needs no `shift`. */
 export class SubmissionQueue {
   sizeBytes = 0;
   /** New submissions, newest last. */

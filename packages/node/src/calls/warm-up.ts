@@ -1,8 +1,8 @@
-// Prepares a follower to lead. It has never run a call, so the runtime would compile that code
-// during the first calls of its term, which delays them by 10 to 20 ms.
+// Prepares a follower to lead. A follower has never run a call, so V8 would compile that code
+// during the first calls of its term. That delays those calls by 10 to 20 ms.
 //
-// A follower has nothing to do between the loss of its leader and the election. In that time it
-// runs a few calls on a state that is then discarded. No code of the user runs.
+// A follower is idle between the loss of its leader and the election. In that time, it runs a few
+// calls on a scratch state that is then discarded. No code of the user runs.
 
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { defineState, table } from "@quorate/state";
@@ -16,8 +16,8 @@ import {
 import { Operation } from "../monitor/measurements.ts";
 import { ReplicatedState } from "../state/replicated-state.ts";
 import { ClientRequests } from "./callers/client-requests.ts";
-import type { Log } from "./log.ts";
 import type { TimeLimit } from "./leader/time-limit.ts";
+import type { Log } from "./log.ts";
 
 const TERM = 1;
 /** V8 interprets a function slowly until it has run about ten times. */
@@ -37,9 +37,10 @@ export async function warmUp(timeLimit: TimeLimit): Promise<unknown> {
     const call = { type: "call", engine: TABLES, body } as const;
     let answer: unknown;
     for (let count = 0; count < CALLS; count += 1) {
-      // The calls that the lost leader has not answered arrive as retries.
+      // Cover the path of retries too. The calls that the lost leader did not answer will take it.
       const request = { ...call, numbered: session.next(), isRetry: count % 2 === 1 };
-      answer = answerOf((await requests.submit(request, undefined)).result);
+      const { result } = await requests.submit(request, undefined);
+      answer = answerOf(result);
     }
     return answer;
   } finally {
@@ -73,7 +74,7 @@ function scratchState(timeLimit: TimeLimit): ReplicatedState {
   return new ReplicatedState({ scratch }, dependencies);
 }
 
-/** A log that commits each entry after the present turn of the leader. */
+/** Returns a log that commits each entry right after the leader's current turn. */
 function instantLog(machine: ReplicatedState): Log {
   return {
     async propose(data) {

@@ -177,8 +177,8 @@ const mistakes: readonly Mutant[] = [
     edits: [
       inLayer(
         "call-layer.ts",
-        "      this.#committed.assembler.discard();",
-        "      this.#committed.assembler.discard();\nif (term !== this.#committed.lastBatch.term) for (const { answers } of this.#committed.answers.sessions.values()) for (const [sequence] of answers.entries()) answers.delete(sequence);",
+        "    this.#committed.assembler.discard();",
+        "    this.#committed.assembler.discard();\nif (term !== this.#committed.lastBatch.term) for (const { answers } of this.#committed.answers.sessions.values()) for (const [sequence] of answers.entries()) answers.delete(sequence);",
       ),
     ],
   },

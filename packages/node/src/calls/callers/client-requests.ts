@@ -1,5 +1,5 @@
-// Requests that a server passes on for its clients. They are tried once, and only on this member:
-// the client repeats them, and follows the hint to the leader.
+// The requests that a server submits for its clients. Each request is tried once, and only on this
+// member. After a failure, the client repeats the request and follows the hint to the leader.
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
 import { type CallResult, decodeOutcome, type Request, resultOf } from "@quorate/state/internal";
@@ -7,9 +7,9 @@ import type { CallOptions, Proposed } from "../../api.ts";
 import { busy, outcomeUnknown } from "../../errors.ts";
 import type { Operation } from "../../monitor/measurements.ts";
 import { Waiting } from "../../raft/waiting.ts";
-import { SharedTimer, type Wakeable } from "./shared-timer.ts";
 import type { CallLayer } from "../call-layer.ts";
 import { callsIn, type EncodedResult, type Submission } from "../submission.ts";
+import { SharedTimer, type Wakeable } from "./shared-timer.ts";
 
 export class ClientRequests {
   readonly #layer: CallLayer;
@@ -32,10 +32,11 @@ export class ClientRequests {
     return caller.promise;
   }
 
-  /** Ends all requests. */
+  /** Rejects all requests in flight, and cancels the timer. */
   close(errorOf: (outcome: Outcome) => QuorateError): void {
-    for (const each of this.#waiting.all()) {
-      each.onFailure(errorOf(each.hasRun ? "unknown" : "none"));
+    for (const request of this.#waiting.all()) {
+      const outcome = request.hasRun ? "unknown" : "none";
+      request.onFailure(errorOf(outcome));
     }
     this.#waiting.stop();
   }
@@ -80,6 +81,7 @@ class ClientRequest implements Submission, Wakeable {
     this.#caller.reject(error);
   }
 
+  /** Called at the deadline. A request that is still queued is dropped, so it has no effect. */
   wake(): void {
     const message = `the call was not committed within ${this.#caller.timeoutMs} ms`;
     this.onFailure(this.hasRun ? outcomeUnknown(message) : busy("calls"));

@@ -1,8 +1,8 @@
-// Brings the requests of a follower to its leader. The requests of one turn share one message, one
-// timer and one response.
+// Forwards the requests of a follower to its leader. The requests of one turn share one message,
+// one timer and one response. `Forwarder` is the follower's side, `answerForwarded` the leader's.
 //
-//   message:  type · term of the leader · each request
-//   response: for each request its kind, and then its result or its error
+//   message:  type · term of the leader · the requests
+//   response: one reply for each request: its kind, then its result or its error
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -20,9 +20,9 @@ import type { CallLayer } from "../call-layer.ts";
 import type { EncodedResult, Submission } from "../submission.ts";
 
 export type ForwardedSubmission = Submission & {
-  /** How long the leader may take. */
+  /** How long to wait for the leader's response. */
   readonly timeoutMs: number;
-  /** No response has arrived: the leader may have stopped while it ran the request. */
+  /** Called if no response arrives. The leader may have stopped while it ran the request. */
   onUnanswered(error: QuorateError): void;
 };
 
@@ -30,7 +30,7 @@ type ForwarderDependencies = {
   readonly peers: Pick<PeerCalls, "call">;
   readonly clock: Clock;
   readonly limits: MessageLimits;
-  /** Returns the leader, or the error for requests that have none to go to. */
+  /** Returns the current leader, or the error with which requests fail while there is none. */
   readonly findLeader: () => { readonly id: NodeId; readonly term: number } | QuorateError;
 };
 
@@ -40,20 +40,26 @@ type ForwardingLeader = {
   readonly notLeading: () => QuorateError;
 };
 
-/** A further request or outcome is added to a message only within these limits. */
+/** The limits of one message. A single request may exceed `payloadBytes`. */
 export type MessageLimits = { readonly payloadBytes: number; readonly requests: number };
+
+/** The leader's reply to one request. */
+type Reply = EncodedResult | QuorateError;
 
 const MAX_PAYLOAD_BYTES = 32 * 1024;
 const MAX_REQUESTS = 128;
-/** The room for the name of a request, or for its error or short outcome. */
+/** The space reserved for the header of a request, or for its error or short outcome. */
 const BYTES_PER_REQUEST = 512;
+/** An outcome up to this size fits the reserved space, so the response always contains it. */
+const SHORT_OUTCOME_BYTES = 256;
 const kinds = { result: 0, failure: 1, readFromLog: 2 } as const;
 
 const writer = new DataWriter();
 
 /**
- * Returns limits within which a message is no larger than a command, so the transport carries it.
- * A dropped message would be sent again with the same calls, until they time out.
+ * Returns limits that keep a message smaller than the largest command, so that every transport
+ * carries it. If a transport dropped the message, the follower would send the same calls again and
+ * again until they time out.
  */
 export function messageLimits(maxCommandBytes: number): MessageLimits {
   const halfBytes = maxCommandBytes / 2;
@@ -63,7 +69,7 @@ export function messageLimits(maxCommandBytes: number): MessageLimits {
   };
 }
 
-/** The follower's end. */
+/** Collects the requests of a turn on a follower, and sends them to the leader. */
 export class Forwarder {
   readonly #dependencies: ForwarderDependencies;
   #unsent: ForwardedSubmission[] = [];
@@ -95,69 +101,67 @@ export class Forwarder {
   async #send(to: NodeId, message: Uint8Array, submissions: ForwardedSubmission[]): Promise<void> {
     const timeoutMs = Math.max(...submissions.map((each) => each.timeoutMs));
     for (const submission of submissions) submission.onRun();
-    let ends: readonly (EncodedResult | QuorateError)[];
+    let replies: readonly Reply[];
     try {
-      const reader = new DataReader(
-        await this.#dependencies.peers.call(to, message, { timeoutMs }),
-      );
-      ends = submissions.map(() => readEnd(reader));
+      const response = await this.#dependencies.peers.call(to, message, { timeoutMs });
+      const reader = new DataReader(response);
+      replies = submissions.map(() => readReply(reader));
     } catch (error) {
       const failure = isQuorateError(error) && error.retryable ? error : unreadable(to);
       for (const submission of submissions) submission.onUnanswered(failure);
       return;
     }
-    for (const [position, end] of ends.entries()) {
-      if (end instanceof QuorateError) submissions[position]?.onFailure(end);
-      else submissions[position]?.onResult(end);
+    for (const [position, reply] of replies.entries()) {
+      if (reply instanceof QuorateError) submissions[position]?.onFailure(reply);
+      else submissions[position]?.onResult(reply);
     }
   }
 }
 
-/** The leader's end. Resolves with the response when all requests have ended. */
+/** Submits forwarded requests on the leader. Resolves with the response when all have ended. */
 export async function answerForwarded(
   message: Uint8Array,
   { layer, limits, notLeading }: ForwardingLeader,
 ): Promise<Uint8Array> {
   const reader = new DataReader(message);
-  reader.byte();
+  reader.byte(); // the type of the message
   const term = reader.wholeNumber(0);
   const requests = [];
   while (!reader.isAtEnd) requests.push(decodeRequest(reader.block()));
   const { promise, resolve } = Promise.withResolvers<void>();
-  const ends: (EncodedResult | QuorateError)[] = [];
-  let open = requests.length;
+  const replies: Reply[] = [];
+  let remaining = requests.length;
   for (const [position, request] of requests.entries()) {
-    const onEnd = (end: EncodedResult | QuorateError): void => {
-      ends[position] = end;
-      open -= 1;
-      if (open === 0) resolve();
+    const onReply = (reply: Reply): void => {
+      replies[position] = reply;
+      remaining -= 1;
+      if (remaining === 0) resolve();
     };
-    // A refusal promises that the request has no effect. So a duplicate of this message must not
-    // run when this member leads again, perhaps after a restart.
-    if (layer.leadingTerm !== term) onEnd(notLeading());
-    else layer.submit(submissionOf(request, onEnd));
+    // A refusal promises that the request has no effect. Suppose that this member refuses the
+    // message, is elected again, and then receives a duplicate of it. Without this check of the
+    // term, the duplicate would run.
+    if (layer.leadingTerm !== term) onReply(notLeading());
+    else layer.submit(submissionOf(request, onReply));
   }
-  if (open > 0) await promise;
-  for (const end of ends) writeEnd(end, limits);
+  if (remaining > 0) await promise;
+  for (const reply of replies) writeReply(reply, limits);
   return writer.take();
 }
 
-function submissionOf(
-  request: Submission["request"],
-  onEnd: (end: EncodedResult | QuorateError) => void,
-): Submission {
+function submissionOf(request: Submission["request"], onReply: (reply: Reply) => void): Submission {
   return {
     request,
     isOfMember: true,
     isAbandoned: false,
-    onRun,
-    onResult: onEnd,
-    onFailure: onEnd,
+    onRun: ignore,
+    onResult: onReply,
+    onFailure: onReply,
   };
 }
 
-function onRun(): void {}
+function ignore(): void {}
 
+/** Splits the submissions into groups that each fit one message. */
 function* inMessages(
   submissions: readonly ForwardedSubmission[],
   { payloadBytes, requests }: MessageLimits,
@@ -179,20 +183,24 @@ function* inMessages(
   if (message.length > 0) yield message;
 }
 
-function writeEnd(end: EncodedResult | QuorateError, { payloadBytes }: MessageLimits): void {
-  if (end instanceof Error) {
+function writeReply(reply: Reply, { payloadBytes }: MessageLimits): void {
+  if (reply instanceof Error) {
     writer.byte(kinds.failure);
-    writer.block(encodeFailure(end));
-  } else if (end.outcome.length > 256 && writer.length + end.outcome.length > payloadBytes) {
-    // A transport would drop a response that is too large. The answer reaches the follower anyway.
-    writer.byte(kinds.readFromLog);
-  } else {
-    writer.values(kinds.result, end.index, end.term, end.replayed);
-    writer.block(end.outcome);
+    writer.block(encodeFailure(reply));
+    return;
   }
+  const { index, term, replayed, outcome } = reply;
+  // A transport would drop a response that is too large. The follower finds the omitted outcome in
+  // its own cache when it has applied the batch.
+  if (outcome.length > SHORT_OUTCOME_BYTES && writer.length + outcome.length > payloadBytes) {
+    writer.byte(kinds.readFromLog);
+    return;
+  }
+  writer.values(kinds.result, index, term, replayed);
+  writer.block(outcome);
 }
 
-function readEnd(reader: DataReader): EncodedResult | QuorateError {
+function readReply(reader: DataReader): Reply {
   const kind = reader.byte();
   if (kind === kinds.failure) return readFailure(reader.block());
   if (kind === kinds.readFromLog) return outcomeUnknown("this member has not received the answer");
@@ -204,6 +212,7 @@ function readEnd(reader: DataReader): EncodedResult | QuorateError {
   };
 }
 
+/** Decodes the bytes of `encodeFailure`, for which `decodeResult` throws the encoded error. */
 function readFailure(bytes: Uint8Array): QuorateError {
   try {
     decodeResult(bytes);

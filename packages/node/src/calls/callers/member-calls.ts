@@ -1,5 +1,9 @@
-// The calls that a member makes itself. Each gets a number in the member's session, goes to
-// whichever member leads, and is repeated until it is answered or its time is over. Thesis 6.3.
+// The calls that a member makes itself, such as `node.call`. This is the caller's half of "each
+// call takes effect once" (thesis 6.3).
+//
+// Each call gets a sequence number in the member's session. It is submitted locally if this member
+// leads, and forwarded otherwise. It is repeated under the same number until it has an answer or
+// its deadline has passed.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import {
@@ -16,25 +20,28 @@ import type { CallOptions } from "../../api.ts";
 import { aborted, busy, failureOf, outcomeUnknown } from "../../errors.ts";
 import type { Operation } from "../../monitor/measurements.ts";
 import { DEFAULT_TIMEOUT_MS, pauseMsAfter } from "../../raft/waiting.ts";
-import { SharedTimer } from "./shared-timer.ts";
-import { OVERHEAD_BYTES } from "../format/cache-changes.ts";
 import type { CallLayer } from "../call-layer.ts";
+import { OVERHEAD_BYTES } from "../format/cache-changes.ts";
+import { callsIn, type EncodedResult } from "../submission.ts";
 import type { Forwarder } from "./forwarding.ts";
 import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
-import { callsIn, type EncodedResult } from "../submission.ts";
+import { SharedTimer } from "./shared-timer.ts";
 
 type MemberCallsDependencies = {
   readonly layer: CallLayer;
   readonly forwarder: Forwarder;
   readonly clock: Clock;
   readonly operation: Operation;
-  /** A call stays in memory until it is answered. At this size of all calls, more are refused. */
+  /** New calls are refused while the bodies of all unanswered calls have this size. */
   readonly maxBytes: number;
 };
 
-/** Limits the calls that wait for a session. The session has a limit of its own. */
+/** Limits the calls that wait for a session to open. An open session has a limit of its own. */
 const MAX_CALLS = 100_000;
-/** So many answers are acknowledged when the member is idle, because no next call does that. */
+/**
+ * Each call acknowledges the earlier answers, which frees them in the cache of every member. An
+ * idle member sends a separate acknowledgement once its answers have this size.
+ */
 const UNACKNOWLEDGED_BYTES = 64 * 1024;
 const ACKNOWLEDGE_AFTER_MS = 1000;
 
@@ -44,7 +51,7 @@ export class MemberCalls implements CallOwner {
   #sizeBytes = 0;
   #session: CallerSession | undefined;
   #usedAtMs = 0;
-  /** Opens a session for all calls that wait for one. It has no deadline of its own. */
+  /** The request that opens a session. It has no deadline, and ends when no call waits for it. */
   #opening: OutgoingCall | undefined;
   #unacknowledgedBytes = 0;
   #cancelAcknowledgement: (() => void) | undefined;
@@ -55,28 +62,34 @@ export class MemberCalls implements CallOwner {
     this.#calls = new SharedTimer(dependencies.clock);
   }
 
-  /** Resolves with the committed result, which may be a refusal. Throws if it cannot begin. */
+  /**
+   * Resolves with the committed result, which may be a refusal. Throws if the member is closed or
+   * busy, or if the signal is already aborted.
+   */
   submit(task: Task, { timeoutMs = DEFAULT_TIMEOUT_MS, signal }: CallOptions): Promise<CallResult> {
     if (this.#errorOfClose !== undefined) throw this.#errorOfClose("none");
     if (signal?.aborted === true) throw aborted(signal.reason, "none");
     const isFull = this.#calls.size >= MAX_CALLS || this.#sizeBytes >= this.#dependencies.maxBytes;
     if (isFull) throw busy("calls of this member");
     const startMs = this.#dependencies.clock.now();
-    // The cluster may end a session that was idle for so long, and the outcome of a call in flight
-    // would then be unknown.
-    if (startMs - this.#usedAtMs > (this.#session?.timeoutMs ?? 0) / 2) this.#session = undefined;
+    // Replace a session that was idle for half of its timeout. If it expired while this call is in
+    // flight, the outcome of the call would be unknown.
+    const idleMs = startMs - this.#usedAtMs;
+    if (this.#session !== undefined && idleMs > this.#session.timeoutMs / 2) {
+      this.#session = undefined;
+    }
     this.#usedAtMs = startMs;
     const call = this.#add(new OutgoingCall(task, this, { startMs, timeoutMs, signal }));
     this.send(call);
     return call.promise;
   }
 
-  /** Repeats all calls at once. A leader whose machine has vanished would never answer them. */
+  /** Repeats all calls at once, because the previous leader may never respond. */
   onNewLeader(): void {
     for (const call of this.#calls.all()) this.send(call);
   }
 
-  /** Ends all calls, also later ones. */
+  /** Rejects all calls in flight. Later calls throw the same error. */
   close(errorOfClose: (outcome: Outcome) => QuorateError): void {
     this.#errorOfClose ??= errorOfClose;
     for (const call of this.#calls.all()) call.reject(errorOfClose(call.outcome));
@@ -84,49 +97,53 @@ export class MemberCalls implements CallOwner {
     this.#cancelAcknowledgement?.();
   }
 
+  /** Makes the next attempt of a call. */
   send(call: OutgoingCall): void {
     if (call.isOver) return;
     const { layer, forwarder } = this.#dependencies;
     const request = this.#requestOf(call);
     if (request === undefined) return;
+    // An earlier attempt may have committed although its response was lost.
     const committed = request.type === "call" ? layer.committedResult(request) : undefined;
-    if (committed !== undefined) this.onResult(call, committed, request);
-    else if (layer.leadingTerm !== undefined) layer.submit(call.newAttempt(request));
-    else forwarder.submit(call.newAttempt(request));
+    if (committed !== undefined) {
+      this.onResult(call, committed, request);
+    } else if (layer.leadingTerm !== undefined) {
+      layer.submit(call.newAttempt(request));
+    } else {
+      forwarder.submit(call.newAttempt(request));
+    }
   }
 
   onResult(call: OutgoingCall, encoded: EncodedResult, request: Request): void {
     const result = resultOf(decodeOutcome(encoded.outcome), encoded, encoded.replayed);
     this.#unacknowledgedBytes += OVERHEAD_BYTES + encoded.outcome.length;
-    if (result.type === "answered" || result.message === undefined) return call.resolve(result);
-    // The refusal is recorded under this number. The next leader may have another release.
-    if (dependsOnRelease(result)) {
+    if (result.type === "answered" || result.message === undefined) {
+      call.resolve(result);
+    } else if (dependsOnRelease(result)) {
+      // The next leader may run a release that accepts the call. The refusal is cached under the
+      // current number, so the next attempt needs a new number.
       call.dropNumber();
-      return this.#pause(call, errorOf(result));
-    }
-    switch (result.code) {
-      case "QUORATE_SESSION_UNKNOWN":
-        if ((call.session ?? this.#session) === this.#session) this.#session = undefined;
-        // The answer to an earlier attempt has ended with the session.
-        if (call.outcome === "unknown") return call.reject(errorOf(result));
-        call.dropNumber();
-        return this.#pause(call, errorOf(result));
-      // These refusals are not recorded, so an earlier attempt may still take effect.
-      case "QUORATE_BUSY":
-      case "QUORATE_SESSION_WINDOW":
-        return this.#pause(call, errorOf(result));
-      default:
-        return request.type === "call" ? call.resolve(result) : call.reject(errorOf(result));
+      this.#repeatLater(call, errorOf(result));
+    } else if (result.code === "QUORATE_SESSION_UNKNOWN") {
+      this.#onSessionLost(call, errorOf(result));
+    } else if (result.code === "QUORATE_BUSY" || result.code === "QUORATE_SESSION_WINDOW") {
+      // These refusals are not cached, so an earlier attempt may still run. Keep the number.
+      this.#repeatLater(call, errorOf(result));
+    } else if (request.type === "call") {
+      call.resolve(result);
+    } else {
+      call.reject(errorOf(result));
     }
   }
 
   onFailure(call: OutgoingCall, error: QuorateError): void {
-    if (error.retryable) this.#pause(call, error);
+    if (error.retryable) this.#repeatLater(call, error);
     else call.reject(error);
   }
 
   onDeadline(call: OutgoingCall): void {
     const timeoutMs = Math.round(call.deadlineMs - call.startMs);
+    // A call without a session was never sent. It reports why the session could not be opened.
     const error = call.lastError ?? (call.session ? undefined : this.#opening?.lastError);
     call.reject(error ?? outcomeUnknown(`the call was not committed within ${timeoutMs} ms`));
   }
@@ -135,13 +152,12 @@ export class MemberCalls implements CallOwner {
     const { operation } = this.#dependencies;
     this.#calls.remove(call.key);
     this.#sizeBytes -= sizeOf(call.task);
-    if (call.task.type === "call" && error === undefined) {
-      operation.succeeded(call.startMs, callsIn(call.task));
+    if (call.task.type === "call") {
+      const count = callsIn(call.task);
+      if (error === undefined) operation.succeeded(call.startMs, count);
+      else operation.failed(error, count);
     }
-    if (call.task.type === "call" && error !== undefined) {
-      operation.failed(error, callsIn(call.task));
-    }
-    // Nothing waits for the session any more.
+    // If only the request for a session is left, no call needs that session any more.
     if (this.#calls.size === 1) this.#opening?.reject(aborted(undefined, "none"));
     if (this.#calls.size === 0) this.#acknowledgeLater();
   }
@@ -152,7 +168,10 @@ export class MemberCalls implements CallOwner {
     return call;
   }
 
-  /** Returns undefined if the call has ended, or must wait for a session. */
+  /**
+   * Returns the request for the next attempt. Returns undefined if the call must wait for a
+   * session, or was rejected because the session is full.
+   */
   #requestOf(call: OutgoingCall): Request | undefined {
     const { task } = call;
     if (task.type === "openSession") return task;
@@ -172,8 +191,23 @@ export class MemberCalls implements CallOwner {
     }
     const { engine, body, key, isBundle } = task;
     const isRetry = task.isRetry === true || call.isRetry;
-    const wasLostTwice = call.lostAttempts + Number(task.isRetry === true) >= 2;
+    // A task that is a retry from its start comes from a bundle that has already lost one leader.
+    const lostBefore = task.isRetry === true ? 1 : 0;
+    const wasLostTwice = call.lostAttempts + lostBefore >= 2;
     return { type: "call", engine, body, key, numbered, isRetry, wasLostTwice, isBundle };
+  }
+
+  #onSessionLost(call: OutgoingCall, error: QuorateError): void {
+    const lost = call.session ?? this.#session;
+    if (lost === this.#session) this.#session = undefined;
+    // An earlier attempt may have taken effect, and its answer was deleted with the session. An
+    // attempt in a new session could take effect a second time.
+    if (call.outcome === "unknown") {
+      call.reject(error);
+      return;
+    }
+    call.dropNumber();
+    this.#repeatLater(call, error);
   }
 
   #openSession(): void {
@@ -194,20 +228,22 @@ export class MemberCalls implements CallOwner {
     this.send(opening);
   }
 
-  #onOpened(end: CallerSession | QuorateError): void {
+  /** Sends or rejects the calls that have waited for a session. */
+  #onOpened(result: CallerSession | QuorateError): void {
     this.#opening = undefined;
     this.#usedAtMs = this.#dependencies.clock.now();
-    if (end instanceof CallerSession) this.#session = end;
-    // Calls may have arrived just after the opening was given up.
-    const hasFailed = end instanceof QuorateError && end.code !== "QUORATE_ABORTED";
+    if (result instanceof CallerSession) this.#session = result;
+    // `onEnd` aborts an opening that no call needs. A call that has arrived just after that must
+    // not fail: sending it opens another session.
+    const hasFailed = result instanceof QuorateError && result.code !== "QUORATE_ABORTED";
     for (const call of this.#calls.all()) {
       if (call.session !== undefined || call.task.type === "openSession") continue;
-      if (hasFailed) call.reject(end);
+      if (hasFailed) call.reject(result);
       else this.send(call);
     }
   }
 
-  #pause(call: OutgoingCall, error: QuorateError): void {
+  #repeatLater(call: OutgoingCall, error: QuorateError): void {
     const pauseMs = pauseMsAfter(call.failures);
     call.failures += 1;
     call.lastError = error;
@@ -224,8 +260,8 @@ export class MemberCalls implements CallOwner {
       this.#cancelAcknowledgement = undefined;
       if (this.#calls.size > 0 || this.#session === undefined) return;
       this.#unacknowledgedBytes = 0;
-      // Until this arrives, the answers may keep out the calls of all others. So it is repeated
-      // for as long as the session lasts.
+      // The unacknowledged answers may fill the cache, and block the calls of all other sessions.
+      // So the acknowledgement is repeated for as long as the session lasts.
       const { timeoutMs } = this.#session;
       this.submit({ type: "keepSession" }, { timeoutMs }).catch(() => {});
     });

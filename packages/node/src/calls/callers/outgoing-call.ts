@@ -1,5 +1,5 @@
-// One call of this member, through all of its attempts. It knows whether any of them may have taken
-// effect.
+// One call of this member, with all of its attempts. It tracks whether any attempt may have taken
+// effect, which decides the `outcome` of its error. member-calls.ts decides when to repeat it.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import type {
@@ -11,11 +11,11 @@ import type {
 } from "@quorate/state/internal";
 import { aborted, outcomeUnknown } from "../../errors.ts";
 import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../raft/waiting.ts";
-import type { Wakeable } from "./shared-timer.ts";
-import type { ForwardedSubmission } from "./forwarding.ts";
 import type { EncodedResult } from "../submission.ts";
+import type { ForwardedSubmission } from "./forwarding.ts";
+import type { Wakeable } from "./shared-timer.ts";
 
-/** The task of a call. Only `openSession` needs no session. */
+/** The request of a call, before it has a session and a number. */
 export type Task =
   | Omit<CallRequest, "numbered">
   | { readonly type: "openSession" }
@@ -36,7 +36,7 @@ export class OutgoingCall implements Wakeable {
   readonly startMs: number;
   readonly deadlineMs: number;
   wakeAtMs: number;
-  /** The key in the timer of the owner. */
+  /** The key of this call in the owner's `SharedTimer`. */
   key = 0;
   isOver = false;
   session: CallerSession | undefined;
@@ -48,7 +48,7 @@ export class OutgoingCall implements Wakeable {
   readonly #resolve: (result: CallResult) => void;
   readonly #reject: (error: unknown) => void;
   readonly #signal: AbortSignal | undefined;
-  /** The attempts under the present number. Those under an earlier one have no effect. */
+  /** The attempts under the current number. Attempts under an earlier number have no effect. */
   #attempts: readonly Attempt[] = [];
   #attemptMs = FIRST_ATTEMPT_MS;
 
@@ -77,7 +77,9 @@ export class OutgoingCall implements Wakeable {
     return mayHaveEffect ? "unknown" : "none";
   }
 
-  /** True if this call may have stopped a leader, or have cost it the leadership. */
+  /**
+   * True if an attempt may have stopped a leader, or cost it the leadership. See leader/retries.ts.
+   */
   get isRetry(): boolean {
     const wasDropped = this.lastError?.code === "QUORATE_PROPOSAL_DROPPED";
     return wasDropped || this.#attempts.some(({ mayHaveEffect }) => mayHaveEffect);
@@ -90,14 +92,17 @@ export class OutgoingCall implements Wakeable {
 
   newAttempt(request: Request): Attempt {
     const attempt = new Attempt(this, request, this.#attemptMs);
-    // Ended attempts without an effect decide nothing any more.
+    // Forget the attempts that have ended without an effect.
     const relevant = this.#attempts.filter((each) => each.mayHaveEffect || !each.isAnswered);
     this.#attempts = relevant.length === 0 ? [attempt] : [...relevant, attempt];
     this.wakeAtMs = this.deadlineMs;
     return attempt;
   }
 
-  /** Gives up the number. Call it only if no attempt under that number can take effect. */
+  /**
+   * Releases the sequence number. Before a further attempt, call this only if no attempt under that
+   * number can take effect. Otherwise the call could take effect twice.
+   */
   dropNumber(): void {
     if (this.numbered !== undefined) this.session?.settle(this.numbered.sequence);
     this.session = undefined;
@@ -116,6 +121,7 @@ export class OutgoingCall implements Wakeable {
   }
 
   onFailure(attempt: Attempt, error: QuorateError): void {
+    // The leader may be slow and not lost, so the next attempt waits longer for its response.
     if (!attempt.isAnswered) this.#attemptMs = Math.min(2 * this.#attemptMs, MAX_ATTEMPT_MS);
     if (this.isCurrent(attempt)) this.#owner.onFailure(this, error);
   }
@@ -125,7 +131,7 @@ export class OutgoingCall implements Wakeable {
     else this.#owner.send(this);
   }
 
-  /** The signal was aborted. The call itself is the listener, which saves a function. */
+  /** Handles the abort of the signal. The call is its own listener, which saves an allocation. */
   handleEvent(): void {
     this.reject(aborted(this.#signal?.reason, this.outcome));
   }
@@ -134,12 +140,13 @@ export class OutgoingCall implements Wakeable {
     if (this.#end(undefined)) this.#resolve(result);
   }
 
-  /** Rejects with the outcome of all attempts together, whatever the outcome of `cause` is. */
+  /** Rejects with `cause`, corrected to the combined outcome of all attempts. */
   reject(cause: QuorateError): void {
     const error = withOutcome(cause, this.outcome);
     if (this.#end(error)) this.#reject(error);
   }
 
+  /** Returns false if the call has already ended. */
   #end(error: QuorateError | undefined): boolean {
     if (this.isOver) return false;
     this.isOver = true;
@@ -150,6 +157,7 @@ export class OutgoingCall implements Wakeable {
   }
 }
 
+/** One submission of a call, to the local leader or to a remote leader. */
 class Attempt implements ForwardedSubmission {
   readonly request: Request;
   readonly isOfMember = true;
@@ -172,7 +180,7 @@ class Attempt implements ForwardedSubmission {
     this.mayHaveEffect = true;
   }
 
-  /** A result that ends the call tells its effect. No other result has an effect. */
+  /** A result removes the doubt: either it ends the call, or it is a refusal without effect. */
   onResult(result: EncodedResult): void {
     this.isAnswered = true;
     this.mayHaveEffect = false;

@@ -1,16 +1,16 @@
-// Wakes waiting calls at their times. They share one timer: a timer for each call would cost more
-// than running its command.
+// One timer for the deadlines and pauses of many calls. A timer for each call would cost more than
+// running its command.
 
 import type { Clock } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
 
 export type Wakeable = {
-  /** Milliseconds of the clock; Infinity for never. */
+  /** The monotonic time at which `wake` is due; Infinity for never. */
   readonly wakeAtMs: number;
   wake(nowMs: number): void;
 };
 
-/** Each tick walks through all items, so it needs a distance from the previous one. */
+/** The shortest time between two ticks. Each tick visits all items. */
 const MIN_TICK_MS = 10;
 
 export class SharedTimer<Item extends Wakeable> {
@@ -38,7 +38,7 @@ export class SharedTimer<Item extends Wakeable> {
     return key;
   }
 
-  /** Call it when the time of an item has become earlier. */
+  /** Plans a tick for this time. Call it when `wakeAtMs` of an item has become earlier. */
   schedule(wakeAtMs: number): void {
     const atMs = Math.max(wakeAtMs, this.#lastTickMs + MIN_TICK_MS);
     if (atMs >= this.#tickAtMs) return;

@@ -1,5 +1,9 @@
-// The servers' half of "each call takes effect once": the committed answers, by session and number
-// and by idempotency key. Thesis 6.3.
+// The sessions and the committed answers, by sequence number and by idempotency key. This is the
+// servers' half of "each call takes effect once" (thesis 6.3): a repeated call gets its first
+// answer from here.
+//
+// The cache is replicated state. An answer leaves it only when its caller acknowledges it, its
+// session ends, or its key expires. leader/deduplicator.ts adds the answers of pending batches.
 
 import { RecentMap } from "@quorate/contracts/internal";
 import type { OpenedSession, Place } from "@quorate/state/internal";
@@ -15,16 +19,16 @@ export type Session = {
   readonly opened: OpenedSession;
   /** The `elapsedMs` of the last batch with a request of the session. */
   usedAtMs: number;
+  /** The caller has received the answers to all lower sequence numbers. They are discarded. */
   acknowledgedBelow: number;
   /** By sequence number. */
   readonly answers: RecentMap<CachedAnswer>;
 };
 
-/** How much is kept. */
 export type AnswersSize = {
   readonly sessions: number;
   readonly idempotencyKeys: number;
-  /** The memory of the answers that are kept for repetitions, which `maxAnswerBytes` limits. */
+  /** The memory of the cached answers, which `maxAnswerBytes` limits. */
   readonly answerBytes: number;
 };
 
@@ -51,7 +55,7 @@ export class AnswerCache {
     };
   }
 
-  /** Takes over the changes of a batch, and gives its answers their place in the log. */
+  /** Applies the changes of a batch, and records the batch's index and term in its answers. */
   commit(changes: CacheChanges, place: Place, elapsedMs: number): void {
     for (const opened of changes.opened) this.open(opened, elapsedMs);
     for (const [id, use] of changes.used) {
@@ -59,7 +63,8 @@ export class AnswerCache {
       const session = this.#sessions.get(id);
       if (session !== undefined) this.#use(session, use, elapsedMs);
     }
-    // Otherwise a further repetition would report this batch as the place of the effect.
+    // A call that was answered by its key had its effect in an earlier batch. Later duplicates must
+    // report the index of that batch.
     for (const { session, sequence, key } of changes.repetitions) {
       const answer = changes.used.get(session)?.answers.get(sequence);
       const first = this.keys.get(key, 0);
@@ -116,7 +121,7 @@ export class AnswerCache {
     const from = session.acknowledgedBelow;
     if (below <= from) return;
     session.acknowledgedBelow = below;
-    // A caller can send any number. Counting up to it could take hours.
+    // `below` comes from the caller and can be huge. A loop up to it could take hours.
     if (below - from > session.opened.maxInFlight) {
       for (const [sequence] of session.answers.entries()) {
         if (sequence < below) this.#discard(session, sequence);

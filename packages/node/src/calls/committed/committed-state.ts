@@ -1,16 +1,16 @@
-// The state that follows from the log, equal on every member. No user code runs here: a batch is
-// applied by copying its bytes.
+// The state that every member derives from the log: the engines, the cached answers, the revision
+// and the time. No user code runs here. A member applies a batch by copying its bytes.
 
 import type { Engine } from "@quorate/contracts";
 import type { Place } from "@quorate/state/internal";
 import type { Batch } from "../format/batch.ts";
 import { type BatchName, isSameName, versionUnknown } from "../format/entries.ts";
-import { AnswerCache } from "./answer-cache.ts";
 import { FragmentAssembler } from "../format/fragments.ts";
+import { AnswerCache } from "./answer-cache.ts";
 
-/** A restore skips at least so many revisions: the lost cluster may have used them. */
+/** A restore skips at least this many revisions, because the lost cluster may have used them. */
 const RESTORE_MARGIN = 2 ** 40;
-/** Limits the effect of a wrong clock, so that revisions stay exact numbers. */
+/** Keeps revisions safe integers even if the clock is far in the future. */
 const MAX_REVISION_BY_CLOCK = 2 ** 52;
 
 export class CommittedState {
@@ -28,14 +28,15 @@ export class CommittedState {
   }
 
   /**
-   * Returns false for a batch that every member skips.
+   * Returns false for a batch that every member must skip.
    *
-   * The calls of a batch have run on the writes of its predecessor. If the proposal of the
-   * predecessor was rejected and this batch committed, it would publish values that were computed
-   * from writes that never took effect.
+   * The calls of a batch have run on the writes of its predecessor. Suppose that the proposal of
+   * batch 1 is rejected, and batch 2 commits. Applying batch 2 would publish values that were
+   * computed from writes that never took effect.
    */
   accepts({ name, predecessor }: Batch, entry: Place): boolean {
-    // A proposal can reach Raft after its member was elected again. Its time would be outdated.
+    // A delayed proposal can reach Raft after its member was elected again. The `elapsedMs` of that
+    // batch would be outdated.
     if (name.term !== entry.term) return false;
     return isSameName(predecessor, this.lastBatch);
   }
@@ -54,6 +55,7 @@ export class CommittedState {
       if (section.length === 0) continue;
       const engine = this.engines[number];
       if (engine === undefined) throw versionUnknown(`effects for the engine ${number}`);
+      // If an earlier engine is asynchronous, this engine waits for it.
       const applied = applying?.then(() => engine.apply(section)) ?? engine.apply(section);
       if (applied instanceof Promise) applying = applied;
     }
@@ -61,9 +63,11 @@ export class CommittedState {
   }
 
   /**
-   * Begins the life of a restored cluster. The lost cluster may have continued after the backup, so
-   * its sessions end, and its revisions must not repeat. The time separates two restores of one
-   * backup.
+   * Applies the first entry of a restored cluster.
+   *
+   * The lost cluster may have continued after the backup. So all sessions end, and the revision
+   * jumps beyond those that the lost cluster may have used. The jump depends on the time, so that
+   * two restores of one backup use different revisions.
    */
   restore(restoredAt: number): void {
     for (const session of this.answers.sessions.keys()) this.answers.end(session);

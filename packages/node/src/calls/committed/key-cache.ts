@@ -1,5 +1,6 @@
-// The answers that are kept by idempotency key. They age by `elapsedMs`, so every member forgets
-// them at the same batch, and neither a wrong clock nor an outage shortens their time.
+// The part of the answer cache that is indexed by idempotency key. Keys age by `elapsedMs`. So
+// every member deletes a key at the same batch, and neither a wrong clock nor an outage shortens
+// its window.
 
 import { type CachedAnswer, sizeOf } from "../format/cache-changes.ts";
 
@@ -7,29 +8,29 @@ export type CachedKey = {
   readonly key: string;
   readonly answer: CachedAnswer;
   readonly windowMs: number;
-  /** The last `elapsedMs` at which the key is known. */
+  /** The last `elapsedMs` at which the key is valid. */
   readonly keptUntilMs: number;
-  /** True if the key has expired and was used again, but still has its place in the queue. */
+  /** True if the key has expired and was used again. This old record is still in its queue. */
   isReplaced: boolean;
 };
 
-/** Keys by age, from `oldest` on. */
+/** The keys of one window, oldest first. The positions before `oldest` are empty. */
 type Queue = { readonly windowMs: number; keys: (CachedKey | undefined)[]; oldest: number };
 
-/** Limits the work of one batch after a long time without any. */
+/** Limits the work of one batch after a long idle time. */
 const MAX_EXPIRIES = 10_000;
 
 export class KeyCache {
   sizeBytes = 0;
   readonly #byKey = new Map<string, CachedKey>();
-  /** One for each window, so that the keys of a long window do not hold up the others. */
+  /** One queue for each length of window, so that long-lived keys do not delay the others. */
   #queues: Queue[] = [];
 
   get size(): number {
     return this.#byKey.size;
   }
 
-  /** The earliest `elapsedMs` at which a key is forgotten; Infinity without keys. */
+  /** The earliest `elapsedMs` at which a key expires; Infinity without keys. */
   get nextExpiryMs(): number {
     const times = this.#queues.map(({ keys, oldest }) => keys[oldest]?.keptUntilMs ?? Infinity);
     return Math.min(...times) + 1;
@@ -57,7 +58,7 @@ export class KeyCache {
     this.#queues = this.#queues.filter(({ keys }) => keys.length > 0);
   }
 
-  /** Returns the keys of this moment, in an order that is equal on all members. */
+  /** Returns the current keys for a snapshot, in the same order on all members. */
   view(): readonly CachedKey[] {
     const lists = this.#queues.map(({ keys }) =>
       keys.filter((kept): kept is CachedKey => kept?.isReplaced === false),
@@ -71,12 +72,14 @@ export class KeyCache {
       if (kept === undefined || elapsedMs <= kept.keptUntilMs) break;
       queue.keys[queue.oldest] = undefined;
       queue.oldest += 1;
-      // A member that has started from a snapshot lacks the replaced keys, so they must not count.
+      // A replaced key must not count towards the limit. Snapshots omit such keys, so a member that
+      // has started from a snapshot would otherwise delete more keys than the others.
       if (kept.isReplaced) continue;
       this.#byKey.delete(kept.key);
       this.sizeBytes -= sizeOfKey(kept);
       expiries += 1;
     }
+    // Compact the queue when more than half of it is empty.
     if (2 * queue.oldest <= queue.keys.length) return;
     queue.keys = queue.keys.slice(queue.oldest);
     queue.oldest = 0;

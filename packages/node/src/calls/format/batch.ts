@@ -1,4 +1,5 @@
-// A batch: the effects of the calls that a leader has run in one turn, and its bytes.
+// A batch contains the effects and answers of the calls that a leader has run in one turn. This
+// file defines the batch and its bytes.
 
 import { DataReader, DataWriter } from "@quorate/state/internal";
 import { CacheChanges } from "./cache-changes.ts";
@@ -9,9 +10,9 @@ export type Batch = {
   readonly name: BatchName;
   /** The batch on whose writes the calls have run. */
   readonly predecessor: BatchName;
-  /** The time of the leader when it sealed the batch. */
+  /** The time of the cluster when the leader sealed the batch. */
   readonly elapsedMs: number;
-  /** The last revision that is used. */
+  /** The highest revision after the calls of this batch. */
   readonly revision: number;
   /** True if the batch has the effects of `onRestore`. */
   readonly endsRestore: boolean;
@@ -22,7 +23,7 @@ export type Batch = {
 
 const writer = new DataWriter();
 
-/** Returns the entries of a batch. Each has at most `fragmentBytes` of the batch, and its name. */
+/** Returns the log entries of a batch. Each carries at most `fragmentBytes` of the batch. */
 export function encodeBatch(batch: Batch, fragmentBytes: number): Uint8Array[] {
   const { predecessor, elapsedMs, revision, endsRestore, answers, sections } = batch;
   writer.values(predecessor.term, predecessor.counter, elapsedMs, revision, endsRestore);

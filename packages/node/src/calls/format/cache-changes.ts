@@ -1,14 +1,15 @@
-// The changes of one batch to sessions and idempotency keys, and their bytes.
+// The changes that one batch makes to the sessions and the cached answers, and their bytes.
+// committed/answer-cache.ts applies them.
 
 import type { DataReader, DataWriter, OpenedSession } from "@quorate/state/internal";
 
-/** The answer that is kept for repetitions of a call. */
+/** The first answer to a call. Every duplicate of the call receives it. */
 export type CachedAnswer = {
-  /** Recognises a name that is used for another request. */
+  /** Detects a different request that uses the same sequence number or key. */
   readonly requestHash: number;
-  /** Undefined for a call that is only started: see `retries.ts`. */
+  /** Undefined for a retry that is started but has not run. See leader/retries.ts. */
   readonly outcome: Uint8Array | undefined;
-  /** The place of its batch in the log. Both are 0 while the batch is pending. */
+  /** The index and term of the batch in the log. Both are 0 while the batch is pending. */
   index: number;
   term: number;
 };
@@ -27,7 +28,7 @@ export type Repetition = {
   readonly key: string;
 };
 
-/** The memory of the objects around a kept outcome or session, and of a key. */
+/** The estimated memory of the objects around a cached outcome. */
 export const OVERHEAD_BYTES = 400;
 
 export function sizeOf({ outcome }: CachedAnswer): number {
@@ -35,16 +36,21 @@ export function sizeOf({ outcome }: CachedAnswer): number {
 }
 
 export class CacheChanges {
+  /** The sessions that the batch opens. */
   readonly opened: OpenedSession[] = [];
+  /** The sessions that have requests in the batch, by their numbers. */
   readonly used: Map<number, SessionUse> = new Map();
+  /** The sessions that were closed or have expired. */
   readonly ended: Set<number> = new Set();
+  /** The new answers by idempotency key. */
   readonly keys: Map<string, CachedAnswer> = new Map();
   readonly repetitions: Repetition[] = [];
   /**
-   * How long the keys are kept. A later leader with a shorter window must not forget them early.
+   * How long the keys of this batch are kept. It is logged, so that a later leader with a shorter
+   * window does not delete them early.
    */
   readonly keyWindowMs: number;
-  /** The memory of the answers that were added on the leader. */
+  /** The memory of the new answers. Only the leader counts it. */
   sizeBytes = 0;
 
   constructor(keyWindowMs: number) {
@@ -54,15 +60,20 @@ export class CacheChanges {
   static read(reader: DataReader): CacheChanges {
     const changes = new CacheChanges(reader.wholeNumber(1));
     for (const opened of reader.list(() => readOpened(reader))) changes.opened.push(opened);
-    for (let sessions = reader.wholeNumber(0); sessions > 0; sessions -= 1) {
-      const { answers } = changes.use(reader.wholeNumber(1), reader.wholeNumber(1));
+    const sessionCount = reader.wholeNumber(0);
+    for (let position = 0; position < sessionCount; position += 1) {
+      const session = reader.wholeNumber(1);
+      const acknowledgedBelow = reader.wholeNumber(1);
+      const { answers } = changes.use(session, acknowledgedBelow);
       for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
-        answers.set(reader.wholeNumber(1), readAnswer(reader));
+        const sequence = reader.wholeNumber(1);
+        answers.set(sequence, readAnswer(reader));
       }
     }
     for (const session of reader.list(() => reader.wholeNumber(1))) changes.ended.add(session);
     for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
-      changes.keys.set(reader.text(), readAnswer(reader));
+      const key = reader.text();
+      changes.keys.set(key, readAnswer(reader));
     }
     for (const repetition of reader.list(() => readRepetition(reader))) {
       changes.repetitions.push(repetition);
@@ -102,7 +113,7 @@ export class CacheChanges {
       this.used.set(session, first);
       return first;
     }
-    // Requests may arrive out of order, and an older one acknowledges less.
+    // Requests may arrive out of order, and an older request acknowledges fewer answers.
     use.acknowledgedBelow = Math.max(use.acknowledgedBelow, acknowledgedBelow);
     return use;
   }
@@ -128,7 +139,8 @@ export function writeAnswer(writer: DataWriter, { requestHash, outcome }: Cached
 
 export function readAnswer(reader: DataReader): CachedAnswer {
   const requestHash = reader.wholeNumber(0);
-  // This copies the bytes. A view would keep the whole entry in memory for as long as the answer.
+  // `value` copies the bytes. A view would keep the whole entry in memory while the answer is
+  // cached.
   const outcome = reader.value();
   if (outcome !== undefined && !(outcome instanceof Uint8Array)) reader.fail("an outcome expected");
   return { requestHash, outcome, index: 0, term: 0 };

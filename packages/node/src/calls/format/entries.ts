@@ -6,8 +6,9 @@ import { DataReader, DataWriter } from "@quorate/state/internal";
 /**
  * The unique name of a batch: the term of its leader, and a counter within that term.
  *
- * A count of applied batches would not do. A batch whose proposal has timed out could then commit
- * in place of its replacement, and the next batch would build on writes that never took effect.
+ * A count of applied batches would not be unique. Suppose that the proposal of batch 5 times out,
+ * and the leader makes another batch 5. If the first batch 5 commits after all, batch 6 would be
+ * accepted, although it builds on the writes of the second.
  */
 export type BatchName = { readonly term: number; readonly counter: number };
 
@@ -15,7 +16,7 @@ export type BatchName = { readonly term: number; readonly counter: number };
 export type Fragment = {
   readonly type: "fragment";
   readonly name: BatchName;
-  /** From 0 on. */
+  /** The position within the batch, from 0. */
   readonly position: number;
   readonly isLast: boolean;
   readonly bytes: Uint8Array;
@@ -23,16 +24,16 @@ export type Fragment = {
 
 export type LayerEntry =
   | Fragment
-  /** When a leader applies its barrier, the log has decided on every earlier batch. */
+  /** An entry without effect. When it is applied, every earlier batch is applied or lost. */
   | { readonly type: "barrier"; readonly name: BatchName }
   /** The first entry of a restored cluster. `restoredAt` counts ms since 1970. */
   | { readonly type: "restore"; readonly restoredAt: number };
 
-/** The most bytes that an entry has besides the bytes of its fragment. */
+/** The largest size of a fragment's entry without its `bytes`. */
 export const FRAGMENT_HEADER_BYTES = 32;
 
 const kinds = { fragment: 0x30, barrier: 0x31, restore: 0x32 } as const;
-/** Later versions of Quorate take their kinds from this range. */
+/** The kinds up to this value are reserved for later versions of Quorate. */
 const LAST_RESERVED_KIND = 0x3f;
 
 // The annotation keeps the encoder out of bundles that use only `RaftNode`.
@@ -54,9 +55,11 @@ export function encodeEntry(entry: LayerEntry): Uint8Array {
 }
 
 /**
- * Returns undefined for bytes that the layer has not written, such as a direct proposal to the Raft
- * node: every member ignores them. Throws `QUORATE_VERSION_UNKNOWN` for an entry of a later version
- * of Quorate, because other members may apply it.
+ * Returns undefined for bytes that this layer has not written, such as a direct proposal to the
+ * Raft node. Every member ignores such an entry.
+ *
+ * Throws `QUORATE_VERSION_UNKNOWN` for an entry of a later version of Quorate. Newer members apply
+ * that entry, so ignoring it would make this member's state diverge.
  */
 export function decodeEntry(bytes: Uint8Array): LayerEntry | undefined {
   try {

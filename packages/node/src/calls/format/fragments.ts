@@ -1,7 +1,7 @@
-// Splits a batch into entries, and joins them again.
+// Splits a batch into fragments that each fit a log entry, and joins them again.
 
 import { snapshotBytes } from "@quorate/contracts/internal";
-import { type BatchName, isSameName, type Fragment } from "./entries.ts";
+import { type BatchName, type Fragment, isSameName } from "./entries.ts";
 
 export function split(name: BatchName, bytes: Uint8Array, fragmentBytes: number): Fragment[] {
   const fragments: Fragment[] = [];
@@ -25,7 +25,7 @@ export function join(fragments: readonly Fragment[]): Uint8Array {
   return snapshotBytes(fragments.map(({ bytes }) => bytes));
 }
 
-/** The applied fragments of a batch whose last fragment is not applied yet. */
+/** Collects the fragments of a batch until its last fragment is applied. */
 export class FragmentAssembler {
   #fragments: readonly Fragment[] = [];
 
@@ -34,8 +34,10 @@ export class FragmentAssembler {
   }
 
   /**
-   * Returns all fragments of a batch when its last fragment is added. A batch with a gap never
-   * completes: the proposal of one fragment can be rejected while the next one commits.
+   * Returns all fragments of a batch when its last fragment is added, and undefined before.
+   *
+   * A batch with a gap never completes. A gap appears if the proposal of one fragment is rejected
+   * and the next fragment commits.
    */
   add(fragment: Fragment): readonly Fragment[] | undefined {
     const previous = this.#fragments.at(-1);

@@ -1,13 +1,15 @@
-// Keeps the boundaries of the pieces of a snapshot. A store returns its bytes in arbitrary chunks.
+// The framing of a snapshot. A snapshot is written in pieces, but a store returns its bytes in
+// chunks of any size. So each piece has a header:
 //
 //   section (one byte) · length (four bytes) · piece
 
 import { QuorateError } from "@quorate/contracts";
 
 const HEADER_BYTES = 5;
-/** Far above the largest piece. A damaged length must not allocate gigabytes. */
+/** Far above the largest real piece. It keeps a damaged length from allocating gigabytes. */
 const MAX_PIECE_BYTES = 256 * 1024 * 1024;
 
+/** Yields each piece after its header. */
 export function* framed(section: number, pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
   for (const piece of pieces) {
     const header = new Uint8Array(HEADER_BYTES);
@@ -31,7 +33,7 @@ export function snapshotCorrupt(problem: string, cause?: unknown): QuorateError 
 export class FrameReader {
   readonly #chunks: AsyncIterator<Uint8Array>;
   #unread: Uint8Array = new Uint8Array(0);
-  /** The header of the next piece, if it was read already. */
+  /** The header of the next piece, if it has already been read. */
   #header: Uint8Array | undefined;
 
   constructor(chunks: AsyncIterable<Uint8Array>) {
@@ -62,7 +64,8 @@ export class FrameReader {
 
   async #read(length: number): Promise<Uint8Array> {
     const bytes = new Uint8Array(length);
-    for (let filled = 0; filled < length; ) {
+    let filled = 0;
+    while (filled < length) {
       if (!(await this.#hasMore())) throw snapshotCorrupt("it ends within a piece");
       const taken = this.#unread.subarray(0, length - filled);
       bytes.set(taken, filled);

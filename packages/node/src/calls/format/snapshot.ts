@@ -1,8 +1,16 @@
-// The snapshot of a committed state: first the state of the layer, then that of each engine. Equal
-// states give equal bytes.
+// Writes and loads the snapshot of a `CommittedState`. Equal states give equal bytes. The sections
+// are, in this order:
+//
+//   position    the last batch, the revision and the time
+//   fragments   the fragments of a batch that is not complete yet
+//   answers     the sessions and the cached answers
+//   engines     one section for each engine
 
 import { codeOf, messageOf } from "@quorate/contracts";
 import { DataReader, DataWriter } from "@quorate/state/internal";
+import { AnswerCache, type Session } from "../committed/answer-cache.ts";
+import type { CommittedState } from "../committed/committed-state.ts";
+import type { CachedKey } from "../committed/key-cache.ts";
 import {
   type CachedAnswer,
   readAnswer,
@@ -10,11 +18,8 @@ import {
   writeAnswer,
   writeOpened,
 } from "./cache-changes.ts";
-import type { CommittedState } from "../committed/committed-state.ts";
 import { decodeEntry, encodeEntry, type Fragment, readName, versionUnknown } from "./entries.ts";
 import { framed, FrameReader, snapshotCorrupt } from "./frames.ts";
-import { AnswerCache, type Session } from "../committed/answer-cache.ts";
-import type { CachedKey } from "../committed/key-cache.ts";
 
 const FORMAT = "quorate-calls-1";
 const PIECE_BYTES = 16 * 1024;
@@ -27,7 +32,10 @@ type SessionView = Omit<Session, "answers"> & {
   readonly answers: readonly (readonly [sequence: number, CachedAnswer])[];
 };
 
-/** Returns the state of this moment in pieces. They are made on demand, while the state changes. */
+/**
+ * Captures the current state, and returns an iterator over its pieces. The pieces are encoded on
+ * demand, and later changes of the state do not affect them.
+ */
 export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array> {
   const position = encodePosition(state);
   const { fragments } = state.assembler;
@@ -50,7 +58,7 @@ export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array
   const pieces = allPieces();
   const snapshot = {
     next: () => pieces.next(),
-    // A generator that has not begun does not run its `finally`.
+    // A generator that has not started does not run its `finally`, so release the engines here too.
     return: () => {
       release();
       return pieces.return(undefined);
@@ -83,8 +91,9 @@ async function loadSections(state: CommittedState, frames: FrameReader): Promise
   state.answers = new AnswerCache();
   state.assembler.discard();
   for await (const piece of frames.pieces(sections.position)) loadPosition(state, piece);
-  for await (const piece of frames.pieces(sections.fragments))
+  for await (const piece of frames.pieces(sections.fragments)) {
     state.assembler.add(decodeFragment(piece));
+  }
   for await (const piece of frames.pieces(sections.answers)) loadAnswers(state.answers, piece);
   for (const [number, engine] of state.engines.entries()) {
     await engine.restore(frames.pieces(sections.firstEngine + number));
@@ -152,7 +161,9 @@ function loadAnswers(answers: AnswerCache, piece: Uint8Array): void {
   while (!reader.isAtEnd) {
     const kind = reader.byte();
     if (kind === records.session) {
-      const session = answers.open(readOpened(reader), reader.wholeNumber(0));
+      const opened = readOpened(reader);
+      const usedAtMs = reader.wholeNumber(0);
+      const session = answers.open(opened, usedAtMs);
       session.acknowledgedBelow = reader.wholeNumber(1);
     } else if (kind === records.numberedAnswer) {
       const session = answers.sessions.get(reader.wholeNumber(1));
@@ -172,6 +183,7 @@ function loadAnswers(answers: AnswerCache, piece: Uint8Array): void {
   }
 }
 
+/** Writes an answer with its index and term. In a batch, these follow from the entry. */
 function writePlacedAnswer(writer: DataWriter, answer: CachedAnswer): void {
   writeAnswer(writer, answer);
   writer.values(answer.index, answer.term);

@@ -1,5 +1,8 @@
-// The leader's view of sessions and keys: the committed answers, and on top of them those of its
-// pending batches. It decides whether a call may run.
+// Decides on the leader whether a call is new or a duplicate, and opens and ends sessions (thesis
+// 6.3).
+//
+// It searches the pending batches before the committed cache, because a duplicate can arrive before
+// the batch of the first attempt has committed.
 
 import type { Random } from "@quorate/contracts";
 import type { StateLimits } from "@quorate/state";
@@ -11,37 +14,42 @@ import {
   type SessionName,
 } from "@quorate/state/internal";
 import { randomId } from "../../members/identity/random-id.ts";
-import { CacheChanges, type CachedAnswer, sizeOf } from "../format/cache-changes.ts";
 import type { AnswerCache, Session } from "../committed/answer-cache.ts";
+import { CacheChanges, type CachedAnswer, sizeOf } from "../format/cache-changes.ts";
 
-/** The facts about the name of a call. */
+/** The result of looking up a call by its sequence number and its idempotency key. */
 export type Lookup =
-  /** The call has not ended yet. `started` is present if a leader has announced to run it. */
+  /** The call has no answer yet. `started` is present if a leader has logged its start. */
   | { readonly type: "new"; readonly started: CachedAnswer | undefined }
+  /** The call is a duplicate, and `answer` is its first answer. */
   | {
       readonly type: "answered";
       readonly answer: CachedAnswer;
       readonly outcome: Uint8Array;
       readonly isByKey: boolean;
     }
+  /** The call must not run. This refusal is not cached. */
   | { readonly type: "refused"; readonly outcome: CallOutcome }
-  /** The key belongs to another request, but only until it expires. */
+  /** The key belongs to another request until it expires. */
   | { readonly type: "keyTaken"; readonly outcome: CallOutcome; readonly requestHash: number };
 
 const unknownCall: Lookup = { type: "new", started: undefined };
 const done: CallOutcome = { type: "answered", answer: undefined };
-/** Limits how often the leader walks through all sessions. */
+/** The shortest time between two searches for expired sessions. Each search visits all sessions. */
 const MIN_EXPIRY_INTERVAL_MS = 1000;
-/** Only for members. Without a session, a member never gets ready, and cannot renew its locks. */
+/**
+ * The sessions beyond `maxSessions` that only members may open. If clients could take all sessions,
+ * a member would never become ready, and could not renew its locks.
+ */
 const RESERVED_SESSIONS = 1000;
 
 export class Deduplicator {
-  /** The `elapsedMs` at which a session may have expired. */
+  /** The earliest `elapsedMs` at which a session may expire. */
   nextExpiryMs: number;
   readonly #committed: AnswerCache;
   readonly #limits: StateLimits;
   #open: CacheChanges;
-  /** The changes of all pending batches, newest first. The first belongs to the open batch. */
+  /** The changes of all pending batches, newest first. The first element is `#open`. */
   #changes: readonly CacheChanges[];
 
   constructor(committed: AnswerCache, limits: StateLimits) {
@@ -60,7 +68,7 @@ export class Deduplicator {
     return sealed;
   }
 
-  /** The oldest pending batch is committed. The answers of later batches must stay. */
+  /** Forgets the changes of the oldest pending batch, which the committed cache now contains. */
   confirm(): void {
     this.#changes = this.#changes.slice(0, -1);
   }
@@ -73,9 +81,9 @@ export class Deduplicator {
     const keyed = key === undefined ? undefined : this.#findKey(key, elapsedMs);
     const byKey = compare(keyed, requestHash, true);
     if (byKey.type !== "new") return byKey;
-    // An answer is never forgotten early, so a new one needs room.
+    // Evicting an answer would let its call run twice. So a full cache refuses new calls.
     const { maxAnswerBytes } = this.#limits;
-    if (this.#sizeBytes >= maxAnswerBytes && !this.#makesRoom(numbered)) {
+    if (this.#sizeBytes >= maxAnswerBytes && !this.#unblocksAcknowledgement(numbered)) {
       const message = `the answers that are kept for repetitions fill ${maxAnswerBytes} bytes`;
       return refused("QUORATE_BUSY", message, { maxAnswerBytes });
     }
@@ -87,7 +95,10 @@ export class Deduplicator {
     this.#open.sizeBytes += sizeOf(answer);
   }
 
-  /** Keeps the answer of a key under a number too, which does not depend on the key's window. */
+  /**
+   * Saves the answer of a key under a sequence number too. A duplicate with that number then finds
+   * the answer even after the key has expired.
+   */
   saveRepetition(numbered: NumberedCall, key: string, first: CachedAnswer): void {
     this.saveByNumber(numbered, { ...first });
     if (this.#open.keys.get(key) === first) return;
@@ -106,8 +117,8 @@ export class Deduplicator {
     if (this.#committed.sessions.size + pending >= limit) {
       return rejection("QUORATE_BUSY", `${maxSessions} sessions are open`, { maxSessions });
     }
-    // Numbers can be guessed. Without the secret, one caller could read the answers of another, or
-    // occupy its numbers so that its calls have no effect.
+    // Session numbers can be guessed. Without the secret, a caller could read the answers of
+    // another session, or occupy its sequence numbers so that its calls never run.
     const secret = [randomId(random), randomId(random)].join("");
     const session = this.#committed.lastSession + pending + 1;
     const opened = { session, secret, maxInFlight, timeoutMs };
@@ -128,7 +139,7 @@ export class Deduplicator {
     return done;
   }
 
-  /** Ends the sessions that were not used for their time. Returns true if there were any. */
+  /** Ends the sessions that were idle for their timeout. Returns true if there were any. */
   expireSessions(elapsedMs: number): boolean {
     const endedBefore = this.#open.ended.size;
     const hasOpened = this.#changes.some(({ opened }) => opened.length > 0);
@@ -151,17 +162,20 @@ export class Deduplicator {
   }
 
   /**
-   * True for the oldest open call of a session that has later answers. Its caller can acknowledge
-   * those only after this call. If they fill the room, a refusal would block all sessions.
+   * True if a call may run although the cache is full, because its answer lets the caller
+   * acknowledge later answers.
+   *
+   * Suppose that call 1 of a session is delayed, and the answers to calls 2 to 100 fill the cache.
+   * The caller can acknowledge them only after call 1. Refusing call 1 would block all sessions.
    */
-  #makesRoom(numbered: NumberedCall | undefined): boolean {
+  #unblocksAcknowledgement(numbered: NumberedCall | undefined): boolean {
     if (numbered === undefined || numbered.sequence !== numbered.acknowledgedBelow) return false;
-    // No acknowledgement releases the answers that are kept by key.
+    // If the keys alone fill the cache, an acknowledgement would not help.
     if (this.#committed.keys.sizeBytes >= this.#limits.maxAnswerBytes) return false;
     const answers = this.#findSession(numbered)?.answers.entries() ?? [];
     const later = answers.filter(([sequence]) => sequence > numbered.sequence);
     const laterBytes = later.reduce((sum, [, answer]) => sum + sizeOf(answer), 0);
-    // Otherwise each of 10,000 sessions could add one large answer to a full room.
+    // Without this bound, each of 10,000 sessions could add one large answer to a full cache.
     return laterBytes > 0 && this.#sizeBytes - laterBytes < 2 * this.#limits.maxAnswerBytes;
   }
 
@@ -178,7 +192,8 @@ export class Deduplicator {
       acknowledgedBelow = Math.max(acknowledgedBelow, use.acknowledgedBelow);
       answer ??= use.answers.get(sequence);
     }
-    // The answer to such a call is gone. If a late duplicate were not refused, it would run again.
+    // An acknowledged answer is no longer cached. Without this refusal, a late duplicate would look
+    // like a new call, and run again.
     if (sequence < acknowledgedBelow) {
       const message = `the answer to call ${sequence} was acknowledged and is no longer kept`;
       return refused("QUORATE_ANSWER_DISCARDED", message, { sequence });
@@ -191,7 +206,9 @@ export class Deduplicator {
     return compare(answer ?? session.answers.get(sequence), requestHash, false);
   }
 
-  /** A caller learns the secret only when the session is committed. */
+  /**
+   * Searches only the committed sessions, because a caller receives the secret after the commit.
+   */
   #findSession({ session: id, secret }: SessionName): Session | undefined {
     const session = this.#committed.sessions.get(id);
     if (session === undefined || !isSameSecret(session.opened.secret, secret)) return undefined;
@@ -210,6 +227,7 @@ export class Deduplicator {
   }
 }
 
+/** Classifies a request by the answer that is cached under its number or key. */
 function compare(answer: CachedAnswer | undefined, requestHash: number, isByKey: boolean): Lookup {
   if (answer === undefined) return unknownCall;
   if (answer.requestHash !== requestHash) {
@@ -222,7 +240,7 @@ function compare(answer: CachedAnswer | undefined, requestHash: number, isByKey:
   return { type: "answered", answer, outcome: answer.outcome, isByKey };
 }
 
-/** Takes the same time wherever the strings differ, so that its duration reveals nothing. */
+/** Compares in constant time, so that the duration does not reveal where the strings differ. */
 function isSameSecret(known: string, given: string): boolean {
   let difference = known.length ^ given.length;
   for (let at = 0; at < known.length; at += 1) {

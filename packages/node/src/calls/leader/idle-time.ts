@@ -1,22 +1,22 @@
-// When an idle leader logs its time.
+// Decides when an idle leader logs its time in an empty batch.
 //
-// The next leader continues from the time of the last batch. If an idle leader never logged its
-// time, repeated elections would postpone an expiry for ever.
+// The next leader continues from the `elapsedMs` of the last batch. If an idle leader never logged
+// its time, each election would set the time back, and a record might never expire.
 
 const MIN_INTERVAL_MS = 1000;
 const MAX_INTERVAL_MS = 60_000;
 
-/** All values are `elapsedMs`. */
+/** All times are values of `elapsedMs`. */
 type IdleFacts = {
   readonly termBeganMs: number;
   readonly loggedMs: number;
-  /** The earliest deadline of an engine; Infinity without any. */
+  /** The earliest deadline of an engine; Infinity if there is none. */
   readonly deadlineMs: number;
   /** True if there are sessions or keys. Their expiry only frees memory, so it is not urgent. */
   readonly hasAnswers: boolean;
 };
 
-/** Returns the `elapsedMs` at which the leader seals a batch even without calls; or Infinity. */
+/** Returns the `elapsedMs` at which the leader seals an empty batch; Infinity for never. */
 export function nextLoggingMs({
   termBeganMs,
   loggedMs,
@@ -24,7 +24,8 @@ export function nextLoggingMs({
   hasAnswers,
 }: IdleFacts): number {
   if (deadlineMs === Infinity) return hasAnswers ? loggedMs + MAX_INTERVAL_MS : Infinity;
-  // An election loses at most half of a term, and a quarter of the time until the deadline.
+  // With this interval, an election loses at most half of the term's duration, and at most a
+  // quarter of the time until the deadline.
   const intervalMs = Math.min(loggedMs - termBeganMs, (deadlineMs - loggedMs) / 4, MAX_INTERVAL_MS);
   return loggedMs + Math.max(MIN_INTERVAL_MS, Math.floor(intervalMs));
 }

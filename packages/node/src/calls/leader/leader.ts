@@ -1,16 +1,21 @@
-// The layer for calls during one term of leadership. In each turn it runs the waiting requests,
-// seals their effects as one batch, and proposes it.
+// The layer for calls during one term of leadership. In each turn, the leader runs the queued
+// requests, seals their effects as one batch, and proposes that batch. Start at `#turn`.
+//
+//   pipeline.ts         runs requests, and holds the pending batches
+//   deduplicator.ts     finds the first answer to a repeated call
+//   sealed-batches.ts   proposes batches, and answers their callers
+//   retries.ts          protects the leader from a call that may have stopped its predecessor
 
 import { type Clock, messageOf, QuorateError } from "@quorate/contracts";
 import { busy, failureOf } from "../../errors.ts";
 import type { Batch } from "../format/batch.ts";
 import { type BatchName, encodeEntry, isSameName } from "../format/entries.ts";
-import { nextLoggingMs } from "./idle-time.ts";
 import type { Log } from "../log.ts";
-import { BatchProposer, type WaitingCallers } from "./sealed-batches.ts";
+import { type Submission, SubmissionQueue } from "../submission.ts";
+import { nextLoggingMs } from "./idle-time.ts";
 import { Pipeline, type PipelineDependencies } from "./pipeline.ts";
 import { Retries } from "./retries.ts";
-import { type Submission, SubmissionQueue } from "../submission.ts";
+import { BatchProposer, type WaitingCallers } from "./sealed-batches.ts";
 import { TIME_LIMIT_MS } from "./time-limit.ts";
 import { TurnTimer } from "./turn-timer.ts";
 
@@ -22,9 +27,11 @@ export type LeaderDependencies = PipelineDependencies & {
 };
 
 /**
- * At its start and after an undo, a leader cannot know which earlier batches will commit. Calls
- * would run on an outdated state, and their batches would be skipped. So it first proposes a
- * barrier.
+ * A leader begins with a barrier, and needs another barrier after each undo.
+ *
+ * At those moments, earlier batches may still commit. Calls would run on a state that lacks the
+ * writes of those batches, and their own batches would be skipped. When the barrier is applied,
+ * every earlier batch is applied or lost, and the leader starts running.
  */
 type Phase =
   | { readonly type: "needsBarrier" }
@@ -39,13 +46,13 @@ type Running = {
   readonly proposer: BatchProposer;
 };
 
-/** After so much work, a turn lets the process handle other inputs. */
+/** A turn runs requests for at most this long. Then the process can handle other inputs. */
 const TURN_BUDGET_MS = 10;
-/** Covers a retry up to its time limit, and sealing or committing the largest batch. */
+/** Long enough for a retry up to its time limit, or for committing the largest batch. */
 const EXPECTED_PAUSE_MS = 2 * TIME_LIMIT_MS;
 /** The pause before a rejected barrier is proposed again, unless a request arrives. */
 const BARRIER_RETRY_MS = 1000;
-/** Keys are forgotten in steps of this length, so that each key does not cost a batch. */
+/** Keys expire in steps of this length. Otherwise each expiring key would need a batch. */
 const KEY_EXPIRY_STEP_MS = 1000;
 
 export class Leader {
@@ -57,8 +64,12 @@ export class Leader {
   #phase: Phase = { type: "needsBarrier" };
   /** The counter of the next batch or barrier. */
   #counter = 1;
-  /** The two clocks at the first barrier of this term. Time without a leader does not count. */
+  /**
+   * The time of the cluster and the local clock at the first barrier of this term. The time
+   * continues from here, so the time without a leader does not count.
+   */
   #origin: { readonly elapsedMs: number; readonly activeMs: number } | undefined;
+  /** The retry that has most recently exceeded its time limit. */
   #timedOut: Submission | undefined;
   #expectsPause = false;
 
@@ -72,20 +83,22 @@ export class Leader {
   /** The time of the cluster; undefined until the first barrier is applied. */
   get elapsedMs(): number | undefined {
     if (this.#origin === undefined) return undefined;
-    return (
-      this.#origin.elapsedMs + Math.floor(this.#dependencies.log.activeMs() - this.#origin.activeMs)
-    );
+    const ledMs = this.#dependencies.log.activeMs() - this.#origin.activeMs;
+    return this.#origin.elapsedMs + Math.floor(ledMs);
   }
 
-  /** The reason for which this leader refuses all writes, if there is one. */
+  /** The error with which this leader refuses all writes after `onRestore` has failed. */
   get refusal(): QuorateError | undefined {
     return this.#phase.type === "refusing" ? this.#phase.error : undefined;
   }
 
+  /** Queues a request for the next turn. It fails with `QUORATE_BUSY` if the queue is full. */
   submit(submission: Submission): void {
     const { maxUncommittedBytes } = this.#dependencies.log;
-    // A flood of calls may be waiting for the very memory that an acknowledgement would free.
-    const limitBytes = (submission.request.type === "call" ? 1 : 2) * maxUncommittedBytes;
+    // Requests about sessions have a higher limit. The calls that fill the queue may be waiting for
+    // the memory that an acknowledgement frees.
+    const isCall = submission.request.type === "call";
+    const limitBytes = isCall ? maxUncommittedBytes : 2 * maxUncommittedBytes;
     if (this.#queue.sizeBytes + this.#retries.sizeBytes >= limitBytes) {
       submission.onFailure(busy("calls"));
       return;
@@ -94,6 +107,7 @@ export class Leader {
     this.#turns.runSoon();
   }
 
+  /** Starts running calls if the applied barrier is the one that this leader waits for. */
   onBarrier(name: BatchName): void {
     if (this.#phase.type !== "awaitsBarrier" || !isSameName(name, this.#phase.name)) return;
     const { committed, log, callers } = this.#dependencies;
@@ -105,19 +119,22 @@ export class Leader {
     this.#turns.runSoon();
   }
 
-  /** Returns the batch with this name if it is the next one whose writes are pending. */
+  /** Returns the oldest pending batch if it has this name. */
   pendingBatch(name: BatchName): Batch | undefined {
     return this.#phase.type === "running" ? this.#phase.pipeline.oldestNamed(name) : undefined;
   }
 
-  /** The batch of `pendingBatch` is committed. */
+  /** Called when the batch that `pendingBatch` returned is committed. */
   onConfirmed({ counter }: BatchName): void {
     if (this.#phase.type === "running") this.#phase.pipeline.confirm();
     this.#retries.onConfirmed(counter);
     this.#turns.runSoon();
   }
 
-  /** Drops all pending writes. A batch is never proposed again: its callers repeat their calls. */
+  /**
+   * Drops all pending writes, and queues the unsealed requests again. A sealed batch is never
+   * proposed a second time: if it is lost, its callers repeat their calls.
+   */
   undo(): void {
     const phase = this.#phase;
     if (phase.type !== "running") return;
@@ -140,23 +157,30 @@ export class Leader {
     const phase = this.#phase;
     if (phase.type === "needsBarrier") this.#proposeBarrier();
     if (phase.type === "refusing") this.#failWaiting(phase.error);
-    if (phase.type !== "running") return this.#expectPause(false);
+    if (phase.type !== "running") {
+      this.#expectPause(false);
+      return;
+    }
     const { pipeline } = phase;
-    // All requests of this turn have arrived before, so none sees a time from before it was sent.
+    // One reading serves the whole turn. Its requests arrived earlier, so no call sees a time from
+    // before it was sent.
     const elapsedMs = this.#now();
     if (pipeline.hasRoom) this.#runDue(pipeline, elapsedMs);
-    if (!this.#runWaiting(pipeline, elapsedMs)) return;
+    this.#runQueued(pipeline, elapsedMs);
+    // A retry that exceeds its time limit causes an undo.
+    if (this.#phase !== phase) return;
     this.#retries.startNext(this.#counter, this.#dependencies.clock.now(), (submission) =>
       pipeline.start(submission, elapsedMs),
     );
     if (pipeline.canSeal) this.#seal(phase);
-    // Otherwise the next turn follows when a batch is confirmed.
+    // If the pipeline is full, `onConfirmed` plans the next turn.
     if (pipeline.hasRoom) this.#planNextTurn(pipeline);
+    // Keep the followers from starting an election while a slow step blocks this event loop.
     this.#expectPause(this.#retries.isStarting || pipeline.hasLargeBatch);
   }
 
-  /** Returns false if it has ended with an undo. */
-  #runWaiting(pipeline: Pipeline, elapsedMs: number): boolean {
+  /** Runs requests until the queue is empty, the batch is full, or the turn's budget is spent. */
+  #runQueued(pipeline: Pipeline, elapsedMs: number): void {
     const { clock } = this.#dependencies;
     const endMs = clock.now() + TURN_BUDGET_MS;
     while (pipeline.hasRoom && clock.now() < endMs) {
@@ -165,36 +189,39 @@ export class Leader {
         continue;
       }
       const submission = this.#retries.takeStarted() ?? this.#queue.take();
-      if (submission === undefined) break;
-      // An unrecorded timeout would cost every repetition another second.
+      if (submission === undefined) return;
+      // A timeout is recorded even if the caller has given up. Otherwise each repetition of the
+      // call would block the leader for another second.
       const hasTimedOut = submission === this.#timedOut;
       if (submission.isAbandoned && !hasTimedOut) continue;
-      const end = pipeline.run(submission, elapsedMs, hasTimedOut);
-      if (end === "needsStart") this.#retries.add(submission, clock.now());
-      if (end === "timedOut") {
+      const result = pipeline.run(submission, elapsedMs, hasTimedOut);
+      if (result === "needsStart") this.#retries.add(submission, clock.now());
+      if (result === "timedOut") {
         this.undo();
         this.#timedOut = submission;
         this.#queue.putBack([submission]);
-        return false;
+        return;
       }
     }
-    return true;
   }
 
+  /** Runs the work that time alone causes: the expiry of records, sessions and keys. */
   #runDue(pipeline: Pipeline, elapsedMs: number): void {
+    const { deduplicator } = pipeline;
     pipeline.runDue(elapsedMs);
-    if (
-      elapsedMs >= pipeline.deduplicator.nextExpiryMs &&
-      pipeline.deduplicator.expireSessions(elapsedMs)
-    ) {
-      pipeline.mustSeal = true;
+    if (elapsedMs >= deduplicator.nextExpiryMs) {
+      const haveExpired = deduplicator.expireSessions(elapsedMs);
+      if (haveExpired) pipeline.mustSeal = true;
     }
     if (pipeline.isIdle && elapsedMs >= this.#nextEmptyBatchMs()) pipeline.mustSeal = true;
   }
 
   #planNextTurn(pipeline: Pipeline): void {
     const hasWork = pipeline.isInBundle || this.#queue.size > 0 || this.#retries.hasStarted;
-    if (hasWork) return this.#turns.runSoon();
+    if (hasWork) {
+      this.#turns.runSoon();
+      return;
+    }
     const emptyBatchMs = pipeline.isIdle ? this.#nextEmptyBatchMs() : Infinity;
     const dueMs = Math.min(
       this.#nextDeadlineMs(),
@@ -212,7 +239,7 @@ export class Leader {
     return deadlineMs;
   }
 
-  /** A batch without calls logs the time, and so lets every member forget expired keys. */
+  /** Returns when an empty batch is due. It logs the time, so that expired keys are deleted. */
   #nextEmptyBatchMs(): number {
     const { answers, elapsedMs } = this.#dependencies.committed;
     const loggingMs = nextLoggingMs({
@@ -245,17 +272,20 @@ export class Leader {
     } as const;
     this.#counter += 1;
     this.#phase = phase;
-    this.#dependencies.log
-      .propose(encodeEntry({ type: "barrier", name: phase.name }))
-      .catch((error) => {
-        if (this.#phase !== phase) return;
-        this.#phase = { type: "needsBarrier" };
-        this.#turns.runAfter(BARRIER_RETRY_MS);
-        this.#failWaiting(withoutEffect(failureOf(error, "QUORATE_INVARIANT_VIOLATED")));
-      });
+    const entry = encodeEntry({ type: "barrier", name: phase.name });
+    this.#dependencies.log.propose(entry).catch((error) => {
+      if (this.#phase !== phase) return;
+      this.#phase = { type: "needsBarrier" };
+      this.#turns.runAfter(BARRIER_RETRY_MS);
+      const failure = failureOf(error, "QUORATE_INVARIANT_VIOLATED");
+      this.#failWaiting(withoutEffect(failure));
+    });
   }
 
-  /** If `onRestore` fails, writes must not continue as if nothing was lost. Reads may. */
+  /**
+   * Runs `onRestore`. If it throws, this leader refuses all writes, because they would continue as
+   * if no data had been lost. Reads continue.
+   */
   #runRestore(pipeline: Pipeline, restoredAt: number): void {
     try {
       pipeline.runRestore(restoredAt, this.#now());
@@ -277,7 +307,10 @@ export class Leader {
   }
 }
 
-/** The barrier may commit, but the requests that have waited for it were never proposed. */
+/**
+ * Turns the error of a barrier into an error for the queued requests. The outcome of the barrier
+ * may be unknown, but these requests were never proposed, so they have no effect.
+ */
 function withoutEffect(cause: QuorateError): QuorateError {
   if (cause.outcome === "none") return cause;
   const message = `the call did not run, because the leader cannot commit: ${cause.message}`;

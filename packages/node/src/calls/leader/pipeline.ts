@@ -1,5 +1,6 @@
-// The pending batches of a leader. Requests run into the open batch, on top of the sealed batches
-// that are in flight. An undo discards the whole pipeline, and the leader begins a new one.
+// The pending batches of a leader. Requests run in the open batch, and see the writes of the sealed
+// batches that are still in flight. So the leader does not wait for a commit before it runs the
+// next call. An undo discards the whole pipeline, and the leader creates a new one.
 
 import { type Engine, type EngineContext, messageOf, type Random } from "@quorate/contracts";
 import type { StateLimits } from "@quorate/state";
@@ -10,15 +11,15 @@ import {
   encodeOutcome,
   rejection,
 } from "@quorate/state/internal";
-import type { CachedAnswer } from "../format/cache-changes.ts";
-import type { Batch } from "../format/batch.ts";
 import type { CommittedState } from "../committed/committed-state.ts";
+import type { Batch } from "../format/batch.ts";
+import type { CachedAnswer } from "../format/cache-changes.ts";
 import { type BatchName, isSameName } from "../format/entries.ts";
-import type { WaitingCaller } from "./sealed-batches.ts";
+import type { Submission } from "../submission.ts";
 import { Deduplicator, type Lookup } from "./deduplicator.ts";
 import { hashOfRequest } from "./request-hash.ts";
 import { RunningBundle } from "./running-bundle.ts";
-import type { Submission } from "../submission.ts";
+import type { WaitingCaller } from "./sealed-batches.ts";
 import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
 
 export type PipelineDependencies = {
@@ -30,7 +31,11 @@ export type PipelineDependencies = {
   readonly isEphemeral?: boolean;
 };
 
-/** `timedOut` leaves the engines in an arbitrary state: undo the pipeline. */
+/**
+ * - `held`: the request has run, and its caller waits for the batch.
+ * - `needsStart`: the call is a retry, whose start must be committed first. See retries.ts.
+ * - `timedOut`: a retry was interrupted, and left the engines in an arbitrary state. Undo it.
+ */
 export type RunResult = "held" | "needsStart" | "timedOut";
 
 type CallEffect = {
@@ -39,20 +44,23 @@ type CallEffect = {
   readonly dependsOnRelease?: boolean | undefined;
 };
 
-/** While one batch is written, the next one waits for the disk. More would only be smaller. */
+/**
+ * One batch is written to the disk while the next one waits. A higher limit would only make the
+ * batches smaller.
+ */
 const MAX_IN_FLIGHT = 2;
 /** An open batch of this size takes no further calls. */
 const FULL_BYTES = 256 * 1024;
-/** An open batch of this size ends a bundle early. Its commit blocks the event loop for long. */
+/** A batch of this size ends a bundle early, because its commit blocks the event loop for long. */
 const LARGE_BYTES = 8 * FULL_BYTES;
-/** Answers of this size end a bundle early. They travel in one message, whose size is limited. */
+/** Answers of this size end a bundle early, because they must fit one message. */
 const LARGE_ANSWERS_BYTES = 512 * 1024;
-/** The memory of the objects around a held answer. */
+/** The estimated memory of the objects around a waiting caller. */
 const CALLER_BYTES = 64;
 
 export class Pipeline {
   readonly deduplicator: Deduplicator;
-  /** True if the open batch must be sealed, even without any answer. */
+  /** True if the open batch has anything to log: an answer, an effect, or only the time. */
   mustSeal = false;
   readonly #dependencies: PipelineDependencies;
   readonly #term: number;
@@ -70,6 +78,7 @@ export class Pipeline {
     this.deduplicator = new Deduplicator(dependencies.committed.answers, dependencies.limits);
   }
 
+  /** True if the open batch takes another call. A bundle in progress may always continue. */
   get hasRoom(): boolean {
     return this.#bundle !== undefined || this.#openBytes < FULL_BYTES;
   }
@@ -108,26 +117,25 @@ export class Pipeline {
     return sizeBytes;
   }
 
-  /** Runs a request, or finds its first answer. `hasTimedOut` abandons a started call. */
+  /**
+   * Runs a request, or finds its first answer if it is a duplicate. `hasTimedOut` is true for a
+   * retry that has exceeded its time limit. That call is rejected instead of run.
+   */
   run(submission: Submission, elapsedMs: number, hasTimedOut: boolean): RunResult {
     const { request } = submission;
     switch (request.type) {
       case "call":
         return this.#runCall(submission, request, { elapsedMs, hasTimedOut });
       case "openSession": {
+        const { random } = this.#dependencies;
         const isForClient = submission.isOfMember !== true;
-        const opened = this.deduplicator.openSession(
-          this.#dependencies.random,
-          elapsedMs,
-          isForClient,
-        );
-        return this.#answer(submission, opened);
+        const outcome = this.deduplicator.openSession(random, elapsedMs, isForClient);
+        return this.#answer(submission, outcome);
       }
-      case "keepSession":
-        return this.#answer(
-          submission,
-          this.deduplicator.keepSession(request, request.acknowledgedBelow),
-        );
+      case "keepSession": {
+        const outcome = this.deduplicator.keepSession(request, request.acknowledgedBelow);
+        return this.#answer(submission, outcome);
+      }
       case "closeSession":
         return this.#answer(submission, this.deduplicator.closeSession(request));
     }
@@ -141,14 +149,15 @@ export class Pipeline {
     const engine = this.#dependencies.committed.engines[request.engine];
     const isLarge = this.#openBytes >= LARGE_BYTES || bundle.sizeBytes >= LARGE_ANSWERS_BYTES;
     if (nextBody !== undefined && engine !== undefined && !isLarge) {
-      bundle.add(this.#execute(engine, nextBody, elapsedMs).outcome);
+      const { outcome } = this.#execute(engine, nextBody, elapsedMs);
+      bundle.add(outcome);
       return;
     }
     this.#bundle = undefined;
     this.#finish(submission, request, { requestHash, outcome: bundle.finish() });
   }
 
-  /** Records that a call is started. Returns false if it was answered or refused instead. */
+  /** Records the start of a retry. Returns false if the call was answered or refused instead. */
   start(submission: Submission, elapsedMs: number): boolean {
     const { request } = submission;
     if (request.type !== "call") return false;
@@ -181,6 +190,7 @@ export class Pipeline {
     this.mustSeal = true;
   }
 
+  /** Closes the open batch, and returns it with the callers that wait for it. */
   seal(counter: number, elapsedMs: number): { batch: Batch; callers: readonly WaitingCaller[] } {
     const { committed } = this.#dependencies;
     const batch: Batch = {
@@ -207,7 +217,7 @@ export class Pipeline {
     return oldest !== undefined && isSameName(oldest.name, name) ? oldest : undefined;
   }
 
-  /** The oldest batch in flight is committed. */
+  /** Removes the oldest batch in flight, which is committed. */
   confirm(): void {
     this.#inFlight = this.#inFlight.slice(1);
     this.deduplicator.confirm();
@@ -221,8 +231,10 @@ export class Pipeline {
     const engine = this.#dependencies.committed.engines[request.engine];
     if (engine === undefined) return this.#answer(submission, engineUnknown(request));
     const { body } = request;
+    // Without a number or a key, a duplicate cannot be recognised, so no answer is cached.
     if (request.numbered === undefined && request.key === undefined && !request.isBundle) {
-      return this.#hold(submission, this.#execute(engine, body, elapsedMs).outcome);
+      const { outcome } = this.#execute(engine, body, elapsedMs);
+      return this.#hold(submission, outcome);
     }
     const requestHash = hashOfRequest(request);
     const lookup = this.deduplicator.lookUp(request, requestHash, elapsedMs);
@@ -232,8 +244,10 @@ export class Pipeline {
     if (this.#needsStart(request, started)) return "needsStart";
     let run: ReturnType<Engine["run"]> | undefined;
     if (started === undefined) {
+      // The usual case: this call is not a retry.
       run = this.#execute(engine, body, elapsedMs);
     } else if (hasTimedOut || started.term !== this.#term) {
+      // The retry has exceeded its time limit here, or the leader that started it was lost too.
       run = { outcome: encodeOutcome(abandoned(hasTimedOut)), revisions: 0 };
     } else {
       run = this.#dependencies.timeLimit(() => this.#execute(engine, body, elapsedMs));
@@ -243,16 +257,20 @@ export class Pipeline {
     return this.#finish(submission, request, { requestHash, outcome, dependsOnRelease });
   }
 
+  /** True if this leader must commit the start of a retry before it runs the call. */
   #needsStart({ isRetry, wasLostTwice }: CallRequest, started: CachedAnswer | undefined): boolean {
     if (started === undefined) return isRetry === true;
+    // The start is recorded, but not committed yet.
     if (started.index === 0) return true;
-    // The leader that started the call has answered, so it lives. It may have handed over.
+    // An earlier leader started the call. Unless the caller has lost that leader too, the call did
+    // not stop it: it may have transferred its leadership. So the call gets another start.
     return started.term !== this.#term && wasLostTwice !== true;
   }
 
   #beginBundle(call: Pick<RunningBundle, "submission" | "request" | "requestHash">): RunResult {
     try {
-      // A retry runs none of its calls. The caller repeats each of them alone: see `retries.ts`.
+      // A retried bundle runs none of its calls. The caller then repeats each call alone, so that
+      // the leader can find a harmful call. See retries.ts.
       const bodies = call.request.isRetry ? [] : decodeBundle(call.request.body);
       this.#bundle = new RunningBundle(call, bodies);
       return "held";
@@ -262,13 +280,13 @@ export class Pipeline {
   }
 
   /**
-   * Keeps and holds the outcome of a call. Refusals are kept too: otherwise a late duplicate could
-   * succeed after the caller was told that the call had no effect.
+   * Caches the outcome of a call, and lets its caller wait for the batch. Refusals are cached too.
+   * Otherwise a late duplicate could succeed after the caller was told that the call had no effect.
    */
-  #finish(submission: Submission, request: CallRequest, end: CallEffect): RunResult {
-    const { requestHash, dependsOnRelease = false } = end;
-    // The copy keeps no shared buffer in memory.
-    const outcome = end.outcome.slice();
+  #finish(submission: Submission, request: CallRequest, effect: CallEffect): RunResult {
+    const { requestHash, dependsOnRelease = false } = effect;
+    // The outcome may be a view of a shared buffer, which the cache must not keep in memory.
+    const outcome = effect.outcome.slice();
     this.#save(request, { requestHash, outcome, index: 0, term: 0 }, !dependsOnRelease);
     return this.#hold(submission, outcome);
   }
@@ -280,8 +298,10 @@ export class Pipeline {
   }
 
   /**
-   * A caller with a session repeats an unknown command under a new number and the same key. So only
-   * a final answer is kept under both names.
+   * Caches an answer under the sequence number and the key of its call.
+   *
+   * A numbered call saves only a final answer under its key. If this release lacks the command, the
+   * caller repeats the call under a new number and the same key, and must not find that refusal.
    */
   #save({ numbered, key }: CallRequest, answer: CachedAnswer, isFinal: boolean): void {
     if (numbered !== undefined) this.deduplicator.saveByNumber(numbered, answer);
@@ -290,7 +310,10 @@ export class Pipeline {
     }
   }
 
-  /** A repetition is held like a new call: its first answer may be in a batch that is lost. */
+  /**
+   * Handles a call that must not run. Its caller waits for the open batch like any other, because
+   * the first answer may be in a pending batch that never commits.
+   */
   #holdDuplicate(
     submission: Submission,
     { numbered, key }: CallRequest,
@@ -298,7 +321,7 @@ export class Pipeline {
   ): RunResult {
     if (lookup.type === "refused") return this.#answer(submission, lookup.outcome);
     if (lookup.type === "keyTaken") {
-      // Unless this refusal is kept, a late duplicate could run when the key has expired.
+      // Cache this refusal. Otherwise a late duplicate could run after the key has expired.
       const outcome = encodeOutcome(lookup.outcome).slice();
       const refusal = { requestHash: lookup.requestHash, outcome, index: 0, term: 0 };
       if (numbered !== undefined) this.deduplicator.saveByNumber(numbered, refusal);
@@ -315,6 +338,7 @@ export class Pipeline {
     return this.#hold(submission, encodeOutcome(outcome));
   }
 
+  /** Adds a caller to the open batch. It receives `outcome` when that batch is applied. */
   #hold(submission: Submission, outcome: Uint8Array, first?: CachedAnswer): RunResult {
     submission.onRun();
     this.#callers.push({ submission, outcome, first });

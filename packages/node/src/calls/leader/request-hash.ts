@@ -1,24 +1,26 @@
-// The hash that is kept with an answer. It tells a repetition from another request of that name.
+// The hash that is cached with an answer. It distinguishes a duplicate from a different request
+// that uses the same sequence number or idempotency key.
 
 import { type CallRequest, recordChecksum } from "@quorate/state/internal";
 
 type Crypto = { hash?(algorithm: string, bytes: Uint8Array, encoding: "hex"): string };
 type Runtime = { readonly process?: { getBuiltinModule?(name: string): unknown } };
 
-/** 13 hexadecimal digits are a safe integer. */
+/** The most hexadecimal digits that fit a safe integer. */
 const DIGITS = 13;
 
-// An import would break the bundles for browsers, whose members have no foreign callers.
+// An import would break the bundles for browsers. A member in a browser has no untrusted callers,
+// so the fast hash is enough there.
 const crypto = (globalThis as Runtime).process?.getBuiltinModule?.("node:crypto") as
   | Crypto
   | undefined;
 
 /**
- * Returns a safe integer.
+ * Returns the hash of a request as a safe integer.
  *
- * A number in a session is protected by a secret, so a fast hash suffices. A key can be guessed.
- * With the fast hash, a caller could forge a request that an administrator's later call appears to
- * repeat. That call would then be answered, but never run.
+ * The secret of a session protects its sequence numbers, so a fast hash is enough for them. A key
+ * can be guessed, so it needs SHA-256. Otherwise an attacker could send a request with the key and
+ * the hash of an administrator's later call. That call would be answered, but never run.
  */
 export function hashOfRequest({ engine, body, key }: CallRequest): number {
   if (key !== undefined && crypto?.hash !== undefined) {

@@ -1,26 +1,30 @@
-// Calls that are repeated after their leader was lost.
+// Protects a leader from retries: calls that are repeated because their leader was lost.
 //
-// Such a call may have stopped that leader, by an endless loop or by exhausting the heap. If every
-// leader simply ran it, it would stop one after the other. So a leader first commits that the call
-// is started, and then runs it under a time limit. A call that was started in an earlier term and
-// has no answer is abandoned, if its caller has now lost two leaders.
+// Such a call may have stopped that leader, by an endless loop or by exhausting the heap. If each
+// new leader simply ran the call, it would stop all members in turn. So a leader first commits that
+// the call is started, and then runs it under a time limit:
 //
-// A call that merely takes longer than an election timeout also costs its leader the leadership.
-// So the next leader announces a pause to its followers before it runs the call.
+// - An endless loop exceeds the limit. The call is abandoned, and the leader survives.
+// - An exhausted heap stops this leader too. The next leader finds a start without an answer. It
+//   abandons the call if the caller reports that it has lost two leaders.
+//
+// A healthy call that takes longer than an election timeout also causes an election. So the new
+// leader announces a pause to its followers before it runs a retry.
 
 import { type Submission, SubmissionQueue } from "../submission.ts";
 
 /**
- * One call is started at a time, so that a leader's death convicts only that call. Each needs a
- * commit, which is too slow for thousands of calls or a slow disk. So the number of calls that are
- * started together doubles whenever they have waited for this long.
+ * At first, one call is started at a time, so that a crash of the leader is blamed only on that
+ * call. But each start needs a commit, which is too slow for thousands of calls or for a slow disk.
+ * So the number of calls that start together doubles at this interval.
  */
 const DOUBLING_MS = 50;
 
+/** The retries of one leader. Each moves from `#waiting` through `#starting` to `#started`. */
 export class Retries {
   readonly #waiting = new SubmissionQueue();
   #waitingSinceMs = 0;
-  /** The calls that are started in a pending batch, and the counter of that batch. */
+  /** The calls whose start is in a pending batch, and the counter of that batch. */
   #starting: { readonly calls: Submission[]; readonly counter: number } | undefined;
   readonly #started = new SubmissionQueue();
 
@@ -45,8 +49,8 @@ export class Retries {
   }
 
   /**
-   * Starts the next calls in the batch with this counter, unless earlier ones have not run yet.
-   * `start` returns false for a call that needs no start any more.
+   * Starts the next calls in the batch with this counter, unless earlier retries have not run yet.
+   * `start` returns false for a call that was answered or refused instead.
    */
   startNext(counter: number, nowMs: number, start: (submission: Submission) => boolean): void {
     if (this.#waiting.size === 0 || this.isStarting) return;

@@ -1,6 +1,8 @@
-// A bundle of calls while the leader runs them. The leader may end its turn between two of them,
-// but it seals no batch until the bundle has ended: its answer and its effects must commit
-// together.
+// A bundle while the leader runs it. A bundle is a request with several calls under one sequence
+// number.
+//
+// The leader may end its turn between two of these calls. But it seals no batch until the bundle
+// has ended, because the answer of the bundle and all its effects must commit together.
 
 import { type CallRequest, DataWriter, encodeOutcome } from "@quorate/state/internal";
 import type { Submission } from "../submission.ts";
@@ -36,7 +38,7 @@ export class RunningBundle {
     this.sizeBytes += outcome.length;
   }
 
-  /** Returns the outcome of the whole request. The caller repeats the calls that it lacks. */
+  /** Returns the outcome of the whole bundle. The caller repeats the calls that have not run. */
   finish(): Uint8Array {
     for (const outcome of this.#outcomes) writer.raw(outcome);
     return encodeOutcome({ type: "answered", answer: writer.takePooled() });

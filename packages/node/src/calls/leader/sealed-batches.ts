@@ -1,17 +1,18 @@
-// Proposes the fragments of sealed batches in order. A large batch at once would exceed the limit
-// of uncommitted entries, so only a window of its fragments is in flight.
+// The way of a batch from its seal to its commit. `BatchProposer` proposes the fragments of sealed
+// batches in order. `WaitingCallers` holds their answers back until the batch is applied.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Place } from "@quorate/state/internal";
 import { failureOf, outcomeUnknown } from "../../errors.ts";
 import { type Batch, encodeBatch } from "../format/batch.ts";
 import type { CachedAnswer } from "../format/cache-changes.ts";
-import { type BatchName, isSameName, FRAGMENT_HEADER_BYTES } from "../format/entries.ts";
+import { type BatchName, FRAGMENT_HEADER_BYTES, isSameName } from "../format/entries.ts";
 import type { Log } from "../log.ts";
 import type { Submission } from "../submission.ts";
 
-/** Small enough for the default limits of every transport, whichever member forwards the entry. */
+/** Small enough for the default limits of every transport, so that any later leader can send it. */
 const MAX_FRAGMENT_BYTES = 512 * 1024;
+/** The most bytes in flight. A large batch at once would exceed `maxUncommittedBytes`. */
 const MAX_WINDOW_BYTES = 4 * 1024 * 1024;
 
 type EncodedFragment = {
@@ -20,6 +21,7 @@ type EncodedFragment = {
   readonly isLast: boolean;
 };
 
+/** Proposes the batches of one pipeline. An undo closes it. */
 export class BatchProposer {
   readonly #log: Log;
   readonly #callers: WaitingCallers;
@@ -28,7 +30,7 @@ export class BatchProposer {
   #inFlightBytes = 0;
   #isClosed = false;
 
-  /** `onFailure` is called when a proposal has failed: later batches build on a doubtful one. */
+  /** `onFailure` must undo the pipeline, because later batches build on the failed proposal. */
   constructor(log: Log, callers: WaitingCallers, onFailure: () => void) {
     this.#log = log;
     this.#callers = callers;
@@ -46,7 +48,10 @@ export class BatchProposer {
     this.#proposeWaiting();
   }
 
-  /** Proposes nothing more. A batch whose last fragment was not proposed can never take effect. */
+  /**
+   * Stops proposing, and rejects the callers of each batch whose last fragment was not proposed.
+   * Such a batch can never take effect.
+   */
   close(): void {
     this.#isClosed = true;
     for (const { name, isLast } of this.#waiting.splice(0)) {
@@ -69,14 +74,15 @@ export class BatchProposer {
     const sizeBytes = entry.length;
     this.#inFlightBytes += sizeBytes;
     const onApplied = (): void => {
-      // Applying the batch has released its answers. If they are still held, it was skipped.
+      // An applied batch has no waiting callers any more. If any are left, it was skipped.
       if (isLast) this.#callers.reject(name, dropped);
       this.#inFlightBytes -= sizeBytes;
       this.#proposeWaiting();
     };
     const onFailed = (error: unknown): void => {
       const failure = failureOf(error, "QUORATE_INVARIANT_VIOLATED");
-      // If the outcome of the last fragment is unknown, the batch may commit under the next leader.
+      // If the outcome of an earlier fragment is unknown, the batch may still commit under the next
+      // leader. The last fragment then decides.
       if (isLast || failure.outcome === "none") this.#callers.reject(name, () => failure);
       if (!this.#isClosed) this.#onFailure();
     };
@@ -87,17 +93,19 @@ export class BatchProposer {
 export type WaitingCaller = {
   readonly submission: Submission;
   readonly outcome: Uint8Array;
-  /** Present for a repetition: the first answer, whose place in the log the caller gets again. */
+  /** For a duplicate, the first answer. The caller receives the index and term of that answer. */
   readonly first: CachedAnswer | undefined;
 };
 
 type CallersOfBatch = { readonly name: BatchName; readonly callers: readonly WaitingCaller[] };
 
 /**
- * The sealed batches of this member that the log has not decided yet.
+ * The callers of the sealed batches that are neither applied nor lost yet.
  *
- * They outlast an undo. A batch that was proposed before a transfer of leadership usually commits,
- * and its callers should not have to deal with an unknown outcome.
+ * Refusals and errors wait too, because they may depend on a pending write that never commits.
+ *
+ * The callers go on waiting after an undo. A batch that was proposed before a transfer of
+ * leadership usually commits, and its callers then get an answer instead of an unknown outcome.
  */
 export class WaitingCallers {
   #batches: readonly CallersOfBatch[] = [];
@@ -106,11 +114,15 @@ export class WaitingCallers {
     this.#batches = [...this.#batches, { name, callers }];
   }
 
-  /** The batch was applied. Its committed proposal would prove nothing: it may be skipped. */
+  /**
+   * Answers the callers of a batch that was applied. A committed proposal is not enough for this,
+   * because a committed batch may be skipped.
+   */
   resolve(name: BatchName, place: Place): void {
     for (const { submission, outcome, first } of this.#take(name)) {
       const { index, term } = first ?? place;
-      // After an undo, the first answer is committed as a copy. A further repetition finds it.
+      // After an undo, the cache has a decoded copy of the first answer, and this object never gets
+      // its index. The caller's next attempt finds that copy.
       if (index === 0) {
         submission.onFailure(outcomeUnknown("the leader changed before it repeated the answer"));
         continue;
@@ -119,7 +131,7 @@ export class WaitingCallers {
     }
   }
 
-  /** Ends the calls of a batch, unless it was applied. */
+  /** Rejects the callers of a batch. Does nothing if they were already answered. */
   reject(name: BatchName, makeError: () => QuorateError): void {
     const callers = this.#take(name);
     if (callers.length === 0) return;

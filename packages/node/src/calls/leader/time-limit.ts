@@ -1,8 +1,9 @@
-// Ends code that runs for too long, such as an endless loop or a slow regular expression.
+// Interrupts a retry that runs for too long, such as an endless loop or a slow regular expression.
+// See retries.ts.
 
 import { codeOf } from "@quorate/contracts";
 
-/** Returns the result of `run`, or undefined if `run` was ended at an arbitrary instruction. */
+/** Returns the result of `run`, or undefined if `run` was interrupted at an arbitrary point. */
 export type TimeLimit = <T extends object>(run: () => T) => T | undefined;
 
 export const TIME_LIMIT_MS = 1000;

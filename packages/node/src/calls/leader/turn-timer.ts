@@ -1,4 +1,5 @@
-// Runs one function soon or after a time, with at most one deferred call and one timer.
+// Schedules the turns of a leader. However many turns are requested, at most one deferred call and
+// one timer are active.
 
 import type { Clock } from "@quorate/contracts";
 
@@ -17,7 +18,7 @@ export class TurnTimer {
     this.#onError = onError;
   }
 
-  /** A turn after the inputs that wait at this moment. */
+  /** Runs a turn after the inputs that are waiting now, so that their requests share a batch. */
   runSoon(): void {
     if (this.#isDeferred || this.#isStopped) return;
     this.#isDeferred = true;
@@ -27,9 +28,12 @@ export class TurnTimer {
     });
   }
 
-  /** A turn after `ms` milliseconds, or earlier if one is planned already. Infinity plans none. */
+  /** Runs a turn after `ms` milliseconds, unless an earlier timer is set. Infinity sets none. */
   runAfter(ms: number): void {
-    if (ms <= 0) return this.runSoon();
+    if (ms <= 0) {
+      this.runSoon();
+      return;
+    }
     const atMs = this.#clock.now() + ms;
     if (this.#isStopped || atMs >= this.#timerAtMs) return;
     this.#cancelTimer?.();
