@@ -1,44 +1,51 @@
-// The layer between a node's core and its transport. It establishes who this node is, who its peers
-// are, and where they are. Only messages of the same cluster, and of current stores, pass it.
+// The layer between a node's core and its transport. Raft assumes that a node id always means the
+// same server with the same disk. In production, volumes get lost, restored and mixed up. This
+// layer passes on only the messages for which that assumption holds. Start reading here.
 //
-//   hello.ts, hellos.ts, question.ts    how nodes introduce themselves
-//   contacts.ts, admission.ts           whose messages are accepted
-//   identity.ts, forming.ts             how a store gets its cluster id
-//   survey.ts, founders.ts              how nodes with random ids find each other, and form
-//   warnings.ts, not-ready.ts           the texts of the problems
-//   problems.ts, lasting-obstacle.ts    when a node reports a problem
-//   other-clusters.ts, duplicates.ts    servers with the same name
-//   store-history.ts, lost-writes.ts    older copies of a store
-//   notes.ts                            the facts that survive a restart
-//   peer-book.ts, route.ts, moves.ts    addresses
-//   whereabouts.ts                      the own address, and what the option `peers` leads to
-//   policy.ts, automatic-changes.ts     who is added, promoted and removed
-//   ready-learners.ts                   when a deploy may go on
-//   departure.ts                        how a node leaves
+// The normal life of a member:
+//
+// 1. Introduce. The node sends each peer a "hello" with its cluster id, the version of its store
+//    and its address. It sends another hello whenever one of them changes.
+// 2. Form or join. An empty node adopts the cluster id of a leader. If all founders are empty, they
+//    hold a first election, and the id of the winner becomes the cluster id.
+// 3. Exchange messages. Each message carries a "stamp", a number that links it to a hello. The
+//    receiver admits the message only if it has checked that hello (`takeAdmitted` below).
+// 4. Leave. The node announces its departure, transfers its leadership, and waits until the
+//    cluster no longer needs its vote.
+//
+// Work that is not about a single message happens in a "review" (`#review` below). A review runs
+// after each relevant event, and at deadlines.
+//
+//   hellos/     the exchange of hellos, and the admission of messages
+//   identity/   the cluster id, the history of the store, and the detection of older copies
+//   forming/    the rules by which empty nodes form a cluster or join one
+//   peers/      the addresses of peers, and their discovery through DNS
+//   changes/    adding, promoting and removing members; readiness and departure
+//   problems/   the warnings for operators
 
 import type { CallRequest, CallResponse, Message, TransportEvent } from "@quorate/contracts";
 import type { Message as RaftMessage, NodeId, Ready } from "@quorate/core";
-import { peerAddressIn } from "./peers/addresses.ts";
 import type { MemberWarning } from "../api.ts";
 import type { Loop } from "../raft/loop.ts";
-import { admissionOf, type Receiver } from "./hellos/admission.ts";
+import { addressChanges } from "./changes/address-changes.ts";
 import { AutomaticChanges } from "./changes/automatic-changes.ts";
-import { Contacts } from "./hellos/contacts.ts";
 import { Departure } from "./changes/departure.ts";
-import { Duplicates } from "./problems/duplicates.ts";
+import { admissionOf, type Receiver } from "./hellos/admission.ts";
+import { Contacts } from "./hellos/contacts.ts";
 import type { Leaving } from "./hellos/hello.ts";
 import { HelloExchange } from "./hellos/hello-exchange.ts";
+import { RETRY_MS } from "./hellos/hello-timer.ts";
+import { type Received, WaitingMessages } from "./hellos/waiting-messages.ts";
 import { Identity, type IdentityOptions } from "./identity/identity.ts";
 import { checkTruncation, stopForLostWrites, withCommittedIndex } from "./identity/lost-writes.ts";
-import { addressChanges } from "./changes/address-changes.ts";
 import { Notebook, type Notes } from "./identity/notes.ts";
-import { PeerRegistry } from "./peers/peer-registry.ts";
-import { Problems } from "./problems/problems.ts";
-import { RETRY_MS } from "./hellos/hello-timer.ts";
 import { currentRun, stampOf } from "./identity/store-history.ts";
+import { peerAddressIn } from "./peers/addresses.ts";
+import { Deployment, type DeploymentOptions } from "./peers/deployment.ts";
 import type { DiscoveryMode } from "./peers/peer-discovery.ts";
-import { type Received, WaitingMessages } from "./hellos/waiting-messages.ts";
-import { type DeploymentOptions, Deployment } from "./peers/deployment.ts";
+import { PeerRegistry } from "./peers/peer-registry.ts";
+import { Duplicates } from "./problems/duplicates.ts";
+import { Problems } from "./problems/problems.ts";
 
 export type MembersOptions = IdentityOptions & {
   /** The notes, including the run that this start added. Already on disk. */
@@ -50,10 +57,15 @@ export type MembersOptions = IdentityOptions & {
 /** A message for the core, or for the calls between members. */
 export type Admitted = RaftMessage | CallRequest | CallResponse;
 
-/** Between two reviews while there is no leader, a problem lasts or an address is outdated. */
+/**
+ * The time between two reviews while there is no leader, a problem lasts, or an address in the log
+ * is outdated.
+ */
 const UNSETTLED_REVIEW_MS = 250;
 
-/** The membership of one node. */
+/**
+ * The membership of one node. The driver calls `takeAdmitted`, `tick` and `perform` in each turn.
+ */
 export class Members {
   readonly #loop: Loop;
   readonly #notebook: Notebook;
@@ -70,69 +82,75 @@ export class Members {
   readonly #disconnected = new Set<NodeId>();
   #inbox: Received[] = [];
   #admitted: Admitted[] = [];
+  /** The highest term that this node has sent, or has loaded from its store. */
   #sentTerm: number;
+  /** True once this process has admitted a message. */
   #hasTakenPart = false;
   #leaderlessSinceMs: number | undefined;
   #reviewAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(loop: Loop, options: MembersOptions) {
-    const notebook = new Notebook(loop, options.notes);
-    const { place } = options;
-    const peers = new PeerRegistry(
-      loop,
-      place.nodeId === undefined ? peerAddressIn : place.peerAddress,
-    );
+    const { raft } = loop;
+    const { notes, place, voters } = options;
+    const notebook = new Notebook(loop, notes);
+    const peerAddress = place.nodeId === undefined ? peerAddressIn : place.peerAddress;
+    const peers = new PeerRegistry(loop, peerAddress);
     const deployment = new Deployment({ loop, place, peers, onChange: () => this.#reviewSoon() });
     const contacts = new Contacts((id) => peers.isMember(id));
     const identity = new Identity({ ...options, loop, notebook, contacts, peers, deployment });
-    this.#deployment = deployment;
-    const { voters } = options;
     const clusterId = () => this.clusterId;
-    const run = currentRun(options.notes.history);
-    const node = { raft: loop.raft, contacts, clusterId, voters, run, checkedAtMs: -Infinity };
-    this.#departure = new Departure(node, peers);
-    this.#changes = new AutomaticChanges(node, this.#departure);
+    const run = currentRun(notes.history);
+    const localNode = { raft, contacts, clusterId, voters, run, checkedAtMs: -Infinity };
+    const departure = new Departure(localNode, peers);
+    const changes = new AutomaticChanges(localNode, departure);
+    const duplicates = new Duplicates();
+    const shared = { loop, identity, contacts, peers, duplicates, changes };
+
     this.#loop = loop;
     this.#notebook = notebook;
     this.#peers = peers;
     this.#contacts = contacts;
+    this.#deployment = deployment;
     this.#identity = identity;
+    this.#departure = departure;
+    this.#changes = changes;
     this.#receiver = { identity, notebook, peers };
-    this.#sentTerm = loop.raft.status().term;
-    const duplicates = new Duplicates();
-    const changes = this.#changes;
-    const watched = { loop, identity, contacts, peers, deployment, duplicates, changes };
-    this.#problems = new Problems(watched);
+    this.#sentTerm = raft.status().term;
+    this.#problems = new Problems({ ...shared, deployment });
     this.#hellos = new HelloExchange({
-      ...options,
-      ...this.#receiver,
-      loop,
-      contacts,
-      duplicates,
+      ...shared,
+      incarnation: options.incarnation,
+      random: options.random,
+      notebook,
       hasPeers: deployment.peerDiscovery !== undefined,
-      changes,
       sentTerm: () => this.#sentTerm,
       hasTakenPart: () => this.#hasTakenPart,
     });
     loop.raft.allowForming(false);
   }
 
-  /** Undefined while the store is empty. It never changes afterwards. */
+  /**
+   * The id of this node's cluster. It is undefined while the store is empty, and then never
+   * changes.
+   */
   get clusterId(): string | undefined {
     return this.#identity.hasData ? this.#identity.clusterId : undefined;
   }
 
-  /** The id for snapshots. An empty store has it too: it is fixed from the first chunk on. */
+  /**
+   * The cluster id that a snapshot is stored with. An empty store has such an id too, and does not
+   * change it once the first chunk of a snapshot has arrived.
+   */
   get storedClusterId(): string {
     return this.#notebook.durable.clusterId;
   }
 
-  /** The problems that last at this moment. */
+  /** The current problems of this node's membership. */
   get warnings(): readonly MemberWarning[] {
     return this.#problems.warnings;
   }
 
-  /** Why an empty node has no cluster. */
+  /** The reason why an empty node has no cluster. */
   get obstacle(): MemberWarning | undefined {
     return this.#identity.obstacle;
   }
@@ -141,7 +159,7 @@ export class Members {
     return this.#identity.isWaitingToBeAdded;
   }
 
-  /** In the form that the log stores. */
+  /** This node's addresses, in the form that the log stores. */
   get ownAddress(): string | undefined {
     return this.#deployment.ownAddress;
   }
@@ -167,21 +185,22 @@ export class Members {
     this.#reviewSoon();
   }
 
+  /** Sends a message with the stamp of this node. */
   send(message: Admitted): void {
     this.#sentTerm = Math.max(this.#sentTerm, message.term);
     const stamp = stampOf(this.#notebook.durable.history);
     this.#loop.transport.send({ ...message, stamp });
   }
 
-  /** Keeps a message for the next turn. The core reads the incarnation from the message. */
+  /** Queues a message for the next turn. It adds the sender's incarnation, which the core needs. */
   receive(message: Message, incarnation: string): void {
     this.#inbox.push({ ...message, incarnation });
     this.#loop.scheduleTurn();
   }
 
   /**
-   * Handles the received hellos, and returns the other messages that are accepted. Throws
-   * `QUORATE_STORE_OUTDATED` if a peer knows that this store is an older copy.
+   * Handles the received hellos, and returns the other messages that are admitted. Throws
+   * `QUORATE_STORE_OUTDATED` if a peer reports that this store is an older copy.
    */
   takeAdmitted(nowMs: number): readonly Admitted[] {
     const inbox = this.#inbox;
@@ -195,9 +214,11 @@ export class Members {
       }
     }
     const isReviewDue = nowMs >= this.#reviewAtMs;
-    if (isReviewDue) this.#waiting.retry(nowMs, (message) => this.#mustWait(message, nowMs));
+    if (isReviewDue) {
+      this.#waiting.retry(nowMs, (message) => this.#handle(message, nowMs) === "waits");
+    }
     for (const message of inbox) {
-      if (this.#mustWait(message, nowMs)) this.#waiting.add(message, nowMs);
+      if (this.#handle(message, nowMs) === "waits") this.#waiting.add(message, nowMs);
     }
     const admitted = this.#admitted;
     this.#admitted = [];
@@ -209,24 +230,31 @@ export class Members {
    * the disk of another cluster.
    */
   tick(nowMs: number): void {
-    // The peers sent their last messages before their connections closed.
+    // Report a closed connection only now, after the messages that the peer sent before it closed.
     for (const peer of this.#disconnected) {
       this.#disconnected.delete(peer);
       this.#loop.raft.reportDisconnect(peer, nowMs);
     }
     if (this.#changes.tick(nowMs)) this.#reviewSoon();
     this.#continueDeparture(nowMs);
-    // Any message may fill an empty store, and no node may campaign on outdated answers.
+    // An empty node is reviewed in every turn. Any message may have filled its store, and it must
+    // not start a first election on the basis of outdated replies.
     if (nowMs >= this.#reviewAtMs || this.#identity.stage !== "member") this.#review(nowMs);
   }
 
-  /** A review that is due at once has its turn already. A timer for it would look like a stall. */
+  /**
+   * Returns when `tick` is due. An immediate review has no deadline, because its turn is already
+   * scheduled. A deadline in the past would look like a stalled event loop.
+   */
   nextDeadline(): number {
     const isScheduled = this.#reviewAtMs === Number.NEGATIVE_INFINITY;
     return isScheduled ? Number.POSITIVE_INFINITY : this.#reviewAtMs;
   }
 
-  /** Follows the events of the core. Called before any other output of the same `Ready`. */
+  /**
+   * Handles the events of the core. Call it before any other output of the same `Ready`, so that
+   * the node stops before it deletes committed entries.
+   */
   perform({ events }: Ready, nowMs: number): void {
     for (const event of events) {
       const { type } = event;
@@ -240,7 +268,7 @@ export class Members {
     }
   }
 
-  /** Throws `QUORATE_WRITES_LOST`, for a leader whose entries contradict committed entries. */
+  /** Throws `QUORATE_WRITES_LOST`. Called if a leader's entries contradict committed entries. */
   onContradiction(leaderId: NodeId): never {
     const { commitIndex } = this.#loop.raft.status();
     return stopForLostWrites(this.#notebook, { leaderId, commitIndex });
@@ -249,7 +277,7 @@ export class Members {
   /** Announces a step of the departure. Resolves when it is complete, or when the node stops. */
   leave(step: Leaving, nowMs: number): Promise<void> {
     const complete = this.#departure.begin(step, nowMs);
-    // A node that need not wait stops before its next turn.
+    // Send the announcement now. A node that does not have to wait stops before its next turn.
     this.#hellos.send(nowMs);
     this.#continueDeparture(nowMs);
     this.#reviewSoon();
@@ -273,12 +301,12 @@ export class Members {
 
   onTransportEvent(event: TransportEvent, nowMs: number): void {
     const { raft, publish } = this.#loop;
-    // The transport also reports the connections that this node has closed itself.
+    // Ignore the end of a connection that this node has closed because it removed the peer.
     if (event.type === "peerDisconnected" && this.#peers.get(event.peer) === undefined) return;
     publish(event);
     this.#peers.noteFailure(event);
     if (event.type === "peerConnected") {
-      // The process behind a new connection may be another one, or may have been set back.
+      // A new connection may lead to another process, or to a machine that was set back.
       this.#peers.get(event.peer)?.helloTimer.sendNow(nowMs);
     } else if (event.type === "brokerConnected") {
       for (const { helloTimer } of this.#peers.all()) helloTimer.sendNow(nowMs);
@@ -290,9 +318,9 @@ export class Members {
     this.#reviewSoon();
   }
 
-  /** Admits or drops a message. Returns true if it must wait for a hello or for the disk. */
-  #mustWait(message: Received, nowMs: number): boolean {
-    if (message.type === "hello") return false;
+  /** Admits a message or drops it, unless it must wait for a hello or for the disk. */
+  #handle(message: Received, nowMs: number): "done" | "waits" {
+    if (message.type === "hello") return "done";
     const sender = this.#contacts.withStamp(message.from, message.stamp, nowMs);
     const admission = admissionOf(message, sender, this.#receiver);
     if (admission === "accept") {
@@ -302,15 +330,17 @@ export class Members {
       this.#hasTakenPart = true;
       this.#admitted.push(message);
     } else if (admission !== "needsDisk") {
+      // A hello requests the sender's hello, or tells the sender why it is refused.
       this.#peers.keep(message.from, nowMs)?.helloTimer.sendSoon(nowMs);
       this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#hellos.nextDeadline());
     }
-    return admission === "needsDisk" || admission === "needsHello";
+    return admission === "needsDisk" || admission === "needsHello" ? "waits" : "done";
   }
 
   #continueDeparture(nowMs: number): void {
     if (!this.isLeaving) return;
-    this.#departure.tick(nowMs - (this.#leaderlessSinceMs ?? nowMs), nowMs);
+    const leaderlessMs = nowMs - (this.#leaderlessSinceMs ?? nowMs);
+    this.#departure.tick(leaderlessMs, nowMs);
     this.#reviewAtMs = Math.min(this.#reviewAtMs, this.#hellos.nextDeadline());
   }
 
@@ -320,6 +350,7 @@ export class Members {
     this.#loop.scheduleTurn();
   }
 
+  /** Brings every part of the membership up to date, and plans the next review. */
   #review(nowMs: number): void {
     const { raft } = this.#loop;
     const identity = this.#identity;
@@ -333,11 +364,13 @@ export class Members {
     this.#hellos.send(nowMs);
     const isMoving = this.#proposeAddressChanges();
     const isUnsettled = isSearching || hasPassingWarnings || isMoving;
+    // The steps above may have requested another review.
+    const requestedAtMs = this.#reviewAtMs;
+    const discoveryAtMs = this.#deployment.peerDiscovery?.review(nowMs, this.#discoveryMode());
     this.#reviewAtMs = Math.min(
-      this.#reviewAtMs,
+      requestedAtMs,
       isUnsettled ? nowMs + UNSETTLED_REVIEW_MS : Number.POSITIVE_INFINITY,
-      this.#deployment.peerDiscovery?.review(nowMs, this.#discoveryMode()) ??
-        Number.POSITIVE_INFINITY,
+      discoveryAtMs ?? Number.POSITIVE_INFINITY,
       identity.nextDeadline(nowMs),
       this.#peers.nextDeadline(),
       this.#hellos.nextDeadline(),
@@ -345,9 +378,11 @@ export class Members {
   }
 
   /**
-   * A node without a leader asks all peers again and again. Its peers may have lost their disks,
-   * and must learn that data exists before they form a new cluster. An empty node needs current
-   * answers. Returns true while the node searches.
+   * Sends hellos to all peers once a second while this node has no leader. Returns true during that
+   * time.
+   *
+   * The peers of a node with data may have lost their disks. They must learn that data exists
+   * before they form a new cluster. An empty node needs recent replies to decide what to do.
    */
   #searchWithoutLeader(nowMs: number): boolean {
     const { hasData } = this.#identity;
@@ -355,7 +390,7 @@ export class Members {
     this.#leaderlessSinceMs = hasLeader ? undefined : (this.#leaderlessSinceMs ?? nowMs);
     if (this.#leaderlessSinceMs === undefined) return false;
     this.#peers.keepListed(nowMs);
-    // An ordinary election is over sooner.
+    // Send no hellos during an ordinary election, which takes less than a second.
     if (hasData && nowMs - this.#leaderlessSinceMs < RETRY_MS) return true;
     for (const { helloTimer } of this.#peers.all()) helloTimer.poll(nowMs);
     return true;
@@ -366,7 +401,10 @@ export class Members {
     return this.#loop.raft.isLeader && this.#identity.mayFormThroughDns ? "guarding" : "idle";
   }
 
-  /** Returns true while an address in the log is outdated. A refused change is proposed again. */
+  /**
+   * Proposes the changed addresses of members. Returns true while an address in the log is
+   * outdated, so that a refused proposal is repeated in the next review.
+   */
   #proposeAddressChanges(): boolean {
     const { raft } = this.#loop;
     const { clusterId, ownAddress } = this;

@@ -1,5 +1,6 @@
-// Keeps the addresses in the log current. A member's own options are the source of its address. The
-// log passes that address on to clients, and to members that have not received its hello.
+// Keeps the addresses in the log current. A member announces the address from its own options, and
+// the leader writes that address to the log. From there it reaches clients, and members that have
+// not received the hello.
 
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import { addressOf, incarnationOf, membersOf } from "@quorate/core/internal";
@@ -29,8 +30,10 @@ export function addressChanges(leader: Leader): readonly MembershipChange[] {
 }
 
 /**
- * Returns the address that a member has announced, if that process answers the leader. It need not
- * answer at the new address: the old one may still work, and a broker uses neither.
+ * Returns the address that a member has announced, if that process replies to the leader.
+ *
+ * The reply need not come from the new address. The leader may still use the old address, and a
+ * broker uses neither.
  */
 function confirmedAddress({ raft, clusterId, contacts, peers }: Leader, id: NodeId) {
   const [contact] = contacts.of(id);

@@ -1,18 +1,19 @@
-// Applies policy.ts on a leader. It sets no timer: a leader has a turn for each heartbeat anyway,
-// so an idle cluster does not wake up more often.
+// Proposes the membership changes that policy.ts decides on, while this node leads.
+//
+// It sets no timer. A leader has a turn for each heartbeat anyway, so an idle cluster does not wake
+// up more often for this.
 
 import type { NodeId } from "@quorate/core";
 import { isJoint } from "@quorate/core/internal";
+import { type Introduction, isSameList, type Leaving } from "../hellos/hello.ts";
 import { checkPeers, clusterView, contactOf, leaderHello, type LocalNode } from "./cluster-view.ts";
 import type { Departure } from "./departure.ts";
-import { type Introduction, isSameList, type Leaving } from "../hellos/hello.ts";
 import { areVotersHealthy, isNeeded, lacksVoters, learnerChanges, voteChanges } from "./policy.ts";
 import { ReadyLearners } from "./ready-learners.ts";
 
-/** A busy leader has thousands of turns each second. It looks for due changes only this often. */
+/** The time between two searches for due changes. A busy leader has thousands of turns a second. */
 const PAUSE_MS = 25;
 
-/** The changes of members that one node makes while it leads. */
 export class AutomaticChanges {
   readonly #node: LocalNode;
   readonly #departure: Pick<Departure, "leaving">;
@@ -27,12 +28,12 @@ export class AutomaticChanges {
     this.#readyLearners = new ReadyLearners(node);
   }
 
-  /** The members whose lists prevent a change of the voters. */
+  /** The members that list less than a majority of the voters, and so block a change of voters. */
   get listingTooFew(): readonly NodeId[] {
     return this.#listingTooFew;
   }
 
-  /** True on a learner unless its leader reports that all voters respond and none leaves. */
+  /** True on a learner until its leader reports that all voters respond and none is leaving. */
   get isAwaitingVoters(): boolean {
     const { raft, voters, run } = this.#node;
     const { learners } = raft.latestConfiguration.configuration;
@@ -50,7 +51,7 @@ export class AutomaticChanges {
     return { voters, leaving: this.#departure.leaving, readyRuns: this.#readyLearners.runs };
   }
 
-  /** Returns the step of a leaving peer that is complete. See `Hello.released`. */
+  /** Returns the step of a peer's departure if that step is complete. See `Hello.released`. */
   released(id: NodeId, nowMs: number): Leaving | undefined {
     const { raft, voters } = this.#node;
     const leaving = contactOf(this.#node, id)?.hello.leaving;
@@ -60,7 +61,7 @@ export class AutomaticChanges {
     if (voters === undefined) {
       return leaving;
     }
-    // An uncommitted change may still need the vote, or may be undone by the next leader.
+    // An uncommitted change may still need the peer's vote, or the next leader may undo it.
     if (!this.#isConfigurationCommitted()) {
       return undefined;
     }
@@ -91,7 +92,8 @@ export class AutomaticChanges {
     } else {
       this.checkAtNextTick();
     }
-    // The responses to a check must not wait for the next heartbeat.
+    // Right after `checkPeers`, look in every turn. Otherwise the responses would be noticed only
+    // at the next heartbeat.
     if (nowMs < this.#node.checkedAtMs + PAUSE_MS) {
       this.checkAtNextTick();
     }
@@ -99,6 +101,7 @@ export class AutomaticChanges {
     return !areSameReady || !isSameList(listedTooFew, this.#listingTooFew);
   }
 
+  /** Checks all peers when a departure begins, so that no vote goes to a crashed learner. */
   #noteDepartures(nowMs: number): void {
     const known = this.#leavingIds;
     const leaving = this.#node.contacts.filter(({ hello }) => hello.leaving !== undefined);
@@ -111,20 +114,24 @@ export class AutomaticChanges {
   #propose(nowMs: number): void {
     const { raft } = this.#node;
     const view = clusterView(this.#node, this.#departure.leaving, nowMs);
-    const ofVotes = voteChanges(view);
-    const result = ofVotes.length > 0 ? raft.proposeConfiguration({ changes: ofVotes }) : undefined;
+    const changesOfVotes = voteChanges(view);
+    const hasVoteChanges = changesOfVotes.length > 0;
+    const result = hasVoteChanges
+      ? raft.proposeConfiguration({ changes: changesOfVotes })
+      : undefined;
     const isBlocked = result?.accepted === false && result.reason === "listsTooFew";
     this.#listingTooFew = isBlocked ? (result.ids ?? []) : [];
-    // The remedy for a short list is a restart, which may wait until the learners are ready.
-    const isComplete = isBlocked || (ofVotes.length === 0 && !lacksVoters(view));
+    // A blocked change counts as complete. It is unblocked by restarting a member with a longer
+    // list, and a deploy restarts that member only after the learners are ready.
+    const isComplete = isBlocked || (!hasVoteChanges && !lacksVoters(view));
     if (isComplete && areVotersHealthy(view)) {
       this.#readyLearners.update(view, nowMs);
     } else {
       this.#readyLearners.clear();
     }
-    const ofLearners = learnerChanges(view);
-    if (result?.accepted !== true && ofLearners.length > 0) {
-      raft.proposeConfiguration({ changes: ofLearners });
+    const changesOfLearners = learnerChanges(view);
+    if (result?.accepted !== true && changesOfLearners.length > 0) {
+      raft.proposeConfiguration({ changes: changesOfLearners });
     }
   }
 

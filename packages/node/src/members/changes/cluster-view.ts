@@ -4,31 +4,34 @@ import type { NodeId, PeerStatus, Raft } from "@quorate/core";
 import { membersOf } from "@quorate/core/internal";
 import type { Contact, Contacts } from "../hellos/contacts.ts";
 import type { Hello, Leaving } from "../hellos/hello.ts";
-import type { ClusterView, MemberView } from "./policy.ts";
 import { isRecent } from "../hellos/hello-timer.ts";
+import type { ClusterView, MemberView } from "./policy.ts";
 
-/** The knowledge of one node about its cluster. */
+/** The parts of this node from which a view is computed. */
 export type LocalNode = {
   readonly raft: Raft;
   readonly contacts: Contacts;
   readonly clusterId: () => string | undefined;
   readonly voters: number | undefined;
-  /** The run of this process. See store-history.ts. */
+  /** The id of this process's run. See identity/store-history.ts. */
   readonly run: number;
-  /** When {@link checkPeers} was called last. */
+  /** When {@link checkPeers} was last called. */
   checkedAtMs: number;
 };
 
 /**
- * Requests a response from every follower. Until it arrives, the follower does not count as caught
- * up. An idle leader would otherwise give a vote or its leadership to a member that has crashed.
+ * Requests a response from every follower. A follower does not count as caught up until its
+ * response arrives.
+ *
+ * An idle leader sends few heartbeats. Without this check, it could give a vote or its leadership
+ * to a member that crashed seconds ago.
  */
 export function checkPeers(node: LocalNode, nowMs: number): void {
   node.checkedAtMs = nowMs;
   node.raft.checkPeers(nowMs);
 }
 
-/** Returns the view of a leader. `leaving` is the leader's own. */
+/** Returns the leader's view of its cluster. `leaving` is the leader's own step of departure. */
 export function clusterView(
   node: LocalNode,
   leaving: Leaving | undefined,
@@ -64,7 +67,7 @@ export function clusterView(
   };
 }
 
-/** Returns the latest contact of a node id among the processes of this cluster. */
+/** Returns the latest contact with this node id that belongs to this cluster. */
 export function contactOf({ contacts, clusterId }: LocalNode, id: NodeId): Contact | undefined {
   return contacts.of(id).find(({ hello }) => hello.clusterId === clusterId());
 }
@@ -75,7 +78,10 @@ export function leaderHello(node: LocalNode): Hello | undefined {
   return leaderId === undefined ? undefined : contactOf(node, leaderId)?.hello;
 }
 
-/** A node without a leader sends hellos every second, so an old hello is of a stopped process. */
+/**
+ * Returns the running nodes that wait to be added. Such a node has no leader and sends a hello
+ * every second, so a node without a recent hello has stopped.
+ */
 export function joinersOf(node: LocalNode, nowMs: number): ClusterView["joiners"] {
   const members = membersOf(node.raft.latestConfiguration.configuration);
   const joining = node.contacts

@@ -1,9 +1,14 @@
-// How a node leaves. It announces that in its hellos and transfers its leadership. With the option
-// `voters`, it then waits until the leader no longer needs it. It never waits for a successor that
-// cannot exist. The caller limits the time.
+// Lets a node leave without costing the cluster its majority or a long election.
+//
+// The node announces its departure in its hellos, and transfers its leadership. With the option
+// `voters`, it then waits until the leader reports that its vote is no longer needed. It does not
+// wait if no successor can exist, such as when all members are leaving. The caller sets the
+// timeout.
 
 import type { NodeId, RaftStatus } from "@quorate/core";
 import { membersOf } from "@quorate/core/internal";
+import type { Leaving } from "../hellos/hello.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
 import {
   checkPeers,
   clusterView,
@@ -12,24 +17,29 @@ import {
   leaderHello,
   type LocalNode,
 } from "./cluster-view.ts";
-import type { Leaving } from "../hellos/hello.ts";
-import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { isNeeded } from "./policy.ts";
 
-/** An election may need this node's vote. After so many timeouts, no majority is left to elect. */
+/**
+ * A node without a leader stays for this many election timeouts, because an election may need its
+ * vote. After that, it assumes that no majority is left.
+ */
 const TIMEOUTS_WITHOUT_LEADER = 3;
-/** A leader that is needed, and whose offers have all failed, repeats them after this time. */
+/**
+ * If all transfers have failed and the cluster needs this leader, it tries again after this time.
+ */
 const REPEAT_OFFERS_MS = 1000;
 
-/** The departure of one node. */
 export class Departure {
   readonly #node: LocalNode;
   readonly #peers: PeerRegistry;
   #leaving: Leaving | undefined;
   #waiting: (() => void)[] = [];
-  /** The last entry that this node has appended as a leaving leader. */
+  /** The index of the last entry that this node has appended as a leaving leader. */
   #ledUntilIndex: number | undefined;
-  /** Each failed transfer pauses the writes, so each voter gets one offer in a term. */
+  /**
+   * The term of the last transfer to each voter. A failed transfer pauses the writes, so each voter
+   * is normally tried once in a term.
+   */
   readonly #offeredInTerm = new Map<NodeId, number>();
   #offeredAtMs = Number.NEGATIVE_INFINITY;
 
@@ -53,7 +63,7 @@ export class Departure {
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
-  /** Ends all waits. */
+  /** Resolves all promises of `begin`. */
   end(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
@@ -72,12 +82,12 @@ export class Departure {
       status.role === "leader"
         ? this.#tickAsLeader(status, nowMs)
         : this.#tickAsFollower(status, { leaderlessMs, nowMs });
-    if (!mustWait || this.#doAllLeave(status, nowMs)) {
+    if (!mustWait || this.#areAllLeaving(status, nowMs)) {
       this.end();
     }
   }
 
-  /** Returns true while this node must go on running. Thesis 3.10. */
+  /** Transfers the leadership (thesis 3.10). Returns true while this node must keep running. */
   #tickAsLeader(status: RaftStatus, nowMs: number): boolean {
     const { raft, voters } = this.#node;
     const { term, transferringTo, contactTimeoutMs } = status;
@@ -99,14 +109,15 @@ export class Departure {
     }
     if (candidates.length === 0) {
       const mustStay = voters !== undefined && isNeeded(view.leader, view);
-      // Otherwise one lost message would end a cluster that has no majority without this node.
+      // Try all voters again. Otherwise one lost message would end a cluster that has no majority
+      // without this node.
       if (mustStay && nowMs - this.#offeredAtMs >= REPEAT_OFFERS_MS) {
         this.#offeredInTerm.clear();
       }
       return mustStay;
     }
-    // A deploy stops the oldest instance next, and each transfer pauses the writes. The core lists
-    // the voters in the order of their promotion.
+    // Choose the voter that was promoted last, which the core lists last. A deploy stops the oldest
+    // instance next, and a second transfer would pause the writes again.
     const caughtUp = candidates.filter(({ isCaughtUp }) => isCaughtUp).map(({ id }) => id);
     const successor = status.configuration.voters.findLast((id) => caughtUp.includes(id));
     if (successor !== undefined) {
@@ -117,12 +128,12 @@ export class Departure {
     return true;
   }
 
-  /** Returns true while this node must go on running. */
+  /** Returns true while this node must keep running. */
   #tickAsFollower(status: RaftStatus, time: { leaderlessMs: number; nowMs: number }): boolean {
     const { leaderId, lastIndex, commitIndex, contactTimeoutMs, electionBackoffMs } = status;
     const isMember = lastIndex > 0 && !status.isRemoved;
     const needsRelease = this.#node.voters !== undefined && isMember;
-    // The callers of a former leader get their results with the first commit of its successor.
+    // A former leader waits for the first commit of its successor, which answers its callers.
     const awaitsCommit = this.#ledUntilIndex !== undefined && commitIndex <= this.#ledUntilIndex;
     if (leaderId === undefined) {
       const timeoutMs = TIMEOUTS_WITHOUT_LEADER * (contactTimeoutMs + electionBackoffMs);
@@ -137,7 +148,7 @@ export class Departure {
     return true;
   }
 
-  #doAllLeave({ id, configuration }: RaftStatus, nowMs: number): boolean {
+  #areAllLeaving({ id, configuration }: RaftStatus, nowMs: number): boolean {
     const others = membersOf(configuration).filter((member) => member !== id);
     const leaves = (other: NodeId) => contactOf(this.#node, other)?.hello.leaving !== undefined;
     return others.every(leaves) && joinersOf(this.#node, nowMs).length === 0;

@@ -1,6 +1,8 @@
-// The rules by which a leader with the option `voters` changes the members. They are pure functions
-// of its status and of the hellos, so joining and leaving need no request, and a new leader
-// continues the work of its predecessor. The core still checks each change (thesis chapter 4).
+// The rules by which a leader with the option `voters` adds, promotes, demotes and removes members.
+//
+// The rules are pure functions of the leader's status and of the hellos. So a node joins or leaves
+// without sending a request, and a new leader continues where its predecessor stopped. The core
+// still checks that each change is safe (thesis chapter 4).
 
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type { Leaving } from "../hellos/hello.ts";
@@ -12,51 +14,61 @@ export type MemberView = {
   /** The member's own option `voters`. */
   readonly voters: number | undefined;
   readonly leaving: Leaving | undefined;
-  /** For how long a response has been missing. The pauses of an idle leader do not count. */
+  /** How long a response has been overdue. The pauses between idle heartbeats do not count. */
   readonly silentMs: number;
-  /** The time since its last response, including those pauses. */
+  /** The time since the member's last response, including the pauses between idle heartbeats. */
   readonly lastContactMs: number;
-  /** True if it has responded to this leader, and has not missed a response since. */
+  /** True if the member has responded to this leader, and no response is overdue. */
   readonly responds: boolean;
-  /** True if it responds now, has the latest configuration, and lacks few entries. */
+  /** True if the member responds, has the latest configuration, and lacks only a few entries. */
   readonly isCaughtUp: boolean;
 };
 
 export type ClusterView = {
   readonly leader: MemberView;
-  /** All other members. Those with the longest log come first. */
+  /** All other members, sorted by their logs, longest first. */
   readonly followers: readonly MemberView[];
-  /** The running nodes of this cluster that are not members, and do not leave. */
+  /** The running nodes of this cluster that are not members and are not leaving. */
   readonly joiners: readonly { readonly id: NodeId; readonly address?: string }[];
   /** The leader's election timeout. It grows on an overloaded machine. */
   readonly contactTimeoutMs: number;
 };
 
-/** A longer time would let a second crash end the majority. A needless swap is harmless. */
+/**
+ * A voter that is silent for this long is replaced by a learner. The time is short, because a
+ * second crash before the replacement would end the majority, and a needless replacement is
+ * harmless.
+ */
 const VOTER_SILENCE_MS = 2000;
+/** A learner that is silent for this long is removed. */
 const LEARNER_SILENCE_MS = 30_000;
 
-/** Returns the promotions and demotions that are due, as one change. */
+/**
+ * Returns the promotions and demotions that are due, as one change. It ranks the members, and gives
+ * the votes to the first of them.
+ */
 export function voteChanges(view: ClusterView): readonly MembershipChange[] {
   const { leader, followers } = view;
   const voters = followers.filter(({ isVoter }) => isVoter);
   const learners = followers.filter(({ isVoter }) => !isVoter);
   const unfit = voters.filter((voter) => !stays(voter, view));
-  // A voter that leaves or is silent keeps its vote until a learner takes it. Otherwise a shutdown
-  // would leave one voter, and the loss of that one disk would end the cluster.
+  // A leaving or silent voter ranks last, but keeps its vote until a learner can take it. Otherwise
+  // a shutdown of all members would leave a single voter, and the loss of that one disk would end
+  // the cluster.
   const ranking = [
     leader,
     ...voters.filter((voter) => stays(voter, view)),
     ...learners.filter((learner) => stays(learner, view) && learner.isCaughtUp),
     ...unfit.toSorted((one, other) => one.silentMs - other.silentMs),
   ];
-  // While a cluster grows, a departure could leave one voter of two, which is no majority. Without
-  // the last of an even number of voters, a cluster tolerates as many failures as before.
+  // Suppose that a growing cluster has the voters A and B, and B is leaving. If B kept its vote, A
+  // would have no majority afterwards. So the last of an even number of voters is demoted, which
+  // does not reduce the failures that the cluster tolerates.
   const target = voterTarget(view);
   const dropsLast = unfit.length > 0 && ranking.length < target && ranking.length % 2 === 0;
   const wanted = dropsLast ? ranking.length - 1 : target;
-  // A leader that demoted itself would stop before its successor has its last entries. So it
-  // transfers the leadership first, and needs a second voter for that.
+  // A leader never demotes itself, because it would stop before its successor has its last entries.
+  // It transfers the leadership first, and needs a second voter for that.
   const seats = Math.max(wanted, leader.leaving === undefined ? 1 : 2);
   const promoted = ranking.slice(0, seats).filter(({ isVoter }) => !isVoter);
   const demoted = ranking.slice(seats).filter(({ isVoter }) => isVoter);
@@ -79,14 +91,15 @@ export function learnerChanges(view: ClusterView): readonly MembershipChange[] {
   ];
 }
 
-/** True if a leaving member must go on running. */
+/** True if a leaving member must keep running. */
 export function isNeeded(member: MemberView, view: ClusterView): boolean {
   const members = membersOf(view);
   const staying = members.filter((each) => stays(each, view));
   if (staying.length + view.joiners.length === 0) {
     return false;
   }
-  // Until its removal, a new leader that has missed its hello could promote it.
+  // A learner stays until it is removed. Otherwise a new leader that has missed its hello could
+  // promote it after it has stopped.
   if (!member.isVoter) {
     return member.leaving === "cluster";
   }
@@ -97,8 +110,10 @@ export function isNeeded(member: MemberView, view: ClusterView): boolean {
 }
 
 /**
- * True if all voters respond and none leaves. Only then may a deploy stop its next instance. A
- * voter that has been silent for less than 2 s may be dead too, so it does not count.
+ * True if all voters respond and none is leaving. Only then may a deploy stop its next instance.
+ *
+ * This is stricter than `stays`, because a voter that has been silent for less than 2 s may have
+ * crashed too.
  */
 export function areVotersHealthy(view: ClusterView): boolean {
   const voters = membersOf(view).filter(({ isVoter }) => isVoter);
@@ -112,8 +127,10 @@ export function lacksVoters(view: ClusterView): boolean {
 
 /**
  * Returns the number of voters to aim for. It changes only if all staying members want more voters,
- * or all want fewer. If the leader's own value counted, each election during a rolling change of
- * that value would reverse the previous change.
+ * or all want fewer.
+ *
+ * Suppose that a rolling deploy changes `voters` from 3 to 5. If only the leader's value counted,
+ * each election between old and new instances would reverse the previous change.
  */
 function voterTarget(view: ClusterView): number {
   const staying = membersOf(view).filter((member) => stays(member, view));
@@ -129,6 +146,7 @@ function voterCount(view: ClusterView): number {
   return membersOf(view).filter(({ isVoter }) => isVoter).length;
 }
 
+/** True if a member is neither leaving nor silent. */
 function stays({ leaving, silentMs }: MemberView, { contactTimeoutMs }: ClusterView): boolean {
   return leaving === undefined && silentMs < Math.max(VOTER_SILENCE_MS, contactTimeoutMs);
 }

@@ -1,5 +1,6 @@
-// Waits until a member has its place in the cluster. A rolling update stops the next member when
-// this one is ready. If this member's vote does not count yet, the cluster loses its majority then.
+// Decides when a member is ready, and waits for that. A rolling update stops the next member as
+// soon as this member is ready. If this member's vote did not count yet, the cluster would then
+// lose its majority.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
@@ -10,7 +11,10 @@ import { Waiting } from "../../raft/waiting.ts";
 type Wait = {
   readonly statuses: () => AsyncIterable<NodeStatus>;
   readonly id: string;
-  /** A member that catches up passes through earlier configurations. They do not count. */
+  /**
+   * The member must have applied this index. While it catches up, it passes through earlier
+   * configurations, which must not count.
+   */
   readonly minIndex: number;
   readonly clock: Clock;
   readonly deadlineMs: number;
@@ -21,7 +25,8 @@ const statusShape = shape.object({ configuration: shape.anyObject });
 
 /**
  * True for a voter whose vote counts, and for a learner that is not about to get a vote. With the
- * option `voters`, a learner also needs a report that all voters respond and none leaves.
+ * option `voters`, a learner also needs its leader's report that all voters respond and none is
+ * leaving.
  */
 export function isInPlace(status: NodeStatus): boolean {
   checkArgument(statusShape, "status", status);
@@ -32,11 +37,13 @@ export function isInPlace(status: NodeStatus): boolean {
   if (configurationIndex > commitIndex) return false;
   if (configuration.voters.includes(id)) return true;
   if (status.isAwaitingVoters) return false;
-  // The remedy for such a list is a restart of another member, which may wait for this one.
+  // A refused promotion must not block a rolling update, because its remedy is the restart of
+  // another member.
   const isPromotionRefused = warnings.some(({ code }) => code === "QUORATE_MEMBERS_OUTDATED");
   return configuration.learners.includes(id) && (record?.promotes !== true || isPromotionRefused);
 }
 
+/** Resolves when {@link isInPlace} holds. Rejects with `QUORATE_MEMBER_BEHIND` at the deadline. */
 export async function untilInPlace(wait: Wait): Promise<void> {
   const { id, clock, deadlineMs, signal } = wait;
   const caller = new Waiting<void>(clock.now(), signal && { signal }, "none");
@@ -54,8 +61,11 @@ export async function untilInPlace(wait: Wait): Promise<void> {
 async function followStatus({ statuses, id, minIndex }: Wait, caller: Waiting<void>) {
   for await (const status of statuses()) {
     if (caller.isSettled) return;
-    // The commit index would not do: a member may still be installing its snapshot.
-    if (status.lastApplied >= minIndex && isInPlace(status)) return caller.resolve();
+    // The commit index is not enough, because the member may still be installing a snapshot.
+    if (status.lastApplied >= minIndex && isInPlace(status)) {
+      caller.resolve();
+      return;
+    }
   }
   caller.reject(stopped(id, "none"));
 }
@@ -63,7 +73,9 @@ async function followStatus({ statuses, id, minIndex }: Wait, caller: Waiting<vo
 function notInPlace(id: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_MEMBER_BEHIND",
-    message: `${id} has not caught up, its vote does not count yet, or a voter is missing or leaves`,
+    message:
+      `${id} is not ready: it has not caught up, its vote does not count yet, ` +
+      "or a voter is missing or leaving",
     hint: "wait longer. With manual readmission, readmit it through the leader",
   });
 }

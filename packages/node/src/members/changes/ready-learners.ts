@@ -1,16 +1,17 @@
-// Decides on a leader which learners may report that they are ready. A deploy then stops its next
-// instance, so all voters must run. The last responses to an idle leader can be seconds old, and
-// may come from a voter that has crashed since. So only responses count that have arrived after the
-// learner's process has caught up.
+// Decides on a leader which learners may report that they are ready.
+//
+// A deploy stops its next instance when a learner is ready, so all voters must be running then. The
+// last response to an idle leader can be seconds old, and its voter may have crashed since. So a
+// learner is ready only when every voter has responded after that learner caught up.
 
+import { currentRun } from "../identity/store-history.ts";
 import { checkPeers, contactOf, type LocalNode } from "./cluster-view.ts";
 import type { ClusterView } from "./policy.ts";
-import { currentRun } from "../identity/store-history.ts";
 
-/** The learners of one leader. Each is named by its run, because a restart needs a new check. */
+/** Learners are identified by their runs, because a restarted learner needs a new check. */
 export class ReadyLearners {
   readonly #node: LocalNode;
-  /** When the voters were checked for each learner. */
+  /** For each run that has caught up, the time at which the voters were asked to respond. */
   #checkedAtMs = new Map<number, number>();
   #runs: readonly number[] = [];
 
@@ -18,11 +19,12 @@ export class ReadyLearners {
     this.#node = node;
   }
 
+  /** The runs of the learners that are ready, ascending. */
   get runs(): readonly number[] {
     return this.#runs;
   }
 
-  /** Call it while no voter is missing, silent or leaving. It may check the peers. */
+  /** Call it while no voter is missing, silent or leaving. It checks the peers for new learners. */
   update({ followers }: ClusterView, nowMs: number): void {
     const checks = new Map<number, number>();
     for (const { id, isVoter, isCaughtUp } of followers) {

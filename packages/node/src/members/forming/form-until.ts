@@ -1,18 +1,21 @@
-// The permission to form a cluster. Empty nodes cannot distinguish a first start from lost volumes,
-// so that fact must come from the operator. A flag for it would stay set, and a command would be
-// automated. A date expires by itself, so it may stay in the configuration for ever.
+// The option `formUntil`, which permits empty nodes to form a cluster.
+//
+// Empty nodes cannot distinguish a first start from lost volumes, so the operator must say which it
+// is. A flag would stay set after the first start, and a command would end up in a script. A date
+// expires by itself, so it may stay in the configuration for ever.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 
-/** The permission holds only for this long before its end, so that a distant date grants none. */
+/**
+ * Forming is permitted only for this long before `formUntil`, so a distant date permits nothing.
+ */
 const PERMISSION_MS = 24 * 60 * 60 * 1000;
+const SUGGESTED_MS = 2 * 60 * 60 * 1000;
 
-/** `later`: the 24 hours before `formUntil` have not begun. */
+/** `later` means that the 24 hours before `formUntil` have not begun. */
 export type Permission = "granted" | "later" | "expired";
 
-/**
- * Returns the permission at a time of the wall clock. Without `formUntil`, it is always granted.
- */
+/** Returns the permission at a wall-clock time. Without `formUntil`, it is always granted. */
 export function permissionAt(wallMs: number, formUntilMs: number | undefined): Permission {
   if (formUntilMs === undefined) return "granted";
   if (wallMs >= formUntilMs) return "expired";
@@ -47,6 +50,6 @@ export function formingPermission(formUntil: string, wallMs: number): Permission
 
 /** Returns a value of `formUntil` that allows forming for the next two hours. */
 export function suggestFormUntil(wallMs: number): string {
-  const end = new Date(wallMs + PERMISSION_MS / 12);
+  const end = new Date(wallMs + SUGGESTED_MS);
   return `${end.toISOString().slice(0, "2027-01-15T12:00".length)}Z`;
 }

@@ -1,16 +1,21 @@
-// The rules by which an empty store gets its cluster id.
+// The rules by which an empty store gets its cluster id. They are pure functions, which
+// identity/identity.ts applies.
 //
-// Every empty store draws an id. If all founders are empty, they hold the first election, and the
-// id of the winner becomes the id of the cluster. Every other empty store adopts the id from a node
-// that has data. A store with data never changes its id, so two histories never meet.
+// Every empty store draws a random id. If all founders are empty, they hold the first election, and
+// the id of the winner becomes the id of the cluster. Every other empty store adopts the id from a
+// node that has data. A store with data never changes its id, so the logs of two clusters never
+// mix.
 //
-// An empty store has promised nothing but votes, and it keeps those. It can therefore change its id
-// as often as needed, and a first start that is interrupted leaves nothing to clean up.
+// An empty store has promised nothing but its votes, and it keeps them. It can therefore change its
+// id as often as needed, and an interrupted first start leaves nothing to clean up.
 //
-// Ephemeral nodes and nodes with disks never share a cluster, so the disks keep their promise.
+// Ephemeral nodes and nodes with disks never share a cluster. A majority with an ephemeral member
+// could lose a write that the members with disks have acknowledged as durable.
 
 import type { NodeId } from "@quorate/core";
 import type { Contact } from "../hellos/contacts.ts";
+import { foundersOf, isSameList } from "../hellos/hello.ts";
+import { isRecent } from "../hellos/hello-timer.ts";
 import type { Permission } from "./form-until.ts";
 import {
   chooseFounders,
@@ -18,19 +23,17 @@ import {
   type InstancesObstacle,
   obstacleOfInstances,
 } from "./founders.ts";
-import { foundersOf, isSameList } from "../hellos/hello.ts";
-import { isRecent } from "../hellos/hello-timer.ts";
 
-/** The knowledge of a node whose store is empty. */
+/** The input of the rules: the state of an empty node, and the hellos that it has received. */
 export type EmptyNode = {
   readonly id: NodeId;
   readonly incarnation: string;
   readonly isEphemeral: boolean;
-  /** The voters that its options list. With `peers`, those that it has chosen; see founders.ts. */
+  /** The voters that the node's options list. With `peers`, its choice: see founders.ts. */
   readonly founders: readonly NodeId[];
   /** Undefined without `peers`. */
   readonly instances: Instances | undefined;
-  /** `missing`: it has no `formUntil`, and needs one. */
+  /** `missing` means that the node needs `formUntil` and does not have it. */
   readonly permission: Permission | "missing";
   /** The most recent contact of each node id. */
   readonly contacts: readonly Contact[];
@@ -52,24 +55,25 @@ export type Obstacle =
   | { readonly type: "noAnswer"; readonly peers: readonly NodeId[] };
 
 /**
- * How long an empty node waits for all founders before it adopts the id of the only known leader.
+ * How long an empty node waits for replies of all founders before it adopts the id of the only
+ * leader that has replied.
  */
 const WAIT_FOR_FOUNDERS_MS = 1000;
 
 /** Returns the id that an empty store must adopt now, if there is one. */
 export function clusterIdToAdopt(node: EmptyNode): string | undefined {
-  // This store has voted in that cluster's first election, or was readmitted to it. The cluster may
-  // need its vote to elect a leader at all.
-  const naming = sourcesOf(node).filter(
+  // A cluster that records this store has had its vote in the first election, or has readmitted it.
+  // That cluster may need this vote to elect a leader, so this store must not wait for a leader.
+  const recording = sourcesOf(node).filter(
     ({ hello }) => hello.recordedIncarnation === node.incarnation,
   );
-  // The first leader to answer may belong to another cluster of the same name.
+  // The first leader that replies may belong to another cluster of the same name.
   const hasWaited = haveAllReplied(node) || node.nowMs >= waitEndMs(node);
   const leaders = leadersOf(node);
-  // With `peers`, the other founders may have given up and formed another cluster. The vote of this
-  // store would then give a second cluster its majority.
+  // With `peers`, the other founders may have abandoned the recording cluster and formed a new one.
+  // The vote of this store would then give the abandoned cluster a majority too.
   const mayBeAbandoned = node.instances !== undefined && (!hasWaited || leaders.length > 0);
-  if (naming.length > 0 && !mayBeAbandoned) return onlyClusterId(naming);
+  if (recording.length > 0 && !mayBeAbandoned) return onlyClusterId(recording);
   return hasWaited ? onlyClusterId(leaders) : undefined;
 }
 
@@ -81,11 +85,12 @@ export function isLeftOut(node: EmptyNode): boolean {
   );
 }
 
+/** Returns when an empty node stops waiting for the replies of all founders. */
 export function waitEndMs({ startedAtMs }: Pick<EmptyNode, "startedAtMs">): number {
   return startedAtMs + WAIT_FOR_FOUNDERS_MS;
 }
 
-/** True if an adopted id is of no use: every founder is empty, and no known server has data. */
+/** True if the cluster of an adopted id is lost: all founders have replied, and none has data. */
 export function isClusterGone(node: EmptyNode): boolean {
   return holdersOf(node).length === 0 && haveAllReplied(node);
 }
@@ -95,7 +100,7 @@ export function ownObstacle(node: EmptyNode): Obstacle | undefined {
   const leaders = leadersOf(node);
   const hasTwoLeaders = leaders.length > 1 && onlyClusterId(leaders) === undefined;
   if (hasTwoLeaders) return { type: "twoClusters", leaders };
-  // A server that has stopped answering counts too: it still has its data.
+  // A node with data blocks forming even if it no longer replies, because its data still exists.
   const holders = holdersOf(node);
   const running = node.contacts.filter((contact) => isCurrent(contact, node));
   const unlike = [...holders, ...running].find((contact) => !hasSameStorage(contact, node));
@@ -114,7 +119,8 @@ export function newFounders(node: EmptyNode): readonly NodeId[] | undefined {
 }
 
 function obstacleWithPeers(node: EmptyNode, instances: Instances): Obstacle | undefined {
-  // The instance that does not answer may have data. Advice to set `formUntil` would then be wrong.
+  // Report a gap first. The missing instance may have data, and the advice to set `formUntil` would
+  // then be dangerous.
   if (instances.gap !== undefined) return { type: "gap", gap: instances.gap };
   const obstacle = obstacleOfPermission(node) ?? obstacleOfInstances(instances);
   if (obstacle !== undefined) return obstacle;
@@ -129,7 +135,8 @@ function obstacleOfPermission(node: EmptyNode): Obstacle | undefined {
 export function obstacleOfFounders(node: EmptyNode): Obstacle | undefined {
   for (const contact of node.contacts) {
     const { nodeId: peer, hello } = contact;
-    // An instance that is no founder here may be one in the choice of other instances.
+    // With `peers`, every instance counts. An instance that is not a founder in this node's choice
+    // may be a founder in the choice of another instance.
     const isOtherInstance = node.instances !== undefined && isCurrent(contact, node);
     if (!node.founders.includes(peer) && !isOtherInstance) continue;
     if (hello.stage !== "forming") return { type: "peerWaits", peer };
@@ -145,6 +152,7 @@ export function areSameFounders(one: readonly NodeId[], other: readonly NodeId[]
   return one.every((id) => other.includes(id)) && other.every((id) => one.includes(id));
 }
 
+/** Returns the nodes that have reported data. */
 function holdersOf({ contacts }: EmptyNode): readonly Contact[] {
   return contacts.filter(({ hello }) => hello.stage === "member");
 }
@@ -166,10 +174,10 @@ function haveAllReplied(node: EmptyNode): boolean {
   return node.instances?.gap === undefined && silentFounders(node).length === 0;
 }
 
-/** With `peers`, every instance must answer, not only the founders. */
+/** Returns the founders without a recent reply. With `peers`, all instances must reply. */
 function silentFounders(node: EmptyNode): readonly NodeId[] {
-  const answered = node.contacts.filter((contact) => isCurrent(contact, node));
-  const isSilent = (id: NodeId) => id !== node.id && !answered.some(({ nodeId }) => nodeId === id);
+  const replied = node.contacts.filter((contact) => isCurrent(contact, node));
+  const isSilent = (id: NodeId) => id !== node.id && !replied.some(({ nodeId }) => nodeId === id);
   return (node.instances?.ids ?? node.founders).filter(isSilent);
 }
 
@@ -177,6 +185,7 @@ function isCurrent({ repliedAtMs }: Contact, { nowMs }: EmptyNode): boolean {
   return isRecent(repliedAtMs, nowMs);
 }
 
+/** Returns the cluster id of the contacts; undefined if they have none or several. */
 function onlyClusterId(contacts: readonly Contact[]): string | undefined {
   const [first, second] = new Set(contacts.map(({ hello }) => hello.clusterId));
   return second === undefined ? first : undefined;

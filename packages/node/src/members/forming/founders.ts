@@ -1,15 +1,15 @@
-// Chooses the founders of a cluster whose nodes have random ids: the lowest `voters` ids among the
-// instances that `peers` names. Every instance announces its choice, and the first election begins
-// only if all choices are the same. So six new instances form one cluster, and not two.
+// Chooses the founders of a cluster whose nodes have random ids. They are the lowest `voters` ids
+// among the instances that `peers` leads to. Every instance announces its choice, and the first
+// election begins only if all choices are equal. So six new instances form one cluster, not two.
 //
-// A founder that has voted keeps its choice. The election may have been won without its knowledge,
-// and a second one with other founders would form a second cluster. If no leader appears for 20 s,
-// a founder has probably crashed. The node then counts as a new instance.
+// A founder that has voted keeps its choice. The election may have a winner that it has not heard
+// of, and an election with other founders would then form a second cluster. If no leader appears
+// for 20 s, a founder has probably crashed, and the node chooses again.
 
 import type { NodeId, RaftStatus } from "@quorate/core";
 import type { DiscoveryResult, Gap } from "../peers/peer-discovery.ts";
 
-/** The knowledge of an empty node about the instances that `peers` names. */
+/** The instances that `peers` leads to, and the number of founders to choose among them. */
 export type Instances = DiscoveryResult & { readonly voters: number };
 
 /** Why the instances are not ready to choose founders. */
@@ -19,24 +19,27 @@ export type InstancesObstacle =
   | { readonly type: "dnsChanges" }
   | { readonly type: "hasVoted" };
 
-/** DNS answers can be stale or partial, and then omit the instances that have the data. */
+/**
+ * DNS answers must stay the same for this long. A stale or partial answer may omit exactly the
+ * instances that have the data.
+ */
 export const STABLE_DNS_MS = 5000;
-/** How long an interrupted first start may still be completed by its own founders. */
+/** How long the founders of an interrupted first start may still complete it. */
 export const FIRST_START_MS = 20_000;
 
-/** Returns undefined unless all instances have answered, and they are enough. */
+/** Returns undefined unless all instances have replied and there are at least `voters` of them. */
 export function chooseFounders({ ids, gap, voters }: Instances): readonly NodeId[] | undefined {
   return gap === undefined && ids.length >= voters ? ids.slice(0, voters) : undefined;
 }
 
-/** Returns why the instances that have answered must not form a cluster yet. */
+/** Returns why the instances that have replied must not form a cluster yet. */
 export function obstacleOfInstances(instances: Instances): InstancesObstacle | undefined {
   const { ids, voters, isDns, unchangedMs } = instances;
   if (ids.length < voters) return { type: "tooFew", found: ids.length, voters };
   return isDns && unchangedMs < STABLE_DNS_MS ? { type: "dnsChanges" } : undefined;
 }
 
-/** The time of an empty store's latest vote. After a restart, it is the time of the start. */
+/** Tracks when an empty store last voted. After a restart, a stored vote counts as new. */
 export class LatestVote {
   #term = 0;
   #votedFor: NodeId | undefined;

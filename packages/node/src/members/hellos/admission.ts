@@ -1,15 +1,17 @@
-// Decides whether a message from another process may reach this node's core or its calls. The
-// decision is made for each message, from the stamp that links it to a hello. It does not depend on
-// connections, so it holds for every transport, and for a machine that is set back while it runs.
+// Decides whether a message from another process may reach this node's core or its calls.
+//
+// The stamp of each message links it to a hello, and that hello decides. The decision does not
+// depend on connections. So it works for every transport, and for a machine that is set back while
+// its connections stay open.
 
 import type { Message } from "@quorate/contracts";
-import type { Contact } from "./contacts.ts";
 import { areSameFounders } from "../forming/forming.ts";
-import { foundersOf } from "./hello.ts";
 import type { Identity } from "../identity/identity.ts";
 import { findKnownStore, type Notebook } from "../identity/notes.ts";
-import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { currentRun } from "../identity/store-history.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
+import type { Contact } from "./contacts.ts";
+import { foundersOf } from "./hello.ts";
 
 /**
  * - `accept`: the message is handled.
@@ -39,26 +41,26 @@ export function admissionOf(
   { identity, notebook, peers }: Receiver,
 ): Admission {
   if (sender === undefined) return "needsHello";
-  // A majority with an ephemeral member can lose a write that members with disks have acknowledged.
+  // A majority with an ephemeral member could lose a write that was acknowledged as durable.
   if (sender.hello.isEphemeral !== identity.isEphemeral) return "refuse";
   const { clusterId } = identity;
   if (clusterId === undefined) return "needsDisk";
   if (sender.hello.clusterId !== clusterId && !isOfFirstElection(message, sender, identity)) {
     return identity.hasData ? "refuse" : "needsHello";
   }
-  // A removed server must not disrupt elections (thesis 4.2.3). A server with a later configuration
-  // may be a new member that this node's log does not have yet (thesis 4.1).
+  // A removed server must not disrupt elections (thesis 4.2.3). But a server with a later
+  // configuration may be a new member that this node's log does not contain yet (thesis 4.1).
   const mayBeMember =
     peers.isMember(sender.nodeId) || sender.hello.configurationIndex > peers.committedIndex;
   if (!mayBeMember) return "refuse";
-  // Before this node takes part in anything with a run of the sender, it stores that run. It can
-  // then recognise every older copy of the sender's store, even after a crash.
+  // The sender's current run must be on this node's disk first. Then this node can detect any older
+  // copy of the sender's store, even after its own crash.
   const stored = findKnownStore(notebook.durable, sender);
   if (stored?.run === currentRun(sender.hello.history)) return "accept";
   return notebook.latest === notebook.durable ? "needsHello" : "needsDisk";
 }
 
-/** The founders of a new cluster have no common id until one of them has won. */
+/** True for a vote between founders. They have no common cluster id until one of them has won. */
 function isOfFirstElection(message: Message, { hello }: Contact, identity: Identity): boolean {
   if (identity.stage !== "forming" || hello.stage !== "forming") return false;
   return voteMessages.has(message.type) && areSameFounders(foundersOf(hello), identity.listed);

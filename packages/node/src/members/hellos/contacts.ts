@@ -1,24 +1,28 @@
-// The latest hello of each process that has contacted this node. Several processes can claim one
-// node id: a member and its successor on an empty disk, or a member and its foreignNode in another
-// cluster. The hello of one must not replace that of the other.
+// Stores the latest hello of each process that has contacted this node.
+//
+// Several processes can claim one node id: a member and its successor on an empty disk, or the
+// members "n1" of two clusters. So hellos are stored by node id and incarnation, and no process can
+// replace the hello of another.
 
 import type { NodeId } from "@quorate/core";
-import type { Hello } from "./hello.ts";
 import { currentRun, stampOf } from "../identity/store-history.ts";
+import type { Hello } from "./hello.ts";
 
 /** Another process. Times are those of this node's monotonic clock. */
 export type Contact = {
   readonly nodeId: NodeId;
   readonly incarnation: string;
   readonly hello: Hello;
-  /** The stamp on its messages. */
+  /** The stamp that the process puts on its messages. */
   readonly stamp: number;
-  /** Messages of the preceding generation may still be in flight. They count until `untilMs`. */
+  /** The stamp of its preceding generation. Messages with that stamp are valid until `untilMs`. */
   readonly previous: { readonly stamp: number; readonly untilMs: number } | undefined;
   readonly receivedAtMs: number;
   /**
-   * When it last answered a helloTimer of this node; -Infinity if never. Only an answer proves that
-   * the process runs now, and at the address that this node uses. Other hellos may be delayed.
+   * When the process last replied to a hello of this node; -Infinity if never.
+   *
+   * Only a reply proves that the process is running now, at the address that this node uses. Any
+   * other hello may have been delayed.
    */
   readonly repliedAtMs: number;
 };
@@ -29,11 +33,10 @@ export type ReceivedHello = Pick<Contact, "nodeId" | "incarnation" | "hello"> & 
 
 /** How long a message or a hello may be in flight. */
 const MAX_DELAY_MS = 5000;
-/** Remote hosts choose their ids, so the table is bounded. */
+/** Remote hosts choose their own ids, so this table needs a bound. */
 const MAX_NODE_IDS = 256;
 const MAX_PROCESSES_PER_ID = 4;
 
-/** The processes that have contacted one node. */
 export class Contacts {
   /** The most recent contact of each node id comes first. */
   readonly #byNodeId = new Map<NodeId, readonly Contact[]>();
@@ -52,7 +55,8 @@ export class Contacts {
   ): Contact | undefined {
     const all = this.of(nodeId);
     const replaced = all.find((contact) => contact.incarnation === incarnation);
-    const isSameRun = replaced && currentRun(replaced.hello.history) === currentRun(hello.history);
+    const run = currentRun(hello.history);
+    const isSameRun = replaced !== undefined && currentRun(replaced.hello.history) === run;
     const earlier = isSameRun ? replaced : undefined;
     if (earlier !== undefined && isOvertaken(hello, earlier, nowMs)) return undefined;
     const stamp = stampOf(hello.history);
@@ -110,8 +114,10 @@ export class Contacts {
 }
 
 /**
- * True if a later hello of the same run has arrived first. That check ends after a while, because
- * the sequence numbers of a machine that was set back with its memory begin lower again.
+ * True if a later hello of the same run has arrived first.
+ *
+ * Sequence numbers are compared only for a while. A machine that was set back with its memory
+ * repeats lower numbers, and its hellos must not be ignored for ever.
  */
 function isOvertaken(
   hello: Hello,
@@ -125,7 +131,7 @@ function isOvertaken(
 
 function previousStamp(earlier: Contact, hello: Hello, nowMs: number): Contact["previous"] {
   if (earlier.stamp === stampOf(hello.history)) return earlier.previous;
-  // Messages that were meant for another cluster must not count for this one.
+  // If the sender has changed its cluster id, its earlier messages were meant for another cluster.
   if (earlier.hello.clusterId !== hello.clusterId) return undefined;
   return { stamp: earlier.stamp, untilMs: nowMs + MAX_DELAY_MS };
 }

@@ -1,4 +1,5 @@
-// Sends the hellos of a node, and handles those that it receives.
+// Sends the hellos of a node, and handles the hellos that it receives. hello.ts defines their
+// content, and hello-timer.ts decides when they are due.
 
 import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -7,8 +8,14 @@ import { storeOutdated } from "../../errors.ts";
 import { encodeJson } from "../../raft/json.ts";
 import type { Loop } from "../../raft/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
-import type { Contact, Contacts, ReceivedHello } from "./contacts.ts";
+import type { Identity } from "../identity/identity.ts";
+import { findKnownStore, type Notebook, withKnownStore } from "../identity/notes.ts";
+import { continues, currentRun, type StoreVersion, versionOf } from "../identity/store-history.ts";
+import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
 import type { Duplicates } from "../problems/duplicates.ts";
+import { isOfOtherCluster } from "../problems/other-clusters.ts";
+import { peerWasOlderCopy } from "../problems/warnings.ts";
+import type { Contact, Contacts, ReceivedHello } from "./contacts.ts";
 import {
   decodeHello,
   type Hello,
@@ -16,14 +23,8 @@ import {
   isSameIntroduction,
   MAX_LISTED,
 } from "./hello.ts";
-import type { Identity } from "../identity/identity.ts";
-import { findKnownStore, type Notebook, withKnownStore } from "../identity/notes.ts";
-import { isOfOtherCluster } from "../problems/other-clusters.ts";
-import type { Peer, PeerRegistry } from "../peers/peer-registry.ts";
 import { RETRY_MS } from "./hello-timer.ts";
-import { continues, currentRun, type StoreVersion, versionOf } from "../identity/store-history.ts";
 import type { Received } from "./waiting-messages.ts";
-import { peerWasOlderCopy } from "../problems/warnings.ts";
 
 type Dependencies = {
   readonly loop: Loop;
@@ -37,23 +38,22 @@ type Dependencies = {
   /** True with the option `peers`. Nodes then also report the instances that are not members. */
   readonly hasPeers: boolean;
   readonly changes: AutomaticChanges;
-  /** The highest term that the core has sent. A term that is not durable must not be sent. */
+  /** Returns the highest term that the core has sent. The current term may not be durable yet. */
   readonly sentTerm: () => number;
-  /** True if this process has accepted a message of Raft. */
+  /** Returns true if this process has admitted a message. */
   readonly hasTakenPart: () => boolean;
 };
 
-/** The hellos between one node and its peers. */
 export class HelloExchange {
   readonly #dependencies: Dependencies;
   /**
-   * Random, so that an answer to an earlier process of this node is not taken for a current one.
+   * Random, so that a reply to an earlier process of this node is not taken for a current reply.
    */
   readonly #firstSequence: number;
   #nextSequence: number;
-  /** The latest helloTimer of each peer that is still to be answered. */
+  /** For each peer that wants a reply, the sequence number of its latest hello. */
   readonly #owedReplies = new Map<NodeId, number>();
-  /** The introduction that the peers were last told. */
+  /** The introduction that was last sent to the peers. */
   #announced: Introduction | undefined;
 
   constructor(dependencies: Dependencies) {
@@ -62,15 +62,18 @@ export class HelloExchange {
     this.#nextSequence = this.#firstSequence;
   }
 
-  /** Throws `QUORATE_STORE_OUTDATED` if the sender knows that this store is an older copy. */
+  /**
+   * Handles a hello. Throws `QUORATE_STORE_OUTDATED` if it proves that this store is an older copy.
+   */
   receive(message: Received & { readonly type: "hello" }, nowMs: number): void {
     const { loop, identity, notebook, peers } = this.#dependencies;
     const { from: nodeId, incarnation } = message;
     const hello = decodeHello(message.data);
     if (hello === undefined) {
-      const ignored = { from: nodeId, code: "QUORATE_DECODE_FAILED" };
       const detail = "its hello is malformed, so it probably runs an incompatible version";
-      return loop.publish({ type: "garbageReceived", ...ignored, detail });
+      const code = "QUORATE_DECODE_FAILED";
+      loop.publish({ type: "garbageReceived", from: nodeId, code, detail });
+      return;
     }
     const peer = peers.keep(nodeId, nowMs);
     if (peer === undefined) return;
@@ -83,13 +86,14 @@ export class HelloExchange {
     }
     const received = { nodeId, incarnation, hello, isReply };
     if (identity.hasData && isOfOtherCluster(hello, notebook.durable.clusterId)) {
-      return this.#onForeignNode(peer, received, nowMs);
+      this.#onForeignNode(peer, received, nowMs);
+      return;
     }
     this.#checkOwnStore(message, hello, nowMs);
     this.#onPeer(peer, received, nowMs);
   }
 
-  /** Sends the hellos that are due: answers, repetitions, and news of this node. */
+  /** Sends the hellos that are due: replies, repetitions, and changes of this node. */
   send(nowMs: number): void {
     const { identity, peers, changes } = this.#dependencies;
     const introduction = { ...identity.introduction(), ...changes.introduction() };
@@ -98,8 +102,9 @@ export class HelloExchange {
     this.#announced = introduction;
     for (const { helloTimer, route } of peers.all()) {
       if (hasNews) helloTimer.sendNow(nowMs);
-      if (helloTimer.waitingSinceMs !== undefined)
+      if (helloTimer.waitingSinceMs !== undefined) {
         route.onSilence(helloTimer.waitingSinceMs, nowMs);
+      }
     }
     peers.updateTransport();
     for (const peer of peers.all()) {
@@ -109,7 +114,7 @@ export class HelloExchange {
     this.#owedReplies.clear();
   }
 
-  /** When {@link send} must be called next. */
+  /** Returns when {@link send} must be called next. */
   nextDeadline(): number {
     let deadlineMs = Number.POSITIVE_INFINITY;
     for (const { helloTimer } of this.#dependencies.peers.all()) {
@@ -118,7 +123,10 @@ export class HelloExchange {
     return deadlineMs;
   }
 
-  /** A server of another cluster is answered and reported. Nothing else that it reports counts. */
+  /**
+   * Records a node of another cluster, so that it gets a reply and causes a warning. Its reports
+   * about stores and members are ignored.
+   */
   #onForeignNode({ route }: Peer, received: ReceivedHello, nowMs: number): void {
     const { contacts, peers } = this.#dependencies;
     contacts.record(received, nowMs);
@@ -126,16 +134,17 @@ export class HelloExchange {
     route.learn("announced", peers.peerAddressOf(received.hello.address));
   }
 
+  /** Stops this node if the sender has seen a version of its store that the store has forgotten. */
   #checkOwnStore({ from: peer, term }: Received, { known }: Hello, nowMs: number): void {
     const { loop, incarnation, identity, notebook, peers, hasTakenPart } = this.#dependencies;
     const version = known.find((each) => each.incarnation === incarnation);
     if (version === undefined || continues(notebook.latest.history, version)) return;
-    // A later term means that this copy has helped to elect a leader, perhaps in an earlier
-    // process.
+    // A term above the sender's means that this copy may have helped to elect a leader, perhaps
+    // before its last restart.
     const writesMayBeLost = hasTakenPart() || loop.raft.status().term > term;
     const refusal = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
-    // A supervisor restarts this node, and no peer may recognise the copy then. Closing the storage
-    // waits for this write.
+    // Store the refusal. A supervisor will restart this node, and the peer that has detected the
+    // copy may be down by then. Closing the storage waits for this write.
     notebook.changeAtOnce({ ...notebook.latest, refusal });
     for (const each of peers.all()) this.#sendTo(each, identity.introduction(), nowMs);
     throw storeOutdated(refusal);
@@ -146,21 +155,27 @@ export class HelloExchange {
     const { nodeId, incarnation, hello } = received;
     const { history, founders } = hello;
     if (hello.isOlderCopy) {
-      return loop.publish({ type: "nodeWarning", ...peerWasOlderCopy(nodeId) });
+      loop.publish({ type: "nodeWarning", ...peerWasOlderCopy(nodeId) });
+      return;
     }
     duplicates.onHello(nodeId, currentRun(history), nowMs);
     this.#learnAddress(peer, received, nowMs);
     const known = findKnownStore(notebook.latest, received);
-    // This hello is delayed, or comes from an older copy. No message with its stamp is accepted.
-    // The next hello to the sender names the later generation, and stops an older copy.
-    if (known !== undefined && !continues(history, known)) return peer.helloTimer.sendSoon(nowMs);
-    if (known !== undefined && this.#mayBeClone(peer, received, known)) {
-      return peer.helloTimer.sendSoon(nowMs);
+    if (known !== undefined) {
+      // An outdated hello was delayed, or comes from an older copy. It is not recorded, so no
+      // message with its stamp is admitted. The next hello to the sender names the later
+      // generation, which stops an older copy.
+      const isOutdated = !continues(history, known);
+      if (isOutdated || this.#mayBeClone(peer, received, known)) {
+        peer.helloTimer.sendSoon(nowMs);
+        return;
+      }
     }
     const contact = contacts.record(received, nowMs);
     if (contact === undefined) return;
-    // Shows whether the sender is at the address in use. An empty node acts only on recent answers.
-    // If it replied to every helloTimer with a helloTimer, two empty nodes would never pause.
+    // Only a reply shows that the sender is at the address in use, and an empty node needs recent
+    // replies. It requests at most one a second. Otherwise two empty nodes would exchange hellos
+    // without a pause.
     const needsReply = identity.hasData
       ? !Number.isFinite(contact.repliedAtMs)
       : nowMs - contact.repliedAtMs >= RETRY_MS;
@@ -171,8 +186,10 @@ export class HelloExchange {
   }
 
   /**
-   * True for a new run of a known store at another address, until it answers. It may be a clone of
-   * a member that still runs. If this node stored that run, the member would stop as an older copy.
+   * True for a new run of a known store that announces another address, until it replies.
+   *
+   * It may be a clone of a member that is still running. If this node stored the clone's run, the
+   * real member would look like an older copy, and would stop.
    */
   #mayBeClone({ route }: Peer, { hello, isReply }: ReceivedHello, known: StoreVersion): boolean {
     if (isReply || known.run === currentRun(hello.history)) return false;
@@ -183,7 +200,7 @@ export class HelloExchange {
   #learnAddress(peer: Peer, { nodeId, hello }: ReceivedHello, nowMs: number): void {
     const { contacts, peers } = this.#dependencies;
     const run = currentRun(hello.history);
-    // With `peers`, a process learns its own address after its start.
+    // Compare the address too. With `peers`, a process finds its own address only after its start.
     const isRepeated = ({ hello: earlier }: Contact) =>
       currentRun(earlier.history) === run && earlier.address === hello.address;
     if (peer.route.address !== undefined && contacts.of(nodeId).some(isRepeated)) return;
@@ -191,16 +208,18 @@ export class HelloExchange {
   }
 
   /**
-   * Uses the members of a peer. Only a newer configuration adds servers to the book. An empty node
-   * with `peers` adds all: its own DNS answer may omit the instances that have data.
+   * Learns the addresses that a peer reports.
+   *
+   * Unknown servers are added only if the peer has a newer configuration. An empty node with
+   * `peers` adds all of them, because its own DNS answer may omit the instances that have data.
    */
   #learnMembers({ configurationIndex, routes, excludedAtIndex }: Hello, nowMs: number): void {
     const { loop, identity, peers, hasPeers } = this.#dependencies;
     if (excludedAtIndex !== undefined) loop.raft.reportRemoval(excludedAtIndex);
     const isNewer = configurationIndex > loop.raft.latestConfiguration.index;
+    const addsServers = isNewer || (hasPeers && !identity.hasData);
     for (const { id, address } of routes) {
-      const peer =
-        isNewer || (hasPeers && !identity.hasData) ? peers.keep(id, nowMs) : peers.get(id);
+      const peer = addsServers ? peers.keep(id, nowMs) : peers.get(id);
       peer?.route.learn("reported", address);
     }
   }
@@ -209,9 +228,11 @@ export class HelloExchange {
     const { loop, notebook, peers, changes, sentTerm } = this.#dependencies;
     const { raft, transport } = loop;
     const { id } = raft.options;
+    const sequence = this.#nextSequence;
+    this.#nextSequence += 1;
     const hello: Hello = {
       ...introduction,
-      sequence: this.#nextSequence++,
+      sequence,
       wantsReply: nowMs >= helloTimer.dueAtMs,
       replyTo: this.#owedReplies.get(to),
       isLeader: raft.isLeader,
@@ -238,9 +259,8 @@ export class HelloExchange {
   }
 
   #storesOf(receiver: NodeId): Hello["known"] {
-    const stores = this.#dependencies.notebook.latest.peers.filter(
-      ({ nodeId }) => nodeId === receiver,
-    );
+    const { peers } = this.#dependencies.notebook.latest;
+    const stores = peers.filter(({ nodeId }) => nodeId === receiver);
     const latest = stores.slice(-MAX_LISTED);
     return latest.map(({ incarnation, generation, run, mark }) => ({
       incarnation,

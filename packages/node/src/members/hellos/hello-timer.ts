@@ -1,24 +1,25 @@
 // Decides when a node sends a hello to one peer. A hello may be lost, so the node repeats it until
-// the peer answers. An idle cluster sends hellos only after a change.
+// the peer replies. An idle cluster sends hellos only after a change.
 
-/** Between two hellos to a peer that does not answer. */
+/** The time between two hellos to a peer that does not reply. */
 export const RETRY_MS = 1000;
-/** Between two hellos to a peer whose messages cannot be accepted. */
+/** The shortest time between two hellos of `sendSoon`. */
 const MIN_PAUSE_MS = 100;
 
 /**
- * True if a process whose last hello arrived at `helloAtMs` counts as running. Empty nodes,
- * foreignNodes and duplicates exchange hellos every {@link RETRY_MS}, and a few hellos may be lost.
+ * True if a process whose last hello arrived at `helloAtMs` counts as running.
+ *
+ * The nodes for which this matters send a hello every {@link RETRY_MS}: empty nodes, nodes of other
+ * clusters, and duplicates. A few of those hellos may be lost.
  */
 export function isRecent(helloAtMs: number, nowMs: number): boolean {
   return nowMs - helloAtMs < 5 * RETRY_MS;
 }
 
-/** The helloTimer of a node to one peer. */
 export class HelloTimer {
-  /** Since when an answer is missing; undefined if none is needed. */
+  /** Since when this node has waited for a reply; undefined if it needs none. */
   #waitingSinceMs: number | undefined;
-  /** Only answers to this hello or to later ones end the helloTimer. Undefined until it is sent. */
+  /** Only a reply to this hello or a later one ends the wait. Undefined until it is sent. */
   #firstSequence: number | undefined;
   #sentAtMs = Number.NEGATIVE_INFINITY;
   #dueAtMs = Number.POSITIVE_INFINITY;
@@ -27,31 +28,28 @@ export class HelloTimer {
     return this.#waitingSinceMs;
   }
 
-  /** True if an answer has been missing for so long that a hello was repeated. */
+  /** True if a reply has been missing for so long that the hello was repeated. */
   isOverdue(nowMs: number): boolean {
     return nowMs - (this.#waitingSinceMs ?? nowMs) >= RETRY_MS;
   }
 
-  /** When the next hello is due; Infinity if no answer is needed. */
+  /** When the next hello is due; Infinity if no reply is needed. */
   get dueAtMs(): number {
     return this.#dueAtMs;
   }
 
-  /**
-   * Asks at once, because the peer must learn something new. Answers to earlier hellos do not
-   * count.
-   */
+  /** Makes a hello due at once, because it has news. Replies to earlier hellos no longer count. */
   sendNow(nowMs: number): void {
     this.#firstSequence = undefined;
     this.#schedule(nowMs, nowMs);
   }
 
-  /** Asks after a short pause, however often it is called. */
+  /** Makes a hello due after a short pause. Many calls within that pause cause one hello. */
   sendSoon(nowMs: number): void {
     this.#schedule(this.#sentAtMs + MIN_PAUSE_MS, nowMs);
   }
 
-  /** Asks at the usual rate, to keep the peer's answer current. */
+  /** Makes a hello due at the usual rate, to keep the peer's reply recent. */
   poll(nowMs: number): void {
     if (nowMs >= this.#sentAtMs + RETRY_MS) this.#schedule(nowMs, nowMs);
   }
@@ -65,6 +63,7 @@ export class HelloTimer {
   onReply(sequence: number, nowMs: number): void {
     if (this.#waitingSinceMs === undefined) return;
     if (this.#firstSequence === undefined || sequence < this.#firstSequence) {
+      // The peer is running, but it has not confirmed the latest hello yet.
       this.#waitingSinceMs = nowMs;
       return;
     }

@@ -1,5 +1,5 @@
-// The content of a hello: everything that a node needs to know of another process before it accepts
-// messages from that process.
+// The content of a hello: everything that a node must check before it admits the messages of
+// another process.
 
 import { shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
@@ -19,8 +19,10 @@ import {
 export type Stage = "forming" | "waiting" | "member";
 
 /**
+ * The two steps of a departure:
+ *
  * - `duties`: the node gives up its leadership and its vote, but still makes calls.
- * - `cluster`: it is about to stop, and is to be removed.
+ * - `cluster`: the node is about to stop, and asks to be removed.
  */
 export type Leaving = "duties" | "cluster";
 
@@ -31,7 +33,10 @@ export type Introduction = {
   readonly history: StoreHistory;
   /** True if the sender loses its votes and entries when it stops. It never changes. */
   readonly isEphemeral: boolean;
-  /** The voters with which the sender would form a cluster on an empty disk; none if it may not. */
+  /**
+   * The voters with which the sender would form a cluster if it lost its disk. Undefined if it
+   * would not form a cluster.
+   */
   readonly founders?: readonly NodeId[] | undefined;
   /** The founders that an empty node with `peers` has chosen. */
   readonly choice?: readonly NodeId[] | undefined;
@@ -42,23 +47,24 @@ export type Introduction = {
   /** The sender's option `voters`. */
   readonly voters?: number | undefined;
   readonly leaving?: Leaving | undefined;
-  /** From a leader with the option `voters`: the runs of the learners that may be ready. */
+  /** From a leader with the option `voters`: the runs of the learners that may report ready. */
   readonly readyRuns?: readonly number[] | undefined;
 };
 
+/** An introduction, with the fields that depend on the receiver or on the moment. */
 export type Hello = Introduction & {
   /** Grows with each hello of one process. */
   readonly sequence: number;
-  /** True if the sender repeats this hello until it is answered. */
+  /** True if the sender repeats this hello until it receives a reply. */
   readonly wantsReply: boolean;
-  /** The sequence number of the helloTimer that this hello answers. */
+  /** The sequence number of the hello to which this hello replies. */
   readonly replyTo?: number | undefined;
   readonly isLeader: boolean;
-  /** True if the sender stops, because its store is an older copy. */
+  /** True if the sender is stopping because its store is an older copy. */
   readonly isOlderCopy: boolean;
   /** The other members and instances, with the peer addresses that the sender uses. */
   readonly routes: readonly { readonly id: NodeId; readonly address: string }[];
-  /** The latest generations of the receiver's stores that the sender knows. */
+  /** The latest versions of the receiver's stores that the sender has seen. */
   readonly known: readonly StoreVersion[];
   /** The incarnation that the sender's configuration records for the receiver. */
   readonly recordedIncarnation?: string | undefined;
@@ -146,8 +152,8 @@ export function isSameList<Id>(
   return one.length === other.length && one.every((id, at) => id === other[at]);
 }
 
-/** Returns undefined if no correct node can have written these bytes. */
+/** Returns undefined if the bytes are not a valid hello. */
 export function decodeHello(data: Uint8Array): Hello | undefined {
-  // The shape was checked.
+  // `decodeJson` has checked the value against the shape.
   return decodeJson(data, helloShape) as Hello | undefined;
 }

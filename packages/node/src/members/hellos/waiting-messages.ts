@@ -1,5 +1,6 @@
-// Messages that arrived before the hello of their sender was checked. They use other lanes than the
-// hello and can overtake it. Dropping them would be safe, but would cost an election timeout.
+// Holds messages that have arrived before the hello of their sender was checked. They can overtake
+// the hello, because they use other lanes. Dropping them would be safe, but could cost an election
+// timeout.
 
 import type { Message } from "@quorate/contracts";
 
@@ -26,9 +27,7 @@ export class WaitingMessages {
     }
   }
 
-  /**
-   * Passes each message that is not too old to `mustWait`, and keeps those for which it is true.
-   */
+  /** Drops the expired messages, and keeps the others for which `mustWait` returns true. */
   retry(nowMs: number, mustWait: (message: Received) => boolean): void {
     const recent = this.#queue.filter(({ sinceMs }) => nowMs - sinceMs < MAX_WAIT_MS);
     this.#queue = recent.filter(({ message }) => mustWait(message));

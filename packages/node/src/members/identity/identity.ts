@@ -1,12 +1,11 @@
-// The identity of a running node: its cluster id, and the generation of its store. It applies the
-// rules of forming.ts while the store is empty.
+// The identity of a running node: its cluster id, and the generation of its store. While the store
+// is empty, this file applies the rules of forming/forming.ts to choose that id.
 
 import type { Random } from "@quorate/contracts";
 import type { Configuration, NodeId } from "@quorate/core";
 import { incarnationOf } from "@quorate/core/internal";
 import type { MemberWarning } from "../../api.ts";
 import type { Loop } from "../../raft/loop.ts";
-import type { Contact, Contacts } from "../hellos/contacts.ts";
 import { permissionAt } from "../forming/form-until.ts";
 import {
   clusterIdToAdopt,
@@ -20,15 +19,16 @@ import {
   waitEndMs,
 } from "../forming/forming.ts";
 import { FIRST_START_MS, LatestVote } from "../forming/founders.ts";
+import type { Contact, Contacts } from "../hellos/contacts.ts";
 import { type Introduction, isSameList, type Stage } from "../hellos/hello.ts";
+import type { Deployment } from "../peers/deployment.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
+import { notFormed } from "../problems/not-ready.ts";
 import { ObstacleDebouncer } from "../problems/obstacle-debouncer.ts";
 import { withCommittedIndex } from "./lost-writes.ts";
-import { notFormed } from "../problems/not-ready.ts";
 import type { Notebook } from "./notes.ts";
-import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { randomId } from "./random-id.ts";
 import { withNewGeneration } from "./store-history.ts";
-import type { Deployment } from "../peers/deployment.ts";
 
 export type IdentityOptions = {
   readonly incarnation: string;
@@ -48,12 +48,14 @@ type Dependencies = IdentityOptions & {
   readonly deployment: Deployment;
 };
 
-/** How often a running node begins a new generation. A copy that is older is recognised. */
+/**
+ * How often a running node begins a new generation. Peers can detect a copy of its store that is
+ * older than this.
+ */
 const GENERATION_MS = 60_000;
 /** A snapshot counts as arriving for this long after its latest chunk. */
 const CHUNK_PAUSE_MS = 3000;
 
-/** Who one node is. */
 export class Identity {
   readonly #dependencies: Dependencies;
   readonly #startedAtMs: number;
@@ -61,7 +63,7 @@ export class Identity {
   readonly #obstacles = new ObstacleDebouncer();
   #stage: Stage = "waiting";
   #hasData = false;
-  /** True if the id came from another node. Otherwise this node has drawn it. */
+  /** True if the cluster id came from another node, and false if this node has drawn it. */
   #hasAdopted = false;
   #snapshotChunkAtMs = Number.NEGATIVE_INFINITY;
   #mayCampaign = false;
@@ -82,13 +84,15 @@ export class Identity {
     return this.#dependencies.deployment.isEphemeral;
   }
 
-  /** True from the first entry on, even if it is not durable yet. The id never changes then. */
+  /**
+   * True once the log has an entry, even if it is not durable yet. The cluster id is then fixed.
+   */
   get hasData(): boolean {
     this.#hasData ||= this.#dependencies.loop.raft.status().lastIndex > 0;
     return this.#hasData;
   }
 
-  /** The id of the cluster whose messages this node accepts; undefined while a change is stored. */
+  /** The id of the cluster whose messages this node admits; undefined while a new id is written. */
   get clusterId(): string | undefined {
     const { latest, durable } = this.#dependencies.notebook;
     return latest.clusterId === durable.clusterId ? durable.clusterId : undefined;
@@ -108,16 +112,15 @@ export class Identity {
 
   /** True if empty instances with the options of this node may form a cluster through DNS now. */
   get mayFormThroughDns(): boolean {
-    return (
-      this.#dependencies.deployment.instances?.isDns === true && this.#permission() === "granted"
-    );
+    const isDns = this.#dependencies.deployment.instances?.isDns === true;
+    return isDns && this.#permission() === "granted";
   }
 
   get isWaitingToBeAdded(): boolean {
     return this.#isLeftOut && !this.hasData;
   }
 
-  /** Returns why the store is still empty, if that has lasted longer than in a usual start. */
+  /** Returns why the store is still empty, once that has lasted longer than in a usual start. */
   warnings(): readonly MemberWarning[] {
     return this.#obstacles.warnings;
   }
@@ -125,27 +128,32 @@ export class Identity {
   introduction(): Introduction {
     const { loop, notebook, deployment } = this.#dependencies;
     const { clusterId, history, choice } = notebook.durable;
+    const announcesChoice = this.#stage !== "member" && deployment.peerDiscovery !== undefined;
     return {
       clusterId,
       stage: this.#stage,
       history,
       isEphemeral: this.isEphemeral,
       founders: this.#founders(),
-      choice:
-        this.#stage === "member" || deployment.peerDiscovery === undefined ? undefined : choice,
+      choice: announcesChoice ? choice : undefined,
       address: deployment.ownAddress,
       configurationIndex: loop.raft.latestConfiguration.index,
     };
   }
 
-  /** Returns the founders of this node, and those that each peer has reported last. */
+  /**
+   * Returns the founders with which each node would form a cluster if it lost its disk. The core
+   * refuses a change of voters after which those founders could form a second cluster.
+   */
   foundersByMember(): ReadonlyMap<NodeId, readonly NodeId[]> {
     const { loop, notebook, deployment } = this.#dependencies;
     const { configuration } = loop.raft.latestConfiguration;
     const byMember = new Map<NodeId, readonly NodeId[]>();
-    const note = (id: NodeId, founders: readonly NodeId[] | undefined) =>
-      founders === undefined ? byMember.delete(id) : byMember.set(id, founders);
-    // A node whose disk was replaced never updates its list. Its successor reports its own.
+    const note = (id: NodeId, founders: readonly NodeId[] | undefined): void => {
+      if (founders === undefined) byMember.delete(id);
+      else byMember.set(id, founders);
+    };
+    // Skip nodes whose address another node has taken. Their reports would never be updated.
     const peers = notebook.latest.peers.filter(
       ({ nodeId }) => deployment.peerDiscovery?.isReplaced(nodeId) !== true,
     );
@@ -162,7 +170,10 @@ export class Identity {
     this.#snapshotChunkAtMs = nowMs;
   }
 
-  /** Must be called after the messages of a turn, because they may have filled the store. */
+  /**
+   * Updates the generation and the stage. Call it after the messages of a turn, because they may
+   * have filled the store.
+   */
   review(nowMs: number): void {
     const { loop, notebook } = this.#dependencies;
     if (nowMs >= this.#nextGenerationMs) {
@@ -170,14 +181,18 @@ export class Identity {
       this.#beginGeneration(notebook.latest.clusterId);
     }
     if (this.#stage === "member") return;
-    if (!this.hasData) return this.#reviewEmptyStore(nowMs);
+    if (!this.hasData) {
+      this.#reviewEmptyStore(nowMs);
+      return;
+    }
     this.#obstacles.clear();
-    // Other nodes adopt the id of a member. If the winner of the first election announced it before
-    // its first entry is durable, it could crash and help to form a second cluster.
+    // Other nodes adopt the id of a member, so the first entry must be durable first. Otherwise the
+    // winner of the first election could announce its id, crash, restart empty, and help to form a
+    // second cluster.
     if (loop.raft.status().durableIndex > 0) this.#stage = "member";
   }
 
-  /** When {@link review} must be called next. */
+  /** Returns when {@link review} must be called next. */
   nextDeadline(nowMs: number): number {
     const { formUntilMs = Number.NEGATIVE_INFINITY, wallClock } = this.#dependencies;
     const expiryMs = nowMs + formUntilMs - wallClock();
@@ -201,10 +216,10 @@ export class Identity {
       nowMs,
     };
     const adopted = clusterIdToAdopt(node);
-    // A snapshot is stored beside the log. While it arrives, the id must not change under it.
+    // A snapshot is stored with the cluster id, so the id must not change while one arrives.
     const hasRecentChunk = nowMs - this.#snapshotChunkAtMs < CHUNK_PAUSE_MS;
-    if (!hasRecentChunk && !this.#dependencies.isReceivingSnapshot())
-      this.#chooseClusterId(node, adopted);
+    const isIdFixed = hasRecentChunk || this.#dependencies.isReceivingSnapshot();
+    if (!isIdFixed) this.#chooseClusterId(node, adopted);
     this.#isLeftOut = isLeftOut(node);
     const own = ownObstacle(node);
     const isForming = own === undefined && !this.#hasAdopted && this.clusterId !== undefined;
@@ -216,8 +231,11 @@ export class Identity {
   }
 
   /**
-   * A random id does not return after a crash without a volume. If the winner of the first election
-   * were remembered for ever, its crash would block the first start for ever.
+   * Returns the contacts that count for forming. With `peers`, silent contacts are forgotten after
+   * a while.
+   *
+   * A node with a random id never returns if it crashes without a volume. If the others remembered
+   * that it had won the first election, they would wait for it for ever.
    */
   #rememberedContacts(nowMs: number): readonly Contact[] {
     const { contacts, deployment } = this.#dependencies;
@@ -230,7 +248,7 @@ export class Identity {
     const records = this.listed.map((id) => {
       const isOwn = id === loop.raft.options.id;
       const address = isOwn ? deployment.ownAddress : contacts.of(id)[0]?.hello.address;
-      return { id, ...(address !== undefined && { address }) };
+      return address === undefined ? { id } : { id, address };
     });
     const founders: Configuration = { voters: this.listed, learners: [], records };
     const { configuration } = loop.raft.latestConfiguration;
@@ -242,7 +260,7 @@ export class Identity {
       this.#hasAdopted = true;
       this.#changeClusterId(adopted);
     } else if (this.#hasAdopted && isClusterGone(node)) {
-      // Clients may know the id of the lost cluster, so a new cluster must not have it.
+      // Clients may still have the id of the lost cluster, so a new cluster needs a new id.
       this.#hasAdopted = false;
       this.#changeClusterId(randomId(this.#dependencies.random));
     } else if (!this.#hasAdopted && !this.#latestVote.isBinding(node.nowMs)) {
@@ -250,32 +268,38 @@ export class Identity {
     }
   }
 
-  /** With the new id, no message of an election among the former founders is accepted any more. */
+  /** Stores new founders with a new cluster id, which invalidates messages of earlier elections. */
   #changeFounders(choice: readonly NodeId[] | undefined): void {
     const { notebook, random } = this.#dependencies;
     if (choice === undefined || isSameList(choice, notebook.latest.choice)) return;
     this.#beginGeneration(randomId(random), choice);
   }
 
-  /** A new generation has a new stamp, so peers can tell for which cluster a message was meant. */
+  /**
+   * Changes the id in a new generation. Its new stamp shows peers which cluster a message is for.
+   */
   #changeClusterId(clusterId: string): void {
-    if (clusterId !== this.#dependencies.notebook.latest.clusterId)
+    if (clusterId !== this.#dependencies.notebook.latest.clusterId) {
       this.#beginGeneration(clusterId);
+    }
   }
 
   #beginGeneration(clusterId: string, choice?: readonly NodeId[]): void {
     const { loop, notebook, random } = this.#dependencies;
     const history = withNewGeneration(notebook.latest.history, random, loop.clock.now());
-    const notes = withCommittedIndex(notebook.latest, loop.raft);
-    notebook.change({ ...notes, clusterId, history, ...(choice !== undefined && { choice }) });
+    const notes = { ...withCommittedIndex(notebook.latest, loop.raft), clusterId, history };
+    notebook.change(choice === undefined ? notes : { ...notes, choice });
   }
 
   #noteObstacle(node: EmptyNode, cause: Obstacle | undefined): void {
     const { wallClock, peers } = this.#dependencies;
-    const lasting = cause ?? (this.#isLeftOut ? { type: "notAdded" } : undefined);
-    if (lasting === undefined) return this.#obstacles.clear();
-    const text = notFormed(node, lasting, { wallMs: wallClock(), peers });
-    this.#obstacles.note(lasting, text, node.nowMs);
+    const obstacle = cause ?? (this.#isLeftOut ? { type: "notAdded" } : undefined);
+    if (obstacle === undefined) {
+      this.#obstacles.clear();
+      return;
+    }
+    const warning = notFormed(node, obstacle, { wallMs: wallClock(), peers });
+    this.#obstacles.note(obstacle, warning, node.nowMs);
   }
 
   #allowCampaign(isAllowed: boolean, nowMs: number): void {
@@ -290,7 +314,7 @@ export class Identity {
     }
   }
 
-  /** See `Introduction.founders`. */
+  /** Returns the voters with which this node would form a cluster if it lost its disk. */
   #founders(): readonly NodeId[] | undefined {
     const { loop, deployment } = this.#dependencies;
     if (deployment.isAlone || this.#permission() === "expired") return undefined;

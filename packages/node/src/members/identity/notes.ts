@@ -1,5 +1,5 @@
-// The notes that a node keeps beside its log: its cluster id, the history of its store, and the
-// latest reports of its peers' stores.
+// The notes that a node stores beside its log: its cluster id, the history of its store, and the
+// latest version of each peer's store.
 
 import { type LogStorage, maxNotesBytes, type StoredState } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
@@ -12,30 +12,30 @@ import type { StoreHistory, StoreVersion } from "./store-history.ts";
 /** The latest report of a peer's store. */
 export type KnownStore = StoreVersion & {
   readonly nodeId: NodeId;
-  /** See `Hello.founders`. A leader needs them even if that peer is down. */
+  /** See `Hello.founders`. A leader needs them even while that peer is down. */
   readonly founders?: readonly NodeId[] | undefined;
 };
 
 export type Notes = {
   /**
-   * The cluster that the entries of this store belong to. It is durable before the first entry, and
-   * never changes after it. In an empty store, it is the id that the first entry would have.
+   * The cluster that the entries of this store belong to. The id is durable before the first entry,
+   * and never changes afterwards. An empty store has a provisional id.
    */
   readonly clusterId: string;
-  /** The store that the notes were written for. Copied notes must not lend a log their id. */
+  /** The store that the notes belong to. Notes that were copied to another store are invalid. */
   readonly incarnation: string;
   readonly history: StoreHistory;
-  /** Oldest report first. */
+  /** The stores of peers, oldest report first. */
   readonly peers: readonly KnownStore[];
   /** With `peers`: the founders that this store has chosen while it was empty. */
   readonly choice?: readonly NodeId[];
-  /** For how long the latest process refused votes after a message of its leader. */
+  /** How long the latest process has promised to refuse votes after a message of its leader. */
   readonly promiseMs?: number;
-  /** Set if a peer has recognised this store as an older copy. No node starts from it again. */
+  /** Set if a peer has detected that this store is an older copy. The store cannot start again. */
   readonly refusal?: OlderCopy;
-  /** An index up to which the log of this store was committed. No leader may replace that part. */
+  /** The log was committed up to this index. No leader may replace those entries. */
   readonly committedIndex?: number;
-  /** Set if a leader has tried to. No node starts from the store again, so the entries are kept. */
+  /** Set if a leader has tried to replace committed entries. The store cannot start again. */
   readonly lostWrites?: LostWrites;
 };
 
@@ -46,13 +46,13 @@ const MAX_STORES_PER_PEER = 8;
 const MAX_KNOWN_STORES_BYTES = maxNotesBytes - 8 * 1024;
 
 export function parseNotes(text: string | undefined): Notes | undefined {
-  // The storage guarantees that the text is the one that a node wrote.
+  // The storage guarantees that it returns the string that a node has written.
   return text === undefined ? undefined : (JSON.parse(text) as Notes);
 }
 
 /**
- * Returns the cluster id in the notes of a store, for tools that inspect a stopped node; undefined
- * if no node wrote them for this store. The id counts only if the store has data.
+ * Returns the cluster id in the notes of a store, for tools that inspect a stopped node. Returns
+ * undefined if the store has no valid notes. The id is final only if the store has data.
  */
 export function clusterIdInNotes(
   stored: Pick<StoredState, "identity" | "notes">,
@@ -104,7 +104,7 @@ type Loop = {
   readonly onStorageFailed: (error: unknown) => void;
 };
 
-/** The notes of a running node. Changes that are made during a write share the next write. */
+/** The notes of a running node. All changes that are made during a write share the next write. */
 export class Notebook {
   readonly #loop: Loop;
   #latest: Notes;
@@ -135,7 +135,7 @@ export class Notebook {
     if (!this.#isWriting) this.#write();
   }
 
-  /** Writes without waiting for the write in progress, for a node that is about to stop. */
+  /** Writes without waiting for the write in progress. For a node that is about to stop. */
   changeAtOnce(notes: Notes): void {
     this.#latest = notes;
     this.#write();

@@ -1,4 +1,5 @@
-// Random ids for clusters and stores. Names can repeat, so no safety rests on them.
+// Random ids for clusters, stores and sessions. Names that operators choose can repeat, so no
+// safety depends on names.
 
 import type { Random } from "@quorate/contracts";
 
@@ -12,8 +13,8 @@ export function randomId(random: Random): string {
 }
 
 /**
- * The default source of ids. `Math.random` repeats its numbers in processes that start from one
- * memory image or with a fixed seed.
+ * The default source of random numbers for ids. `Math.random` would repeat its numbers in processes
+ * that start from one memory image, or with a fixed seed.
  */
 export function secureRandom(): number {
   const [high = 0, low = 0] = crypto.getRandomValues(new Uint32Array(2));

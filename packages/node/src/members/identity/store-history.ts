@@ -1,16 +1,20 @@
 // Detects a store that is an older copy of itself, such as a restored backup or a virtual machine
-// that was set back. An older copy has forgotten votes and entries that its node had acknowledged,
-// and nothing in it is damaged.
+// that was set back. Such a copy is not damaged, but it has forgotten votes and entries that its
+// node had acknowledged.
 //
-// Every store counts its generations: a new one at each start, and one every minute while the node
-// runs. Each start draws a random run id, and each generation a random mark. Peers store the last
-// generation that a node reported to them. A store continues what a peer knows only if that
-// generation has the same run and the same mark in its history. The mark exposes a machine that was
-// set back with its memory: it stays in its run, and counts the same generations again.
+// - A "generation" is a counter in the store. It grows at each start, and every minute.
+// - A "run" is one start of the node. It has a random id.
+// - A "mark" is a random number for each generation.
 //
-// A peer without a later generation accepts an older copy, and acknowledged writes can then be
-// lost. To prevent that, a restart would have to wait for more than a majority. "Restored backups
-// of a data directory" in apps/counter/MEMBERSHIP.md lists these cases.
+// Peers store the last generation that a node has reported to them, with its run and its mark.
+// Suppose that peer B has seen generation 7 of A, and A is restored from a backup of generation 5.
+// B's next hello names generation 7, which A's history lacks, so A stops. If A has meanwhile
+// counted up to 7 again, the run differs. If A was set back with its memory, the run is equal, but
+// the mark differs.
+//
+// A peer that has not seen a later generation accepts an older copy, and acknowledged writes can
+// then be lost. To prevent that, a restart would have to wait for more than a majority. "Restored
+// backups of a data directory" in apps/counter/MEMBERSHIP.md lists these cases.
 
 import type { Random } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";
@@ -23,7 +27,7 @@ export type StoreHistory = {
   readonly generation: number;
   /** The latest runs, ascending. The last run contains `generation`. */
   readonly runs: readonly StoreRun[];
-  /** The marks of the latest generations. The last mark is that of `generation`. */
+  /** The marks of the latest generations. The last mark belongs to `generation`. */
   readonly marks: readonly number[];
 };
 
@@ -35,7 +39,7 @@ export type StoreVersion = {
   readonly mark: number;
 };
 
-/** A peer that had no contact during so many starts may no longer recognise an older copy. */
+/** A peer that has missed this many starts may no longer detect an older copy. */
 const MAX_RUNS = 64;
 const MAX_MARKS = 64;
 
@@ -49,8 +53,8 @@ export function withNewRun(history: StoreHistory | undefined, random: Random): S
 }
 
 /**
- * Returns the history with a new generation. The random numbers of a machine that was set back can
- * repeat, so the mark also depends on the exact time.
+ * Returns the history with a new generation. A machine that was set back can repeat its random
+ * numbers, so the mark also depends on the exact time.
  */
 export function withNewGeneration(
   history: StoreHistory,
@@ -76,13 +80,14 @@ export function stampOf(history: StoreHistory): number {
   return (history.marks.at(-1) ?? 0) + history.generation;
 }
 
-/** False if the store has forgotten the generation that a peer knows: then it is an older copy. */
+/** True if the history contains the version that a peer has seen. Otherwise it is an older copy. */
 export function continues(history: StoreHistory, known: StoreVersion): boolean {
   if (known.generation > history.generation) return false;
+  // A negative position counts from the end, where the mark of the current generation is.
   const mark = history.marks.at(known.generation - history.generation - 1);
   if (mark !== undefined && mark !== known.mark) return false;
   const run = history.runs.findLast(({ firstGeneration }) => firstGeneration <= known.generation);
-  // The generation is older than all runs that are kept, so it cannot be compared.
+  // The generation is older than all runs in the history, so it cannot be compared.
   if (run === undefined) return true;
   return run.id === known.run;
 }

@@ -1,5 +1,5 @@
-// The addresses of the members: from the log, where each member's are one text, or else from the
-// options of this node.
+// The addresses of a member: for peers, for HTTP, and for clients. The log stores them as one JSON
+// string for each member.
 
 import { check, checkArgument, shape } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
@@ -20,19 +20,17 @@ export type Advertised = Omit<MemberAddress, "peer">;
 const matching = (expected: string, form: RegExp): shape.Shape =>
   shape.optional(shape.is(expected, (value) => typeof value === "string" && form.test(value)));
 
-/**
- * Clients receive `http` and `client` as they are, and could not find the leader with another form.
- */
+/** Clients use `http` and `client` unchanged to find the leader, so their form is checked. */
 const addressFields = {
   peer: shape.optional(shape.text),
   http: matching("a URL with http:// or https:// and no final slash", /^https?:\/\/\S*[^\s/]$/),
   client: matching("HOST:PORT", /^[^\s/]+:\d+$/),
 };
 export const addressShape: shape.Shape = shape.object<MemberAddress>(addressFields);
-/** For addresses that a user writes, where another name is misspelled. */
+/** For addresses that a user writes. It rejects unknown keys, which are probably misspelled. */
 export const exactAddressShape: shape.Shape = shape.exactObject<MemberAddress>(addressFields);
 
-/** Returns the addresses as text for the log. Throws `QUORATE_ARGUMENT_INVALID`. */
+/** Returns the addresses as a string for the log. Throws `QUORATE_ARGUMENT_INVALID`. */
 export function encodeAddress(address: MemberAddress): string {
   const hint =
     'pass some of { peer: "HOST:PORT", http: "http://localhost:8100", client: "HOST:PORT" }';
@@ -41,7 +39,7 @@ export function encodeAddress(address: MemberAddress): string {
   return JSON.stringify({ peer, http, client });
 }
 
-/** Decodes the addresses of a member in the log. Returns undefined if the text is malformed. */
+/** Decodes the addresses of a member in the log. Returns undefined if the string is malformed. */
 export function decodeAddress(text: string): MemberAddress | undefined {
   try {
     const value: unknown = JSON.parse(text);
@@ -55,24 +53,26 @@ export function decodeAddress(text: string): MemberAddress | undefined {
   }
 }
 
-/** Splits `host:port`; undefined for another form. An IPv6 host keeps its brackets. */
+/** Splits `host:port`, or returns undefined for another form. An IPv6 host keeps its brackets. */
 export function splitAddress(address: string): { host: string; port: number } | undefined {
   const [, host, digits] = /^(\[[^\]\s]+\]|[^\s:/,[\]]+):(\d{1,5})$/.exec(address) ?? [];
   const port = Number(digits);
   return host !== undefined && port >= 1 && port <= 65_535 ? { host, port } : undefined;
 }
 
+/** Returns the advertised addresses with `host` in place of `{host}`. */
 export function advertisedAt(host: string, { http, client }: Advertised = {}): Advertised {
-  return {
-    ...(http !== undefined && { http: http.replaceAll("{host}", host) }),
-    ...(client !== undefined && { client: client.replaceAll("{host}", host) }),
-  };
+  const addresses: { http?: string; client?: string } = {};
+  if (http !== undefined) addresses.http = http.replaceAll("{host}", host);
+  if (client !== undefined) addresses.client = client.replaceAll("{host}", host);
+  return addresses;
 }
 
-/** Returns the own addresses as text for the log. `peer` is undefined for a member alone. */
+/** Returns this node's addresses for the log. `peer` is undefined for a member that runs alone. */
 export function encodeOwnAddress(peer: string | undefined, advertise?: Advertised): string {
   const host = splitAddress(peer ?? "")?.host ?? "127.0.0.1";
-  return encodeAddress({ ...(peer !== undefined && { peer }), ...advertisedAt(host, advertise) });
+  const advertised = advertisedAt(host, advertise);
+  return encodeAddress(peer === undefined ? advertised : { peer, ...advertised });
 }
 
 export function peerAddressIn(text: string): string | undefined {
@@ -89,7 +89,7 @@ type AddressSources = {
   readonly ownAddress?: () => string | undefined;
 };
 
-/** The addresses that one node knows. */
+/** Looks up the addresses of members: in the log, and otherwise in the options of this node. */
 export class AddressBook {
   readonly #known: AddressSources;
 
@@ -108,13 +108,10 @@ export class AddressBook {
     return "AddressBook";
   }
 
-  /**
-   * Returns the addresses of a member, or of a server that the options name; undefined if they are
-   * unknown.
-   */
+  /** Returns the addresses of a member or of a server in the options; undefined if unknown. */
   of(id: NodeId): MemberAddress | undefined {
     const given = this.#known.members.get(id);
-    // A node that has moved knows its address before the leader has written it to the log.
+    // After this node has moved, the log has its old address until the leader updates it.
     if (id === this.#known.id) return given ?? this.#own() ?? this.#inLog(id);
     return this.#inLog(id) ?? given;
   }

@@ -1,14 +1,15 @@
-// Where a node is, and which instances its option `peers` leads to.
+// How this node is deployed: with named members, with `peers`, or alone. From that follow its own
+// address and, with `peers`, the instances that it has discovered.
 
 import type { NodeId } from "@quorate/core";
 import { addressOf } from "@quorate/core/internal";
-import { encodeOwnAddress } from "./addresses.ts";
-import type { RaftNodeOptions } from "../../raft/options.ts";
 import type { Loop } from "../../raft/loop.ts";
-import type { PeersOptions } from "./peer-options.ts";
+import type { RaftNodeOptions } from "../../raft/options.ts";
 import type { Instances } from "../forming/founders.ts";
-import type { PeerRegistry } from "./peer-registry.ts";
+import { encodeOwnAddress } from "./addresses.ts";
 import { PeerDiscovery } from "./peer-discovery.ts";
+import type { PeersOptions } from "./peer-options.ts";
+import type { PeerRegistry } from "./peer-registry.ts";
 
 export type DeploymentOptions = Pick<
   RaftNodeOptions<never, unknown, unknown>,
@@ -19,15 +20,14 @@ type Dependencies = {
   readonly loop: Loop;
   readonly place: DeploymentOptions;
   readonly peers: PeerRegistry;
-  /** Called when the peerDiscovery has a result. */
+  /** Called when the discovery has a new result. */
   readonly onChange: () => void;
 };
 
-/** The place of one node. */
 export class Deployment {
   /** Undefined without `peers`. */
   readonly peerDiscovery: PeerDiscovery | undefined;
-  /** True without `peers` and named members. */
+  /** True if the options have neither `peers` nor named members. */
   readonly isAlone: boolean;
   readonly isEphemeral: boolean;
   readonly #place: DeploymentOptions;
@@ -38,7 +38,7 @@ export class Deployment {
     const { discovery } = loop.transport;
     const { peers: names, address, advertise } = place;
     const onResult = (): void => {
-      // An instance leaves DNS before it stops, and keeps its address until then.
+      // Keep the last known address. An instance disappears from DNS some time before it stops.
       const own = address ?? this.peerDiscovery?.ownAddress;
       if (own !== undefined) this.#ownAddress = encodeOwnAddress(own, advertise);
       onChange();
@@ -61,20 +61,26 @@ export class Deployment {
     if (address !== undefined) this.#ownAddress = encodeOwnAddress(address, advertise);
   }
 
-  /** In the form that the log stores. With `peers`, undefined until an address has answered. */
+  /**
+   * This node's addresses, in the form that the log stores. With `peers`, undefined until the
+   * discovery has found them.
+   */
   get ownAddress(): string | undefined {
     return this.#ownAddress;
   }
 
-  /** Undefined without `peers`. */
+  /** The instances that `peers` leads to; undefined without `peers`. */
   get instances(): Instances | undefined {
-    return this.peerDiscovery && { ...this.peerDiscovery.result, voters: this.#place.voters ?? 1 };
+    if (this.peerDiscovery === undefined) return undefined;
+    return { ...this.peerDiscovery.result, voters: this.#place.voters ?? 1 };
   }
 
   /**
-   * The nodes whose disks must all be lost before this node forms a second cluster: those at the
-   * addresses of its list. Undefined for DNS, which follows the cluster, and for a list that is too
-   * short to form any cluster.
+   * The nodes at the addresses of a list in `peers`. If they all lost their disks, they would form
+   * a second cluster.
+   *
+   * Undefined for DNS, which follows the cluster as it changes, and for a list that is too short to
+   * form any cluster.
    */
   get listedInstances(): readonly NodeId[] | undefined {
     const { instances } = this;

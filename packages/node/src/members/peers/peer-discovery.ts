@@ -1,5 +1,6 @@
-// Finds the instances behind the option `peers`: resolves its names, and asks each address for its
-// node id. From there on, a node knows its peers only by id, so a reused address inherits nothing.
+// Finds the instances behind the option `peers`. In each round, it resolves the names, and probes
+// each address for its node id. All other code identifies a peer by that id. So a new instance at a
+// reused address is not mistaken for the old one.
 
 import {
   type Clock,
@@ -9,25 +10,29 @@ import {
   messageOf,
 } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
+import { RETRY_MS } from "../hellos/hello-timer.ts";
 import { splitAddress } from "./addresses.ts";
 import type { PeerRegistry } from "./peer-registry.ts";
-import { RETRY_MS } from "../hellos/hello-timer.ts";
 
-/** Why an instance may exist that this node has not found. */
+/** The reason why an instance may exist that this node has not found. */
 export type Gap =
+  /** A lookup or a probe has not ended yet. */
   | { readonly type: "pending" }
+  /** A name has no addresses. */
   | { readonly type: "unresolved"; readonly name: string; readonly cause: string }
+  /** Nothing listens at these addresses. */
   | { readonly type: "silent"; readonly addresses: readonly string[]; readonly cause: string }
+  /** The handshake with these addresses fails. */
   | { readonly type: "refused"; readonly addresses: readonly string[]; readonly cause: string };
 
 export type DiscoveryResult = {
-  /** The nodes that have last answered at the present addresses, ascending. */
+  /** The ids of the nodes that were last found at the current addresses, ascending. */
   readonly ids: readonly NodeId[];
-  /** Undefined if every name has an address, and every address answers. */
+  /** Undefined if every name has an address, and a node replies at every address. */
   readonly gap: Gap | undefined;
   /** False for a list with one host in each entry. */
   readonly isDns: boolean;
-  /** For how long the lookups have had the same result. */
+  /** How long the lookups have had the same result. */
   readonly unchangedMs: number;
 };
 
@@ -42,14 +47,14 @@ type Dependencies = {
 
 type Lookup = {
   readonly name: string;
-  /** After a failure, those of the lookup before. */
+  /** After a failure, the addresses of the previous lookup. */
   readonly addresses: readonly string[];
   readonly failure?: string;
 };
 
-/** One resolved address. */
+/** The result of probing one resolved address. */
 type Probe = {
-  /** The latest answer, even if the address is silent now. */
+  /** The node that was last found here, even if the address is silent now. */
   found?: FoundServer;
   failure?: { readonly isSilent: boolean; readonly cause: string } | undefined;
   isProbing: boolean;
@@ -62,23 +67,25 @@ const intervalsMs: Readonly<Record<DiscoveryMode, number>> = {
   /** The node has no leader. */
   searching: RETRY_MS,
   /**
-   * The node leads while new instances may form a cluster. If their DNS answers omit its cluster,
-   * it must reach them before those answers count as stable.
+   * The node leads, and `formUntil` still lets new instances form a cluster. If their DNS answers
+   * omit this cluster, the leader must reach them before those answers count as stable.
    */
   guarding: 2000,
-  /** New instances report themselves, so the node only looks for a second cluster. */
+  /**
+   * The node has a leader. New instances announce themselves, so it only looks for a second
+   * cluster.
+   */
   idle: 30_000,
 };
 
-/** The pause before a round that a new instance has caused. */
+/** The pause before a round that the hello of an unknown instance has caused. */
 const MIN_PAUSE_MS = 100;
 const MAX_ADDRESSES = 256;
 
-/** The search of one node for its peers. */
 export class PeerDiscovery {
   readonly #dependencies: Dependencies;
   readonly #probes = new Map<string, Probe>();
-  /** Nodes at whose address another node has answered since, oldest first. */
+  /** The nodes whose address another node has taken, oldest first. */
   #replaced: readonly NodeId[] = [];
   #lookups: readonly Lookup[] = [];
   #isListening = false;
@@ -87,7 +94,7 @@ export class PeerDiscovery {
   #startedAtMs = Number.NEGATIVE_INFINITY;
   #changedAtMs = 0;
   #resolvedAtMs = 0;
-  /** Computed when it is needed: an empty node reads it in every turn. */
+  /** Cached, because an empty node reads the result in every turn. */
   #result: DiscoveryResult | undefined;
 
   constructor(dependencies: Dependencies) {
@@ -95,35 +102,36 @@ export class PeerDiscovery {
   }
 
   get result(): DiscoveryResult {
-    return (this.#result ??= {
+    this.#result ??= {
       ids: [...new Set(this.#found().map(({ nodeId }) => nodeId))].toSorted(),
       gap: this.#gap(),
       isDns: typeof this.#dependencies.names === "string" || !this.#lookups.every(isOneHost),
       unchangedMs: this.#resolvedAtMs - this.#changedAtMs,
-    });
+    };
+    return this.#result;
   }
 
-  /** The address at which this node has found itself, or else the one that it connects from. */
+  /** The address at which this node has found itself, or else the address that it connects from. */
   get ownAddress(): string | undefined {
     const own = [...this.#probes].find(([, { found }]) => found?.nodeId === this.#dependencies.id);
     return own?.[0] ?? this.#found()[0]?.ownAddress;
   }
 
   /**
-   * The addresses at which this node's id answers, if they are more than one host has. Copies of
-   * the directory of a single voter all lead, and never send each other a hello.
+   * The addresses at which this node's id is found, if they cannot all belong to one host.
+   *
+   * This is the only way to detect copies of a single voter's directory. Each copy leads its own
+   * cluster, and none sends a hello to the others.
    */
   get addressesOfCopies(): readonly string[] {
-    const own = [...this.#probes]
-      .filter(
-        ([, { found, failure }]) =>
-          found?.nodeId === this.#dependencies.id && failure === undefined,
-      )
-      .map(([address]) => address);
+    const own: string[] = [];
+    for (const [address, { found, failure }] of this.#probes) {
+      if (found?.nodeId === this.#dependencies.id && failure === undefined) own.push(address);
+    }
     return fitOneHost(own) ? [] : own.toSorted();
   }
 
-  /** True if another node has taken the address of this one. */
+  /** True if another node has taken the address of the node with this id. */
   isReplaced(id: NodeId): boolean {
     return this.#replaced.includes(id) && !this.result.ids.includes(id);
   }
@@ -132,7 +140,7 @@ export class PeerDiscovery {
     this.#isListening = true;
   }
 
-  /** A process that was unknown may have taken an address of the list. */
+  /** Plans to probe all addresses of a list, because the new process may have taken one of them. */
   onNewContact(id: NodeId): void {
     const { ids, isDns } = this.result;
     this.#mustProbeAll ||= !isDns && !ids.includes(id);
@@ -180,7 +188,7 @@ export class PeerDiscovery {
     }
   }
 
-  /** Asks an address, unless its node still answers there. A helloTimer costs a handshake. */
+  /** Probes an address unless its node still replies to hellos there. A probe costs a handshake. */
   #visit(address: string): void {
     const { id, peers, clock } = this.#dependencies;
     const probe = this.#probes.get(address) ?? { isProbing: false };
@@ -255,6 +263,7 @@ function isOneHost({ name, addresses }: Lookup): boolean {
   return splitAddress(name) !== undefined && fitOneHost(addresses);
 }
 
+/** True if there is at most one IPv4 address and at most one IPv6 address. */
 function fitOneHost(addresses: readonly string[]): boolean {
   const families = new Set(addresses.map((address) => address.startsWith("[")));
   return families.size === addresses.length;

@@ -1,11 +1,11 @@
-// The options that say who a node is and where its peers are. There are three forms: named
-// `members`, `peers` with random ids, and one member alone.
+// The options that say who a node is and where its peers are, and their checks. There are three
+// forms: named `members`, `peers` with random ids, and one member alone.
 
 import { QuorateError, type Transport } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";
 import { type Advertised, advertisedAt, addressShape, splitAddress } from "./addresses.ts";
 
-/** The options of a node that has a random id. They exclude named members. */
+/** The options of a node with a random id. They cannot be combined with named members. */
 export type PeersOptions = {
   /**
    * Where the instances of this cluster are, this one included:
@@ -36,13 +36,14 @@ type Place = PeersOptions & {
   readonly listen?: string | number | undefined;
 };
 
-/** An entry that one member has accepted alone must fit the transport of its later cluster. */
+/** Limits the entries of a member that runs alone, so that a later transport can send them. */
 const ALONE_MESSAGE_BYTES = 8 * 1024 * 1024;
 const MAX_PEERS = 64;
 
 const { is, listOf, optional } = shape;
 
-const isAddress = (value: unknown) => typeof value === "string" && !!splitAddress(value);
+const isAddress = (value: unknown) =>
+  typeof value === "string" && splitAddress(value) !== undefined;
 const isSrvName = (value: unknown) => typeof value === "string" && /^_[\w-]+\.[\w.-]+$/.test(value);
 const peerName = is(
   'host:port or the name of an SRV record, such as "app.internal:7100" or "_app._tcp.internal"',
@@ -60,10 +61,13 @@ const templates = shape.exactObject<Advertised>({
 });
 
 export const peersFields: Readonly<Record<keyof PeersOptions, shape.Shape>> = {
-  peers: optional((value, path) => (Array.isArray(value) ? peerList : peerName)(value, path)),
+  peers: optional((value, path) => {
+    const expected = Array.isArray(value) ? peerList : peerName;
+    return expected(value, path);
+  }),
   address: optional(is('host:port, such as "10.0.0.1:7100"', isAddress)),
   advertise: optional(
-    // The first shape has checked the type.
+    // The cast is safe, because `templates` has checked the type.
     (value, path) =>
       templates(value, path) ?? addressShape(advertisedAt("host", value as Advertised), path),
   ),
@@ -76,16 +80,16 @@ export const listenShape: shape.Shape = optional(
 );
 
 /**
- * Throws `QUORATE_OPTIONS_INVALID` if the options mix the forms. `naming` has the two options that
- * name the node and its members.
+ * Throws `QUORATE_OPTIONS_INVALID` if the options mix the three forms. `naming` contains the two
+ * options that name the node and its members.
  */
 export function checkPlace(place: Place, naming: Readonly<Record<string, unknown>>): void {
   const names = Object.keys(naming);
   const missing = names.filter((name) => naming[name] === undefined);
   const isNamed = missing.length < names.length;
   const both = names.join(" and ");
-  for (const option of isNamed ? (["peers", "address", "advertise"] as const) : []) {
-    if (place[option] === undefined) continue;
+  for (const option of ["peers", "address", "advertise"] as const) {
+    if (!isNamed || place[option] === undefined) continue;
     const hint = `remove ${both}, so that the node draws its id; or remove ${option}`;
     throw invalid(option, { message: `${option} cannot be combined with ${both}`, hint });
   }
@@ -113,7 +117,7 @@ export function listenAddress({ listen, peers = [], address }: Place): string {
   });
 }
 
-/** Throws `QUORATE_OPTIONS_INVALID` if a node with `peers` could not find them. */
+/** Throws `QUORATE_OPTIONS_INVALID` if `peers` is set, but the transport cannot discover nodes. */
 export function checkDiscovery({ peers }: Place, transport: Transport): void {
   if (peers === undefined || transport.discovery !== undefined) return;
   throw invalid("peers", {
@@ -124,7 +128,7 @@ export function checkDiscovery({ peers }: Place, transport: Transport): void {
   });
 }
 
-/** Returns the transport of a member that runs alone. It only closes `unused`. */
+/** Returns a transport that sends nothing, for a member that runs alone. It closes `unused`. */
 export function noTransport(unused?: Transport): Transport {
   return {
     maxMessageBytes: unused?.maxMessageBytes ?? ALONE_MESSAGE_BYTES,

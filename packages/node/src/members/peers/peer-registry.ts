@@ -1,6 +1,8 @@
-// The servers that a node sends to, and their addresses. These are the members of the
-// configurations in use, the servers in its options, and for a while every server that sends a
-// hello. A lagging node's log may lack the newest members, and one of them may lead. Thesis 4.1.
+// The servers that a node sends to, and their addresses.
+//
+// These are the members of the configurations in use, the servers in the node's options, and for a
+// while every server that sends a hello. Those senders are needed because a lagging node's log may
+// lack the newest members, and one of them may be the leader (thesis 4.1).
 
 import type { PeerDirectory, TransportEvent } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -14,18 +16,17 @@ export type Peer = {
   readonly id: NodeId;
   readonly route: Route;
   readonly helloTimer: HelloTimer;
-  /** A server that is not a member leaves the book at this time. */
+  /** When the server is removed from the registry, unless it is a member. */
   keptUntilMs: number;
-  /** Why the transport could not reach it, if it has not connected since. */
+  /** Why the transport could not reach the server, if it has not connected since. */
   failure?: string | undefined;
 };
 
-/** How long a server that is not a member stays in the book after the last reason to keep it. */
+/** How long a server that is not a member stays after the last reason to keep it. */
 const KEEP_MS = 10_000;
-/** Remote hosts choose their ids, so they can add only so many servers. */
+/** Remote hosts choose their own ids, so the registry needs a bound. */
 const MAX_NON_MEMBERS = 64;
 
-/** The peers of one node. */
 export class PeerRegistry {
   readonly #loop: Loop;
   readonly #peers = new Map<NodeId, Peer>();
@@ -33,12 +34,10 @@ export class PeerRegistry {
   readonly peerAddressOf: (address: string | undefined) => string | undefined;
   #members: ReadonlySet<NodeId> = new Set();
   #committedIndex = 0;
-  /**
-   * When the book must follow the committed configuration; Infinity unless a change is complete.
-   */
+  /** When the members of the previous configuration stop counting; Infinity if there are none. */
   #settlesAtMs = Number.POSITIVE_INFINITY;
   #isChanging = false;
-  /** The directory that the transport has. */
+  /** The directory that was last passed to the transport. */
   #directory: PeerDirectory | undefined;
 
   constructor(loop: Loop, peerAddress: PeerAddress = (address) => address) {
@@ -63,7 +62,10 @@ export class PeerRegistry {
     return this.#peers.values();
   }
 
-  /** Keeps a server in the book for a while. Returns undefined if the book has no room for it. */
+  /**
+   * Adds a server, or extends its stay. Returns undefined for this node, or if the registry is
+   * full.
+   */
   keep(id: NodeId, nowMs: number): Peer | undefined {
     if (id === this.#loop.raft.options.id) return undefined;
     const hasRoom = this.#peers.size < this.#members.size + MAX_NON_MEMBERS;
@@ -72,13 +74,15 @@ export class PeerRegistry {
     return peer;
   }
 
-  /** True if a server answers at the address in use, as far as this node knows. */
+  /** True if a server has replied at the address in use, and no reply is overdue. */
   isReplying(id: NodeId, nowMs: number): boolean {
     const peer = this.#peers.get(id);
     return peer !== undefined && peer.route.isConfirmed && !peer.helloTimer.isOverdue(nowMs);
   }
 
-  /** Keeps a server that has named its id at an address. An address that works stays in use. */
+  /**
+   * Records that the discovery has found a server at an address. A working address stays in use.
+   */
   onFound(id: NodeId, address: string, nowMs: number): void {
     const peer = this.keep(id, nowMs);
     if (peer === undefined || this.isReplying(id, nowMs)) return;
@@ -86,7 +90,7 @@ export class PeerRegistry {
     peer.helloTimer.sendNow(nowMs);
   }
 
-  /** Keeps the cause of a failed connection, for the warnings. */
+  /** Records the cause of a failed connection, for the warnings. */
   noteFailure(event: TransportEvent): void {
     if (event.type !== "peerUnreachable" && event.type !== "peerConnected") return;
     const peer = this.#peers.get(event.peer);
@@ -97,11 +101,13 @@ export class PeerRegistry {
   keepListed(nowMs: number): void {
     const { id: ownId, configuration } = this.#loop.raft.options;
     for (const id of membersOf(configuration)) {
-      if (id !== ownId) this.#add(id, nowMs).keptUntilMs = nowMs + KEEP_MS;
+      if (id === ownId) continue;
+      const peer = this.#add(id, nowMs);
+      peer.keptUntilMs = nowMs + KEEP_MS;
     }
   }
 
-  /** Makes the members of the configurations in use the members of the book. */
+  /** Takes the members and their addresses from the configurations in use. */
   followConfiguration(nowMs: number): void {
     const { configurationsInUse, options } = this.#loop.raft;
     this.#isChanging = configurationsInUse.length > 1;
@@ -119,8 +125,8 @@ export class PeerRegistry {
   }
 
   /**
-   * Removed members stay members for an election timeout after the commit, so that the last
-   * messages reach them. Returns true if that time begins now.
+   * Call it when the commit index advances. Returns true if a change of members has just committed.
+   * Removed members then count for one more election timeout, so that the last messages reach them.
    */
   onCommit(nowMs: number): boolean {
     if (!this.#isChanging) return false;
@@ -132,7 +138,7 @@ export class PeerRegistry {
     return true;
   }
 
-  /** When {@link expire} must be called next. */
+  /** Returns when {@link expire} must be called next. */
   nextDeadline(): number {
     let deadlineMs = this.#settlesAtMs;
     for (const { id, keptUntilMs } of this.#peers.values()) {

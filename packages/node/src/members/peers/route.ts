@@ -1,16 +1,25 @@
-// Chooses the address of one peer. Each source of an address can be outdated, so a node keeps the
-// address that works, and tries the others while the peer does not answer. A second process with
-// the same node id therefore cannot take the place of a member that still runs.
+// Chooses the address of one peer.
+//
+// Every source of an address can be outdated. So a node keeps the address that works, and tries the
+// others only while the peer does not reply. A second process with the same node id therefore
+// cannot take the place of a member that is still running.
 
 /**
- * The sources of an address, in the order in which they are tried: an answer at an address of
- * `peers`, the peer's own hello, the options of this node, the log, the hello of another peer.
+ * The sources of an address, in the order in which they are tried:
+ *
+ * - `found`: the discovery of `peers`
+ * - `announced`: the peer's own hello
+ * - `configured`: the options of this node
+ * - `logged`: the configuration in the log
+ * - `reported`: the hello of another peer
  */
 const sources = ["found", "announced", "configured", "logged", "reported"] as const;
 
 export type AddressSource = (typeof sources)[number];
 
-/** How long an address may give no answer. The time doubles with each change, for slow links. */
+/**
+ * How long to wait for a reply at one address. The time doubles with each change, for slow links.
+ */
 const FIRST_TIMEOUT_MS = 2000;
 const MAX_TIMEOUT_MS = 32_000;
 
@@ -19,7 +28,7 @@ export class Route {
   /** Undefined if no source has an address. The transport then uses its own options. */
   #address: string | undefined;
   readonly #known = new Map<AddressSource, string | undefined>();
-  /** Addresses that gave no answer. */
+  /** The addresses at which the peer has not replied. */
   readonly #tried = new Set<string | undefined>();
   #hasFailed = false;
   #hasReplied = false;
@@ -30,12 +39,12 @@ export class Route {
     return this.#address;
   }
 
-  /** True if the peer has answered at the address in use, and no connection has failed since. */
+  /** True if the peer has replied at the address in use, and no connection has failed since. */
   get isConfirmed(): boolean {
     return this.#hasReplied && !this.#hasFailed;
   }
 
-  /** Records the address that a source has now. */
+  /** Records the address from a source. The address in use changes only if no source has it now. */
   learn(source: AddressSource, address: string | undefined): void {
     this.#known.set(source, address);
     const candidates = this.#candidates();
@@ -44,15 +53,13 @@ export class Route {
     this.#address = candidates[0];
   }
 
-  /** Changes to an address at which the peer has just named its id. */
+  /** Changes to an address at which the discovery has just found the peer. */
   onFound(address: string, nowMs: number): void {
     this.#known.set("found", address);
     if (address !== this.#address) this.#use(address, nowMs);
   }
 
-  /**
-   * Records the address of a process that has just started. It replaces a failed address at once.
-   */
+  /** Records the address of a newly started process. It replaces a failed address at once. */
   onStarted(address: string | undefined, nowMs: number): void {
     if (address === undefined || address === this.#address) return;
     this.learn("announced", address);
@@ -73,7 +80,7 @@ export class Route {
     this.#timeoutMs = FIRST_TIMEOUT_MS;
   }
 
-  /** Changes to the next address if a helloTimer has been without an answer for too long. */
+  /** Changes to the next address if a reply has been missing for too long. */
   onSilence(silentSinceMs: number, nowMs: number): void {
     if (nowMs - Math.max(silentSinceMs, this.#changedAtMs) < this.#timeoutMs) return;
     const others = this.#candidates().filter((candidate) => candidate !== this.#address);

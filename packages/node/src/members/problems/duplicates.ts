@@ -1,17 +1,16 @@
-// Finds two processes that run with one node id at the same time, such as a cloned machine or a
-// mistake in a configuration. Only one of them counts as the member, so an operator must stop the
-// other one.
+// Finds two processes that run with one node id at the same time, for example after a machine was
+// cloned. Only one of them counts as the member, so an operator must stop the other.
 //
-// `Contacts` cannot show a duplicate. It keeps one accepted hello for each store, but a clone has
-// the same store as the member, and its hellos are not accepted.
+// `Contacts` cannot show a clone. It stores one accepted hello for each store, but a clone has the
+// same store as the member, and its hellos are not accepted.
 
 import type { NodeId } from "@quorate/core";
 import { isRecent } from "../hellos/hello-timer.ts";
 
-/** The time in which hellos of one run have arrived. */
+/** The times of the first and the latest hello of one run. */
 type SeenRun = { readonly run: number; readonly firstMs: number; lastMs: number };
 
-/** HelloExchange of an ended process can be delayed, so a short overlap proves nothing. */
+/** The hellos of a stopped process can arrive late, so a short overlap proves nothing. */
 const MIN_OVERLAP_MS = 3000;
 const MAX_RUNS_PER_ID = 4;
 

@@ -1,4 +1,4 @@
-// The texts with which a node says why it has no cluster or no leader.
+// The warnings that explain why a node has no cluster or no leader.
 
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
@@ -6,8 +6,8 @@ import type { MemberWarning } from "../../api.ts";
 import { suggestFormUntil } from "../forming/form-until.ts";
 import type { EmptyNode, Obstacle } from "../forming/forming.ts";
 import { FIRST_START_MS, STABLE_DNS_MS } from "../forming/founders.ts";
-import type { PeerRegistry } from "../peers/peer-registry.ts";
 import type { Gap } from "../peers/peer-discovery.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { clusterOf, list, otherStorage } from "./warnings.ts";
 
 type ReasonAndHint = readonly [reason: string, hint: string];
@@ -28,10 +28,10 @@ export function notFormed(node: EmptyNode, cause: Obstacle, around: Surroundings
 export type Leaderless = {
   readonly id: NodeId;
   readonly voters: readonly NodeId[];
-  /** The voters that do not answer. */
+  /** The voters that do not reply. */
   readonly silent: readonly NodeId[];
   readonly gap: Gap | undefined;
-  /** True without `peers` and named members. */
+  /** True if the options have neither `peers` nor named members. */
   readonly isAlone: boolean;
   readonly peers: PeerRegistry;
 };
@@ -126,7 +126,8 @@ function describeOtherFounders(
   node: EmptyNode,
   { peer, founders }: Extract<Obstacle, { type: "otherFounders" }>,
 ): ReasonAndHint {
-  const [own, other] = [list(node.founders), list(founders)];
+  const own = list(node.founders);
+  const other = list(founders);
   if (node.instances === undefined) {
     return [`it lists ${own}, but ${peer} lists ${other}`, "give all founders the same members"];
   }

@@ -1,4 +1,5 @@
-// Finds the lasting problems of a node's membership, and reports each of them once.
+// Finds the lasting problems of a node's membership, and reports each of them once. Their messages
+// are in warnings.ts and not-ready.ts.
 
 import type { NodeId } from "@quorate/core";
 import { votersOf } from "@quorate/core/internal";
@@ -6,12 +7,13 @@ import type { MemberWarning } from "../../api.ts";
 import type { Loop } from "../../raft/loop.ts";
 import type { AutomaticChanges } from "../changes/automatic-changes.ts";
 import type { Contacts } from "../hellos/contacts.ts";
-import type { Duplicates } from "./duplicates.ts";
-import type { Identity } from "../identity/identity.ts";
-import { noLeader } from "./not-ready.ts";
-import { majorityOfOtherCluster, foreignNodesOf } from "./other-clusters.ts";
-import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { isRecent } from "../hellos/hello-timer.ts";
+import type { Identity } from "../identity/identity.ts";
+import type { Deployment } from "../peers/deployment.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
+import type { Duplicates } from "./duplicates.ts";
+import { noLeader } from "./not-ready.ts";
+import { foreignNodesOf, majorityOfOtherCluster } from "./other-clusters.ts";
 import {
   copies,
   duplicate,
@@ -21,7 +23,6 @@ import {
   superseded,
   wrongDisk,
 } from "./warnings.ts";
-import type { Deployment } from "../peers/deployment.ts";
 
 type Dependencies = {
   readonly loop: Loop;
@@ -33,19 +34,24 @@ type Dependencies = {
   readonly changes: AutomaticChanges;
 };
 
-/** Over a broker, a foreignNode can answer just before the member of the same node id does. */
+/**
+ * How long a majority of another cluster must last. Over a broker, a foreign node can reply just
+ * before the real member with the same node id does.
+ */
 const WRONG_DISK_MS = 1000;
-/** An election, and the start of the other members, usually take less. */
+/** How long a node may be without a leader before it warns. An election usually takes less. */
 const NO_LEADER_MS = 5000;
-/** With `peers`, the members need a moment to find a new instance at an address of their lists. */
+/**
+ * How long a list may be too short before a node with `peers` warns. The members need a moment to
+ * find a new instance at an address of their lists.
+ */
 const SHORT_LIST_MS = 3000;
 const MAX_REMEMBERED = 64;
 
-/** The problems of one node. */
 export class Problems {
   readonly #dependencies: Dependencies;
   #warnings: readonly MemberWarning[] = [];
-  /** A report is remembered for as long as any warning has its code. */
+  /** The published warnings. Each is remembered for as long as any current warning has its code. */
   #reported: readonly MemberWarning[] = [];
   #outvotedSinceMs: number | undefined;
   #shortListSinceMs: number | undefined;
@@ -54,13 +60,13 @@ export class Problems {
     this.#dependencies = dependencies;
   }
 
-  /** The problems that last at this moment. */
+  /** The current problems. */
   get warnings(): readonly MemberWarning[] {
     return this.#warnings;
   }
 
   /**
-   * Returns true if the passing of time alone can change the warnings. Throws
+   * Updates the warnings. Returns true if they can change without any event, as time passes. Throws
    * `QUORATE_CLUSTER_MISMATCH` if this node runs on the disk of another cluster.
    */
   review(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
@@ -100,7 +106,7 @@ export class Problems {
   #explainNoLeader(nowMs: number): readonly MemberWarning[] {
     const { loop, identity, peers, deployment } = this.#dependencies;
     const { id, configuration, isRemoved } = loop.raft.status();
-    // The obstacle of an empty store, or the event `removed`, names the cause.
+    // Other reports name these causes: the obstacle of an empty store, and the event `removed`.
     if (!identity.hasData || isRemoved) return [];
     const voters = votersOf(configuration);
     const silent = voters.filter((voter) => voter !== id && !peers.isReplying(voter, nowMs));
@@ -122,17 +128,19 @@ export class Problems {
     const { clusterId } = identity;
     if (!identity.hasData || clusterId === undefined) return [];
     const own = { id: loop.raft.options.id, clusterId };
-    const node = { clusterId, listed: this.#nodesThatJudgeDisk(clusterId), contacts, nowMs };
+    const node = { clusterId, listed: this.#referenceNodes(clusterId), contacts, nowMs };
     const foreignNodes = foreignNodesOf(node);
     const others = foreignNodes.length > 0 ? majorityOfOtherCluster(node) : undefined;
-    // This node could never join a cluster with the other kind of storage.
+    // A cluster with the other kind of storage does not count, because this node could never join
+    // it.
     const isJoinable = others?.every(({ hello }) => hello.isEphemeral === identity.isEphemeral);
     const majority = isJoinable === true ? others : undefined;
-    this.#outvotedSinceMs = majority && (this.#outvotedSinceMs ?? nowMs);
+    this.#outvotedSinceMs = majority === undefined ? undefined : (this.#outvotedSinceMs ?? nowMs);
     const outvotedMs = nowMs - (this.#outvotedSinceMs ?? nowMs);
     for (const { nodeId } of foreignNodes) peers.get(nodeId)?.helloTimer.poll(nowMs);
     if (majority !== undefined && outvotedMs >= WRONG_DISK_MS) {
-      // An ephemeral node has no disk that an operator could correct. See ephemeral/lives.ts.
+      // An ephemeral node has no disk that an operator could correct. This warning makes
+      // ephemeral/supervisor.ts replace it.
       if (identity.isEphemeral) {
         return [superseded(own, majority)];
       }
@@ -142,10 +150,12 @@ export class Problems {
   }
 
   /**
-   * Returns the nodes whose majority decides whether this node is on the wrong disk. With `peers`,
-   * many new instances that have formed by mistake must not stop the cluster that has the data.
+   * Returns the nodes whose majority decides whether this node is on the wrong disk.
+   *
+   * With `peers`, there are none if this node has met a node of its own cluster. Otherwise many new
+   * instances that have formed a cluster by mistake could stop the cluster that has the data.
    */
-  #nodesThatJudgeDisk(clusterId: string): readonly NodeId[] {
+  #referenceNodes(clusterId: string): readonly NodeId[] {
     const { identity, contacts, deployment } = this.#dependencies;
     const { instances } = deployment;
     if (instances === undefined) return identity.listed;
@@ -153,7 +163,10 @@ export class Problems {
     return ofOwnCluster.length > 0 || instances.gap !== undefined ? [] : instances.ids;
   }
 
-  /** While messages get lost, the text of one problem changes back and forth. */
+  /**
+   * Publishes the new warnings. While messages get lost, the wording of one problem can change back
+   * and forth, so recent wordings are not published again.
+   */
   #report(warnings: readonly MemberWarning[]): void {
     const codes = new Set(warnings.map(({ code }) => code));
     const remembered = this.#reported.filter(({ code }) => codes.has(code));
@@ -161,7 +174,8 @@ export class Problems {
     const news = warnings.filter(({ detail }) => !known.has(detail));
     this.#warnings = warnings;
     this.#reported = [...remembered, ...news].slice(-MAX_REMEMBERED);
-    for (const warning of news)
+    for (const warning of news) {
       this.#dependencies.loop.publish({ type: "nodeWarning", ...warning });
+    }
   }
 }

@@ -1,4 +1,4 @@
-// The texts with which a node reports problems of its membership.
+// The warnings and errors with which a node reports problems of its membership.
 
 import { QuorateError } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
@@ -64,7 +64,8 @@ export function otherStorage(
   own: { readonly id: NodeId; readonly isEphemeral: boolean },
   peer: NodeId,
 ): MemberWarning {
-  const [inMemory, onDisk] = own.isEphemeral ? [own.id, peer] : [peer, own.id];
+  const inMemory = own.isEphemeral ? own.id : peer;
+  const onDisk = own.isEphemeral ? peer : own.id;
   return {
     code: "QUORATE_EPHEMERAL_MISMATCH",
     peer,
