@@ -1,6 +1,12 @@
-// The node that the user holds with the option `ephemeral`. It stays the same object, and passes
-// each use to the member of the present member. Only waiting and subscribing need code of their
-// own.
+// The node that `startNode` returns with the option `ephemeral`. Start reading here.
+//
+// An ephemeral node is an ordinary member with its stores in memory. If its cluster is lost, that
+// member is replaced by an empty member. The user keeps the same node object, which forwards each
+// use to the current member. Only waits and subscriptions need code to survive a replacement.
+//
+//   supervisor.ts   starts members, and decides when to replace one
+//   forward.ts      the object that forwards each use
+//   options.ts      the options that differ from those of a node with a disk
 
 import { QuorateError, systemClock } from "@quorate/contracts";
 import type { State } from "@quorate/state";
@@ -9,8 +15,8 @@ import type { CallOptions, NodeEvent, NodeStatus } from "../api.ts";
 import { Broadcast } from "../raft/events.ts";
 import type { StateNode } from "../state-node.ts";
 import { forwardEachTo, forwardTo } from "./forward.ts";
-import { Supervisor, type StartMember } from "./supervisor.ts";
 import { checkEphemeralOptions, type EphemeralNodeOptions } from "./options.ts";
+import { type StartMember, Supervisor } from "./supervisor.ts";
 
 export async function startEphemeralNode<S extends State>(
   options: EphemeralNodeOptions<S>,
@@ -24,7 +30,7 @@ export async function startEphemeralNode<S extends State>(
   const watchers = new Set<Watcher>();
   supervisor.onEvent = (event) => events.publish(event);
   supervisor.onReplaced = () => endWatches(watchers);
-  // The signal aborts just before the event `failed`.
+  // Close the stream a moment later, because the event `failed` follows the abort.
   supervisor.signal.addEventListener("abort", () => queueMicrotask(() => events.close()));
   return forwardTo(() => supervisor.node, {
     call: forwardEachTo(() => supervisor.node.call),
@@ -47,7 +53,10 @@ export async function startEphemeralNode<S extends State>(
   });
 }
 
-/** Waits across supervisor. A readiness probe must not fail just before the new cluster forms. */
+/**
+ * Waits until the node is ready, even if its member is replaced meanwhile. Otherwise a readiness
+ * probe would fail just before the new cluster forms.
+ */
 async function untilReady<S extends State>(
   supervisor: Supervisor<S>,
   now: () => number,
@@ -65,7 +74,10 @@ async function untilReady<S extends State>(
   }
 }
 
-/** Leaves out the last status of a replaced member, which reports that the node is closed. */
+/**
+ * Yields the statuses of each member in turn. It omits the last status of a replaced member, which
+ * would report that the node is closed.
+ */
 async function* statusesOf<S extends State>(
   supervisor: Supervisor<S>,
   first: StateNode<S>,
@@ -84,6 +96,7 @@ async function* statusesOf<S extends State>(
   }
 }
 
+/** Starts a watch on the current member, and registers it so that a replacement can end it. */
 function watchState<S extends State>(
   supervisor: Supervisor<S>,
   watchers: Set<Watcher>,
@@ -105,8 +118,10 @@ function watchState<S extends State>(
 }
 
 /**
- * Ends the watches of clients, which would stay silent on the dropped state. The error is not
- * `QUORATE_CLUSTER_CHANGED`: that ends a client, whose cluster may still run on other members.
+ * Ends the watches of clients, which would otherwise stay silent on the dropped state.
+ *
+ * The code is not `QUORATE_CLUSTER_CHANGED`, because that code ends the whole client. The client's
+ * cluster may still be running on other members.
  */
 function endWatches(watchers: Set<Watcher>): void {
   const error = new QuorateError({

@@ -1,20 +1,24 @@
-// An object that stays the same while the object behind it is replaced.
+// Makes an object that keeps its identity while the object behind it is replaced.
 
 type Method = (...args: readonly unknown[]) => unknown;
 
 /**
  * Returns an object with the fields and methods of `current()`. Each use goes to the object that
- * `current` returns at that time, even if a caller has kept a method. `own` takes precedence.
+ * `current` returns at that time, even if the caller has stored a method. The properties of
+ * `overrides` are not forwarded.
  */
-export function forwardTo<T extends object>(current: () => T, own: Partial<T> = {}): T {
+export function forwardTo<T extends object>(current: () => T, overrides: Partial<T> = {}): T {
   const forwarder = {};
   for (const [key, descriptor] of propertiesOf(current())) {
-    const isMethod = typeof descriptor.value === "function";
     const get = (): unknown => Reflect.get(current(), key);
-    // A later object has the same methods.
-    const method: Method = (...args) => (get() as Method).apply(current(), [...args]);
-    const fixed = Object.hasOwn(own, key) ? Reflect.get(own, key) : isMethod ? method : undefined;
-    const access = fixed === undefined ? { get } : { value: fixed, writable: true };
+    let value: unknown;
+    if (Object.hasOwn(overrides, key)) {
+      value = Reflect.get(overrides, key);
+    } else if (typeof descriptor.value === "function") {
+      // The cast is safe, because every later object has the same methods.
+      value = (...args: unknown[]) => (get() as Method).apply(current(), args);
+    }
+    const access = value === undefined ? { get } : { value, writable: true };
     const { enumerable = false } = descriptor;
     Object.defineProperty(forwarder, key, { ...access, enumerable, configurable: true });
   }
@@ -23,10 +27,11 @@ export function forwardTo<T extends object>(current: () => T, own: Partial<T> = 
 
 /** Like `forwardTo`, for an object of objects such as `node.call`. */
 export function forwardEachTo<T extends object>(current: () => T): T {
-  const parts = Object.keys(current()).map((name) => {
-    return [name, forwardTo((): object => Object(Reflect.get(current(), name)))];
+  const entries = Object.keys(current()).map((name) => {
+    const currentValue = (): object => Object(Reflect.get(current(), name));
+    return [name, forwardTo(currentValue)];
   });
-  return Object.fromEntries(parts) as T; // it has the same keys
+  return Object.fromEntries(entries) as T; // it has the same keys
 }
 
 /** Returns the properties of an object and of its class. */

@@ -1,11 +1,11 @@
 // The options of a node that keeps nothing on a disk.
 
-import { check, shape } from "@quorate/contracts/internal";
 import type { Transport } from "@quorate/contracts";
+import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { SnapshotTuning } from "../api.ts";
-import { tuningFields } from "../raft/options.ts";
 import type { StartNodeOptions } from "../options.ts";
+import { tuningFields } from "../raft/options.ts";
 
 type Replaced = "ephemeral" | "storage" | "snapshots" | "transport" | "formUntil";
 /** `Omit` for each variant of a union. */
@@ -14,15 +14,17 @@ type Without<Options, Name extends string> = Options extends unknown ? Omit<Opti
 /** The options of `startNode` for a node without a disk. */
 export type EphemeralNodeOptions<S extends State> = Without<StartNodeOptions<S>, Replaced> & {
   /**
-   * **A lock can have two holders, and a job can run twice**: instances that cannot find each other
-   * form two clusters.
+   * Keeps the log and the state in memory, and always allows forming a cluster.
    *
-   * Keeps the log and the state in memory, and always allows forming. After 20 s without a leader,
-   * the node drops its data, and joins or forms a cluster as a new member. Its calls in flight,
-   * watches and change feeds then end with `QUORATE_CLUSTER_CHANGED`. The node itself goes on.
+   * **A lock can have two holders, and a job can run twice**, because instances that cannot find
+   * each other form two clusters.
+   *
+   * After 20 s without a leader, the node drops its data, and joins or forms a cluster as a new
+   * member. Its calls in flight, watches and change feeds then end with `QUORATE_CLUSTER_CHANGED`.
+   * The node object remains usable.
    */
   readonly ephemeral: true;
-  /** A function, because the node needs a new transport each time that it drops its data. */
+  /** A function, because the node needs a new transport each time it drops its data. */
   readonly transport?: (address: string) => Transport;
   readonly snapshots?: SnapshotTuning;
   readonly storage?: undefined;
@@ -59,7 +61,7 @@ const ephemeralOptions = object({
 });
 
 export function isEphemeral<S extends State>(options: object): options is EphemeralNodeOptions<S> {
-  // The options are not checked yet.
+  // The options are not checked yet, so they may not even be an object.
   const { ephemeral }: { readonly ephemeral?: unknown } = Object(options);
   return ephemeral === true;
 }

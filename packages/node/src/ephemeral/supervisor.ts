@@ -1,23 +1,24 @@
-// The supervisor of an ephemeral node. Each member is an ordinary member on a new store in memory.
+// Runs the members of an ephemeral node, one after the other. Each is an ordinary member on a new
+// store in memory.
 //
 // Without disks, a cluster that has lost its majority can never elect a leader again. So a member
-// that has had no leader for 20 s is replaced by an empty one. The new member has another
+// that has had no leader for 20 s is replaced by an empty member. The new member has another
 // incarnation, so no vote or acknowledgement of the old member counts for it.
 //
 // A single voter always has a leader. It is replaced when most of its peers are in another cluster.
 
-import { QuorateError, systemClock, type Clock, type Transport } from "@quorate/contracts";
+import { type Clock, QuorateError, systemClock, type Transport } from "@quorate/contracts";
 import { checkArgument } from "@quorate/contracts/internal";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import type { State } from "@quorate/state";
 import type { NodeEvent } from "../api.ts";
-import type { CloseHook, CloseOptions } from "../state/closing.ts";
 import { closeAll, failureOf } from "../errors.ts";
-import { printProblem } from "../raft/events.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
-import { optionsOf } from "../raft/arguments.ts";
 import type { StartNodeOptions } from "../options.ts";
+import { optionsOf } from "../raft/arguments.ts";
+import { printProblem } from "../raft/events.ts";
 import type { StateNode } from "../state-node.ts";
+import type { CloseHook, CloseOptions } from "../state/closing.ts";
 import type { EphemeralNodeOptions } from "./options.ts";
 
 /** Starts an ordinary member. Aborting `ending` ends its calls and watches with the reason. */
@@ -32,19 +33,19 @@ type RunningMember<S extends State> = {
   readonly transport: Transport | undefined;
 };
 
-/** Much longer than an election or a restart, because the data is lost afterwards. */
+/** Much longer than an election or a restart, because a replacement loses the data. */
 const LEADERLESS_MS = 20_000;
 
 export class Supervisor<S extends State> {
-  /** Called with the events of all supervisor. */
+  /** Called with the events of all members. */
   onEvent = (_event: NodeEvent): void => {};
-  /** Called when a new member has taken the place of the old one, before the old one ends. */
+  /** Called when a new member has taken over, before the old member is closed. */
   onReplaced = (): void => {};
   readonly #options: EphemeralNodeOptions<S>;
   readonly #startMember: StartMember<S>;
   readonly #clock: Clock;
   readonly #ending = new AbortController();
-  /** The hooks of `beforeClose`. Each has the function that removes it from the present member. */
+  /** The hooks of `beforeClose`, each with the function that removes it from the current member. */
   readonly #hooks = new Set<{ readonly run: CloseHook; remove: () => void }>();
   #member: RunningMember<S> | undefined;
   #cancelTimer = (): void => {};
@@ -58,22 +59,21 @@ export class Supervisor<S extends State> {
     this.signal.addEventListener("abort", () => this.#cancelTimer());
   }
 
-  /** The member of the present member. */
+  /** The current member. */
   get node(): StateNode<S> {
     if (this.#member === undefined) throw new Error("the first member has not started");
     return this.#member.node;
   }
 
-  /**
-   * Aborted when the last member is closed or, with the error as its reason, when it has failed.
-   */
+  /** Aborted when the node is closed or has failed. After a failure, its reason is the error. */
   get signal(): AbortSignal {
     return this.#ending.signal;
   }
 
   /** Starts the first member. */
   async start(): Promise<void> {
-    this.#enter(await this.#startNextMember(this.#options.monitor));
+    const member = await this.#startNextMember(this.#options.monitor);
+    this.#switchTo(member);
   }
 
   beforeClose(run: CloseHook): () => void {
@@ -97,21 +97,26 @@ export class Supervisor<S extends State> {
     const options = this.#options;
     const { transport: newTransport } = options;
     const ending = new AbortController();
+    // The supervisor needs the transport later, to free its port for the next member.
     let transport: Transport | undefined;
-    const own = {
+    const makeTransport = (address: string): Transport | undefined => {
+      transport = newTransport?.(address);
+      return transport;
+    };
+    const overrides = {
       monitor,
       storage: memoryLogStorage(),
       snapshots: inheriting(options.snapshots ?? {}, { store: memorySnapshotStore() }),
-      transport: newTransport && ((address: string) => (transport = newTransport(address))),
+      transport: newTransport === undefined ? undefined : makeTransport,
       onEvent: (event: NodeEvent) => this.#onEventOfMember(event),
     };
-    // With `own`, only the value of `ephemeral` differs from the options of an ordinary member.
-    const ordinary = inheriting(options, own) as StartNodeOptions<S>;
+    // With these overrides, the options are those of an ordinary member, except for `ephemeral`.
+    const ordinary = inheriting(options, overrides) as StartNodeOptions<S>;
     const node = await this.#startMember(ordinary, ending);
     return { node, ending, transport };
   }
 
-  #enter(member: RunningMember<S>): void {
+  #switchTo(member: RunningMember<S>): void {
     const { signal } = member.ending;
     const onEnded = (): void => {
       if (this.#member === member) this.#ending.abort(signal.reason);
@@ -124,7 +129,8 @@ export class Supervisor<S extends State> {
 
   #onEventOfMember(event: NodeEvent): void {
     if (event.type === "nodeWarning" && event.code === "QUORATE_CLUSTER_CHANGED") {
-      return this.#dropData(event.detail);
+      this.#dropData(event.detail);
+      return;
     }
     if (event.type === "leaderChanged") {
       this.#cancelTimer();
@@ -139,7 +145,10 @@ export class Supervisor<S extends State> {
     this.onEvent(event);
   }
 
-  /** A pause of this process does not count: the others may have been paused with it. */
+  /**
+   * Drops the data unless a leader appears in time. A pause of this process does not count, because
+   * the other members may have been paused with it.
+   */
   #awaitLeader(): void {
     const member = this.#member;
     if (member === undefined) return;
@@ -162,10 +171,12 @@ export class Supervisor<S extends State> {
     if (member === undefined || this.#isClosing) {
       return;
     }
-    this.#replacing ??= this.#replace(member, cause).finally(() => (this.#replacing = undefined));
+    this.#replacing ??= this.#replace(member, cause).finally(() => {
+      this.#replacing = undefined;
+    });
   }
 
-  /** The old member takes calls until the new one runs, so that no call finds a closed node. */
+  /** The old member takes calls until the new member runs, so that no call finds a closed node. */
   async #replace(old: RunningMember<S>, cause: string): Promise<void> {
     const { raft, monitor } = old.node;
     const reason = clusterLost(cause, raft.clusterId);
@@ -176,14 +187,16 @@ export class Supervisor<S extends State> {
     try {
       // The new transport needs the same port.
       await old.transport?.close();
-      this.#enter(await this.#startNextMember(monitor));
+      const member = await this.#startNextMember(monitor);
+      this.#switchTo(member);
     } catch (error) {
-      return raft.fail(failureOf(error, "QUORATE_INTERNAL"));
+      raft.fail(failureOf(error, "QUORATE_INTERNAL"));
+      return;
     }
     monitor.restart(this.node.id);
     this.onReplaced();
     old.ending.abort(reason);
-    // Stores in memory have nothing to report.
+    // Errors of this close are ignored, because stores in memory have nothing to lose.
     await closeAll([raft]);
   }
 }
@@ -201,7 +214,7 @@ function clusterLost(cause: string, clusterId: string | undefined): QuorateError
   });
 }
 
-/** Options may be inherited, so they are not spread. */
-function inheriting(base: object, own: object): object {
-  return Object.setPrototypeOf({ ...own }, base);
+/** Adds overrides to options. Spreading the options would lose their inherited properties. */
+function inheriting(base: object, overrides: object): object {
+  return Object.setPrototypeOf({ ...overrides }, base);
 }

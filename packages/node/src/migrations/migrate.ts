@@ -1,13 +1,19 @@
-// Runs the migrations of this member's release. Each slice is an ordinary call, and the state
-// stores the progress. So a slice may be repeated, and several members may migrate at once.
+// Runs the migrations of this member's release. Start reading here.
+//
+// A migration is a list of steps, and a step runs in slices. Each slice is an ordinary call, and
+// the state stores the progress. So a slice may be repeated, and several members may migrate at
+// once. A breaking step begins only if the release of every member has it.
+//
+//   releases.ts          asks another member which steps its release has
+//   outdated-member.ts   keeps a member that lacks a breaking step from leading
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { type Call, emptyQuery, migratePath, type MigrationStatus } from "@quorate/state/internal";
 import type { CallOptions } from "../api.ts";
 import type { LeaderChanges } from "../raft/leader-changes.ts";
-import type { Member } from "../state/member.ts";
 import { DEFAULT_TIMEOUT_MS } from "../raft/waiting.ts";
+import type { Member } from "../state/member.ts";
 import { stepsOf } from "./releases.ts";
 
 type Step = MigrationStatus["steps"][number];
@@ -20,8 +26,8 @@ export type Migrator = {
 };
 
 const PAUSE_MS = 200;
-/** One lost message must not block a migration. */
-const QUESTIONS = 3;
+/** How often a member is asked for its steps. One lost message must not block a migration. */
+const MAX_ATTEMPTS = 3;
 
 /** See `StateNode.migrate`. */
 export async function migrate(migrator: Migrator, options: CallOptions): Promise<void> {
@@ -30,22 +36,27 @@ export async function migrate(migrator: Migrator, options: CallOptions): Promise
   for (const step of machine.tables.migrations.steps) {
     let isDone = step.status === "done";
     while (!isDone) {
-      isDone = await runSlicePatiently(migrator, step, options);
+      isDone = await runSliceWithRetries(migrator, step, options);
     }
   }
-  // The status of this member then shows the steps as done, and so do its stale reads.
+  // Wait until this member has applied the last slice. Its status and its stale reads then show the
+  // steps as done.
   await migrator.read(emptyQuery, { ...options, timeoutMs: options.timeoutMs ?? Infinity });
 }
 
-/** Outlasts elections, and leaders that lack the step. Resolves with true if the step is done. */
-async function runSlicePatiently(migrator: Migrator, step: Step, options: CallOptions) {
+/**
+ * Runs one slice, and resolves with true if the step is done. It waits through elections, and
+ * through leaders whose release lacks the step.
+ */
+async function runSliceWithRetries(migrator: Migrator, step: Step, options: CallOptions) {
   const { clock, ending, machine, onWarning } = migrator.member;
   const { timeoutMs = Infinity, signal } = options;
   const deadlineMs = clock.now() + timeoutMs;
   for (let attempts = 0; ; attempts += 1) {
     const leftMs = Math.min(Math.max(0, deadlineMs - clock.now()), DEFAULT_TIMEOUT_MS);
+    const bounds = signal === undefined ? { timeoutMs: leftMs } : { timeoutMs: leftMs, signal };
     try {
-      return await runSlice(migrator, step, { timeoutMs: leftMs, ...(signal && { signal }) });
+      return await runSlice(migrator, step, bounds);
     } catch (error) {
       const isOver = ending.signal.aborted || signal?.aborted === true;
       const isLate = clock.now() + PAUSE_MS >= deadlineMs;
@@ -67,7 +78,8 @@ async function runSlice(migrator: Migrator, step: Step, options: CallOptions): P
       ({ name, status }) => name === step.name && status === "pending",
     );
   if (step.isBreaking && isPending()) {
-    // A step that has begun must continue, even if a member has failed or was rolled back since.
+    // Catch up first, because another member may have begun the step. It must then continue, even
+    // if a member has failed or was rolled back since.
     await read(emptyQuery, options);
     if (isPending()) await requireOnAllMembers(member, step.name);
   }
@@ -80,7 +92,10 @@ function isTemporary(error: unknown): error is QuorateError {
   return error.retryable || error.outcome === "unknown" || error.code === "QUORATE_COMMAND_UNKNOWN";
 }
 
-/** Learners count too: they answer queries, and may become voters. */
+/**
+ * Throws `QUORATE_MIGRATION_BLOCKED` unless the release of every member has the step. Learners
+ * count too, because they answer queries and may become voters.
+ */
 async function requireOnAllMembers(member: Member, step: string): Promise<void> {
   const { voters, learners, outgoing = [] } = member.raft.currentStatus().configuration;
   const others = new Set([...voters, ...outgoing, ...learners]);
@@ -93,7 +108,7 @@ async function requireOnAllMembers(member: Member, step: string): Promise<void> 
     silent.delete(id);
     if (!steps.includes(step)) lacking.push(id);
   };
-  for (let round = 0; round < QUESTIONS; round += 1) {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
     await Promise.all(Array.from(silent, ask));
   }
   if (lacking.length === 0 && silent.size === 0) return;

@@ -1,5 +1,6 @@
-// A member whose release lacks a breaking migration that has begun. It still replicates and votes,
-// but as the leader it would refuse the writes of the whole cluster. So it gives leadership away.
+// Handles an outdated member: its release lacks a breaking migration that has begun. Such a member
+// still replicates and votes. But as the leader it would refuse the writes of the whole cluster, so
+// it transfers its leadership whenever it is elected.
 
 import type { NodeId } from "@quorate/core";
 import type { LeaderChanges } from "../raft/leader-changes.ts";
@@ -27,8 +28,9 @@ export function stepAsideIfOutdated(member: Member, leaderChanges: LeaderChanges
 async function avoidLeading(member: Member, leaderChanges: LeaderChanges): Promise<void> {
   const { raft, clock } = member;
   const { signal } = member.ending;
-  // The caller is in the middle of a commit.
-  for (let pauseMs = 0; !signal.aborted; ) {
+  // Even the first search waits for a pause, because the caller is in the middle of a commit.
+  let pauseMs = 0;
+  while (!signal.aborted) {
     await leaderChanges.pause(clock, pauseMs, signal);
     const leadersBefore = leaderChanges.count;
     if (raft.currentStatus().role === "leader") await transferLeadership(member);
@@ -39,19 +41,22 @@ async function avoidLeading(member: Member, leaderChanges: LeaderChanges): Promi
 async function transferLeadership(member: Member): Promise<void> {
   const { id, raft, machine } = member;
   const { steps, missing } = machine.tables.migrations;
-  // A successor that lacks another breaking step would hand the leadership back.
+  // The successor needs every breaking step that has begun. Otherwise it would be outdated too, and
+  // would transfer the leadership back.
   const begun = steps.filter(({ isBreaking, status }) => isBreaking && status !== "pending");
   const required = [...missing, ...begun.map(({ name }) => name)];
   const offer = async (voter: NodeId): Promise<void> => {
     const known = await stepsOf(member, voter);
     if (!required.every((step) => known?.includes(step))) return;
-    // The first voter that answers gets the leadership. A follower would forward a later offer.
+    // Another voter may have replied first and taken over. This member is a follower then, and its
+    // request would be forwarded and cause a second transfer.
     if (raft.currentStatus().role !== "leader") return;
     await raft.transferLeadership(voter).catch(() => undefined);
   };
   const { configuration, peers, commitIndex } = raft.currentStatus();
   const others = configuration.voters.filter((voter) => voter !== id);
-  // A voter that answers first, but is far behind, would otherwise spoil every search.
+  // Try the voters that have caught up first. Otherwise a voter that replies quickly, but is far
+  // behind, would make every transfer time out.
   const current = others.filter((voter) =>
     peers.some((peer) => peer.id === voter && peer.matchIndex >= commitIndex),
   );

@@ -1,4 +1,4 @@
-// Members ask each other which steps of migrations their releases have.
+// The request with which a member asks another which migration steps its release has.
 
 import { shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
@@ -9,14 +9,16 @@ import type { Member } from "../state/member.ts";
 const TIMEOUT_MS = 1000;
 const stepsShape = shape.listOf(shape.text);
 
-/** Returns the answer of this member to `stepsOf`. */
+/** Returns this member's response to `stepsOf`. */
 export function ownSteps({ machine }: Member): Uint8Array {
   return encodeJson(machine.tables.migrations.steps.map(({ name }) => name));
 }
 
-/** Resolves with the names of another member's steps, or with undefined if it does not answer. */
+/** Resolves with the names of another member's steps, or with undefined if it does not respond. */
 export async function stepsOf({ peers }: Member, id: NodeId): Promise<string[] | undefined> {
-  const question = Uint8Array.of(callTypes.migrationSteps);
-  const answer = await peers.call(id, question, { timeoutMs: TIMEOUT_MS }).catch(() => undefined);
-  return answer && (decodeJson(answer, stepsShape) as string[] | undefined); // the shape is checked
+  const request = Uint8Array.of(callTypes.migrationSteps);
+  const response = await peers.call(id, request, { timeoutMs: TIMEOUT_MS }).catch(() => undefined);
+  if (response === undefined) return undefined;
+  // `decodeJson` checks the value against the shape.
+  return decodeJson(response, stepsShape) as string[] | undefined;
 }

@@ -5,8 +5,13 @@ import type { NodeEvent } from "../api.ts";
 import type { MessageFacts } from "./measurements.ts";
 
 /**
- * Why a node started an election: it had no leader since its start, lost it, gave up leading, or
- * received a transfer.
+ * Why a node started an election:
+ *
+ * - `start`: it has had no leader since its start.
+ * - `leaderSilent`: its leader has stopped sending.
+ * - `leaderDisconnected`: the connection to its leader has closed.
+ * - `steppedDown`: it was the leader, and has given up.
+ * - `transfer`: its leader has transferred the leadership to it.
  */
 export const electionReasons = [
   "start",
@@ -28,18 +33,22 @@ export type ElectionCompleted = {
   readonly previousLeaderId?: NodeId | undefined;
   /** The time without a leader before the winner first requested votes. */
   readonly silentMs: number;
-  /** The winner's attempts. A pre-vote and the vote that follows it are one. */
+  /** The number of the winner's attempts. A pre-vote and the vote that follows it count once. */
   readonly rounds: number;
+  /** The nodes from which the winner has requested a vote. */
   readonly asked: readonly NodeId[];
   /** The first majority. It includes the winner unless its disk was slower than the others. */
   readonly votes: readonly NodeId[];
-  /** The latest refusal of each voter, also of those that granted a vote later. */
+  /** The latest refusal of each voter, even if that voter granted its vote later. */
   readonly refusals: readonly { readonly from: NodeId; readonly reason: string }[];
   readonly startedAtMs: number;
   readonly wonAtMs: number;
   /** When the first entry of the term was committed. */
   readonly committedAtMs: number;
-  /** From the last contact with the previous leader, or from the winner's start, to that commit. */
+  /**
+   * The time from the last contact with the previous leader, or from the winner's start, until
+   * `committedAtMs`.
+   */
   readonly pauseMs: number;
 };
 
@@ -51,7 +60,7 @@ type Campaign = {
   victory?: { readonly term: number; readonly votes: readonly NodeId[]; readonly atMs: number };
 };
 
-/** Follows the elections of one node. All times are those of its monotonic clock. */
+/** Follows the elections of one node. All times are from its monotonic clock. */
 export class Elections {
   /** The rounds that this node started, by reason. */
   readonly rounds: Record<ElectionCompleted["reason"], number> = {
@@ -63,7 +72,7 @@ export class Elections {
   };
   /** The time of the last contact with a leader, or of the start. */
   contactMs: number;
-  /** A node with a random id sets it when it starts. */
+  /** The id of this node. A random id is set only when the node has loaded its store. */
   id: NodeId;
   readonly #asked = new Set<NodeId>();
   #reason: ElectionCompleted["reason"] = "start";
@@ -80,7 +89,7 @@ export class Elections {
     return "Elections";
   }
 
-  /** The node has begun again as a new member. Only the counts go on. */
+  /** Called when an ephemeral node starts again as a new member. The counters continue. */
   restart(id: NodeId): void {
     this.id = id;
     this.#asked.clear();
@@ -95,6 +104,7 @@ export class Elections {
 
   onReceived({ type, from }: MessageFacts, nowMs: number): void {
     if (this.#campaign !== undefined) return;
+    // On a leader, the contact is the latest response of a follower.
     if (type === "heartbeatResponse") this.contactMs = nowMs;
     if (from !== this.#leaderId) return;
     if (type !== "heartbeatRequest" && type !== "appendRequest" && type !== "timeoutNow") return;
@@ -103,28 +113,28 @@ export class Elections {
   }
 
   onEvent(event: NodeEvent, nowMs: number): void {
-    if (event.type === "electionStarted") {
-      if (event.isDisconnected === true && this.#reason === "leaderSilent") {
-        this.#reason = "leaderDisconnected";
-      }
-      this.#campaign ??= { startedMs: nowMs, refusals: new Map(), rounds: 0, isPreVote: false };
-      if (event.preVote || !this.#campaign.isPreVote) {
-        this.#campaign.rounds += 1;
-        this.rounds[this.#reason] += 1;
-      }
-      this.#campaign.isPreVote = event.preVote;
-    } else if (event.type === "voteReceived" && event.reason !== undefined) {
-      this.#campaign?.refusals.set(event.from, event.reason);
-    } else if (event.type === "electionWon" && this.#campaign !== undefined) {
-      this.#campaign.victory = { term: event.term, votes: event.votes.toSorted(), atMs: nowMs };
-    } else if (
-      event.type === "leaderChanged" &&
-      event.leaderId !== undefined &&
-      event.leaderId !== this.id
-    ) {
-      this.#follow(event.leaderId, nowMs);
-    } else if (event.type === "steppedDown") {
-      this.#follow(this.id, this.contactMs);
+    switch (event.type) {
+      case "electionStarted":
+        this.#onStarted(event, nowMs);
+        break;
+      case "voteReceived":
+        if (event.reason !== undefined) this.#campaign?.refusals.set(event.from, event.reason);
+        break;
+      case "electionWon":
+        if (this.#campaign !== undefined) {
+          this.#campaign.victory = { term: event.term, votes: event.votes.toSorted(), atMs: nowMs };
+        }
+        break;
+      case "leaderChanged":
+        if (event.leaderId !== undefined && event.leaderId !== this.id) {
+          this.#follow(event.leaderId, nowMs);
+        }
+        break;
+      case "steppedDown":
+        this.#follow(this.id, this.contactMs);
+        break;
+      default:
+        break;
     }
   }
 
@@ -153,6 +163,20 @@ export class Elections {
     return election;
   }
 
+  #onStarted(event: Extract<NodeEvent, { type: "electionStarted" }>, nowMs: number): void {
+    if (event.isDisconnected === true && this.#reason === "leaderSilent") {
+      this.#reason = "leaderDisconnected";
+    }
+    this.#campaign ??= { startedMs: nowMs, refusals: new Map(), rounds: 0, isPreVote: false };
+    // A vote that follows a pre-vote continues the same round.
+    if (event.preVote || !this.#campaign.isPreVote) {
+      this.#campaign.rounds += 1;
+      this.rounds[this.#reason] += 1;
+    }
+    this.#campaign.isPreVote = event.preVote;
+  }
+
+  /** Ends the campaign, and sets the reason that the next election will have by default. */
   #follow(leaderId: NodeId, contactMs: number): void {
     this.#leaderId = leaderId;
     this.#reason = leaderId === this.id ? "steppedDown" : "leaderSilent";

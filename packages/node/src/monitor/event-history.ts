@@ -1,34 +1,34 @@
-// The recent events of a node, without repetitions: a node that waits for a quorum all night
-// records its first attempt only.
+// Stores the recent events of a node, and skips repetitions. A node that waits for a quorum all
+// night records only its first attempts, so the events that led to the outage are not displaced.
 
 import { type EventLevel, kindOf, type MonitoredEvent } from "./event-kinds.ts";
 
-/** An event with its time and its sentence. */
+/** An event with its time, its level and its description. */
 export type RecordedEvent = MonitoredEvent & {
-  /** Counts the recorded events of this monitor, from 1. */
+  /** The number of this event in its monitor, from 1. */
   readonly sequence: number;
   /** Milliseconds since 1970. */
   readonly timeMs: number;
   readonly level: EventLevel;
-  /** One line for people. Its wording may change. */
+  /** A description in one line. Its wording may change between releases. */
   readonly text: string;
-  /** Similar events that were skipped since the previous one. */
+  /** The number of similar events that were skipped since the last recorded one. */
   readonly repeats?: number;
 };
 
 const KEPT_EVENTS = 500;
 const REPEAT_AFTER_MS = 60_000;
 /**
- * Different events of one type between two changes. Further ones count as equal, because remote
- * hosts choose some fields.
+ * How many different events of one type are told apart. Further events count as equal. Remote hosts
+ * choose some fields, and could otherwise flood the history.
  */
 const MAX_VARIANTS = 64;
 /**
- * Without PreVote each failed election has a new term. After so many terms, they count as
+ * Without PreVote, each failed election has a new term. After this many terms, its events count as
  * repetitions.
  */
 const MAX_FAILED_TERMS = 5;
-/** The fields in which two events of one type must differ to be recorded both. */
+/** Two events of one type are repetitions unless they differ in one of these fields. */
 const identifying = [
   "peer",
   "broker",
@@ -41,7 +41,7 @@ const identifying = [
   "preVote",
   "incarnation",
 ];
-/** After these events, and after a new leader, everything is news again. */
+/** After these events, and after a new leader, no earlier event counts as a repetition. */
 const changes = new Set([
   "started",
   "peerConnected",
@@ -64,18 +64,20 @@ export class EventHistory {
     return "EventHistory";
   }
 
-  /** Returns the kept events after the one with this `sequence`, oldest first. */
+  /** Returns the stored events after the event with this `sequence`, oldest first. */
   after(sequence = 0): readonly RecordedEvent[] {
     return this.#events.filter((event) => event.sequence > sequence);
   }
 
   /**
-   * Calls `listener`, which must not throw, with each event from now on. Returns the function that
-   * ends this.
+   * Calls `listener` with each event from now on. The listener must not throw. Returns a function
+   * that ends the subscription.
    */
   subscribe(listener: (event: RecordedEvent) => void): () => void {
     this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
+    return () => {
+      this.#listeners.delete(listener);
+    };
   }
 
   /** Records an event unless it is a repetition. */
@@ -83,26 +85,26 @@ export class EventHistory {
     const isNewLeader = event.type === "leaderChanged" && event.leaderId !== undefined;
     if (isNewLeader || event.type === "started") this.#leaderTerm = event.term;
     if (isNewLeader || changes.has(event.type)) this.#seen.clear();
-    const [level, sampling, describe] = kindOf(event);
+    const { level, sampling, describe } = kindOf(event);
     const repeats =
       sampling === "always" ? 0 : this.#sample(event, timeMs, sampling === "minutely");
     if (repeats === undefined) return;
     const sequence = (this.#events.at(-1)?.sequence ?? 0) + 1;
     const text = describe(event).replaceAll(/\p{Cc}+/gu, " ");
-    const recorded = { ...event, sequence, timeMs, level, text, ...(repeats > 0 && { repeats }) };
-    if (this.#events.push(recorded) > KEPT_EVENTS) this.#events.shift();
+    const first = { ...event, sequence, timeMs, level, text };
+    const recorded = repeats > 0 ? { ...first, repeats } : first;
+    this.#events.push(recorded);
+    if (this.#events.length > KEPT_EVENTS) this.#events.shift();
     for (const listener of this.#listeners) listener(recorded);
   }
 
-  /**
-   * Returns how many similar events were skipped before this one; undefined if it is skipped too.
-   */
+  /** Returns how many similar events were skipped before this event; undefined to skip it too. */
   #sample(event: MonitoredEvent, timeMs: number, mayRepeat: boolean): number | undefined {
     const variants =
       this.#seen.get(event.type) ?? new Map<string, { timeMs: number; repeats: number }>();
     this.#seen.set(event.type, variants);
     const term = "term" in event ? Math.min(event.term, this.#leaderTerm + MAX_FAILED_TERMS) : "";
-    // The `from` of a transport is an address with a random port.
+    // Ignore `from` in the errors of a transport. There it is an address with a random port.
     const from = "from" in event && !("code" in event) ? event.from : "";
     const exact = `${term} ${from} ${JSON.stringify(event, identifying)}`;
     const key = variants.has(exact) || variants.size < MAX_VARIANTS ? exact : "";

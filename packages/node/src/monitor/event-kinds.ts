@@ -1,9 +1,9 @@
-// The level, the sampling and the sentence of every event.
+// The level, the sampling and the description of every type of event.
 
 import type { NodeEvent } from "../api.ts";
 import type { ElectionCompleted } from "./elections.ts";
 
-/** An event of the program around a node. `detail` is its sentence. */
+/** An event of the program around a node, such as a server. `detail` is its description. */
 export type Notice = {
   readonly type: "joining" | "joined" | "noLeader" | "removed" | "originRefused";
   readonly detail: string;
@@ -16,16 +16,19 @@ export type MonitoredEvent = NodeEvent | ElectionCompleted | Notice;
 export type EventLevel = "debug" | "info" | "warn" | "error";
 
 /**
- * `always`: every event. `once`: not again until the cluster changes. `minutely`: like `once`, but
- * again after a minute.
+ * Which events of a type are recorded:
+ *
+ * - `always`: every event.
+ * - `once`: no repetition until the cluster changes.
+ * - `minutely`: like `once`, but a repetition is recorded after a minute.
  */
 type Sampling = "always" | "once" | "minutely";
 
-type Kind<Event> = readonly [
-  level: EventLevel,
-  sampling: Sampling,
-  describe: (event: Event) => string,
-];
+type Kind<Event> = {
+  readonly level: EventLevel;
+  readonly sampling: Sampling;
+  readonly describe: (event: Event) => string;
+};
 
 const refusals = {
   olderTerm: "the candidate's term is older",
@@ -43,126 +46,213 @@ const list = (ids: readonly string[]) => ids.join(", ") || "none";
 const kinds: {
   readonly [Type in MonitoredEvent["type"]]: Kind<MonitoredEvent & { readonly type: Type }>;
 } = {
-  started: [
-    "info",
-    "always",
-    (e) => `started in term ${e.term}; the log ends at index ${e.lastIndex}`,
-  ],
-  roleChanged: ["debug", "once", (e) => `became ${e.role} in term ${e.term}`],
-  termChanged: ["debug", "once", (e) => `entered term ${e.term}`],
-  leaderChanged: [
-    "info",
-    "once",
-    (e) => (e.leaderId === undefined ? "has no leader" : `${e.leaderId} leads term ${e.term}`),
-  ],
-  electionStarted: ["info", "once", (e) => `started a ${vote(e)}`],
-  voteGranted: ["debug", "once", (e) => `granted ${e.to} its ${vote(e)}`],
-  voteRefused: ["debug", "once", (e) => `refused ${e.to} its ${vote(e)}: ${refusals[e.reason]}`],
-  voteReceived: [
-    "debug",
-    "once",
-    (e) =>
-      `${e.from} ${e.granted ? "granted" : "refused"} its ${vote(e)}${e.reason ? `: ${refusals[e.reason]}` : ""}`,
-  ],
-  electionWon: ["debug", "always", (e) => `won term ${e.term} with the votes of ${list(e.votes)}`],
-  electionCompleted: ["info", "always", describeElection],
-  steppedDown: ["warn", "always", (e) => `stopped leading term ${e.term}: ${e.detail}`],
-  transferStarted: ["info", "minutely", (e) => `transfers its leadership to ${e.to}`],
-  transferAborted: ["warn", "minutely", (e) => `${e.to} did not take over the leadership in time`],
-  commitAdvanced: ["debug", "always", (e) => `committed the log up to index ${e.commitIndex}`],
-  configurationChanged: [
-    "info",
-    "always",
-    ({ index, configuration: { voters, learners } }) =>
+  started: {
+    level: "info",
+    sampling: "always",
+    describe: (event) => `started in term ${event.term}; the log ends at index ${event.lastIndex}`,
+  },
+  roleChanged: {
+    level: "debug",
+    sampling: "once",
+    describe: (event) => `became ${event.role} in term ${event.term}`,
+  },
+  termChanged: {
+    level: "debug",
+    sampling: "once",
+    describe: (event) => `entered term ${event.term}`,
+  },
+  leaderChanged: {
+    level: "info",
+    sampling: "once",
+    describe: (event) =>
+      event.leaderId === undefined ? "has no leader" : `${event.leaderId} leads term ${event.term}`,
+  },
+  electionStarted: {
+    level: "info",
+    sampling: "once",
+    describe: (event) => `started a ${vote(event)}`,
+  },
+  voteGranted: {
+    level: "debug",
+    sampling: "once",
+    describe: (event) => `granted ${event.to} its ${vote(event)}`,
+  },
+  voteRefused: {
+    level: "debug",
+    sampling: "once",
+    describe: (event) => `refused ${event.to} its ${vote(event)}: ${refusals[event.reason]}`,
+  },
+  voteReceived: { level: "debug", sampling: "once", describe: describeVote },
+  electionWon: {
+    level: "debug",
+    sampling: "always",
+    describe: (event) => `won term ${event.term} with the votes of ${list(event.votes)}`,
+  },
+  electionCompleted: { level: "info", sampling: "always", describe: describeElection },
+  steppedDown: {
+    level: "warn",
+    sampling: "always",
+    describe: (event) => `stopped leading term ${event.term}: ${event.detail}`,
+  },
+  transferStarted: {
+    level: "info",
+    sampling: "minutely",
+    describe: (event) => `transfers its leadership to ${event.to}`,
+  },
+  transferAborted: {
+    level: "warn",
+    sampling: "minutely",
+    describe: (event) => `${event.to} did not take over the leadership in time`,
+  },
+  commitAdvanced: {
+    level: "debug",
+    sampling: "always",
+    describe: (event) => `committed the log up to index ${event.commitIndex}`,
+  },
+  configurationChanged: {
+    level: "info",
+    sampling: "always",
+    describe: ({ index, configuration: { voters, learners } }) =>
       `members at index ${index}: voters ${list(voters)}; learners ${list(learners)}`,
-  ],
-  removed: [
-    "error",
-    "always",
-    (e) => ("detail" in e ? e.detail : `was removed from the cluster at index ${e.index}`),
-  ],
-  incarnationChanged: [
-    "warn",
-    "once",
-    (e) => `${e.peer} has another disk and does not count until it is readmitted`,
-  ],
-  entriesTruncated: [
-    "info",
-    "always",
-    (e) => `${e.leaderId} replaced the entries ${e.fromIndex} to ${e.lastIndex}`,
-  ],
-  appendRefused: [
-    "debug",
-    "minutely",
-    (e) => `the log differs from that of ${e.leaderId} at index ${e.prevLogIndex}`,
-  ],
-  messageIgnored: [
-    "debug",
-    "minutely",
-    (e) => `ignored a ${e.messageType} from ${e.from}: ${e.reason}`,
-  ],
-  peerBehindLog: [
-    "warn",
-    "once",
-    (e) => `${e.peer} needs a snapshot: the log no longer has entry ${e.nextIndex}`,
-  ],
-  snapshotInstalled: [
-    "info",
-    "always",
-    (e) => `installed a snapshot that ends at index ${e.index}`,
-  ],
-  snapshotOutrun: [
-    "warn",
-    "minutely",
-    (e) => `the log was shortened before snapshot ${e.sendingIndex} was sent`,
-  ],
-  snapshotPostponed: ["warn", "once", (e) => `postponed a snapshot: ${e.detail}`],
-  spaceChanged: [
-    "warn",
-    "always",
-    (e) => (e.isShort ? "the disk is full" : "the disk has space again"),
-  ],
-  loopStalled: ["warn", "minutely", (e) => `the process did not run for ${e.stalledMs} ms`],
-  peerConnected: ["info", "always", (e) => `connected to ${e.peer}`],
-  peerDisconnected: ["warn", "once", (e) => aboutPeer(e.peer, coded(e))],
-  peerUnreachable: ["warn", "once", (e) => aboutPeer(e.peer, coded(e))],
-  peerRefused: ["warn", "once", (e) => `refused ${e.peer} from ${e.from}: ${coded(e)}`],
-  brokerConnected: ["info", "always", (e) => `connected to the broker ${e.broker}`],
-  brokerDisconnected: [
-    "warn",
-    "once",
-    (e) => `lost the connection to the broker ${e.broker}: ${coded(e)}`,
-  ],
-  brokerUnreachable: ["warn", "once", (e) => `cannot reach the broker ${e.broker}: ${coded(e)}`],
-  garbageReceived: ["warn", "minutely", (e) => `discarded data from ${e.from}: ${coded(e)}`],
-  messagesDropped: [
-    "warn",
-    "minutely",
-    (e) => `dropped ${e.count} ${e.lane} messages to ${e.peer}: ${e.reason}`,
-  ],
-  certificateLoaded: [
-    "info",
-    "always",
-    (e) => `the peer certificate expires ${new Date(e.validUntilMs).toJSON()}`,
-  ],
-  transportWarning: ["warn", "always", coded],
-  nodeWarning: ["warn", "always", coded],
-  failed: ["error", "always", (e) => `the node has stopped: ${coded(e)}`],
-  joining: ["info", "always", detail],
-  joined: ["info", "always", detail],
-  noLeader: ["warn", "always", detail],
-  originRefused: ["warn", "always", detail],
+  },
+  removed: {
+    level: "error",
+    sampling: "always",
+    describe: (event) =>
+      "detail" in event ? event.detail : `was removed from the cluster at index ${event.index}`,
+  },
+  incarnationChanged: {
+    level: "warn",
+    sampling: "once",
+    describe: (event) => `${event.peer} has another disk and does not count until it is readmitted`,
+  },
+  entriesTruncated: {
+    level: "info",
+    sampling: "always",
+    describe: (event) =>
+      `${event.leaderId} replaced the entries ${event.fromIndex} to ${event.lastIndex}`,
+  },
+  appendRefused: {
+    level: "debug",
+    sampling: "minutely",
+    describe: (event) =>
+      `the log differs from that of ${event.leaderId} at index ${event.prevLogIndex}`,
+  },
+  messageIgnored: {
+    level: "debug",
+    sampling: "minutely",
+    describe: (event) => `ignored a ${event.messageType} from ${event.from}: ${event.reason}`,
+  },
+  peerBehindLog: {
+    level: "warn",
+    sampling: "once",
+    describe: (event) =>
+      `${event.peer} needs a snapshot: the log no longer has entry ${event.nextIndex}`,
+  },
+  snapshotInstalled: {
+    level: "info",
+    sampling: "always",
+    describe: (event) => `installed a snapshot that ends at index ${event.index}`,
+  },
+  snapshotOutrun: {
+    level: "warn",
+    sampling: "minutely",
+    describe: (event) => `the log was shortened before snapshot ${event.sendingIndex} was sent`,
+  },
+  snapshotPostponed: {
+    level: "warn",
+    sampling: "once",
+    describe: (event) => `postponed a snapshot: ${event.detail}`,
+  },
+  spaceChanged: {
+    level: "warn",
+    sampling: "always",
+    describe: (event) => (event.isShort ? "the disk is full" : "the disk has space again"),
+  },
+  loopStalled: {
+    level: "warn",
+    sampling: "minutely",
+    describe: (event) => `the process did not run for ${event.stalledMs} ms`,
+  },
+  peerConnected: {
+    level: "info",
+    sampling: "always",
+    describe: (event) => `connected to ${event.peer}`,
+  },
+  peerDisconnected: {
+    level: "warn",
+    sampling: "once",
+    describe: (event) => aboutPeer(event.peer, coded(event)),
+  },
+  peerUnreachable: {
+    level: "warn",
+    sampling: "once",
+    describe: (event) => aboutPeer(event.peer, coded(event)),
+  },
+  peerRefused: {
+    level: "warn",
+    sampling: "once",
+    describe: (event) => `refused ${event.peer} from ${event.from}: ${coded(event)}`,
+  },
+  brokerConnected: {
+    level: "info",
+    sampling: "always",
+    describe: (event) => `connected to the broker ${event.broker}`,
+  },
+  brokerDisconnected: {
+    level: "warn",
+    sampling: "once",
+    describe: (event) => `lost the connection to the broker ${event.broker}: ${coded(event)}`,
+  },
+  brokerUnreachable: {
+    level: "warn",
+    sampling: "once",
+    describe: (event) => `cannot reach the broker ${event.broker}: ${coded(event)}`,
+  },
+  garbageReceived: {
+    level: "warn",
+    sampling: "minutely",
+    describe: (event) => `discarded data from ${event.from}: ${coded(event)}`,
+  },
+  messagesDropped: {
+    level: "warn",
+    sampling: "minutely",
+    describe: (event) =>
+      `dropped ${event.count} ${event.lane} messages to ${event.peer}: ${event.reason}`,
+  },
+  certificateLoaded: {
+    level: "info",
+    sampling: "always",
+    describe: (event) => `the peer certificate expires ${new Date(event.validUntilMs).toJSON()}`,
+  },
+  transportWarning: { level: "warn", sampling: "always", describe: coded },
+  nodeWarning: { level: "warn", sampling: "always", describe: coded },
+  failed: {
+    level: "error",
+    sampling: "always",
+    describe: (event) => `the node has stopped: ${coded(event)}`,
+  },
+  joining: { level: "info", sampling: "always", describe: detail },
+  joined: { level: "info", sampling: "always", describe: detail },
+  noLeader: { level: "warn", sampling: "always", describe: detail },
+  originRefused: { level: "warn", sampling: "always", describe: detail },
 };
 
+/** Returns the kind of an event. Transports of other authors may emit types that are not listed. */
 export function kindOf({ type }: MonitoredEvent): Kind<MonitoredEvent> {
-  // The table gives each type the function for its own events. Transports of other authors may add
-  // types.
-  return (kinds[type] as Kind<MonitoredEvent> | undefined) ?? ["debug", "minutely", () => type];
+  // The cast is safe, because `describe` is only called with an event of this type.
+  const kind = kinds[type] as Kind<MonitoredEvent> | undefined;
+  return kind ?? { level: "debug", sampling: "minutely", describe: () => type };
 }
 
 /** Returns the error of a connection as a sentence that names the peer once. */
 export function aboutPeer(peer: string, error: string): string {
   return error.startsWith(`${peer} `) ? error : `cannot reach ${peer}: ${error}`;
+}
+
+function describeVote(event: Extract<NodeEvent, { type: "voteReceived" }>): string {
+  const text = `${event.from} ${event.granted ? "granted" : "refused"} its ${vote(event)}`;
+  return event.reason === undefined ? text : `${text}: ${refusals[event.reason]}`;
 }
 
 /** Explains an election in one line. */
@@ -176,7 +266,8 @@ function describeElection(election: ElectionCompleted): string {
     steppedDown: "it had stepped down and found no other leader",
     transfer: `${previousLeaderId} transferred the leadership`,
   }[reason];
-  const voting = `it asked ${list(asked)}; ${list(votes)} voted for it${rounds > 1 ? ` in round ${rounds}` : ""}`;
+  const round = rounds > 1 ? ` in round ${rounds}` : "";
+  const voting = `it asked ${list(asked)}; ${list(votes)} voted for it${round}`;
   const pause =
     reason === "start"
       ? `the first commit came after ${pauseMs} ms`

@@ -1,4 +1,4 @@
-// The current problems of a node, and the state of each member as this node sees it.
+// Computes the health of a node: its current problems, and the state of each member.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
@@ -25,15 +25,16 @@ export const nodeShape: shape.Shape = shape.object({
 });
 
 /**
- * One member as a node sees it. A follower sees only itself, its leader and broken connections; the
- * rest is `unknown`.
+ * The health of one member, as seen from one node. A follower can report only on itself, its leader
+ * and its broken connections. All other members are `unknown` there.
  */
 export type MemberHealth = {
   readonly id: NodeId;
   readonly voter: boolean;
   /**
-   * `behind`: lacks entries that were committed a second ago. `replaced`: has another disk and is
-   * not readmitted yet.
+   * - `behind`: the member lacks entries that were committed a second ago.
+   * - `silent`: the member does not respond, or its connection is broken.
+   * - `replaced`: the member has another disk, and is not readmitted yet.
    */
   readonly state: "ok" | "behind" | "silent" | "replaced" | "unknown";
   readonly lastError?: LinkError | undefined;
@@ -53,52 +54,52 @@ export type Health = {
   readonly tolerates?: number | undefined;
 };
 
-/** A leader that commits nothing for so long refuses writes in effect: they time out. */
+/** A leader that commits nothing for this long counts as refusing writes, because they time out. */
 const MAX_COMMIT_WAIT_MS = 3000;
 export const DAY_MS = 86_400_000;
 const EXPIRY_WARNING_DAYS = 14;
 
-/** Returns the health of this moment. Sends no messages. */
+/** Returns the current health of a node. It sends no messages. */
 export function healthOf(node: MonitoredNode): Health {
   checkArgument(nodeShape, "node", node);
   const status = node.raft.currentStatus();
   const { voters, learners, outgoing = voters } = status.configuration;
-  const members = [...new Set([...voters, ...outgoing, ...learners])].map((id) =>
-    memberHealth(id, status, node.monitor),
-  );
-  const spare = (ids: readonly NodeId[]): number =>
-    members.filter(({ id, state }) => state === "ok" && ids.includes(id)).length -
-    (Math.floor(ids.length / 2) + 1);
-  return {
-    members,
-    problems: [
-      ...ownProblems(node, status),
-      ...members.flatMap(memberProblems),
-      ...slownessProblems(status, node.monitor),
-    ],
-    tolerates:
-      status.role === "leader" ? Math.max(0, Math.min(spare(voters), spare(outgoing))) : undefined,
-  };
+  const ids = new Set([...voters, ...outgoing, ...learners]);
+  const members = Array.from(ids, (id) => memberHealth(id, status, node.monitor));
+  const problems = [
+    ...nodeProblems(node.monitor, status),
+    ...stateProblems(node.machine, status.id),
+    ...connectionProblems(node.monitor, status.id),
+    ...members.flatMap(memberProblems),
+    ...slownessProblems(status, node.monitor),
+  ];
+  if (status.role !== "leader") return { members, problems, tolerates: undefined };
+  // During a change of voters, both the old and the new voters need a majority.
+  const spare = Math.min(spareVoters(voters, members), spareVoters(outgoing, members));
+  return { members, problems, tolerates: Math.max(0, spare) };
+}
+
+/** Returns the number of healthy voters beyond a majority. It is negative without a majority. */
+function spareVoters(voters: readonly NodeId[], members: readonly MemberHealth[]): number {
+  const healthy = members.filter(({ id, state }) => state === "ok" && voters.includes(id));
+  const majority = Math.floor(voters.length / 2) + 1;
+  return healthy.length - majority;
 }
 
 function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): MemberHealth {
   const { lastError } = monitor.peers.get(id) ?? {};
   const member = { id, voter: !status.configuration.learners.includes(id), lastError };
   if (id === status.id) {
-    const progress = status.role === "leader" && {
-      matchIndex: status.durableIndex,
-      lastContactMs: 0,
-    };
-    return {
-      ...member,
-      ...progress,
-      state: status.incomingSnapshot === undefined ? "ok" : "behind",
-    };
+    const state = status.incomingSnapshot === undefined ? "ok" : "behind";
+    if (status.role !== "leader") return { ...member, state };
+    return { ...member, matchIndex: status.durableIndex, lastContactMs: 0, state };
   }
   const isBroken = lastError?.current === true;
   const peer = status.peers.find((each) => each.id === id);
+  // Only a leader has the progress of its peers.
   if (peer === undefined) {
-    return { ...member, state: isBroken ? "silent" : id === status.leaderId ? "ok" : "unknown" };
+    if (isBroken) return { ...member, state: "silent" };
+    return { ...member, state: id === status.leaderId ? "ok" : "unknown" };
   }
   const { matchIndex, lastContactMs, mismatchedIncarnation } = peer;
   const roundTripMs = monitor.measurements.roundTrips.get(id)?.lastMs;
@@ -108,12 +109,10 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
     return { ...known, state: "replaced" };
   }
   if (isBroken || lastContactMs > status.contactTimeoutMs) return { ...known, state: "silent" };
-  // A new leader counts the contact from its election, so a peer is not `ok` before it has
-  // acknowledged an entry.
-  return {
-    ...known,
-    state: matchIndex === 0 || matchIndex < monitor.settledIndex ? "behind" : "ok",
-  };
+  // A new leader counts its election as a contact with every peer. So a peer is not `ok` before it
+  // has acknowledged an entry.
+  const isBehind = matchIndex === 0 || matchIndex < monitor.settledIndex;
+  return { ...known, state: isBehind ? "behind" : "ok" };
 }
 
 function memberProblems({
@@ -143,7 +142,7 @@ function memberProblems({
   return [{ ...problems[state], peer }];
 }
 
-function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): Generator<Problem> {
+function* nodeProblems(monitor: NodeMonitor, status: NodeStatus): Generator<Problem> {
   const { id } = status;
   const hasCause = status.warnings.some(({ code }) => code === "QUORATE_NO_LEADER");
   if (status.state !== "running") {
@@ -156,10 +155,8 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
   }
   if (status.isShortOfSpace) yield refusing("QUORATE_STORAGE_FULL", `the disk of ${id} is full`);
   if (status.role === "leader" && monitor.commitWaitMs > MAX_COMMIT_WAIT_MS) {
-    yield refusing(
-      "QUORATE_COMMIT_STALLED",
-      `no entry was committed for ${monitor.commitWaitMs} ms`,
-    );
+    const detail = `no entry was committed for ${monitor.commitWaitMs} ms`;
+    yield refusing("QUORATE_COMMIT_STALLED", detail);
   }
   for (const { id: peer, matchIndex } of status.peers) {
     if (matchIndex === status.lastIndex || !monitor.hasDroppedLargeMessage(peer)) continue;
@@ -168,23 +165,29 @@ function* ownProblems({ monitor, machine }: MonitoredNode, status: NodeStatus): 
       `raise limits.maxMessageBytes of its transport to the value of the other members`;
     yield { code: "QUORATE_TOO_LARGE", detail, peer };
   }
-  if (machine?.refusal !== undefined) yield refusing(machine.refusal.code, machine.refusal.message);
-  if (machine?.outdated !== undefined) {
-    const { code, message } = machine.outdated;
-    yield refusing(code, `${id} refuses commands and queries: ${message}`);
+}
+
+function* stateProblems(machine: MonitoredNode["machine"], id: NodeId): Generator<Problem> {
+  if (machine === undefined) return;
+  const { refusal, outdated, divergence } = machine;
+  if (refusal !== undefined) yield refusing(refusal.code, refusal.message);
+  if (outdated !== undefined) {
+    yield refusing(outdated.code, `${id} refuses commands and queries: ${outdated.message}`);
   }
-  if (machine?.divergence !== undefined) {
-    const { code, message } = machine.divergence;
+  if (divergence !== undefined) {
+    const { code, message } = divergence;
     yield { code, detail: `the state of ${id} differs from that of the leader: ${message}` };
   }
-  const limit = machine?.reachedLimit();
+  const limit = machine.reachedLimit();
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";
-    yield refusing(
-      code,
-      `the state has reached its limit ${limit} of ${machine?.limits[limit]} bytes`,
-    );
+    const detail = `the state has reached its limit ${limit} of ${machine.limits[limit]} bytes`;
+    yield refusing(code, detail);
   }
+}
+
+/** Yields the problems of the broker and of the certificates. */
+function* connectionProblems(monitor: NodeMonitor, id: NodeId): Generator<Problem> {
   const { name, lastError } = monitor.broker ?? {};
   if (lastError?.current === true) {
     yield { code: lastError.code, detail: `cannot reach the broker ${name}: ${lastError.detail}` };

@@ -1,5 +1,5 @@
-// Followers request two facts that only the leader has: the summary of its election, and why it
-// refuses writes.
+// Lets a follower request two facts that only the leader has: the summary of its election, and the
+// reasons for which it refuses writes.
 
 import { shape } from "@quorate/contracts/internal";
 import { encodeJson } from "../raft/json.ts";
@@ -14,7 +14,10 @@ type Report = {
 };
 
 const TIMEOUT_MS = 800;
-/** The summary exists after the leader's first commit. The delay doubles with each attempt. */
+/**
+ * The delay before a follower requests the summary, which exists only after the leader's first
+ * commit. The delay doubles with each attempt.
+ */
 const DELAY_MS = { first: 50, last: 6400 };
 
 const { listOf, object, oneOf, optional, text, wholeNumber } = shape;
@@ -37,17 +40,17 @@ const electionShape = object<ElectionCompleted>({
 });
 const reportShape = object<Report>({ election: optional(electionShape), refusals: listOf(text) });
 
-/** Requests reports as a follower, and answers as the leader. */
+/** Requests reports while this member follows, and responds with them while it leads. */
 export class LeaderReports {
-  readonly #dependencies: Member;
+  readonly #member: Member;
   #cancelTimer = (): void => {};
 
-  constructor(dependencies: Member) {
-    this.#dependencies = dependencies;
-    const unsubscribe = dependencies.monitor.history.subscribe((event) => {
+  constructor(member: Member) {
+    this.#member = member;
+    const unsubscribe = member.monitor.history.subscribe((event) => {
       if (event.type === "leaderChanged") this.#requestElection(DELAY_MS.first);
     });
-    dependencies.ending.signal.addEventListener("abort", () => {
+    member.ending.signal.addEventListener("abort", () => {
       unsubscribe();
       this.#cancelTimer();
     });
@@ -59,30 +62,29 @@ export class LeaderReports {
     return data[0] === callTypes.leaderReport ? encodeJson(this.#ownReport()) : undefined;
   }
 
-  /** Returns the leader's report; undefined if no leader answers. */
+  /** Resolves with the leader's report, or with undefined if no leader responds. */
   async request(): Promise<Report | undefined> {
-    const { raft, peers, monitor } = this.#dependencies;
+    const { raft, peers, monitor } = this.#member;
     const { id, leaderId } = raft.currentStatus();
     if (leaderId === undefined) return undefined;
     if (leaderId === id) return this.#ownReport();
-    const question = { type: callTypes.leaderReport, expected: reportShape, timeoutMs: TIMEOUT_MS };
-    const report = await ask<Report>(peers, { to: leaderId, ...question });
+    const request = { type: callTypes.leaderReport, expected: reportShape, timeoutMs: TIMEOUT_MS };
+    const report = await ask<Report>(peers, { to: leaderId, ...request });
     if (report?.election !== undefined) monitor.record(report.election);
     return report;
   }
 
   #ownReport(): Report {
-    const refusals = healthOf(this.#dependencies).problems.filter(
-      ({ refusesWrites }) => refusesWrites === true,
-    );
+    const { problems } = healthOf(this.#member);
+    const refusals = problems.filter(({ refusesWrites }) => refusesWrites === true);
     return {
-      election: this.#dependencies.monitor.lastElection,
+      election: this.#member.monitor.lastElection,
       refusals: refusals.map(({ detail }) => detail),
     };
   }
 
   #requestElection(delayMs: number): void {
-    const { raft, clock, monitor } = this.#dependencies;
+    const { raft, clock, monitor } = this.#member;
     const { id, leaderId = id, term } = raft.currentStatus();
     if (leaderId === id || monitor.lastElection?.term === term || delayMs > DELAY_MS.last) return;
     this.#cancelTimer();

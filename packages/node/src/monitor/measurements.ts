@@ -1,5 +1,5 @@
-// Counters and histograms of a node. Recording a write adds to two numbers and allocates nothing;
-// labels and text exist only while metrics are collected.
+// The counters and histograms of a node. Recording a write only adds to two numbers, and allocates
+// nothing. metrics.ts adds names and labels when the metrics are collected.
 
 import { type Clock, codeOf, type Message } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -8,15 +8,15 @@ import type { Consistency, NodeEvent } from "../api.ts";
 const DURATIONS_MS = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000];
 const ENTRY_COUNTS = [1, 4, 16, 64, 256, 1024, 4096];
 const SIZES_BYTES = [256, 1024, 4096, 16_384, 65_536, 262_144, 1_048_576, 4_194_304];
-/** Applications choose the codes of their errors. Further ones count as `other`. */
+/** Applications choose their own error codes. Codes beyond this number count as `other`. */
 const MAX_CODES = 32;
 /** A heartbeat without a response for this long counts as lost. */
 const MAX_ROUND_TRIP_MS = 5000;
-/** So many slow round trips in a row, or stalls within the window, are no longer an accident. */
+/** This many slow round trips in a row, or stalls within the window, count as a lasting problem. */
 const REPETITIONS = 3;
 const STALL_WINDOW_MS = 10_000;
 
-/** A message without its content. `round` is 0 unless it is a heartbeat or the response to one. */
+/** A message without its content. `round` is 0 except in heartbeats and their responses. */
 export type MessageFacts = Pick<Message, "type" | "from" | "to"> & { readonly round: number };
 
 /** A write of `count` entries to the log. */
@@ -27,7 +27,7 @@ export type WriteFacts = {
   readonly lastIndex: number | undefined;
 };
 
-/** Counts values by their inclusive upper bounds. The last count is that of larger values. */
+/** Counts values in buckets with inclusive upper bounds. The last bucket has no upper bound. */
 export class Histogram {
   readonly bounds: readonly number[];
   readonly counts: Float64Array;
@@ -46,7 +46,7 @@ export class Histogram {
   }
 }
 
-/** The durations of the successful calls of one operation, and the errors of the others. */
+/** The measurements of one kind of operation: durations of successes, and errors by code. */
 export class Operation {
   readonly durationsMs: Histogram = new Histogram();
   readonly errors: Map<string, number> = new Map();
@@ -68,8 +68,8 @@ export class Operation {
 }
 
 /**
- * Runs a call, and records how it ends if there is an operation. Adds no step between the call and
- * its caller.
+ * Runs a call, and records its duration or its error in `operation`, if there is one. It returns
+ * the call's own promise, so the caller gets the result without an extra microtask.
  */
 export function measure<T>(
   operation: Operation | undefined,
@@ -91,12 +91,13 @@ export function measure<T>(
   return result;
 }
 
-/** The round trips to one peer. One heartbeat is timed at a time. */
+/** The round trips to one peer. Only one heartbeat is timed at a time. */
 type RoundTrips = {
   readonly durationsMs: Histogram;
   lastMs?: number;
   /** The latest round trips, oldest first. */
   latestMs: readonly number[];
+  /** The round of the heartbeat that is being timed. */
   round: number | undefined;
   sentMs: number;
 };
@@ -152,19 +153,26 @@ export class Measurements {
 
   onEvent(event: NodeEvent): void {
     const { stepDowns, droppedMessages } = this;
-    if (event.type === "steppedDown") stepDowns[event.reason] = (stepDowns[event.reason] ?? 0) + 1;
-    if (event.type === "messagesDropped") {
-      droppedMessages[event.reason] = (droppedMessages[event.reason] ?? 0) + event.count;
-    }
-    if (event.type === "loopStalled") {
-      this.stalledMs += event.stalledMs;
-      const stall = { ms: event.stalledMs, atMs: this.#clock.now() };
-      this.#stalls = [...this.#stalls, stall].slice(-REPETITIONS);
-    }
-    if (event.type === "leaderChanged" && event.leaderId !== undefined) this.leaderChanges += 1;
-    // Each term numbers its heartbeats anew.
-    if (event.type === "steppedDown") {
-      for (const trips of this.roundTrips.values()) trips.round = undefined;
+    switch (event.type) {
+      case "steppedDown":
+        stepDowns[event.reason] = (stepDowns[event.reason] ?? 0) + 1;
+        // The next term numbers its heartbeats from the start, so stop timing the current ones.
+        for (const trips of this.roundTrips.values()) trips.round = undefined;
+        break;
+      case "messagesDropped":
+        droppedMessages[event.reason] = (droppedMessages[event.reason] ?? 0) + event.count;
+        break;
+      case "loopStalled": {
+        this.stalledMs += event.stalledMs;
+        const stall = { ms: event.stalledMs, atMs: this.#clock.now() };
+        this.#stalls = [...this.#stalls, stall].slice(-REPETITIONS);
+        break;
+      }
+      case "leaderChanged":
+        if (event.leaderId !== undefined) this.leaderChanges += 1;
+        break;
+      default:
+        break;
     }
   }
 
@@ -177,10 +185,13 @@ export class Measurements {
 
   onPersisted(sequence: number, nowMs: number): void {
     let startMs = nowMs;
-    // Writes end in order. A worker thread may have dropped the report of an earlier one.
-    for (let write = this.writes[0]; write && write.sequence <= sequence; write = this.writes[0]) {
-      if (write.sequence === sequence) startMs = write.startMs;
+    // Writes end in order. Remove earlier writes too, because a worker thread may have dropped the
+    // reports of their ends.
+    let oldest = this.writes[0];
+    while (oldest !== undefined && oldest.sequence <= sequence) {
+      if (oldest.sequence === sequence) startMs = oldest.startMs;
       this.writes.shift();
+      oldest = this.writes[0];
     }
     this.syncsMs.add(nowMs - startMs);
   }

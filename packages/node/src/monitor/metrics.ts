@@ -1,27 +1,27 @@
-// The metrics of a node: their names, their meaning, and how they are read when a registry collects
-// them.
+// The metrics of a node for Prometheus: their names, their help texts, and the functions that read
+// them. Nothing is computed until a registry collects them.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../api.ts";
 import { DAY_MS, healthOf, type MonitoredNode, nodeShape } from "./health.ts";
 import { Histogram } from "./measurements.ts";
 
-/** Undefined omits the series. */
+/** The value of one series. Undefined omits the series. */
 type Value = number | boolean | Histogram | undefined;
 type Labels = Readonly<Record<string, string>>;
 type Series = readonly [Labels, Value];
 
 /**
- * Metrics by name, each with its help text and a function that reads it. Names that end in `_total`
- * are counters.
+ * Metrics by name, each with its help text and a function that reads it. A metric whose name ends
+ * in `_total` is a counter, and any other is a gauge unless it is declared as a histogram.
  */
 export type MetricTable = Readonly<
   Record<string, readonly [help: string, read: () => Value | readonly Series[], type?: "histogram"]>
 >;
 
 /**
- * The present values of one metric. `metricName` is the name of the series, such as `…_bucket` of a
- * histogram.
+ * The current values of one metric. In a histogram, `metricName` is the name of the series, such as
+ * `…_bucket`.
  */
 export type MetricValues = {
   readonly name: string;
@@ -34,16 +34,18 @@ export type MetricValues = {
   }[];
 };
 
-/** Returns all metrics of this moment as plain data, with `more` of your own. */
+/** Returns all current metrics as plain data. `more` adds metrics of your own. */
 export function metricsOf(node: MonitoredNode, more: MetricTable = {}): readonly MetricValues[] {
   checkArgument(nodeShape, "node", node);
   return collectors(node, more).map((collector) => collector.get());
 }
 
 /**
- * Adds the metrics of a node, and `more` of your own, to a registry of `@prometheus-io/client` or
- * `prom-client`. They are read at each scrape and have the labels `raft_cluster` and `member`. A
- * registry takes one node: it throws if a name exists.
+ * Adds the metrics of a node to a registry of `@prometheus-io/client` or `prom-client`. `more` adds
+ * metrics of your own.
+ *
+ * The metrics are read at each scrape, and have the labels `raft_cluster` and `member`. A registry
+ * can take only one node, because it throws if a name is already registered.
  */
 export function registerMetrics(
   node: MonitoredNode,
@@ -68,7 +70,7 @@ function collectors(node: MonitoredNode, more: MetricTable) {
     type: declared ?? (name.endsWith("_total") ? ("counter" as const) : ("gauge" as const)),
     reset: () => {},
     get(): MetricValues {
-      // An ephemeral node changes its id.
+      // Read the id at each scrape, because an ephemeral node changes it.
       const { clusterName, id } = node.raft.currentStatus();
       const found = read();
       const series: readonly Series[] =
@@ -76,7 +78,7 @@ function collectors(node: MonitoredNode, more: MetricTable) {
       const values = series.flatMap(([labels, value]) =>
         samples(name, { raft_cluster: clusterName, member: id, ...labels }, value),
       );
-      // A registry for OpenMetrics changes `name`.
+      // Use `this.name`, because a registry for OpenMetrics renames its counters.
       return { name: this.name, help, type: this.type, values };
     },
   }));
@@ -86,12 +88,16 @@ function samples(name: string, labels: Labels, value: Value): MetricValues["valu
   if (!(value instanceof Histogram)) {
     return value === undefined ? [] : [{ labels, value: Number(value) }];
   }
+  // Durations are measured in milliseconds, and reported in seconds.
   const unit = name.endsWith("_seconds") ? 1000 : 1;
+  const upperBounds = [...value.bounds.map((bound) => String(bound / unit)), "+Inf"];
+  // The buckets of Prometheus are cumulative.
   let count = 0;
-  const buckets = [...value.bounds.map((bound) => String(bound / unit)), "+Inf"].map((le, i) => {
-    count += value.counts[i] ?? 0;
-    return { metricName: `${name}_bucket`, labels: { ...labels, le }, value: count };
-  });
+  const buckets = [];
+  for (const [bucket, le] of upperBounds.entries()) {
+    count += value.counts[bucket] ?? 0;
+    buckets.push({ metricName: `${name}_bucket`, labels: { ...labels, le }, value: count });
+  }
   return [
     ...buckets,
     { metricName: `${name}_sum`, labels, value: value.sum / unit },
@@ -99,7 +105,7 @@ function samples(name: string, labels: Labels, value: Value): MetricValues["valu
   ];
 }
 
-/** Returns one series for each key, which is the value of `label`. */
+/** Returns one series for each item, with the item's key as the value of `label`. */
 function by<T>(
   label: string,
   items: Iterable<readonly [string, T]>,
@@ -129,15 +135,15 @@ function raftMetrics({ raft }: MonitoredNode): MetricTable {
     quorate_disk_full: ["1 while the disk is too full for writes", () => now().isShortOfSpace],
     quorate_peer_lag_entries: [
       "Leader: entries that a peer lacks",
-      byPeer((p) => now().lastIndex - p.matchIndex),
+      byPeer((peer) => now().lastIndex - peer.matchIndex),
     ],
     quorate_peer_silence_seconds: [
       "Leader: time since a peer responded",
-      byPeer((p) => p.lastContactMs / 1000),
+      byPeer((peer) => peer.lastContactMs / 1000),
     ],
     quorate_peer_inflight_bytes: [
       "Leader: sent bytes without acknowledgement",
-      byPeer((p) => p.inflightBytes),
+      byPeer((peer) => peer.inflightBytes),
     ],
   };
 }
@@ -176,9 +182,8 @@ function healthMetrics(node: MonitoredNode): MetricTable {
   };
 }
 
-function measuredMetrics({
-  monitor: { measurements: all, elections, history },
-}: MonitoredNode): MetricTable {
+function measuredMetrics({ monitor }: MonitoredNode): MetricTable {
+  const { measurements: all, elections, history } = monitor;
   const operations = Object.entries(all.operations);
   const durations = () => by("operation", operations, (each) => each.durationsMs);
   const errors = () =>

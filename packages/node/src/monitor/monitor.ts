@@ -1,9 +1,18 @@
-// Observes one node for operators. The node calls it for each event, message and disk write. It has
-// no timers.
+// Observes one node for its operators. Start reading here.
+//
+// The node reports each event, message and disk write to its monitor. The monitor only records
+// them: it has no timers, and it never influences Raft. Health and metrics are computed from these
+// records when they are requested.
+//
+//   event-history.ts, event-kinds.ts     the recent events, with their levels and descriptions
+//   measurements.ts, metrics.ts          counters and histograms, and their form for Prometheus
+//   health.ts                            the current problems, and the state of each member
+//   slowness.ts, slowness-warnings.ts    slow disks, links and event loops
+//   elections.ts, leader-report.ts       the summary of an election, and how followers get it
 
 import { type Clock, type LoadedCertificate, type Message, systemClock } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import type { NodeId, Ready, TimingOptions } from "@quorate/core";
+import type { Configuration, NodeId, Ready, TimingOptions } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
 import type { Input } from "../raft/loop.ts";
 import { type ElectionCompleted, Elections } from "./elections.ts";
@@ -11,14 +20,13 @@ import { EventHistory } from "./event-history.ts";
 import type { Notice } from "./event-kinds.ts";
 import { Measurements, type MessageFacts, type WriteFacts } from "./measurements.ts";
 
-/**
- * The last error of a connection. `timeMs` counts from 1970; `current` is true until the connection
- * works again.
- */
+/** The last error of a connection. */
 export type LinkError = {
   readonly code: string;
   readonly detail: string;
+  /** Milliseconds since 1970. */
   readonly timeMs: number;
+  /** True until the connection works again. */
   readonly current: boolean;
 };
 
@@ -29,11 +37,12 @@ export type BrokerStatus = {
   readonly lastError?: LinkError | undefined;
 };
 
-/** The node's id and clocks. Defaults: the system's monotonic clock and `Date.now`. */
 export type MonitorOptions = {
   /** Default: the id of the node that gets this monitor. */
   readonly id?: NodeId | undefined;
+  /** Measures durations. Default: the system's monotonic clock. */
   readonly clock?: Clock;
+  /** Returns milliseconds since 1970. Default: `Date.now`. */
   readonly wallClock?: () => number;
 };
 
@@ -48,32 +57,33 @@ type Timing = Pick<TimingOptions, "electionTimeoutMs" | "heartbeatMs">;
 type Calls = Readonly<Record<"proposals" | "reads", { readonly size: number }>>;
 type Peer = { lastError?: LinkError };
 
-/** Bounds the table of peers: remote hosts choose the ids of refused ones. */
+/** Bounds the table of peers, because remote hosts choose the ids under which they are refused. */
 const MAX_PEERS = 256;
+/** A member is behind if it lacks an entry that was committed this long ago. */
 const SETTLE_MS = 1000;
-/** Transports report repeated drops at intervals, so one report counts for this long. */
+/** Transports report repeated drops only at intervals, so one report counts for this long. */
 const DROP_COUNTS_MS = 60_000;
 
 /**
- * The recent events, connection errors and measurements of one node. `startNode` creates one:
- * `node.monitor`.
+ * The recent events, connection errors and measurements of one node. `startNode` creates a monitor,
+ * and offers it as `node.monitor`.
  */
 export class NodeMonitor {
   readonly history: EventHistory = new EventHistory();
   readonly elections: Elections;
   readonly measurements: Measurements;
   readonly peers: Map<NodeId, Peer> = new Map();
-  /** The certificates by their use. The transport's is `peer`; programs may add theirs. */
+  /** The certificates by their use. The transport's use is `peer`, and programs may add others. */
   readonly certificates: Map<string, LoadedCertificate> = new Map();
-  /** When the transport last dropped a message to each peer because of its size; monotonic ms. */
+  /** The monotonic time at which the transport last dropped a message to each peer for its size. */
   readonly #tooLargeAtMs = new Map<NodeId, number>();
   readonly wallClock: () => number;
   broker: BrokerStatus | undefined;
   lastElection: ElectionCompleted | undefined;
-  /** Replaced by the node's own when it starts. */
+  /** The timing of the node. These defaults apply until the node has started. */
   timing: Timing = { electionTimeoutMs: [150, 300], heartbeatMs: 50 };
   #calls: Calls | undefined;
-  /** The last written entry, and since when the commit index has stayed below it. */
+  /** The index of the last written entry, and since when entries have waited for a commit. */
   readonly #written: { index: number; waitsSinceMs: number | undefined } = {
     index: 0,
     waitsSinceMs: undefined,
@@ -82,7 +92,7 @@ export class NodeMonitor {
   #leaderlessSinceMs: number | undefined;
   #isFirstCommit = false;
   readonly #commit = { index: 0, atMs: 0 };
-  /** Two earlier commit indexes, at least a second apart. */
+  /** Two earlier commit indexes that are at least a second apart. See `settledIndex`. */
   #checkpoint = { index: 0, atMs: 0, previousIndex: 0 };
 
   constructor(options: MonitorOptions) {
@@ -104,7 +114,7 @@ export class NodeMonitor {
     return "NodeMonitor";
   }
 
-  /** Called by the node, because a random id is known only after its store is loaded. */
+  /** Called by the node when it has loaded its store, which contains its random id. */
   setNodeId(id: NodeId): void {
     checkArgument(shape.text, "id", id);
     this.elections.id = id;
@@ -112,9 +122,8 @@ export class NodeMonitor {
 
   /** The time since this node last had a leader; 0 while it has one. */
   get leaderlessMs(): number {
-    return this.#leaderlessSinceMs === undefined
-      ? 0
-      : Math.round(this.#clock.now() - this.#leaderlessSinceMs);
+    if (this.#leaderlessSinceMs === undefined) return 0;
+    return Math.round(this.#clock.now() - this.#leaderlessSinceMs);
   }
 
   /** The time since the last message of a leader, or since the start. */
@@ -142,7 +151,7 @@ export class NodeMonitor {
     return this.#clock.now() - (this.#tooLargeAtMs.get(peer) ?? -Infinity) < DROP_COUNTS_MS;
   }
 
-  /** Returns the numbers of waiting calls. */
+  /** Returns the numbers of waiting proposals and reads. */
   queues(): Readonly<Record<keyof Calls, number | undefined>> {
     return { proposals: this.#calls?.proposals.size, reads: this.#calls?.reads.size };
   }
@@ -156,14 +165,14 @@ export class NodeMonitor {
     this.history.add(event, this.wallClock());
   }
 
-  /** Called by the node when it starts. Returns the places where it records its calls. */
+  /** Called by the node when it starts. Returns the operations in which it records its calls. */
   attach(timing: Timing, calls: Calls): Measurements["operations"] {
     this.timing = timing;
     this.#calls = calls;
     return this.measurements.operations;
   }
 
-  /** Called by an ephemeral node that has dropped its data. Its terms and indexes begin again. */
+  /** Called by an ephemeral node that has dropped its data. Its terms and indexes start again. */
   restart(id: NodeId): void {
     this.elections.restart(id);
     this.lastElection = undefined;
@@ -173,10 +182,13 @@ export class NodeMonitor {
     this.#checkpoint = { index: 0, atMs: 0, previousIndex: 0 };
   }
 
-  /** Called by the node. An event of a worker thread has happened `delayMs` ago. */
+  /** Called by the node for each event. An event from a worker thread happened `delayMs` ago. */
   onEvent(event: NodeEvent, delayMs = 0): void {
     const nowMs = this.#clock.now() - delayMs;
-    if (event.type === "commitAdvanced") return this.#onCommit(event, nowMs);
+    if (event.type === "commitAdvanced") {
+      this.#onCommit(event, nowMs);
+      return;
+    }
     if (event.type === "leaderChanged") {
       this.#isFirstCommit = true;
       if (this.#written.waitsSinceMs !== undefined) this.#written.waitsSinceMs = nowMs;
@@ -192,7 +204,7 @@ export class NodeMonitor {
     this.history.add(event, this.wallClock() - Math.round(delayMs));
   }
 
-  /** Called by the node. */
+  /** Called by the node with each output of the core. */
   onReady({ messages, write }: Ready, atMs: number): void {
     for (const message of messages) this.observe({ type: "sent", message: factsOf(message), atMs });
     if (write === undefined) return;
@@ -202,7 +214,7 @@ export class NodeMonitor {
     this.observe({ type: "write", write: facts, atMs });
   }
 
-  /** Called by the node. */
+  /** Called by the node with each input of its loop. */
   onInput(input: Input): void {
     if (input.type === "persisted") {
       this.observe({ type: "persisted", sequence: input.sequence, atMs: this.#clock.now() });
@@ -211,24 +223,28 @@ export class NodeMonitor {
     }
   }
 
-  /** Called by the two methods above, or with what they have found in a worker thread. */
+  /** Records a message or a disk write, from this thread or from a worker thread. */
   observe(observation: Observation): void {
     const { atMs } = observation;
     switch (observation.type) {
       case "sent":
         this.elections.onSent(observation.message);
-        return this.measurements.onSent(observation.message, atMs);
+        this.measurements.onSent(observation.message, atMs);
+        break;
       case "received":
-        // A broker reports no connections to peers.
+        // A broker reports no connections to peers, so only a message shows that a peer is back.
         if (this.broker !== undefined) resolveError(this.peers.get(observation.message.from));
         this.elections.onReceived(observation.message, atMs);
-        return this.measurements.onReceived(observation.message, atMs);
+        this.measurements.onReceived(observation.message, atMs);
+        break;
       case "write":
         this.#written.index = observation.write.lastIndex ?? this.#written.index;
         if (this.#written.index > this.#commit.index) this.#written.waitsSinceMs ??= atMs;
-        return this.measurements.onWrite(observation.write, atMs);
+        this.measurements.onWrite(observation.write, atMs);
+        break;
       case "persisted":
-        return this.measurements.onPersisted(observation.sequence, atMs);
+        this.measurements.onPersisted(observation.sequence, atMs);
+        break;
     }
   }
 
@@ -238,6 +254,7 @@ export class NodeMonitor {
     this.#written.waitsSinceMs = event.commitIndex < this.#written.index ? nowMs : undefined;
     const { index, atMs } = this.#checkpoint;
     if (nowMs - atMs >= SETTLE_MS) this.#checkpoint = { ...this.#commit, previousIndex: index };
+    // Record only the first commit under each leader. All commits would flood the history.
     if (!this.#isFirstCommit) return;
     this.#isFirstCommit = false;
     this.history.add(event, this.wallClock());
@@ -246,36 +263,56 @@ export class NodeMonitor {
   }
 
   #updateLinks(event: NodeEvent): void {
-    if (event.type === "peerConnected") resolveError(this.peers.get(event.peer));
-    else if (event.type === "peerDisconnected" || event.type === "peerUnreachable") {
-      this.peers.set(event.peer, { lastError: this.#linkError(event) });
-    } else if (event.type === "peerRefused") {
-      if (this.peers.size >= MAX_PEERS || this.peers.get(event.peer)?.lastError?.current === true) {
-        return;
-      }
-      // Any host can claim this id, so the refusal does not mark the connection as broken.
-      this.peers.set(event.peer, { lastError: { ...this.#linkError(event), current: false } });
-    } else if (event.type === "messagesDropped" && event.reason === "tooLarge") {
-      if (event.lane === "append") this.#tooLargeAtMs.set(event.peer, this.#clock.now());
-    } else if (event.type === "brokerConnected") {
-      const last = this.broker?.lastError;
-      this.broker = {
-        name: event.broker,
-        connected: true,
-        lastError: last && { ...last, current: false },
-      };
-    } else if (event.type === "brokerDisconnected" || event.type === "brokerUnreachable") {
-      this.broker = { name: event.broker, connected: false, lastError: this.#linkError(event) };
-    } else if (event.type === "leaderChanged") {
-      // Followers exchange no messages, so over a broker nothing else would resolve their errors.
-      if (this.broker !== undefined && event.leaderId !== undefined) {
-        this.peers.forEach(resolveError);
-      }
-    } else if (event.type === "configurationChanged") {
-      const { voters, learners, outgoing = [] } = event.configuration;
-      const members = new Set([...voters, ...learners, ...outgoing]);
-      for (const table of [this.peers, this.measurements.roundTrips, this.#tooLargeAtMs]) {
-        for (const id of table.keys()) if (!members.has(id)) table.delete(id);
+    switch (event.type) {
+      case "peerConnected":
+        resolveError(this.peers.get(event.peer));
+        break;
+      case "peerDisconnected":
+      case "peerUnreachable":
+        this.peers.set(event.peer, { lastError: this.#linkError(event) });
+        break;
+      case "peerRefused":
+        this.#onPeerRefused(event.peer, this.#linkError(event));
+        break;
+      case "messagesDropped":
+        if (event.reason === "tooLarge" && event.lane === "append") {
+          this.#tooLargeAtMs.set(event.peer, this.#clock.now());
+        }
+        break;
+      case "brokerConnected":
+        this.broker = { name: event.broker, connected: true, lastError: this.broker?.lastError };
+        resolveError(this.broker);
+        break;
+      case "brokerDisconnected":
+      case "brokerUnreachable":
+        this.broker = { name: event.broker, connected: false, lastError: this.#linkError(event) };
+        break;
+      case "leaderChanged":
+        // Followers exchange no messages, so over a broker nothing else would resolve their errors.
+        if (this.broker !== undefined && event.leaderId !== undefined) {
+          for (const peer of this.peers.values()) resolveError(peer);
+        }
+        break;
+      case "configurationChanged":
+        this.#forgetRemoved(event.configuration);
+        break;
+      default:
+        break;
+    }
+  }
+
+  #onPeerRefused(id: NodeId, error: LinkError): void {
+    const isBroken = this.peers.get(id)?.lastError?.current === true;
+    if (isBroken || this.peers.size >= MAX_PEERS) return;
+    // Any host can claim this id, so the refusal does not mark the connection as broken.
+    this.peers.set(id, { lastError: { ...error, current: false } });
+  }
+
+  #forgetRemoved({ voters, learners, outgoing = [] }: Configuration): void {
+    const members = new Set([...voters, ...learners, ...outgoing]);
+    for (const table of [this.peers, this.measurements.roundTrips, this.#tooLargeAtMs]) {
+      for (const id of table.keys()) {
+        if (!members.has(id)) table.delete(id);
       }
     }
   }
@@ -291,6 +328,7 @@ function factsOf(message: Message): MessageFacts {
   return { type, from, to, round: isHeartbeat ? message.round : 0 };
 }
 
-function resolveError(peer: Peer | undefined): void {
-  if (peer?.lastError?.current === true) peer.lastError = { ...peer.lastError, current: false };
+/** Marks the last error of a connection as over. */
+function resolveError(link: { lastError?: LinkError | undefined } | undefined): void {
+  if (link?.lastError?.current === true) link.lastError = { ...link.lastError, current: false };
 }

@@ -1,5 +1,5 @@
 // Warns when a disk, a link or the event loop becomes slow. The health of a node shows only the
-// present, so without a warning the log would not explain why calls were slow last night.
+// present. Without these warnings, the log could not explain why calls were slow last night.
 
 import { errorCatalogue } from "@quorate/contracts";
 import type { NodeStatus, NodeWarning } from "../api.ts";
@@ -16,10 +16,9 @@ type Dependencies = {
   readonly publish: (warning: NodeWarning) => void;
 };
 
-/** The problems of speed that one node has warned of. */
 export class SlownessWarnings {
   readonly #dependencies: Dependencies;
-  /** By code and peer. */
+  /** The problems that this node has warned of, by code and peer. */
   readonly #warned = new Map<string, { readonly atMs: number; hasEnded: boolean }>();
   #nextCheckMs = Number.NEGATIVE_INFINITY;
 
@@ -27,7 +26,7 @@ export class SlownessWarnings {
     this.#dependencies = dependencies;
   }
 
-  /** Warns of the problems that have begun. Called once per turn. */
+  /** Warns of each problem that has begun since the last check. Call it once in each turn. */
   check(nowMs: number): void {
     if (nowMs < this.#nextCheckMs) return;
     this.#nextCheckMs = nowMs + CHECK_EVERY_MS;

@@ -1,11 +1,11 @@
-// Names the part of a cluster that stays slow: a disk, a link or the event loop. Longer timeouts
-// keep such a cluster working, so without these problems an operator would see only slow calls.
+// Finds the part of a cluster that stays slow: a disk, a link or the event loop. Adaptive timeouts
+// keep such a cluster working, so an operator would otherwise see only slow calls.
 
 import type { NodeStatus } from "../api.ts";
-import type { Problem } from "./problem.ts";
 import type { NodeMonitor } from "./monitor.ts";
+import type { Problem } from "./problem.ts";
 
-/** Returns the problems of speed that this node measures, or that its followers report. */
+/** Yields the problems of speed that this node measures, or that its followers report. */
 export function* slownessProblems(status: NodeStatus, monitor: NodeMonitor): Generator<Problem> {
   const { id, leaderId, electionBackoffMs } = status;
   const { heartbeatMs, electionTimeoutMs } = monitor.timing;
@@ -13,7 +13,8 @@ export function* slownessProblems(status: NodeStatus, monitor: NodeMonitor): Gen
   for (const { id: member, slowWriteMs = 0 } of [status, ...status.peers]) {
     if (slowWriteMs < 2 * heartbeatMs) continue;
     const detail = `the disk of ${member} is slow: many writes take ${slowWriteMs} ms or more`;
-    yield { code: "QUORATE_DISK_SLOW", detail, ...(member !== id && { peer: member }) };
+    const problem = { code: "QUORATE_DISK_SLOW", detail };
+    yield member === id ? problem : { ...problem, peer: member };
   }
   for (const { id: peer } of status.peers) {
     const roundTripMs = Math.round(monitor.measurements.lastingRoundTripMs(peer));
@@ -23,7 +24,8 @@ export function* slownessProblems(status: NodeStatus, monitor: NodeMonitor): Gen
   }
   const stallMs = monitor.measurements.repeatedStallMs();
   if (stallMs > 0) {
-    const detail = `the event loop of ${id} is slow: it stalls repeatedly for ${stallMs} ms or more`;
+    const symptom = `it stalls repeatedly for ${stallMs} ms or more`;
+    const detail = `the event loop of ${id} is slow: ${symptom}`;
     yield { code: "QUORATE_LOOP_SLOW", detail };
   }
   if (leaderId === undefined && electionBackoffMs > 0) {
