@@ -1,4 +1,4 @@
-// Pending batches: each rule by which a leader may run calls before earlier ones are committed.
+// The rules that let a leader run calls before the batches of earlier calls are committed.
 import { expect, test } from "vitest";
 import { add, ScriptedLog } from "../support/scripted-log.ts";
 
@@ -23,7 +23,7 @@ test("calls that arrive while two batches are in flight share the next entry", a
   expect(follower.read()).toBe(10);
 });
 
-test("a batch that was computed from a rejected one is skipped, and not acknowledged", async () => {
+test("a batch that builds on a rejected batch is skipped, and not acknowledged", async () => {
   const { log, leader, follower } = await started();
   const first = await leader.send(add(1));
   const second = await leader.send(add(10));
@@ -60,7 +60,7 @@ test("a batch that timed out cannot stand in for its replacement", async () => {
   expect([leader.read(), follower.read()]).toEqual([1, 1]);
 });
 
-test("a refusal that rests on a lost write is never delivered", async () => {
+test("a refusal that depends on a lost write is never delivered", async () => {
   const { log, leader } = await started();
   await leader.call(add(5));
   await leader.send(add(-5));
@@ -149,11 +149,11 @@ test("calls fail without effect while the leader cannot propose, and then run ag
   expect(await follower.call(add(1))).toMatchObject({ answer: 1 });
 });
 
-test("a large batch travels in a window of parts, and only its last part publishes it", async () => {
+test("a large batch travels in a window of fragments, and takes effect with the last", async () => {
   const { log, leader, follower } = await started();
   await leader.send({ path: "bank.write", input: 20_000 });
   expect(log.proposals).toHaveLength(4);
-  for (let parts = 0; parts < 20; parts += 1) await log.commit();
+  for (let fragments = 0; fragments < 20; fragments += 1) await log.commit();
   expect(follower.read("length")).toBeUndefined();
   const joined = log.add();
   await joined.restore(follower.snapshot());
@@ -161,7 +161,7 @@ test("a large batch travels in a window of parts, and only its last part publish
   expect(log.members.map((member) => member.read("length"))).toEqual([20_000, 20_000, 20_000]);
 });
 
-test("a batch with a lost part has no effect", async () => {
+test("a batch with a lost fragment has no effect", async () => {
   const { log, leader, follower } = await started();
   const call = await leader.send({ path: "bank.write", input: 2500 });
   await log.commit();

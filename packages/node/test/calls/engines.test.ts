@@ -1,10 +1,14 @@
-// The layer knows engines only by their port. Several share one log, and undo and persist together.
+// The layer for calls uses engines only through their port. Several engines share one log, and are
+// undone and saved together.
 import type { Engine, EngineRun } from "@quorate/contracts";
 import { encodeOutcome } from "@quorate/state/internal";
 import { expect, test } from "vitest";
 import { add, ScriptedLog } from "../support/scripted-log.ts";
 
-/** A list of bytes. Each call appends its request, and effects are applied asynchronously. */
+/**
+ * An engine whose state is a list of bytes. Each call appends its request. It applies effects
+ * asynchronously.
+ */
 class Tape implements Engine {
   readonly nextDueMs = Infinity;
   committed: number[] = [];

@@ -1,4 +1,5 @@
-// Commands that fail, are random or write much. No member stops, and all hold the same records.
+// Commands that fail, use random numbers, or write a lot. No member stops, and all members have the
+// same records.
 
 import { defineState, table } from "@quorate/state";
 import { afterEach, beforeEach, expect, test } from "vitest";

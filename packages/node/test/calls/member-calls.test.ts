@@ -1,8 +1,10 @@
-// The calls of a member in a cluster: forwarded together, repeated, and with true outcomes.
+// The calls that a member makes itself: how they are forwarded and repeated, and which outcome they
+// report.
 import { codeOf, type Message } from "@quorate/contracts";
 import { type Calls, defineState } from "@quorate/state";
 import { encodeCall, encodeRequest } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
+import { callTypes } from "../../src/raft/peer-calls.ts";
 import { rejectionOf } from "../support/cluster.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 
@@ -30,8 +32,10 @@ afterEach(async () => {
 test("the calls of one turn share one message and one entry", async () => {
   const { leader, follower } = await started();
   const requests: Message[] = [];
-  cluster.onSend = (message) =>
-    void (message.type === "callRequest" && message.data[0] === 1 && requests.push(message));
+  cluster.onSend = (message) => {
+    const isForwarded = message.type === "callRequest" && message.data[0] === callTypes.requests;
+    if (isForwarded) requests.push(message);
+  };
   const { lastIndex } = leader.raft.currentStatus();
   const calls = Array.from({ length: 100 }, () => follower.call.counters.add(hit));
   await Promise.resolve();
@@ -59,7 +63,7 @@ test.each([
   { name: "long inputs", input: { name: "n".repeat(1000), by: 1 } },
   { name: "short inputs", input: hit },
 ])("many forwarded calls with $name fit a transport for small messages", async ({ input }) => {
-  // A transport for 8 KiB leaves this much for a command.
+  // A transport for messages of 8 KiB allows commands of this size.
   const { follower } = await started(counters, { limits: { maxCommandBytes: 4096 } });
   cluster.isLost = (message) => message.type === "callRequest" && message.data.length > 8192;
   const calls = Array.from({ length: 128 }, (_, at) =>
@@ -110,7 +114,7 @@ test("a call that is repeated in an ended session has an unknown outcome", async
   await cluster.clock.run(100);
   cluster.isLost = ({ from, to }) => to === follower.id || from === follower.id;
   await cluster.clock.run(4000);
-  // The follower gets the answer of its repetition before it gets the log.
+  // The follower receives the answer to its repeated call before it receives the log.
   cluster.isLost = ({ type, to }) => to === follower.id && type === "appendRequest";
   expect(await cluster.settle(call)).toMatchObject({
     code: "QUORATE_SESSION_UNKNOWN",
@@ -148,7 +152,7 @@ test.each([
   });
 });
 
-test("the calls of a bundle end independently, and an unknown one delays no other", async () => {
+test("the calls of a bundle end independently, and an unknown command delays no other call", async () => {
   const { leader, follower } = await started();
   await follower.close();
   const commands = { ...counters.commands, reset: () => {} };
@@ -159,11 +163,12 @@ test("the calls of a bundle end independently, and an unknown one delays no othe
   const { add, reset } = (node.call as unknown as Calls<{ counters: typeof next }, never>).counters;
   const calls = [add(hit), reset(), add({ name: "hits", by: -5 }), add(hit)];
   const ends: unknown[] = [];
-  for (const call of calls)
+  for (const call of calls) {
     call.then(
       (answer) => ends.push(answer),
       (error: unknown) => ends.push(codeOf(error)),
     );
+  }
   await cluster.clock.run(100);
   expect(ends).toEqual([1, "NEGATIVE", 2]);
   await cluster.settle(leader.raft.transferLeadership(node.id));
@@ -194,7 +199,11 @@ test("a leader ends its turn between the slow calls of a bundle, and keeps their
     ...counters,
     commands: {
       add(tables, input: typeof hit) {
-        if (callsInTurn === 0) cluster.clock.defer(() => (callsInTurn = 0));
+        if (callsInTurn === 0) {
+          cluster.clock.defer(() => {
+            callsInTurn = 0;
+          });
+        }
         callsInTurn += 1;
         mostInTurn = Math.max(mostInTurn, callsInTurn);
         cluster.clock.skip(12);
@@ -208,7 +217,7 @@ test("a leader ends its turn between the slow calls of a bundle, and keeps their
   expect(mostInTurn).toBe(1);
 });
 
-test("a member refuses calls while its unanswered ones fill their share of memory", async () => {
+test("a member refuses calls while its unanswered calls exceed their memory limit", async () => {
   const { follower } = await started(wordy, { limits: { maxUncommittedBytes: 2 * 1024 * 1024 } });
   const call = () => follower.call.counters.add({ name: "x".repeat(1_000_000), by: 0 });
   const ends = await cluster.settle(Promise.allSettled(Array.from({ length: 12 }, call)));
@@ -217,14 +226,14 @@ test("a member refuses calls while its unanswered ones fill their share of memor
   expect(await cluster.settle(call())).toBe("");
 });
 
-test("calls that were refused for lack of room acknowledge the answers that fill it", async () => {
+test("calls that were refused by a full cache acknowledge the answers that fill it", async () => {
   const { follower } = await started(wordy, { stateLimits: { maxAnswerBytes: 25_000 } });
   const call = () => follower.call.counters.add({ name: "", by: 10_000 });
   const ends = await cluster.settle(Promise.allSettled(Array.from({ length: 10 }, call)));
   expect(ends.filter(({ status }) => status === "rejected")).toEqual([]);
 });
 
-test("the oldest call of a session runs even if later answers fill the room", async () => {
+test("the oldest call of a session runs even if later answers fill the cache", async () => {
   const { follower } = await started(wordy, { stateLimits: { maxAnswerBytes: 25_000 } });
   cluster.isLost = ({ type }) => type === "callRequest";
   const oldest = follower.call.counters.add({ name: "", by: 1 });

@@ -1,4 +1,4 @@
-// Commands that use their node, or return forged refusals.
+// Commands that misuse their node, or return malformed refusals.
 import { defineState, refusal } from "@quorate/state";
 import { answerOf, encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
@@ -53,9 +53,14 @@ test("a command that reads through its node sees no commit while it runs", async
     isRunning = false;
     return missing;
   });
-  leader.machine.tables.subscribe({ onCommit: () => (commitsInCommands += Number(isRunning)) });
+  leader.machine.tables.subscribe({
+    onCommit() {
+      if (isRunning) commitsInCommands += 1;
+    },
+  });
   const calls: Promise<unknown>[] = [];
-  // The turn of the commands then follows a turn of Raft that has committed, but not applied.
+  // With this timing, commands run just after a turn of Raft that has committed entries, but has
+  // not applied them yet.
   cluster.onSend = ({ type }) => {
     if (type !== "appendResponse" || calls.length >= 100) return;
     cluster.clock.defer(callLater);

@@ -90,7 +90,7 @@ test("a number or a key that is used for another request is refused", async () =
   expect(await leader.call(add(2), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
 });
 
-test("a call that is answered by its key keeps the place of that answer", async () => {
+test("a call that is answered by its key reports the index of the first answer", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   const name = { numbered: (await leader.openSession()).next(), key: "k" };
@@ -99,7 +99,7 @@ test("a call that is answered by its key keeps the place of that answer", async 
   expect(await leader.call(add(1), name)).toEqual({ ...first, replayed: true });
 });
 
-test("a call that is answered by a pending key keeps the place of that answer", async () => {
+test("a call that is answered by a pending key reports the index of the first answer", async () => {
   const log = new ScriptedLog();
   const follower = log.add();
   const leader = await log.addLeader();
@@ -176,7 +176,7 @@ test("a call far ahead of its session's window is refused, and a huge acknowledg
   expect(await leader.call(add(1), { numbered })).toMatchObject({ answer: 2 });
 });
 
-test("a member that starts from a snapshot repeats the answers, with their places", async () => {
+test("a member that starts from a snapshot repeats the answers, with their indexes", async () => {
   const log = new ScriptedLog();
   const first = await log.addLeader();
   const numbered = (await first.openSession()).next();
@@ -219,7 +219,7 @@ test("a call that was refused for its key cannot succeed late, when the key has 
 test("a caller who guesses a key cannot pass another request off as its repetition", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
-  // These bytes were searched for: the fast hash of this request equals that of `add(1)`.
+  // These bytes were found by a search. The fast hash of this request equals that of `add(1)`.
   const forged = {
     path: "bank.context",
     input: new Uint8Array([0, 0, 12, 87, 225, 48, 71, 107, 128]),
@@ -228,7 +228,7 @@ test("a caller who guesses a key cannot pass another request off as its repetiti
   expect(await leader.call(add(1), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
 });
 
-test("sessions that hold back their oldest call cannot exceed the room without limit", async () => {
+test("sessions that hold back their oldest call cannot overfill the cache without limit", async () => {
   const log = new ScriptedLog();
   const wordy = { ...bank, commands: { say: (_: unknown, length: number) => "x".repeat(length) } };
   const limits = { maxAnswerBytes: 10_000 };

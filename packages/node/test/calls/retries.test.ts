@@ -1,4 +1,4 @@
-// A call that may have stopped a leader must not stop all of them.
+// A call that may have stopped one leader must not stop all members in turn.
 import { defineState } from "@quorate/state";
 import { expect, test } from "vitest";
 import { vmTimeLimit } from "../../src/calls/leader/time-limit.ts";
@@ -9,7 +9,12 @@ const retry = { key: "k", isRetry: true, wasLostTwice: true };
 test("a retry runs only after its start is committed", async () => {
   const log = new ScriptedLog();
   let runs = 0;
-  const leader = await log.addLeader({ timeLimit: (run) => ((runs += 1), run()) });
+  const leader = await log.addLeader({
+    timeLimit: (run) => {
+      runs += 1;
+      return run();
+    },
+  });
   const call = await leader.send(add(1), retry);
   expect(runs).toBe(0);
   await log.commitAll();
@@ -68,7 +73,7 @@ test("the followers expect a pause of the leader until the retry has run", async
   expect(leader.pausesMs).toEqual([2000, 0]);
 });
 
-test("a call is started again if the leader that started it has only handed over", async () => {
+test("a call is started again if the leader that started it has only transferred its leadership", async () => {
   const log = new ScriptedLog();
   const first = await log.addLeader();
   const lostOnce = { key: "k", isRetry: true };

@@ -1,4 +1,4 @@
-// `elapsedMs` and revisions, through elections, outages and restores.
+// How `elapsedMs` and revisions behave in elections, outages and restores.
 import { defineState } from "@quorate/state";
 import { expect, test } from "vitest";
 import { encodeRestore } from "../../src/restore/new-cluster.ts";
@@ -67,9 +67,10 @@ test.each([1, 3])(
     const cluster = new Cluster();
     const ids = members.slice(0, size);
     const options = { members: Object.fromEntries(ids.map((id) => [id, id])) };
-    // The same names and inputs, without the refusal.
-    for (const id of ids)
+    // The cast is safe, because the definition has the same names and inputs.
+    for (const id of ids) {
       await cluster.start(id, definition as unknown as typeof counters, options);
+    }
     await cluster.settle(cluster.node("a").call.counters.add(hit));
     cluster.clock.skip(300_000);
     await cluster.settle(cluster.node("a").call.counters.add(hit));

@@ -1,8 +1,9 @@
-// Nodes without disks: they drop their data after 20 s without a leader, and go on.
+// Nodes without disks drop their data after 20 s without a leader, and continue as new members.
 
 import { memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { metricsOf, type NodeEvent, startNode } from "../../src/index.ts";
+import { seededRandom } from "../support/seeded-random.ts";
 import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";
 
 const changed = { code: "QUORATE_CLUSTER_CHANGED" };
@@ -12,7 +13,7 @@ class EphemeralCluster extends Cluster {
   readonly events: NodeEvent[] = [];
   /** While true, no new transport starts. */
   isPortTaken = false;
-  #chance = 1;
+  readonly #random = seededRandom(1);
 
   async startEphemeral(id: string): Promise<Node> {
     const node = await startNode({
@@ -22,9 +23,11 @@ class EphemeralCluster extends Cluster {
       state: { counters },
       ephemeral: true,
       transport: () => this.network.transport(this.isPortTaken ? "another" : id),
-      onEvent: (event) => void (id === "a" && this.events.push(event)),
+      onEvent: (event) => {
+        if (id === "a") this.events.push(event);
+      },
       clock: this.clock,
-      random: () => (this.#chance = (this.#chance * 16_807) % 2_147_483_647) / 2_147_483_647,
+      random: this.#random,
     });
     this.nodes.set(id, node);
     onTestFinished(() => node.raft.close());
@@ -111,7 +114,7 @@ describe("after 20 s without a leader", () => {
     expect(await cluster.settle(ended.promise)).toMatchObject({ code: "QUORATE_STALE_TOO_OLD" });
   });
 
-  test("events and statuses go on until the node is closed", async () => {
+  test("events and statuses continue until the node is closed", async () => {
     const { cluster, node } = await start();
     const events = collect(node.raft.events());
     const statuses = collect(node.raft.status());

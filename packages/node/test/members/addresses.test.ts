@@ -1,11 +1,13 @@
-// Members find each other through their hellos, whatever has become of their lists and their logs.
+// Members find each other through their hellos, even if their lists and their logs are outdated.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { encodeAddress } from "../../src/index.ts";
 import { closeAll, failureOf, listOf, Site, votersOf, warningsOf } from "../support/site.ts";
 
 let site: Site;
-beforeEach(() => void (site = new Site()));
+beforeEach(() => {
+  site = new Site();
+});
 afterEach(() => site.close());
 
 const expired = "2027-01-01T00:00Z";

@@ -1,5 +1,5 @@
-// Clusters of one name and with the same node ids, such as staging and production. Their logs match
-// by index and term, so only the cluster id keeps them apart.
+// Clusters with the same name and the same node ids, such as staging and production. Their logs
+// match by index and term, so only the cluster id keeps them apart.
 
 import { memoryDisk, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import { afterEach, beforeEach, expect, test } from "vitest";
@@ -8,10 +8,14 @@ import { closeAll, failureOf, listOf, type Process, Site, warningsOf } from "../
 import { hit } from "../support/state-cluster.ts";
 
 let site: Site;
-beforeEach(() => void (site = new Site()));
+beforeEach(() => {
+  site = new Site();
+});
 afterEach(() => site.close());
 
-/** Forms a cluster with 1 hit and stops it. Then forms its namesake with 20 hits. */
+/**
+ * Forms a cluster with 1 hit and stops it. Then forms another cluster of that name with 20 hits.
+ */
 async function stagingAndProduction() {
   const staging = await site.form(1);
   await closeAll(staging);
@@ -49,7 +53,7 @@ test("an empty store has no id until it has data", async () => {
   expect(d.raft.clusterId).toBeUndefined();
 });
 
-test("a member on the disk of a namesake stops, and the cluster keeps its data", async () => {
+test("a member on the disk of another cluster stops, and the cluster keeps its data", async () => {
   const { staging, production } = await stagingAndProduction();
   const [a, b] = production;
   await a.close();
@@ -79,7 +83,7 @@ test("the right disk, or an empty disk, ends the mistake and its warning", async
   expect(warningsOf(b)).toEqual([]);
 });
 
-test("a namesake's disk gives no majority to the only other running member", async () => {
+test("a disk of another cluster gives no majority to the only other running member", async () => {
   const { staging, production } = await stagingAndProduction();
   const [a, b, c] = production;
   await closeAll([a, c]);
@@ -91,7 +95,7 @@ test("a namesake's disk gives no majority to the only other running member", asy
   }
 });
 
-test("a member on the disk of a single-node namesake stops leading that cluster", async () => {
+test("a member on the disk of another, single-node cluster stops leading that cluster", async () => {
   const laptop = await site.start("a", { members: listOf("a") });
   await site.settle(laptop.call.counters.add(hit));
   await laptop.close();
@@ -102,7 +106,7 @@ test("a member on the disk of a single-node namesake stops leading that cluster"
   expect(failureOf(wrong)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
 });
 
-test("namesakes that dial a cluster by mistake neither stop it nor take its places", async () => {
+test("foreign nodes that dial a cluster by mistake neither stop it nor replace its members", async () => {
   const staging = await site.form(1, { members: listOf("abc", "-staging") });
   await closeAll(staging);
   const production = await site.form(20);
@@ -114,7 +118,7 @@ test("namesakes that dial a cluster by mistake neither stop it nor take its plac
   for (const member of production) expect(await site.hitsAt(member)).toBe(20);
 });
 
-test("a leader does not execute the call of a namesake", async () => {
+test("a leader does not execute the call of a node of another cluster", async () => {
   const { staging, production } = await stagingAndProduction();
   const [a, b, c] = production;
   await closeAll([a, c]);

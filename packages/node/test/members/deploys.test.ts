@@ -1,5 +1,5 @@
-// Whole deploys with `peers` and `voters`, while one caller writes without a pause. Each message
-// takes 2 ms. The permission to form ends after the first start.
+// Whole deploys with `peers` and `voters`, while one caller writes continuously. Each message takes
+// 2 ms. The permission to form a cluster ends after the first start.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { Fleet, idsOf, type Instance, type InstanceOptions, votersOf } from "../support/fleet.ts";
@@ -55,7 +55,7 @@ class Deployment extends Fleet {
     return added;
   }
 
-  /** With no time, the instances crash. */
+  /** Stops instances. With a timeout of 0, they crash. */
   async stop(instances: readonly Instance[], timeoutMs = 10_000): Promise<void> {
     const stays = (instance: Instance) => !instances.includes(instance);
     this.#serving = this.#serving.filter(stays);
@@ -90,8 +90,12 @@ class Deployment extends Fleet {
       const startMs = clock.now();
       const instance = this.#serving[turn % this.#serving.length];
       const call = instance?.call.counters.add(hit).then(
-        () => void (this.acknowledged += 1),
-        () => void (this.failed += 1),
+        () => {
+          this.acknowledged += 1;
+        },
+        () => {
+          this.failed += 1;
+        },
       );
       // A lost message is repeated after 500 ms. Without a hook, `close` would reject the call.
       const removeHook = instance?.beforeClose(async () => call);
@@ -126,7 +130,7 @@ test("a rolling deploy with a surge pauses writes for at most 100 ms", async () 
   expect(fleet.longestPauseMs).toBeLessThanOrEqual(100);
 });
 
-test("so does a rolling deploy that stops the leader first each time", async () => {
+test("a rolling deploy that always stops the leader pauses writes for at most 100 ms", async () => {
   await fleet.begin(3);
   for (let step = 0; step < 3; step += 1) {
     await fleet.stop([fleet.leader]);
@@ -136,7 +140,7 @@ test("so does a rolling deploy that stops the leader first each time", async () 
   expect(fleet.longestPauseMs).toBeLessThanOrEqual(100);
 });
 
-test("so does blue/green", async () => {
+test("a blue/green deploy pauses writes for at most 100 ms", async () => {
   await fleet.begin(3);
   const blue = fleet.running.slice();
   await fleet.add(3);
@@ -149,7 +153,10 @@ test("so does blue/green", async () => {
 test("no call fails in deploys that lose 3 % of all messages", async () => {
   await fleet.begin(3);
   let seed = 1;
-  fleet.isLost = () => (seed = (seed * 16_807) % 2_147_483_647) % 100 < 3;
+  fleet.isLost = () => {
+    seed = (seed * 16_807) % 2_147_483_647;
+    return seed % 100 < 3;
+  };
   await fleet.roll();
   await fleet.roll();
   fleet.isLost = () => false;
@@ -195,13 +202,13 @@ test("an instance returns after all members that it knew were replaced", async (
   await expectIntact();
 });
 
-test("a leader that stops hands over to the voter that a rolling deploy stops last", async () => {
+test("a leader that stops transfers to the voter that a rolling deploy stops last", async () => {
   await fleet.begin(3);
   await fleet.roll();
   const { term } = fleet.leader.raft.currentStatus();
   await fleet.roll();
   await fleet.roll();
   await expectIntact();
-  // Each leader passes over one of the instances that stop after it.
+  // Each transfer skips one of the instances that stop next, so six stops cause three terms.
   expect(fleet.leader.raft.currentStatus().term - term).toBe(3);
 });

@@ -8,7 +8,9 @@ import { closeAll, listOf, type Process, Site, votersOf, warningsOf } from "../s
 import { hit } from "../support/state-cluster.ts";
 
 let site: Site;
-beforeEach(() => void (site = new Site()));
+beforeEach(() => {
+  site = new Site();
+});
 afterEach(() => site.close());
 
 function additions(ids: string): readonly MembershipChange[] {
@@ -37,7 +39,7 @@ test("founders wait for the last one, and name it", async () => {
   expect(c.raft.clusterId).toBeDefined();
 });
 
-test("a node that the cluster has not added says so", async () => {
+test("a node that the cluster has not added reports that", async () => {
   await site.form(0);
   const d = await site.start("d", { members: listOf("abcd") });
   await site.run(5000);
@@ -58,7 +60,7 @@ test("a member without a majority names the missing voters, until it has a leade
   expect(warningsOf(a)).toEqual([]);
 });
 
-test("founders that wait ask each other about once a second", async () => {
+test("founders that wait exchange hellos about once a second", async () => {
   await site.start("a");
   await site.run(1050);
   await site.start("b");
@@ -66,7 +68,7 @@ test("founders that wait ask each other about once a second", async () => {
   site.messages.length = 0;
   await site.run(10_000);
   const hellos = site.messages.filter(({ from, to }) => from === "a" && to === "b");
-  // Its own questions, and its answers to those of b.
+  // The hellos of a that want a reply, and its replies to the hellos of b.
   expect(hellos.length).toBeLessThanOrEqual(22);
 });
 

@@ -41,7 +41,7 @@ describe.each([
     expect(fleet.clusterIds).toHaveLength(2);
   });
 
-  test("lets a single voter go on beside a larger cluster of the other kind", async () => {
+  test("lets a single voter continue beside a larger cluster of the other kind", async () => {
     let isSplit = true;
     const side = (own: number[]) => ({ voters: 1, sees: () => (isSplit ? own : [1, 2, 3]) });
     const one = await fleet.start(1, { ...before, ...side([1]) });

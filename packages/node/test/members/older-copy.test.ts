@@ -1,5 +1,6 @@
-// A store that was replaced by an older copy of itself: a restored backup, or a virtual machine that was set back. It is sound, but it
-// has forgotten what its node promised since.
+// A store that was replaced by an older copy of itself: a restored backup, or a virtual machine
+// that was set back. The copy is not damaged, but it has forgotten its node's later votes and
+// entries.
 import { memoryDisk } from "@quorate/memory";
 import { afterEach, describe, expect, test } from "vitest";
 import { rejectionOf, TestCluster, WordList, word } from "../support/cluster.ts";
@@ -25,7 +26,12 @@ async function restart(id: string, copy?: ReturnType<typeof copyOf>): Promise<Wo
   return machine;
 }
 
-/** n2 and n3 alone, after n1 and n2 acknowledged a write and n2 was set back to `copy`; then n1 comes back. */
+/**
+ * Runs the scenario in which an undetected copy would lose a write, and expects that n2 stops.
+ *
+ * n1 and n2 acknowledge a write without n3. Then n1 stops, n2 is set back to `copy`, and n3
+ * returns. n2 and n3 would form a majority that lacks the write. Returns the state machine of n3.
+ */
 async function loseWriteUnless(copy: ReturnType<typeof copyOf>): Promise<WordList> {
   await cluster.node("n3").close();
   await write("acknowledged");
@@ -79,7 +85,7 @@ test("an older copy is recognised after several starts without its peers", async
   expect(cluster.node("n2").currentStatus().state).toBe("failed");
 });
 
-test("restarts on the same store are no older copies, whether peers heard of each or not", async () => {
+test("a restart on the same store is not an older copy, even if the peers have missed it", async () => {
   cluster = await TestCluster.started(3);
   await write("first");
   for (const isAlone of [true, false, true, true, false]) {
@@ -97,13 +103,13 @@ test("restarts on the same store are no older copies, whether peers heard of eac
   ]);
 });
 
-/** Stops a node; its next start uses this copy, or without one an empty disk. */
+/** Stops a node. Its next start uses this copy, or by default an empty disk. */
 async function replaceDisk(id: string, copy = memoryDisk()): Promise<void> {
   await cluster.node(id).close();
   cluster.disks.set(id, copy);
 }
 
-/** Returns a copy of a store, whose next generation reaches all peers that run and are connected. */
+/** Copies a store, and then restarts its node. All reachable peers see the later generation. */
 async function olderCopyOf(id: string) {
   const copy = copyOf(id);
   await restart(id);
@@ -191,22 +197,24 @@ describe("peers without the later generation do no harm:", () => {
   test("two older copies of five confirm each other, but elect no leader", async () => {
     cluster = await TestCluster.started(5);
     await write("first");
-    const [first, second] = [copyOf("n1"), await olderCopyOf("n2")];
+    const first = copyOf("n1");
+    const second = await olderCopyOf("n2");
     await olderCopyOf("n1");
     await write("acknowledged");
     await stop(...cluster.ids);
     await restart("n1", first);
     await restart("n2", second);
     await cluster.clock.run(5_000);
-    for (const id of ["n1", "n2"])
+    for (const id of ["n1", "n2"]) {
       expect(statusOf(id)).toMatchObject({ state: "running", leaderId: undefined });
+    }
     for (const id of ["n3", "n4", "n5"]) await restart(id);
     expect(await wordsOfLeader()).toEqual(["first", "acknowledged"]);
     expect(["n1", "n2"].map((id) => statusOf(id).state)).toEqual(["failed", "failed"]);
   });
 });
 
-// The limits that apps/counter/MEMBERSHIP.md states.
+// These are the limits that apps/counter/MEMBERSHIP.md states.
 describe("an older copy is not recognised, and an acknowledged write is lost,", () => {
   test("with a peer that was away since the copy was taken: one term has two leaders", async () => {
     cluster = await TestCluster.started(3);

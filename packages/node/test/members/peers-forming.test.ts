@@ -46,7 +46,7 @@ test("new instances behind a partition form no cluster", async () => {
   await fleet.run(30_000);
   expect(fleet.clusterIds).toHaveLength(1);
   expect(reported(four)).toEqual([expect.stringContaining("no instance answers at 10.0.0.1:7100")]);
-  // An instance that uses no secret only closes the connection, so it looks the same.
+  // An instance without a secret only closes the connection, which looks like a partition.
   expect(reported(four)).toEqual([expect.stringContaining("secret")]);
 });
 
@@ -117,7 +117,7 @@ test("founders form no cluster while another instance has chosen other founders"
   expect(fleet.instances.flatMap(reported).join()).toContain("has chosen the founders");
 });
 
-test("too few instances say so, and form a cluster with the last one", async () => {
+test("too few instances report that, and form a cluster with the last one", async () => {
   fleet.publish([1, 2]);
   const one = await fleet.start(1);
   await fleet.start(2);
@@ -129,7 +129,7 @@ test("too few instances say so, and form a cluster with the last one", async () 
 });
 
 describe("a first start that is interrupted", () => {
-  /** Lets one founder win, and keeps that secret from the others. */
+  /** Lets one founder win the first election, and drops its messages to the others. */
   async function winUnnoticed(): Promise<{ winner: Instance; others: Instance[] }> {
     fleet.publish([1, 2, 3]);
     const instances = await fleet.startEach([1, 2, 3]);
@@ -143,7 +143,7 @@ describe("a first start that is interrupted", () => {
   }
 
   test.each([
-    ["that runs on", (voter: Instance) => Promise.resolve(voter)],
+    ["that keeps running", (voter: Instance) => Promise.resolve(voter)],
     [
       "that restarts",
       (voter: Instance) =>

@@ -170,7 +170,7 @@ describe("addresses", () => {
     Object.assign(fleet.counts, { hellos: 0, lookups: 0, handshakes: 0 });
     await fleet.run(60_000);
     expect(fleet.counts).toMatchObject({ lookups: 6, handshakes: 0 });
-    // A question and an answer on each link, for the new generation of each store.
+    // A hello and a reply on each link, for the new generation of each store.
     expect(fleet.counts.hellos).toBeLessThanOrEqual(12);
   });
 });
@@ -211,7 +211,7 @@ describe("warnings", () => {
     ]);
   });
 
-  test("two clusters under one name report each other, and both run on", async () => {
+  test("two clusters under one name report each other, and both keep running", async () => {
     await fleet.form();
     fleet.partition([1, 2, 3], [4, 5, 6, 7]);
     fleet.publish([4, 5, 6, 7]);
@@ -231,7 +231,7 @@ describe("warnings", () => {
     await fleet.ready([laptop]);
     await laptop.close();
     fleet.publish([1, 2]);
-    // The network in memory has one server for each node id, so the copy only answers here.
+    // The network in memory has one server for each node id, so only the probes find the copy.
     let copy: FoundServer | undefined = { nodeId: laptop.id, ownAddress: addressOf(1) };
     const inner = fleet.network.listen(addressOf(1));
     const identify = async (address: string) => copy ?? inner.discovery.identify(address);

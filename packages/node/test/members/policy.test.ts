@@ -69,9 +69,9 @@ describe("joining", () => {
     await site.settle(other.ready());
     await other.close();
     await form();
-    const namesake = await site.start("d", { ...automatic, disk, members: listOf("ad") });
+    const foreign = await site.start("d", { ...automatic, disk, members: listOf("ad") });
     await site.run(5000);
-    await namesake.close();
+    await foreign.close();
     expect(members()).toBe("abc/");
   });
 
@@ -194,7 +194,7 @@ describe("another value of voters", () => {
     expect(members()).toBe("abcde/");
   });
 
-  test("a lower one reduces the voters when all members have it", async () => {
+  test("if it is lower, reduces the voters when all members have it", async () => {
     const [a, b, c] = await form();
     await site.restart(b, { ...automatic, voters: 1 });
     await site.run(500);
@@ -360,7 +360,7 @@ describe("ready", () => {
     expect(members()).toBe("abd/c");
   });
 
-  test("nor is a learner that restarts", async () => {
+  test("a learner that restarts is not ready just after a voter has crashed", async () => {
     const [, , c] = await form();
     const d = await join("d");
     await site.run(10_000);
@@ -370,7 +370,7 @@ describe("ready", () => {
     expect(members()).toBe("abd/c");
   });
 
-  test("nor is a learner that was still catching up at the crash", async () => {
+  test("a learner that was catching up when a voter crashed is not ready until it replaces that voter", async () => {
     const [, , c] = await form();
     site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
     const d = await start("d");

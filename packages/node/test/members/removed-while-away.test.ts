@@ -6,7 +6,7 @@ import { TestCluster } from "../support/cluster.ts";
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-/** Three nodes, of which one follower was cut off and removed. */
+/** Starts three nodes, and then cuts one follower off and removes it. */
 async function removing() {
   cluster = await TestCluster.started(3);
   const leaderId = await cluster.elect();

@@ -1,16 +1,20 @@
-// A virtual machine that is set back with its memory. Its process does not start again, so only its
-// peers can notice. An unplugged process plays the snapshot, and a second process on a copy of its
-// disk plays the machine's later life.
+// A virtual machine that is set back with its memory. Its process does not restart, so only its
+// peers can detect that.
+//
+// In these tests, an unplugged process stands for the machine at the time of its snapshot. A second
+// process on a copy of its disk stands for the machine after that time.
 
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { closeAll, failureOf, Site } from "../support/site.ts";
 import { hit } from "../support/state-cluster.ts";
 
 let site: Site;
-beforeEach(() => void (site = new Site()));
+beforeEach(() => {
+  site = new Site();
+});
 afterEach(() => site.close());
 
-/** a and the later life of b acknowledge 10 hits without c. Then a is down, and b is set back. */
+/** a and the later b acknowledge 10 hits without c. Then a is cut off, and b is set back. */
 async function revert({ cSeesLaterLife }: { readonly cSeesLaterLife: boolean }) {
   const [a, b, c] = await site.form(0);
   if (!cSeesLaterLife) site.unplug("c");
@@ -36,7 +40,7 @@ test("a peer that knows a later generation stops the machine before it votes", a
   expect(await site.hitsAt(c)).toBe(10);
 });
 
-test("that peer counts no vote of the machine, even if none of its hellos arrives", async () => {
+test("a peer that has seen a later generation counts no vote of the machine, even if none of its hellos arrives", async () => {
   const [, b, c] = await site.form(0);
   const later = await site.start("b", { disk: structuredClone(b.disk) });
   await site.run(1000);

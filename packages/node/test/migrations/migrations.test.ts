@@ -17,7 +17,9 @@ const breaking: Release = defineState({
 const outdated = { code: "QUORATE_RELEASE_OUTDATED" };
 
 let cluster: Cluster;
-beforeEach(() => void (cluster = new Cluster()));
+beforeEach(() => {
+  cluster = new Cluster();
+});
 afterEach(() => Promise.all([...cluster.nodes.values()].map((node) => node.close())));
 
 async function start(...releases: readonly Release[]): Promise<void> {
@@ -121,8 +123,9 @@ test("a member without a begun breaking step replicates and votes, but serves no
     () => old.migrate(),
     () => old.ready(),
   ];
-  for (const use of uses)
+  for (const use of uses) {
     await expect(cluster.settle<unknown>(use())).rejects.toMatchObject(outdated);
+  }
   expect(old.machine.stateHash()).toBe(cluster.node("a").machine.stateHash());
   expect(healthOf(old).problems).toContainEqual(expect.objectContaining(outdated));
   expect(cluster.problems.filter(({ id }) => id === "c")).toMatchObject([{ event: outdated }]);

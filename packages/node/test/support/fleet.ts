@@ -12,6 +12,7 @@ import {
   VirtualClock,
 } from "@quorate/memory";
 import { type NodeEvent, startNode, type StartNodeOptions } from "../../src/index.ts";
+import { seededRandom } from "./seeded-random.ts";
 import { WALL_START } from "./site.ts";
 import { counters, type Node } from "./state-cluster.ts";
 
@@ -43,10 +44,10 @@ export class Fleet {
   readonly counts = { hellos: 0, lookups: 0, handshakes: 0 };
   /** A message is dropped if this returns true. */
   isLost: (message: Message) => boolean = () => false;
-  #seed: number;
+  readonly #random: () => number;
 
   constructor(seed = 1) {
-    this.#seed = seed;
+    this.#random = seededRandom(seed);
   }
 
   /** Sets the answer of DNS. */
@@ -71,7 +72,7 @@ export class Fleet {
       onEvent: (event) => events.push(event),
       clock: this.clock,
       wallClock: () => Date.parse(WALL_START) + this.clock.now(),
-      random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
+      random: this.#random,
       ...others,
     });
     const instance = Object.assign(node, { number, disk, events });
@@ -109,7 +110,7 @@ export class Fleet {
     }
   }
 
-  /** The ids of all clusters that an instance has had data of. */
+  /** The ids of all clusters whose data any instance has had. */
   get clusterIds(): readonly string[] {
     return [...new Set(this.instances.flatMap(({ raft }) => raft.clusterId ?? []))];
   }
@@ -128,13 +129,15 @@ export class Fleet {
 
   async settle<T>(promise: Promise<T>): Promise<T> {
     let isSettled = false;
-    const note = () => void (isSettled = true);
+    const note = (): void => {
+      isSettled = true;
+    };
     promise.then(note, note);
     await this.until(() => isSettled);
     return promise;
   }
 
-  /** Stops instances without a hand-over. */
+  /** Stops instances without a transfer of leadership or votes. */
   async crash(instances: readonly Node[] = this.instances): Promise<void> {
     await Promise.all(instances.map((instance) => instance.close()));
   }

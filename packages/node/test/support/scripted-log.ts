@@ -19,6 +19,7 @@ import {
 } from "@quorate/state/internal";
 import { CallLayer } from "../../src/calls/call-layer.ts";
 import type { TimeLimit } from "../../src/calls/leader/time-limit.ts";
+import { seededRandom } from "./seeded-random.ts";
 
 const numbers = table<number>("numbers");
 const texts = table<string>("texts");
@@ -49,7 +50,7 @@ export function add(by: number): Call {
   return { path: "bank.add", input: by };
 }
 
-/** How a request has ended so far. */
+/** The result or the error of a request. It is empty while the request is in flight. */
 export type Attempt = { result?: CallResult; error?: QuorateError };
 
 export type Proposal = {
@@ -69,7 +70,7 @@ type MemberOptions = {
 export class ScriptedLog {
   readonly clock = new VirtualClock();
   readonly members: Member[] = [];
-  /** The proposals that are not decided, oldest first. */
+  /** The proposals that are neither committed nor rejected, oldest first. */
   readonly proposals: Proposal[] = [];
   readonly entries: { index: number; term: number; data: Uint8Array }[] = [];
   term = 0;
@@ -85,8 +86,9 @@ export class ScriptedLog {
   /** Makes a member the leader of a new term. Its barrier is proposed, but not committed. */
   async elect(leader: Member): Promise<void> {
     this.term += 1;
-    for (const member of this.members)
+    for (const member of this.members) {
       member.layer.setRole(member === leader ? this.term : undefined);
+    }
     await this.clock.run(0);
   }
 
@@ -148,7 +150,6 @@ export class Member {
   constructor(log: ScriptedLog, options: MemberOptions) {
     const { clock } = log;
     const limits = resolveLimits(options.limits);
-    let seed = 1;
     this.#log = log;
     this.tables = new TableEngine(options.state ?? { bank }, { limits });
     this.layer = new CallLayer({
@@ -156,7 +157,7 @@ export class Member {
       limits,
       clock,
       wallClock: () => clock.wallTime(),
-      random: () => (seed = (seed * 16_807) % 2_147_483_647) / 2_147_483_647,
+      random: seededRandom(1),
       timeLimit: options.timeLimit ?? ((run) => run()),
       onWarning: ({ code }) => this.warnings.push(code),
     });
@@ -219,7 +220,7 @@ export class Member {
     return Buffer.concat([...this.layer.snapshot()]);
   }
 
-  /** Restores a snapshot from chunks of seven bytes. */
+  /** Restores a snapshot from chunks of seven bytes, so that they split its pieces and headers. */
   async restore(snapshot: Uint8Array): Promise<void> {
     async function* chunks() {
       for (let at = 0; at < snapshot.length; at += 7) yield snapshot.subarray(at, at + 7);

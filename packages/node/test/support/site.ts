@@ -1,6 +1,5 @@
-// Processes of `startNode` in virtual time, on a network that delivers by address. Two processes
-// can have one node id here, and a node can move. The network reports no connections, like a
-// broker.
+// Processes of `startNode` in virtual time, on a network that delivers by address. So two processes
+// can have one node id, and a node can move. Like a broker, the network reports no connections.
 
 import type { Message, PeerDirectory, Transport, TransportReceiver } from "@quorate/contracts";
 import {
@@ -11,6 +10,7 @@ import {
   VirtualClock,
 } from "@quorate/memory";
 import { type NodeEvent, startNode, type StartNodeOptions } from "../../src/index.ts";
+import { seededRandom } from "./seeded-random.ts";
 import { counters, hit, type Node } from "./state-cluster.ts";
 
 type Options = Partial<StartNodeOptions<{ readonly counters: typeof counters }>>;
@@ -34,11 +34,11 @@ export class Site {
   readonly clock = new VirtualClock();
   /** The messages that were delivered. */
   readonly messages: Message[] = [];
-  /** Changes or drops (undefined) each message on its way. */
+  /** Returns the message to deliver in place of each message, or undefined to drop it. */
   tamper: (message: Message) => Message | undefined = (message) => message;
   readonly #listeners = new Map<string, TransportReceiver>();
   readonly processes: Process[] = [];
-  #seed = 1;
+  readonly #random = seededRandom(1);
 
   /** Starts a process. Defaults: an empty disk, and the members a, b and c. */
   async start(id: string, options: Options & { disk?: MemoryDisk } = {}): Promise<Process> {
@@ -52,13 +52,17 @@ export class Site {
       state: { counters },
       storage: memoryLogStorage(disk),
       snapshots: { store: memorySnapshotStore(disk) },
-      transport: (address) => this.#transport(address, (connect) => (plugIn = connect)),
+      transport: (address) =>
+        this.#transport(address, (connect) => {
+          plugIn = connect;
+        }),
       onEvent: (event) => events.push(event),
-      // Time stands still while a test awaits `close()`, which stands for a crash there.
+      // `close()` stands for a crash. It must not wait, because time stands still while it is
+      // awaited.
       closeTimeoutMs: 0,
       clock: this.clock,
       wallClock: () => Date.parse(WALL_START) + this.clock.now(),
-      random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
+      random: this.#random,
       ...others,
     });
     const process = Object.assign(node, { disk, events, plugIn });
@@ -66,7 +70,7 @@ export class Site {
     return process;
   }
 
-  /** Starts the founders a, b and c, and counts `hits` times. */
+  /** Starts the founders a, b and c, and increments the counter `hits` times. */
   async form(hits: number, options: Options = {}): Promise<[Process, Process, Process]> {
     const a = await this.start("a", options);
     const b = await this.start("b", options);
@@ -83,7 +87,7 @@ export class Site {
     return this.start(process.id, { disk: process.disk, ...options });
   }
 
-  /** Nothing reaches or leaves the process at this address any more. */
+  /** Disconnects the process at this address, in both directions. */
   unplug(address: string): void {
     this.#listeners.delete(address);
   }
@@ -103,7 +107,9 @@ export class Site {
   /** Lets time pass until the promise is settled, for at most 20 s. */
   async settle<T>(promise: Promise<T>): Promise<T> {
     const progress = { isSettled: false };
-    const note = () => void (progress.isSettled = true);
+    const note = (): void => {
+      progress.isSettled = true;
+    };
     promise.then(note, note);
     for (let step = 0; !progress.isSettled && step < 2000; step += 1) await this.run(10);
     if (!progress.isSettled) throw new Error("not settled within 20 s");
@@ -121,7 +127,7 @@ export class Site {
   #transport(address: string, onStart: (plugIn: () => void) => void): Transport {
     const listeners = this.#listeners;
     let own: TransportReceiver | undefined;
-    let book: PeerDirectory = new Map();
+    let directory: PeerDirectory = new Map();
     const isPluggedIn = () => own !== undefined && listeners.get(address) === own;
     return {
       maxMessageBytes: 8 * 1024 * 1024,
@@ -130,9 +136,11 @@ export class Site {
         listeners.set(address, receiver);
         onStart(() => listeners.set(address, receiver));
       },
-      setPeers: (peers) => void (book = peers),
+      setPeers: (peers) => {
+        directory = peers;
+      },
       send: (sent) => {
-        const target = listeners.get(book.get(sent.to) ?? "");
+        const target = listeners.get(directory.get(sent.to) ?? "");
         const message = this.tamper(sent);
         if (!isPluggedIn() || target?.identity.nodeId !== sent.to || message === undefined) return;
         const incarnation = own?.identity.incarnation ?? "";
@@ -150,7 +158,7 @@ export async function closeAll(processes: readonly Process[]): Promise<void> {
   for (const process of processes) await process.close({ timeoutMs: 0 });
 }
 
-/** Returns the codes of the problems that last at a process. */
+/** Returns the codes of a process's current warnings. */
 export function warningsOf({ raft }: Process): readonly string[] {
   return raft.currentStatus().warnings.map(({ code }) => code);
 }

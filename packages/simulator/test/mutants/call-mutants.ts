@@ -251,7 +251,7 @@ export const directedMutants: readonly DirectedMutant[] = [
   // Random runs find it at once, but only because the joined bytes stop the members.
   {
     name: "joins the parts of a batch across a gap",
-    test: { file: "calls/batches.test.ts", title: "a batch with a lost part has no effect" },
+    test: { file: "calls/batches.test.ts", title: "a batch with a lost fragment has no effect" },
     edits: [
       inLayer(
         "format/fragments.ts",
