@@ -25,7 +25,7 @@ import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
 import { transportShape } from "./raft/arguments.ts";
 import { limitFields, raftFields, tuningFields } from "./raft/options.ts";
-import { checkPlace, listenAddress, noTransport } from "./members/peers/peer-options.ts";
+import { checkPeerOptions, listenAddress, noTransport } from "./members/peers/peer-options.ts";
 import { RaftNode } from "./raft/raft-node.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
 import { StateNode } from "./state-node.ts";
@@ -158,7 +158,7 @@ async function startMember<S extends State>(
  */
 function checkedListenAddress<S extends State>(options: AnyOptions<S>): string | undefined {
   const { id, members, peers, listen, transport } = options;
-  checkPlace(options, { id, members });
+  checkPeerOptions(options, { id, members });
   if (members === undefined && peers === undefined) return undefined;
   const hint = "a node with members or peers needs one, such as tcp({ codec, secret })";
   if (transport === undefined) check(transportShape, { name: "transport", value: transport, hint });

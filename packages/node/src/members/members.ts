@@ -50,7 +50,7 @@ import { Problems } from "./problems/problems.ts";
 export type MembersOptions = IdentityOptions & {
   /** The notes, including the run that this start added. Already on disk. */
   readonly notes: Notes;
-  readonly place: DeploymentOptions;
+  readonly deployment: DeploymentOptions;
   readonly voters: number | undefined;
 };
 
@@ -91,11 +91,16 @@ export class Members {
 
   constructor(loop: Loop, options: MembersOptions) {
     const { raft } = loop;
-    const { notes, place, voters } = options;
+    const { notes, voters } = options;
     const notebook = new Notebook(loop, notes);
-    const peerAddress = place.nodeId === undefined ? peerAddressIn : place.peerAddress;
-    const peers = new PeerRegistry(loop, peerAddress);
-    const deployment = new Deployment({ loop, place, peers, onChange: () => this.#reviewSoon() });
+    const { nodeId, peerAddress } = options.deployment;
+    const peers = new PeerRegistry(loop, nodeId === undefined ? peerAddressIn : peerAddress);
+    const deployment = new Deployment({
+      loop,
+      options: options.deployment,
+      peers,
+      onChange: () => this.#reviewSoon(),
+    });
     const contacts = new Contacts((id) => peers.isMember(id));
     const identity = new Identity({ ...options, loop, notebook, contacts, peers, deployment });
     const clusterId = () => this.clusterId;

@@ -25,7 +25,7 @@ import {
 } from "@quorate/core";
 import type { NodeEvent, PeerAddress, SnapshotOptions, SnapshotTuning } from "../api.ts";
 import { formUntilShape } from "../members/forming/form-until.ts";
-import { checkPlace, peersFields, type PeersOptions } from "../members/peers/peer-options.ts";
+import { checkPeerOptions, peersFields, type PeersOptions } from "../members/peers/peer-options.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
 import {
   clockShape,
@@ -230,7 +230,7 @@ export function checkNodeOptions(options: AnyNodeOptions): void {
   const hasDurableMachine = options.durableStateMachine !== undefined;
   const hasPlainMachine = options.stateMachine !== undefined;
   check(object(hasDurableMachine ? durableNodeFields : nodeFields), checked);
-  checkPlace(options, { nodeId: options.nodeId, configuration: options.configuration });
+  checkPeerOptions(options, { nodeId: options.nodeId, configuration: options.configuration });
   if (hasDurableMachine === hasPlainMachine) {
     const found = hasDurableMachine ? "both stateMachine and" : "neither stateMachine nor";
     throw new QuorateError({

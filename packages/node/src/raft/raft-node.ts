@@ -552,7 +552,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
       incarnation: identity.incarnation,
       notes,
       formUntilMs: parseFormUntil(options.formUntil),
-      place: options,
+      deployment: options,
       voters: options.voters,
       isReceivingSnapshot: () => this.#snapshots?.incoming !== undefined,
       wallClock: options.wallClock ?? (() => loop.clock.wallTime()),

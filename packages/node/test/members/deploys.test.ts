@@ -84,19 +84,21 @@ class Deployment extends Fleet {
     await this.settle(this.#writing ?? Promise.resolve());
   }
 
+  async #writeOnce(instance: Instance): Promise<void> {
+    try {
+      await instance.call.counters.add(hit);
+      this.acknowledged += 1;
+    } catch {
+      this.failed += 1;
+    }
+  }
+
   async #write(): Promise<void> {
     const { clock } = this;
     for (let turn = 0; this.isWriting; turn += 1) {
       const startMs = clock.now();
       const instance = this.#serving[turn % this.#serving.length];
-      const call = instance?.call.counters.add(hit).then(
-        () => {
-          this.acknowledged += 1;
-        },
-        () => {
-          this.failed += 1;
-        },
-      );
+      const call = instance === undefined ? undefined : this.#writeOnce(instance);
       // A lost message is repeated after 500 ms. Without a hook, `close` would reject the call.
       const removeHook = instance?.beforeClose(async () => call);
       await call;

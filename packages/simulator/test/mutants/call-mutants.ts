@@ -119,7 +119,8 @@ const mistakes: readonly Mutant[] = [
         file: "engine/pending-state.ts",
         find: "    return batch?.effects;",
         replace:
-          "for (const write of batch?.writes ?? []) write.table.keep(write);\nreturn batch?.effects;",
+          "for (const write of batch?.writes ?? []) write.table.keep(write);\n" +
+          "return batch?.effects;",
       },
     ],
   },
@@ -133,7 +134,8 @@ const mistakes: readonly Mutant[] = [
       inLayer(
         "leader/leader.ts",
         'if (phase.type === "needsBarrier") this.#proposeBarrier();',
-        'if (phase.type === "needsBarrier") { this.#proposeBarrier(); if (this.#origin === undefined) this.onBarrier(this.#phase.name); }',
+        'if (phase.type === "needsBarrier") { this.#proposeBarrier(); ' +
+          "if (this.#origin === undefined) this.onBarrier(this.#phase.name); }",
       ),
     ],
   },
@@ -178,7 +180,10 @@ const mistakes: readonly Mutant[] = [
       inLayer(
         "call-layer.ts",
         "    this.#committed.assembler.discard();",
-        "    this.#committed.assembler.discard();\nif (term !== this.#committed.lastBatch.term) for (const { answers } of this.#committed.answers.sessions.values()) for (const [sequence] of answers.entries()) answers.delete(sequence);",
+        "    this.#committed.assembler.discard();\n" +
+          "if (term !== this.#committed.lastBatch.term) " +
+          "for (const { answers } of this.#committed.answers.sessions.values()) " +
+          "for (const [sequence] of answers.entries()) answers.delete(sequence);",
       ),
     ],
   },

@@ -18,7 +18,7 @@ export type DeploymentOptions = Pick<
 
 type Dependencies = {
   readonly loop: Loop;
-  readonly place: DeploymentOptions;
+  readonly options: DeploymentOptions;
   readonly peers: PeerRegistry;
   /** Called when the discovery has a new result. */
   readonly onChange: () => void;
@@ -30,22 +30,22 @@ export class Deployment {
   /** True if the options have neither `peers` nor named members. */
   readonly isAlone: boolean;
   readonly isEphemeral: boolean;
-  readonly #place: DeploymentOptions;
+  readonly #options: DeploymentOptions;
   #ownAddress: string | undefined;
 
-  constructor({ loop, place, peers, onChange }: Dependencies) {
+  constructor({ loop, options, peers, onChange }: Dependencies) {
     const { id, configuration } = loop.raft.options;
     const { discovery } = loop.transport;
-    const { peers: names, address, advertise } = place;
+    const { peers: names, address, advertise } = options;
     const onResult = (): void => {
       // Keep the last known address. An instance disappears from DNS some time before it stops.
       const own = address ?? this.peerDiscovery?.ownAddress;
       if (own !== undefined) this.#ownAddress = encodeOwnAddress(own, advertise);
       onChange();
     };
-    this.#place = place;
-    this.isEphemeral = place.ephemeral === true;
-    this.isAlone = place.nodeId === undefined && names === undefined;
+    this.#options = options;
+    this.isEphemeral = options.ephemeral === true;
+    this.isAlone = options.nodeId === undefined && names === undefined;
     this.#ownAddress = this.isAlone
       ? encodeOwnAddress(undefined, advertise)
       : addressOf(configuration, id);
@@ -72,7 +72,7 @@ export class Deployment {
   /** The instances that `peers` leads to; undefined without `peers`. */
   get instances(): Instances | undefined {
     if (this.peerDiscovery === undefined) return undefined;
-    return { ...this.peerDiscovery.result, voters: this.#place.voters ?? 1 };
+    return { ...this.peerDiscovery.result, voters: this.#options.voters ?? 1 };
   }
 
   /**
@@ -85,7 +85,7 @@ export class Deployment {
   get listedInstances(): readonly NodeId[] | undefined {
     const { instances } = this;
     if (instances === undefined || instances.isDns) return undefined;
-    const { peers = [] } = this.#place;
+    const { peers = [] } = this.#options;
     return peers.length >= instances.voters ? instances.ids : undefined;
   }
 }

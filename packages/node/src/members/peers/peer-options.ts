@@ -31,7 +31,7 @@ export type PeersOptions = {
   readonly advertise?: Advertised | undefined;
 };
 
-type Place = PeersOptions & {
+type LocationOptions = PeersOptions & {
   readonly voters?: number | undefined;
   readonly listen?: string | number | undefined;
 };
@@ -83,13 +83,16 @@ export const listenShape: shape.Shape = optional(
  * Throws `QUORATE_OPTIONS_INVALID` if the options mix the three forms. `naming` contains the two
  * options that name the node and its members.
  */
-export function checkPlace(place: Place, naming: Readonly<Record<string, unknown>>): void {
+export function checkPeerOptions(
+  options: LocationOptions,
+  naming: Readonly<Record<string, unknown>>,
+): void {
   const names = Object.keys(naming);
   const missing = names.filter((name) => naming[name] === undefined);
   const isNamed = missing.length < names.length;
   const both = names.join(" and ");
   for (const option of ["peers", "address", "advertise"] as const) {
-    if (!isNamed || place[option] === undefined) continue;
+    if (!isNamed || options[option] === undefined) continue;
     const hint = `remove ${both}, so that the node draws its id; or remove ${option}`;
     throw invalid(option, { message: `${option} cannot be combined with ${both}`, hint });
   }
@@ -97,14 +100,14 @@ export function checkPlace(place: Place, naming: Readonly<Record<string, unknown
     const hint = `pass both ${both}; or neither, so that the node draws its id`;
     throw invalid(missing[0], { message: `${missing[0]} is missing`, hint });
   }
-  if (place.peers !== undefined && place.voters === undefined) {
+  if (options.peers !== undefined && options.voters === undefined) {
     const hint = "set it to the number of instances that vote, usually 3";
     throw invalid("voters", { message: "peers requires the option voters", hint });
   }
 }
 
 /** Returns the `host:port` for the transport. `[::]` stands for all interfaces. */
-export function listenAddress({ listen, peers = [], address }: Place): string {
+export function listenAddress({ listen, peers = [], address }: LocationOptions): string {
   if (typeof listen === "string") return listen;
   const portOf = (name: string) => splitAddress(name)?.port;
   const [first, ...others] = [peers].flat().map(portOf);
@@ -118,7 +121,7 @@ export function listenAddress({ listen, peers = [], address }: Place): string {
 }
 
 /** Throws `QUORATE_OPTIONS_INVALID` if `peers` is set, but the transport cannot discover nodes. */
-export function checkDiscovery({ peers }: Place, transport: Transport): void {
+export function checkDiscovery({ peers }: LocationOptions, transport: Transport): void {
   if (peers === undefined || transport.discovery !== undefined) return;
   throw invalid("peers", {
     message:
