@@ -4,14 +4,14 @@
 /** For each test file, the files and folders that it reads. Paths are relative to the root. */
 export const readers: Readonly<Record<string, readonly string[]>> = {
   "apps/counter/test/cli/restore-steps.test.ts": ["deploy/BACKUP.md"],
-  "packages/cli/test/config/documents.test.ts": ["apps/counter/LIMITS.md", "packages/cli/KEYS.md"],
+  "packages/cli/test/config/documents.test.ts": ["packages/cli/LIMITS.md", "packages/cli/KEYS.md"],
   "apps/counter/test/deploy/files.test.ts": ["deploy/", "packages/create-quorate/templates/app/"],
   "apps/counter/test/monitoring/metrics.test.ts": ["deploy/monitoring/", "docs/monitoring.md"],
   "apps/counter/test/operator-day.test.ts": [
-    "apps/counter/ACCESS.md",
-    "apps/counter/MEMBERSHIP.md",
-    "apps/counter/README.md",
-    "apps/counter/TRANSPORT.md",
+    "packages/cli/ACCESS.md",
+    "packages/cli/MEMBERSHIP.md",
+    "packages/cli/README.md",
+    "packages/cli/TRANSPORT.md",
   ],
   "examples/test/instances.test.ts": ["packages/locks/README.md"],
   "packages/quorate/test/ten-lines.test.ts": ["README.md", "packages/quorate/README.md"],

@@ -14,10 +14,10 @@ This page lists every key of a node's configuration. A dot separates a section f
 \`raft.heartbeatMs\` is \`{"raft": {"heartbeatMs": 50}}\` in the file.
 
 Each key is also a flag and a variable: \`--raft-heartbeat-ms\` and \`QUORATE_RAFT_HEARTBEAT_MS\`.
-[CONFIGURATION.md](../../apps/counter/CONFIGURATION.md) explains how to combine them.
+[CONFIGURATION.md](CONFIGURATION.md) explains how to combine them.
 
 The keys of \`snapshots\` and \`limits\` have the defaults of [\`@quorate/node\`](../node#options),
-or those in [LIMITS.md](../../apps/counter/LIMITS.md#state-and-log).
+or those in [LIMITS.md](LIMITS.md#state-and-log).
 `;
 
 function tableOf([section, keys = []]: [string, ConfigKey[] | undefined]): string {
@@ -40,7 +40,7 @@ test("KEYS.md lists every key with its flag, its default and its description", a
   await expect(document).toMatchFileSnapshot("../../KEYS.md");
 });
 
-const limits = readFileSync(new URL("../../../../apps/counter/LIMITS.md", import.meta.url), "utf8");
+const limits = readFileSync(new URL("../../LIMITS.md", import.meta.url), "utf8");
 const rows = Array.from(limits.matchAll(/^\| `(\w+\.\w+)` \| (.*?) \|/gm), ([, name, shown]) => ({
   name,
   shown,
