@@ -1,4 +1,5 @@
-// quorate snapshot restore and quorate recover: create a new cluster from a backup, or after the loss of a majority.
+// The commands that create a new cluster from old data: snapshot restore starts from a backup, and
+// recover starts from one stopped node after the loss of a majority.
 
 import { randomBytes } from "node:crypto";
 import type { Founder } from "@quorate/node";
@@ -14,59 +15,56 @@ type RestoreFlags = Flags & { readonly storageType: "file" | "sqlite" };
 type RecoverFlags = Flags & { readonly into: string; readonly yes?: true };
 
 export function addOfflineCommands(cli: Cli, snapshot: Command): void {
-  const storageType = new Option("--storage-type <type>", "storage of the new node").choices([
-    "file",
-    "sqlite",
-  ]);
+  const storageType = new Option("--storage-type <type>", "storage of the new node");
 
-  addFounder(snapshot.command("restore <file>"))
+  addFounderOptions(snapshot.command("restore <file>"))
     .description("create the first node of a new cluster from a saved snapshot")
     .requiredOption("--data <directory>", "directory to create; it must not exist yet")
-    .addOption(storageType.default("file"))
-    .action(async (file: string, flags: RestoreFlags) => {
-      const node = await firstNodeOf(flags);
-      const { clusterNameIn, restoreInto } = await import("../offline/new-cluster.ts");
-      const clusterName = flags.cluster ?? (await clusterNameIn(file));
-      const founder = { ...node, clusterName, type: flags.storageType };
-      report(cli, await restoreInto(flags.data, file, founder), {
-        ...founder,
-        isNamed: flags.id !== undefined,
-      });
-    });
+    .addOption(storageType.choices(["file", "sqlite"]).default("file"))
+    .action((file: string, flags: RestoreFlags) => restore(cli, file, flags));
 
-  addFounder(cli.program.command("recover"))
+  addFounderOptions(cli.program.command("recover"))
     .description(
       "create a new cluster from the data of one stopped node, if a majority is lost for good",
     )
     .requiredOption("--data <directory>", "data directory of the stopped node; it is not changed")
     .requiredOption("--into <directory>", "directory to create; it must not exist yet")
-    .option(
-      "--yes",
-      "create the new cluster; without this flag, the command only prints the consequences",
-    )
-    .action(async (flags: RecoverFlags) => {
-      const node = await firstNodeOf(flags);
-      const { lookAt, recoverInto } = await import("../offline/new-cluster.ts");
-      const from = await lookAt(flags.data);
-      const founder = { ...node, clusterName: flags.cluster ?? from.cluster };
-      cli.io.stderr(warning(from, founder));
-      if (flags.yes)
-        return report(cli, await recoverInto(flags.into, flags.data, founder), {
-          ...founder,
-          isNamed: flags.id !== undefined,
-        });
-      cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
-      cli.exitCode = exitCodes.usage;
-    });
+    .option("--yes", "create the new cluster; otherwise, only print the consequences")
+    .action((flags: RecoverFlags) => recover(cli, flags));
 }
 
-function addFounder(command: Command): Command {
+function addFounderOptions(command: Command): Command {
   command
     .option("--id <id>", 'id of the first node in "members" (default: a random id, for "peers")')
     .option("--cluster <name>", "name of the new cluster (default: that of the old cluster)");
   return addOutputOption(addAddresses(command));
 }
 
+async function restore(cli: Cli, file: string, flags: RestoreFlags): Promise<void> {
+  const node = await firstNodeOf(flags);
+  const { clusterNameIn, restoreInto } = await import("../offline/new-cluster.ts");
+  const clusterName = flags.cluster ?? (await clusterNameIn(file));
+  const founder = { ...node, clusterName, type: flags.storageType };
+  const created = await restoreInto(flags.data, file, founder);
+  report(cli, created, { ...founder, isNamed: flags.id !== undefined });
+}
+
+async function recover(cli: Cli, flags: RecoverFlags): Promise<void> {
+  const node = await firstNodeOf(flags);
+  const { readOrigin, recoverInto } = await import("../offline/new-cluster.ts");
+  const origin = await readOrigin(flags.data);
+  const founder = { ...node, clusterName: flags.cluster ?? origin.cluster };
+  cli.io.stderr(describeRisks(origin, founder));
+  if (flags.yes !== true) {
+    cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
+    cli.exitCode = exitCodes.usage;
+    return;
+  }
+  const created = await recoverInto(flags.into, flags.data, founder);
+  report(cli, created, { ...founder, isNamed: flags.id !== undefined });
+}
+
+/** Checks the flags, and returns the id and the addresses of the new cluster's first node. */
 async function firstNodeOf(flags: Flags): Promise<Pick<Founder, "nodeId" | "address">> {
   const { id = randomBytes(8).toString("hex"), cluster, peer, http, client } = flags;
   requireName(id);
@@ -77,43 +75,53 @@ async function firstNodeOf(flags: Flags): Promise<Pick<Founder, "nodeId" | "addr
       "Add all addresses of the node, or none: then it uses those in its configuration file.";
     throw new UsageError("--http is missing", hint);
   }
-  const base = parseHttpAddress(http);
-  if (base === undefined)
-    throw new UsageError(
-      `--http "${http}" is not an address`,
-      "Write it as HOST:PORT or https://HOST:PORT.",
-    );
-  const others = { ...(peer !== undefined && { peer }), ...(client !== undefined && { client }) };
-  for (const [flag, address] of Object.entries(others)) {
-    if (parseHostPort(address, 1) === undefined)
-      throw new UsageError(`--${flag} "${address}" is not an address`, "Write it as HOST:PORT.");
+  const httpAddress = parseHttpAddress(http);
+  if (httpAddress === undefined) {
+    const hint = "Write it as HOST:PORT or https://HOST:PORT.";
+    throw new UsageError(`--http "${http}" is not an address`, hint);
+  }
+  const otherAddresses: { peer?: string; client?: string } = {};
+  for (const purpose of ["peer", "client"] as const) {
+    const address = flags[purpose];
+    if (address === undefined) continue;
+    if (parseHostPort(address, 1) === undefined) {
+      throw new UsageError(`--${purpose} "${address}" is not an address`, "Write it as HOST:PORT.");
+    }
+    otherAddresses[purpose] = address;
   }
   const { encodeAddress } = await import("@quorate/node");
-  return { nodeId: id, address: encodeAddress({ ...others, http: urlOf(base) }) };
+  return { nodeId: id, address: encodeAddress({ ...otherAddresses, http: urlOf(httpAddress) }) };
 }
 
-function warning(from: NewCluster["from"], { clusterName, nodeId }: Founder): string {
-  const others = from.members.filter((member) => member !== from.node);
-  return [
+function describeRisks(from: NewCluster["from"], { clusterName, nodeId }: Founder): string {
+  const lines = [
     `DANGER: this creates a new cluster ${clusterName} with ${nodeId} as its only member, ` +
       `from the data of ${from.node} of cluster ${from.cluster}.`,
-    `  The data ends at index ${from.index}, term ${from.term}.`,
-    `  It belongs to the cluster with the id ${from.clusterId}. The new cluster gets another id.`,
-    "  Writes that the old cluster acknowledged and this node never received ARE LOST. They cannot be identified.",
-    "  Writes that this node received and the old cluster never acknowledged TAKE EFFECT.",
-    `  If a majority of ${from.members.join(", ")} can still be started, start it instead: no data is lost then.`,
-    `  ${others.length === 0 ? "It has no other members." : `Use the member with the highest term, then the highest index. Never start ${others.join(", ")} with their old directories again:`}`,
-    ...(others.length === 0
-      ? []
-      : ["  they belong to the old cluster, and the new cluster refuses them."]),
-    "",
-  ].join("\n");
+    `The data ends at index ${from.index}, term ${from.term}.`,
+    `It belongs to the cluster with the id ${from.clusterId}. The new cluster gets another id.`,
+    "Writes that the old cluster acknowledged and this node never received ARE LOST. " +
+      "They cannot be identified.",
+    "Writes that this node received and the old cluster never acknowledged TAKE EFFECT.",
+    `If a majority of ${from.members.join(", ")} can still be started, start it instead: ` +
+      "no data is lost then.",
+  ];
+  const others = from.members.filter((member) => member !== from.node);
+  if (others.length === 0) {
+    lines.push("It has no other members.");
+  } else {
+    lines.push(
+      "Use the member with the highest term, then the highest index. " +
+        `Never start ${others.join(", ")} with their old directories again:`,
+      "they belong to the old cluster, and the new cluster refuses them.",
+    );
+  }
+  return `${lines.join("\n  ")}\n`;
 }
 
-/** Prints the result, and the remaining steps of deploy/BACKUP.md. */
-function report(cli: Cli, made: NewCluster, founder: Founder & { isNamed: boolean }): void {
+/** Prints the result and the next steps. A test compares the steps with deploy/BACKUP.md. */
+function report(cli: Cli, created: NewCluster, founder: Founder & { isNamed: boolean }): void {
   const { clusterName: cluster, nodeId: id, isNamed } = founder;
-  const { directory, from } = made;
+  const { directory, from } = created;
   const renaming = [
     `The name has changed: set "cluster": "${cluster}" in the configuration before step 3.`,
     "Certificates contain the name. With TLS, repeat your quorate tls init with --renew.",
@@ -131,7 +139,7 @@ function report(cli: Cli, made: NewCluster, founder: Founder & { isNamed: boolea
   const lines = [
     `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
     `It contains the data of ${from.node} of cluster ${from.cluster}, up to index ${from.index}.`,
-    `The cluster id was ${from.clusterId}, and is now ${made.clusterId}.`,
+    `The cluster id was ${from.clusterId}, and is now ${created.clusterId}.`,
     "Next steps:",
     "  1. Stop all nodes of the old cluster, and move their data directories away.",
     "  2. If you use locks, wait for their longest time to live, or stop all their holders.",
@@ -139,5 +147,5 @@ function report(cli: Cli, made: NewCluster, founder: Founder & { isNamed: boolea
     ...(isNamed ? withMembers : withPeers),
     ...(cluster === from.cluster ? [] : renaming),
   ];
-  cli.report({ cluster, id, ...made }, `${lines.join("\n")}\n`);
+  cli.report({ cluster, id, ...created }, `${lines.join("\n")}\n`);
 }

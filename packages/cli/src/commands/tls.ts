@@ -1,4 +1,5 @@
-// quorate tls init|rotate|show. Each loads its part of ../tls when it runs: no other command needs it.
+// The commands tls init, tls rotate and tls show. They import ../tls only when they run, because
+// node-forge is large and would delay every other command.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -17,14 +18,17 @@ import { askMembers } from "./members.ts";
 import { addClusterOptions, addOutputOption } from "../program/options.ts";
 import { askNode } from "../cluster/requests.ts";
 
-type Flags = { readonly directory: string; readonly days: string };
-type NameFlags = Readonly<{
+type InitFlags = Readonly<{
+  directory: string;
+  days: string;
+  renew?: boolean;
   config?: string;
   cluster?: string;
   nodes?: string;
   hosts?: string;
   clients?: string;
 }>;
+type RotateFlags = Readonly<{ directory: string; days: string; copy?: string; until?: string }>;
 
 const DEFAULT_DAYS = "365";
 /** Kubernetes needs up to two minutes to update the files of a secret. */
@@ -60,29 +64,19 @@ function addInitCommand(cli: Cli, tls: Command): void {
       DEFAULT_DAYS,
     )
     .option("--renew", "replace existing certificates too")
-    .action(
-      async ({
-        directory,
-        days,
-        renew = false,
-        ...names
-      }: Flags & NameFlags & { renew?: boolean }) => {
-        const { initTls } = await import("../tls/init.ts");
-        const made = await initTls({
-          directory,
-          ...namesOf(names),
-          validDays: daysOf(days),
-          renew,
-        });
-        cli.report(made, describeMade(made));
-      },
-    );
+    .action(async (flags: InitFlags) => {
+      const { directory, days, renew = false } = flags;
+      const { initTls } = await import("../tls/init.ts");
+      const files = await initTls({ directory, ...namesOf(flags), validDays: daysOf(days), renew });
+      cli.report(files, describeFiles(files));
+    });
 }
 
 function addRotateCommand(cli: Cli, tls: Command): void {
   addClusterOptions(tls.command("rotate"))
     .description(
-      "replace the authority and all certificates of a running cluster; waits up to 5 minutes at each step",
+      "replace the authority and all certificates of a running cluster; " +
+        "waits up to 5 minutes at each step",
     )
     .option("--directory <folder>", "folder of quorate tls init", "tls")
     .option(
@@ -93,9 +87,9 @@ function addRotateCommand(cli: Cli, tls: Command): void {
       new Option("--until <step>", "stop after this step, to update clients").choices(["1", "2"]),
     )
     .option("--days <n>", "days for which the new certificates are valid, 1 to 3650", DEFAULT_DAYS)
-    .action(async ({ directory, days, copy, until }: Flags & { copy?: string; until?: string }) => {
+    .action(async ({ directory, days, copy, until }: RotateFlags) => {
       const validDays = daysOf(days);
-      // Without endpoints, no file may change.
+      // This throws if the endpoints are missing, before any file has changed.
       cli.endpoints();
       const { rotationSteps } = await import("../tls/rotate.ts");
       let steps = 0;
@@ -129,10 +123,10 @@ function addShowCommand(cli: Cli, tls: Command): void {
 }
 
 /** Takes each name from its flag, or else from the configuration, which need not be complete. */
-function namesOf(flags: NameFlags): Pick<InitOptions, "cluster" | "nodes" | "hostsOf" | "clients"> {
+function namesOf(flags: InitFlags): Pick<InitOptions, "cluster" | "nodes" | "hostsOf" | "clients"> {
   const { members, peers, cluster: configured } = loadRaw(flags.config);
   const cluster = flags.cluster ?? configured;
-  // Instances with random ids share one certificate for their clients.
+  // Instances with random ids all present the same certificate, named "server", to their clients.
   const shared = peers === undefined ? undefined : ["server"];
   const nodes = flags.nodes?.split(",") ?? (isObject(members) ? Object.keys(members) : shared);
   if (typeof cluster !== "string" || nodes === undefined) {
@@ -141,10 +135,10 @@ function namesOf(flags: NameFlags): Pick<InitOptions, "cluster" | "nodes" | "hos
   }
   const hostsOf = (id: string): readonly string[] => {
     const addresses = ["http", "client"].map((port) => valueAt(members, [id, port]));
-    const own = addresses
-      .filter((one) => typeof one === "string")
-      .flatMap((one) => parseHttpAddress(one)?.host ?? []);
-    return [...own, ...(flags.hosts?.split(",") ?? [])];
+    const ownHosts = addresses
+      .filter((address) => typeof address === "string")
+      .flatMap((address) => parseHttpAddress(address)?.host ?? []);
+    return [...ownHosts, ...(flags.hosts?.split(",") ?? [])];
   };
   return { cluster, nodes, hostsOf, clients: flags.clients?.split(",") ?? [] };
 }
@@ -156,58 +150,58 @@ function daysOf(text: string): number {
   throw new UsageError(message, `The default is ${DEFAULT_DAYS}.`);
 }
 
-function describeMade({ ca, caKey, isNewAuthority, nodes, clients }: InitResult): string {
-  const line = (id: string, isNew: boolean, text: string) =>
-    `${id}  ${isNew ? "created" : "kept"}  ${text}\n`;
-  return [
-    line(
-      "ca",
-      isNewAuthority,
-      `${ca}; do not copy ${caKey} to any node: it can sign certificates for new members`,
-    ),
-    ...nodes.map(({ id, isNew, cert, key }) =>
-      line(id, isNew, `"transport": ${JSON.stringify({ type: "tcp", tls: { ca, cert, key } })}`),
-    ),
-    ...clients.map(({ id, isNew, cert, key }) =>
-      line(id, isNew, `--cert-file ${cert} --key-file ${key}`),
-    ),
-  ].join("");
+/** Returns a line for each certificate, with the configuration or the flags that use it. */
+function describeFiles({ ca, caKey, isNewAuthority, nodes, clients }: InitResult): string {
+  const warning = `do not copy ${caKey} to any node: it can sign certificates for new members`;
+  const rows = [{ id: "ca", isNew: isNewAuthority, usage: `${ca}; ${warning}` }];
+  for (const { id, isNew, cert, key } of nodes) {
+    const transport = JSON.stringify({ type: "tcp", tls: { ca, cert, key } });
+    rows.push({ id, isNew, usage: `"transport": ${transport}` });
+  }
+  for (const { id, isNew, cert, key } of clients) {
+    rows.push({ id, isNew, usage: `--cert-file ${cert} --key-file ${key}` });
+  }
+  return rows.map((row) => `${row.id}  ${row.isNew ? "created" : "kept"}  ${row.usage}\n`).join("");
 }
 
 async function runCopy(command: string): Promise<void> {
-  // Its output goes to standard error, so that standard output stays valid JSON.
-  const [code, signal] = await once(
-    spawn(command, { shell: true, stdio: ["inherit", 2, 2] }),
-    "exit",
-  );
+  // The output of the command goes to stderr, so that stdout stays valid JSON.
+  const child = spawn(command, { shell: true, stdio: ["inherit", 2, 2] });
+  const [code, signal] = await once(child, "exit");
   if (code === 0) return;
   const message = `the command of --copy ended with ${signal ?? code}`;
   const hint = "Correct it, and run this command again.";
   throw new QuorateError<string>({ code: "QUORATE_COPY_FAILED", message, hint });
 }
 
-/** Resolves when all members have loaded the files of a step. Rejects with `QUORATE_MEMBER_BEHIND`. */
+/**
+ * Resolves when all members have loaded the files of a step. Rejects with `QUORATE_MEMBER_BEHIND`.
+ */
 async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
   const timeoutMs = cli.timeoutMs(STEP_TIMEOUT_MS);
   const deadlineMs = performance.now() + timeoutMs;
-  for (let printed = ""; ; await pause(POLL_MS)) {
+  let printed = "";
+  for (;;) {
     const { members } = await askMembers(cli);
-    const obstacles = (await Promise.all(members.map((member) => obstaclesOf(cli, member, step))))
-      .flat()
-      .join(" ");
+    const reasons = await Promise.all(members.map((member) => obstaclesOf(cli, member, step)));
+    const obstacles = reasons.flat().join(" ");
     if (obstacles === "") return;
     if (performance.now() >= deadlineMs) {
       throw new QuorateError({
         code: "QUORATE_MEMBER_BEHIND",
         message: `Not every member ${step.result} after ${timeoutMs} ms. ${obstacles}`,
-        hint: "The cluster keeps working. Check that each node runs and gets the files of the folder, then run this command again.",
+        hint:
+          "The cluster keeps working. Check that each node runs and gets the files " +
+          "of the folder, then run this command again.",
       });
     }
     if (cli.io.isTerminal && obstacles !== printed) cli.io.stderr(`waiting: ${obstacles}\n`);
     printed = obstacles;
+    await pause(POLL_MS);
   }
 }
 
+/** Returns why a member has not loaded the files of a step, or an empty list if it has. */
 async function obstaclesOf(
   cli: Cli,
   { id, http }: ListedMember,

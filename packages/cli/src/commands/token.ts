@@ -1,4 +1,5 @@
-// quorate token create|revoke
+// The commands token create and token revoke. They change `access.tokens` in a configuration file,
+// and do not contact the cluster.
 
 import { writeFileSync } from "node:fs";
 import {
@@ -16,69 +17,74 @@ import { addOutputOption, requireName } from "../program/options.ts";
 
 type Tokens = NonNullable<AccessRules["tokens"]>;
 type CreateFlags = { readonly role: Role; readonly config?: string; readonly save?: string };
+type RevokeFlags = { readonly config: string; readonly keepLatest?: true };
 
 export function addTokenCommands(cli: Cli): void {
   const group = cli.program.command("token").description("create and revoke the tokens of clients");
-  const roleOption = new Option("--role <role>", "each role includes the ones before it").choices(
-    roles,
-  );
+  const role = new Option("--role <role>", "each role includes the roles before it");
 
   addOutputOption(group.command("create <name>"))
     .description("print a new token; the nodes need only its hash")
-    .addOption(roleOption.makeOptionMandatory())
+    .addOption(role.choices(roles).makeOptionMandatory())
     .option("--config <file>", "add the hash to this configuration file")
-    .option(
-      "--save <file>",
-      "write the token to a file that only you can read, instead of printing it",
-    )
-    .action(async (name: string, { role, config, save }: CreateFlags) => {
-      requireName(name);
-      const { token, hash } = createToken();
-      const entry = { name, role, hash };
-      if (config !== undefined) changeTokens(config, (tokens) => [...tokens, entry]);
-      if (save !== undefined) await writeOutputFile(save, [`${token}\n`], 0o600);
-      if (save === undefined) cli.report({ ...entry, token }, `${token}\n`);
-      else cli.report(entry, "");
-      if (config === undefined)
-        cli.io.stderr(`Add to access.tokens of every node: ${JSON.stringify(entry)}\n`);
-      else cli.io.stderr(`Added ${name} to ${config}; copy the change to every node.\n`);
-    });
+    .option("--save <file>", "write the token to a file that only you can read, not to stdout")
+    .action((name: string, flags: CreateFlags) => create(cli, name, flags));
 
   group
     .command("revoke <name>")
     .description("remove the tokens with this name from a configuration file")
     .requiredOption("--config <file>", "configuration file")
     .option("--keep-latest", "keep the token with this name that was created last")
-    .action(
-      (
-        name: string,
-        { config, keepLatest }: { readonly config: string; readonly keepLatest?: true },
-      ) => {
-        changeTokens(config, (tokens) => {
-          const revoked = tokens
-            .filter((token) => token.name === name)
-            .slice(0, keepLatest === true ? -1 : undefined);
-          if (revoked.length > 0) return tokens.filter((token) => !revoked.includes(token));
-          const hint = `Its tokens: ${tokens.map((token) => token.name).join(", ")}.`;
-          throw new UsageError(`${config} has no token of ${name} to revoke`, hint);
-        });
-        cli.io.stderr(`Revoked in ${config}; copy the change to every node.\n`);
-      },
-    );
+    .action((name: string, flags: RevokeFlags) => revoke(cli, name, flags));
 }
 
+async function create(cli: Cli, name: string, { role, config, save }: CreateFlags): Promise<void> {
+  requireName(name);
+  const { token, hash } = createToken();
+  const entry = { name, role, hash };
+  if (config !== undefined) {
+    changeTokens(config, (tokens) => [...tokens, entry]);
+  }
+  if (save === undefined) {
+    cli.report({ ...entry, token }, `${token}\n`);
+  } else {
+    await writeOutputFile(save, [`${token}\n`], 0o600);
+    cli.report(entry, "");
+  }
+  if (config === undefined) {
+    cli.io.stderr(`Add to access.tokens of every node: ${JSON.stringify(entry)}\n`);
+  } else {
+    cli.io.stderr(`Added ${name} to ${config}; copy the change to every node.\n`);
+  }
+}
+
+function revoke(cli: Cli, name: string, { config, keepLatest }: RevokeFlags): void {
+  changeTokens(config, (tokens) => {
+    const named = tokens.filter((token) => token.name === name);
+    const revoked = keepLatest === true ? named.slice(0, -1) : named;
+    if (revoked.length === 0) {
+      const hint = `Its tokens: ${tokens.map((token) => token.name).join(", ")}.`;
+      throw new UsageError(`${config} has no token of ${name} to revoke`, hint);
+    }
+    return tokens.filter((token) => !revoked.includes(token));
+  });
+  cli.io.stderr(`Revoked in ${config}; copy the change to every node.\n`);
+}
+
+/** Rewrites the tokens in a file. Throws `UsageError` if the resulting `access` is invalid. */
 function changeTokens(file: string, change: (tokens: Tokens) => Tokens): void {
-  const raw = loadRaw(file);
-  const before: AccessRules = typeof raw["access"] === "object" ? { ...raw["access"] } : {};
+  const config = loadRaw(file);
+  const before: AccessRules = typeof config["access"] === "object" ? { ...config["access"] } : {};
   const { tokens = [] } = before;
+  // The file is unchecked. A malformed list stays as it is, so that `accessMistake` reports it.
   const isList = Array.isArray(tokens) && !tokens.includes(null);
   const access = { ...before, tokens: isList ? change(tokens) : tokens };
   const mistake = accessMistake(access);
-  if (mistake !== undefined)
-    throw new UsageError(
-      `${file}: ${mistake.path} ${mistake.message}`,
-      "The file was not changed.",
-    );
-  // In place, so that the file keeps its owner, permissions and mounts. Running nodes ignore an incomplete file.
-  writeFileSync(file, `${JSON.stringify({ ...raw, access }, undefined, 2)}\n`, { flush: true });
+  if (mistake !== undefined) {
+    const message = `${file}: ${mistake.path} ${mistake.message}`;
+    throw new UsageError(message, "The file was not changed.");
+  }
+  // Write in place, so that the file keeps its owner, its permissions and its bind mounts. A
+  // running node that reads the incomplete file keeps its previous tokens.
+  writeFileSync(file, `${JSON.stringify({ ...config, access }, undefined, 2)}\n`, { flush: true });
 }

@@ -48,7 +48,7 @@ export class Problems {
   }
 
   /** Returns one error for all problems. It has the code of the first problem. */
-  toError(): QuorateError<string> {
+  toError(): QuorateError {
     const problems = this.#problems;
     const lines = problems.map(({ path, message }) => (path ? `${path}: ${message}` : message));
     if (lines.length > 1) {

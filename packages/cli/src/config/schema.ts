@@ -365,10 +365,10 @@ function limitsWithDefaults<Key extends string>(
   descriptions: Readonly<Record<Key, string>>,
   defaults: Readonly<Record<NoInfer<Key>, number>>,
 ) {
-  const entryOf = (key: Key) =>
-    v.optional(described(wholeNumber(1), descriptions[key]), Number(defaults[key]));
+  const entryOf = (description: string, defaultValue: number) =>
+    v.optional(described(wholeNumber(1), description), defaultValue);
   // Object.keys and Object.fromEntries lose the type of the keys.
   const keys = Object.keys(descriptions) as Key[];
-  const entries = Object.fromEntries(keys.map((key) => [key, entryOf(key)]));
-  return entries as Record<Key, ReturnType<typeof entryOf>>;
+  const entries = keys.map((key) => [key, entryOf(descriptions[key], defaults[key])]);
+  return Object.fromEntries(entries) as Record<Key, ReturnType<typeof entryOf>>;
 }

@@ -1,5 +1,5 @@
-// Node decodes arguments and variables as UTF-8, and replaces all other bytes by U+FFFD. A program
-// must not start with a changed file name, so such input is refused.
+// Refuses arguments and variables that are not UTF-8. Node replaces their invalid bytes by U+FFFD,
+// so the program of `quorate lock` would get a changed value, such as the name of another file.
 
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
@@ -7,7 +7,7 @@ import { type CliIo, UsageError } from "../program/cli.ts";
 
 const REPLACEMENT = "\uFFFD";
 
-/** Throws `UsageError` if Node has changed an argument or a variable. */
+/** Throws `UsageError` if Node has replaced bytes in an argument or a variable. */
 export function checkBytes(words: readonly string[], env: CliIo["env"]): void {
   const word = words.find((each) => each.includes(REPLACEMENT));
   if (word !== undefined && !wasUtf8("cmdline")) {
@@ -25,7 +25,10 @@ export function checkBytes(words: readonly string[], env: CliIo["env"]): void {
   }
 }
 
-/** The caller may have written U+FFFD itself. Only Linux shows the original bytes. */
+/**
+ * Returns true if the original bytes were UTF-8, so that the caller has written U+FFFD on purpose.
+ * Only Linux shows the original bytes. Elsewhere, the result is false.
+ */
 function wasUtf8(file: "cmdline" | "environ"): boolean {
   try {
     return isUtf8(readFileSync(`/proc/self/${file}`));

@@ -1,4 +1,4 @@
-// The options of `quorate lock`. Each option of flock(1) is honoured or refused.
+// The options of `quorate lock`. Each option of flock(1) either works or is refused with a reason.
 
 import { Command, InvalidArgumentError, Option } from "commander";
 import { UsageError } from "../program/cli.ts";
@@ -7,16 +7,17 @@ import { addClusterOptions, wholeNumber } from "../program/options.ts";
 export type LockFlags = {
   readonly ttlMs: number;
   readonly owner?: string;
-  /** In ms. False with `--no-wait`. */
+  /** The longest wait in milliseconds. False with `--no-wait`. */
   readonly wait?: number | false;
   readonly nonblock?: boolean;
   readonly conflictExitCode?: number;
   readonly command?: string;
 };
 
+// Node's timers overflow at about 2,147,000 seconds.
 const MAX_WAIT_SECONDS = 2_000_000;
 
-/** The options of flock that are refused, each with its reason. */
+/** The options of flock that this command refuses, each with the hint of its error. */
 const refused: Readonly<Record<string, string>> = {
   "-s, --shared": "Every lock is exclusive. Remove the option, and readers take turns.",
   "-u, --unlock": "The lock ends with its program. quorate locks release NAME revokes a lock.",
@@ -33,12 +34,13 @@ export function addLockOptions(command: Command): Command {
     .option("--ttl-ms <ms>", "how long the lock outlives this process", wholeNumber(100), 10_000)
     .option("--owner <name>", "name that others see (default: host and process id)");
   const addHidden = (flags: string) => command.addOption(new Option(flags).hideHelp());
+  // flock has second names for --no-wait and --wait.
   addHidden("--nb, --nonblock");
   command.addOption(new Option("--timeout <seconds>").argParser(parseSeconds).hideHelp());
   command.on("option:timeout", (text: string) =>
     command.setOptionValue("wait", parseSeconds(text)),
   );
-  // These describe what this command always does.
+  // These options of flock select behaviour that this command always has.
   for (const flags of ["-x, --exclusive", "-e", "--close"]) addHidden(flags);
   for (const [flags, hint] of Object.entries(refused)) {
     addHidden(flags).on(`option:${new Option(flags).name()}`, () => {
@@ -74,7 +76,7 @@ function operandPositions(argv: readonly string[]): readonly number[] {
   const positions: number[] = [];
   for (let at = 0; at < argv.length && argv[at] !== "--"; at += 1) {
     const word = argv[at] ?? "";
-    // In -nw, the last letter takes the value.
+    // Short options can be combined, as in `-nw 5`. Then the last letter takes the value.
     const takesValue = flags.includes(word.replace(/^-[nxe]+/, "-"));
     if (takesValue) {
       at += 1;
@@ -85,7 +87,7 @@ function operandPositions(argv: readonly string[]): readonly number[] {
   return positions;
 }
 
-/** Returns milliseconds. */
+/** Parses seconds such as "2.5", and returns milliseconds. */
 function parseSeconds(text: string): number {
   const seconds = Number(text);
   if (/^[\d.]+$/.test(text) && seconds <= MAX_WAIT_SECONDS) return Math.ceil(seconds * 1000);

@@ -1,5 +1,5 @@
-// quorate lock NAME -- COMMAND…: waits for a lock, runs a program and releases the lock. It is a
-// replacement for flock(1), and LOCK.md lists the differences.
+// `quorate lock NAME -- COMMAND…` waits for a lock, runs a program and releases the lock. It
+// replaces flock(1) for several machines. LOCK.md lists the differences.
 
 import { once } from "node:events";
 import { constants } from "node:os";
@@ -14,8 +14,10 @@ import { SignalCatcher } from "./signals.ts";
 
 type Request = LockFlags & { readonly name: string; readonly argv: readonly string[] };
 
-/** A short `--wait` also limits the search for a leader, but leaves time for a failover. */
+// `--wait` also limits the search for a leader, within these bounds. The minimum leaves time for a
+// failover.
 const MIN_TIMEOUT_MS = 2000;
+const MAX_TIMEOUT_MS = 10_000;
 
 export function addLockCommand(cli: Cli): void {
   addLockOptions(cli.program.command("lock <name> [command...]"))
@@ -28,6 +30,7 @@ export function addLockCommand(cli: Cli): void {
       try {
         await lockAndRun(cli, { ...flags, name, argv }, signals);
       } catch (error) {
+        // After a fatal signal, the error only reports the interruption.
         if (signals.fatal === undefined) throw error;
       }
       if (signals.fatal === undefined) return;
@@ -36,6 +39,7 @@ export function addLockCommand(cli: Cli): void {
     });
 }
 
+/** Returns the program to run, followed by its arguments. */
 function programOf(cli: Cli, words: readonly string[], { command }: LockFlags): readonly string[] {
   if (command === undefined && words.length > 0) return words;
   if (command !== undefined && words.length === 0) {
@@ -54,7 +58,7 @@ async function lockAndRun(cli: Cli, request: Request, signals: SignalCatcher): P
   const waitMs = waitMsOf(request);
   const deadlineMs = performance.now() + waitMs;
   if (typeof request.wait === "number") {
-    const defaultMs = Math.min(Math.max(waitMs, MIN_TIMEOUT_MS), 10_000);
+    const defaultMs = Math.min(Math.max(waitMs, MIN_TIMEOUT_MS), MAX_TIMEOUT_MS);
     cli.program.setOptionValue("timeoutMs", cli.timeoutMs(defaultMs));
   }
   const { interrupted } = signals;
@@ -69,12 +73,13 @@ async function lockAndRun(cli: Cli, request: Request, signals: SignalCatcher): P
   try {
     cli.exitCode = await runLocked(cli.io, argv, { lock, ttlMs, signals });
   } finally {
-    // A revoked lock passes on only after its release. The session waits for it, within a limit.
+    // Even a revoked lock must be released before the next owner gets it. The session waits for the
+    // release when it closes, up to a time limit.
     void lock.release();
   }
 }
 
-type Bounds = {
+type AcquireOptions = {
   readonly name: string;
   readonly ttlMs: number;
   readonly deadlineMs: number;
@@ -82,9 +87,9 @@ type Bounds = {
 };
 
 /** Resolves with undefined if the lock is still held at the deadline. */
-async function acquire(cli: Cli, locks: Locks, bounds: Bounds): Promise<Lock | undefined> {
-  const { name, ttlMs, deadlineMs, signal } = bounds;
-  // Unlike waiting, this fails if the cluster has no leader.
+async function acquire(cli: Cli, locks: Locks, options: AcquireOptions): Promise<Lock | undefined> {
+  const { name, ttlMs, deadlineMs, signal } = options;
+  // `tryAcquire` fails if the cluster has no leader, whereas `acquire` would keep waiting.
   const lock = await locks.tryAcquire(name, { ttlMs, signal });
   const leftMs = Math.ceil(deadlineMs - performance.now());
   if (lock !== undefined || leftMs <= 0) return lock;

@@ -1,19 +1,22 @@
-// Without a terminal, the program of `quorate lock` gets a process group of its own. One signal
-// then reaches all its children.
+// The guard for a process without a terminal. The program of `quorate lock` gets a process group of
+// its own, so that one signal reaches the program and all its children.
 
 import { spawn } from "node:child_process";
-import type { Guard } from "./run-locked.ts";
+import type { Guard } from "./guard.ts";
 import { harmlessSignals, stoppingSignals } from "./signals.ts";
 
 const hasGroups = process.platform !== "win32";
 
 /**
- * These signals end the whole job. The others are messages to the program, such as "reopen the
- * log", and would kill its children.
+ * The signals that are forwarded to the whole group. All other signals go only to the program: they
+ * may be messages such as "reopen the log", and would kill children without a handler.
  */
-const forGroup: readonly NodeJS.Signals[] = ["SIGINT", "SIGQUIT", "SIGTERM", "SIGCONT"];
+const groupSignals: readonly NodeJS.Signals[] = ["SIGINT", "SIGQUIT", "SIGTERM", "SIGCONT"];
 
-/** The input ends if this process is killed. */
+/**
+ * A shell script that reads the id of the group, and kills the group when its input ends. The input
+ * ends when this process dies, even by SIGKILL.
+ */
 const WATCHDOG = 'read group || exit; read end; kill -9 "-$group"';
 
 export function ownGroupGuard(): Guard {
@@ -21,7 +24,7 @@ export function ownGroupGuard(): Guard {
     stdio: ["pipe", "ignore", "ignore"],
     detached: true,
   });
-  // Without a shell there is no such protection.
+  // On a system without /bin/sh, the program runs without the watchdog.
   watchdog.on("error", () => {});
   watchdog.stdin.on("error", () => {});
   let program: number | undefined;
@@ -35,13 +38,14 @@ export function ownGroupGuard(): Guard {
   };
   return {
     detached: hasGroups,
-    // SIGTSTP must not stop the renewals while the program runs.
+    // This process catches SIGTSTP and forwards it. If it stopped instead, it could not renew the
+    // lock while the program continues.
     furtherSignals: [...stoppingSignals, ...harmlessSignals],
     watch(pid) {
       program = pid;
       watchdog.stdin.write(`${pid}\n`);
     },
-    forward: (signal) => send(signal, { toGroup: forGroup.includes(signal) }),
+    forward: (signal) => send(signal, { toGroup: groupSignals.includes(signal) }),
     signalAll: (signal) => send(signal, { toGroup: true }),
     async close() {
       if (hasGroups) send("SIGKILL", { toGroup: true });

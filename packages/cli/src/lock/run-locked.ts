@@ -1,4 +1,4 @@
-// Runs the program of `quorate lock`, and stops it before its lock passes on.
+// Runs the program of `quorate lock`, and stops the program before another owner can get the lock.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -6,25 +6,11 @@ import { constants } from "node:os";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Lock } from "@quorate/locks";
 import type { CliIo } from "../program/cli.ts";
+import type { Guard } from "./guard.ts";
 import { ownGroupGuard } from "./own-group.ts";
-import { GRACE } from "./session.ts";
+import { STOP_SHARE } from "./session.ts";
 import type { SignalCatcher } from "./signals.ts";
 import { terminalGuard } from "./terminal-group.ts";
-
-/** Delivers signals to a program and its children, and kills them if this process is killed. */
-export type Guard = {
-  /** True if the program gets a session and a process group of its own. */
-  readonly detached: boolean;
-  /** The signals that are forwarded besides the ending ones. */
-  readonly furtherSignals: readonly NodeJS.Signals[];
-  watch(pid: number): void;
-  /** Passes on a signal that this process has received. */
-  forward(signal: NodeJS.Signals): void;
-  /** Sends a signal to the program and its children. */
-  signalAll(signal: "SIGTERM" | "SIGKILL"): void;
-  /** Kills the children that the program has left: they must not continue without the lock. */
-  close(): Promise<{ readonly wasSuspendedTooLong: boolean }>;
-};
 
 type Holding = { readonly lock: Lock; readonly ttlMs: number; readonly signals: SignalCatcher };
 
@@ -41,6 +27,7 @@ export async function runLocked(
   const hasTerminal = io.process?.hasTerminal() === true;
   const guard = hasTerminal ? await terminalGuard({ token: lock.token, ttlMs }) : ownGroupGuard();
   const running = runGuarded(io, argv, { ...holding, guard });
+  // The guard must close even if the run fails, and its error has priority.
   await Promise.allSettled([running]);
   const { wasSuspendedTooLong } = await guard.close();
   if (!wasSuspendedTooLong) return running;
@@ -65,17 +52,21 @@ async function runGuarded(
   } catch (error) {
     return cannotRun(io, file, error);
   }
-  if (child.pid === undefined) return cannotRun(io, file, (await once(child, "error"))[0]);
+  if (child.pid === undefined) {
+    const [error] = await once(child, "error");
+    return cannotRun(io, file, error);
+  }
   guard.watch(child.pid);
   io.process?.closeDescriptors();
   signals.forwardTo((signal) => guard.forward(signal), guard.furtherSignals);
   let timer: NodeJS.Timeout | undefined;
   const stop = (): void => {
     guard.signalAll("SIGTERM");
-    timer = setTimeout(() => guard.signalAll("SIGKILL"), GRACE * ttlMs);
+    timer = setTimeout(() => guard.signalAll("SIGKILL"), STOP_SHARE * ttlMs);
   };
   lock.signal.addEventListener("abort", stop);
   await once(child, "exit");
+  // Ignore further signals: the id of the program may soon belong to another process.
   signals.forwardTo(() => {}, []);
   clearTimeout(timer);
   lock.signal.removeEventListener("abort", stop);
@@ -92,6 +83,7 @@ function stdioOf(io: CliIo): (number | "ignore")[] {
   return Array.from({ length }, (_, fd) => (descriptors.includes(fd) ? fd : "ignore"));
 }
 
+/** Prints why the program did not start, and returns the exit code that a shell would use. */
 function cannotRun(io: CliIo, file: string, error: unknown): number {
   const code = file === "" ? "ENOENT" : codeOf(error);
   const hint =

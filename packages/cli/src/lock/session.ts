@@ -1,4 +1,4 @@
-// The connection of the commands for locks and jobs.
+// Connects the commands for locks and jobs to the cluster.
 
 import { hostname } from "node:os";
 import { type Locks, locks } from "@quorate/locks";
@@ -6,8 +6,11 @@ import type { Cli } from "../program/cli.ts";
 import { connectClient } from "../cluster/client.ts";
 import { askCluster } from "../cluster/requests.ts";
 
-/** The share of the time to live that a program gets to stop before its lock passes on. */
-export const GRACE = 0.15;
+/**
+ * The time between SIGTERM and SIGKILL after a lock is lost, as a share of its time to live. The
+ * client counts this time as clock drift, so it reports the loss that much earlier.
+ */
+export const STOP_SHARE = 0.15;
 const CLOCK_DRIFT = 0.1;
 
 type Session = AsyncDisposable & { readonly locks: Locks };
@@ -17,10 +20,10 @@ export async function openLocks(
   cli: Cli,
   { owner = `${hostname()}:${process.pid}` }: { readonly owner?: string } = {},
 ): Promise<Session> {
-  // Reports wrong endpoints and certificates like every other command.
+  // This request reports wrong endpoints and certificates in the same way as other commands do.
   await askCluster(cli, { path: "/v1/status" });
   const client = connectClient<{ locks: typeof locks.state }>(cli);
-  const api = locks(client, { owner, maxClockDrift: GRACE + CLOCK_DRIFT });
+  const api = locks(client, { owner, maxClockDrift: STOP_SHARE + CLOCK_DRIFT });
   return {
     locks: api,
     async [Symbol.asyncDispose]() {

@@ -1,13 +1,13 @@
-// The signals of `quorate lock`. While it waits, they end it, but only after it has left the queue.
-// While its program runs, they belong to the program.
+// Handles the signals of `quorate lock`. While the command waits, a signal ends it, but only after
+// it has left the queue of the lock. While the program runs, signals are forwarded to the program.
 
 import { constants } from "node:os";
 
 type Signal = NodeJS.Signals;
 
 /**
- * The signals that end a process by default. Absent are those that report a fault of this process,
- * and SIGPIPE and SIGXFSZ, which report its own failed writes.
+ * The signals that end a process by default. The list omits the signals that concern only this
+ * process: faults such as SIGSEGV, and failed writes (SIGPIPE and SIGXFSZ).
  */
 export const endingSignals: readonly Signal[] = existing([
   "SIGHUP",
@@ -30,7 +30,10 @@ export const stoppingSignals: readonly Signal[] = existing(["SIGTSTP", "SIGTTIN"
 /** The signals that have no effect on a running process without a handler. */
 export const harmlessSignals: readonly Signal[] = existing(["SIGWINCH", "SIGURG", "SIGCONT"]);
 
-/** Handles signals until it is disposed of. A handler of SIGUSR1 also keeps the debugger closed. */
+/**
+ * Catches signals until it is disposed of. Catching SIGUSR1 also keeps Node from opening its
+ * debugger.
+ */
 export class SignalCatcher {
   /** The signal by which this process must end. */
   fatal: Signal | undefined;
@@ -48,15 +51,15 @@ export class SignalCatcher {
     return this.#interruption.signal;
   }
 
-  /** From now on, passes the ending signals and the `further` ones to a function. */
+  /** From now on, passes the ending signals and the `further` signals to `forward`. */
   forwardTo(forward: (signal: Signal) => void, further: readonly Signal[]): void {
     this.#forward = forward;
     this.#catch(further);
   }
 
   /**
-   * A signal that has ended the program ends this process too, if it has received that signal. A
-   * shell leaves a loop after Ctrl-C only if its command has died by SIGINT.
+   * Makes the signal that killed the program fatal, if this process has received it too. A shell
+   * leaves a loop after Ctrl-C only if its command has died by SIGINT.
    */
   onProgramKilled(signal: Signal): void {
     if (this.#received.has(signal)) this.fatal = signal;
@@ -84,6 +87,7 @@ export class SignalCatcher {
   };
 }
 
+/** Returns the signals that exist on this operating system. */
 function existing(signals: readonly Signal[]): readonly Signal[] {
   return signals.filter((signal) => signal in constants.signals);
 }

@@ -1,18 +1,25 @@
-// In a terminal, the program of `quorate lock` stays in the process group of its caller. Node can
-// create a group only with a new session, in which /dev/tty, Ctrl-Z and `fg` would not work.
+// The guard for a process with a terminal. The program of `quorate lock` stays in the process group
+// of its caller. Node can create a group only together with a new session, in which /dev/tty,
+// Ctrl-Z and `fg` would not work.
 //
-// A shell in the same group does what this process cannot:
-// - It receives the signals that go to the whole group, such as Ctrl-C. The program has received
-//   those too, and must not get them twice.
+// A helper shell in the same group has two tasks:
+// - It notices the signals that go to the whole group, such as Ctrl-C. The program has already
+//   received these signals, so the shell does not forward them.
 // - It kills the program if this process is killed, or is suspended until the lock is at risk.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { constants } from "node:os";
-import type { Guard } from "./run-locked.ts";
+import type { Guard } from "./guard.ts";
 import { endingSignals } from "./signals.ts";
 
-/** Arguments: the token, the longest suspension in seconds, the numbers of forwarded signals. */
+/**
+ * The script of the helper shell. Its arguments are the token, the longest suspension in seconds,
+ * and the numbers of the forwarded signals.
+ *
+ * It reads one command from each line of its input: `program PID`, `forward SIGNAL` or
+ * `all SIGNAL`. When the input ends, it kills the program and its children.
+ */
 const SCRIPT = String.raw`
 token=$1 suspension=$2; shift 2
 family() {
@@ -52,9 +59,10 @@ on_resume
 signal_all KILL
 `;
 
-/** Resolves when the shell handles its signals. */
+/** Starts the helper shell. Resolves when the shell has installed its signal handlers. */
 export async function terminalGuard(lock: { token: number; ttlMs: number }): Promise<Guard> {
-  // A lock is renewed after a quarter of its time to live, so half of that time remains safe.
+  // A lock is renewed after a quarter of its time to live. So after a suspension of half that time,
+  // the lock is still held.
   const suspensionSeconds = lock.ttlMs / 2000;
   const numbers = endingSignals.map((signal) => constants.signals[signal]);
   const args = [lock.token, suspensionSeconds, ...numbers].map(String);
@@ -70,7 +78,9 @@ export async function terminalGuard(lock: { token: number; ttlMs: number }): Pro
   });
   const closed = once(shell, "close");
   await Promise.race([once(shell.stdout, "data"), closed]);
-  const send = (line: string): void => void shell.stdin.write(`${line}\n`);
+  const send = (line: string): void => {
+    shell.stdin.write(`${line}\n`);
+  };
   return {
     detached: false,
     furtherSignals: [],
@@ -78,7 +88,8 @@ export async function terminalGuard(lock: { token: number; ttlMs: number }): Pro
     forward: (signal) => send(`forward ${constants.signals[signal]}`),
     signalAll: (signal) => send(`all ${constants.signals[signal]}`),
     async close() {
-      // The id of the program is free, and may soon belong to another process.
+      // Clear the id of the program before the input ends. The program has exited, so its id may
+      // soon belong to another process.
       shell.stdin.end("program\n");
       await closed;
       return { wasSuspendedTooLong: output.includes("suspended") };

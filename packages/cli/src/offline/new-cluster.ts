@@ -1,5 +1,8 @@
-// Writes the data directory of a new cluster's only member: from a stopped node's directory, or from a saved snapshot. The
-// source is only read. The new directory appears whole or not at all.
+// Writes the data directory of the first member of a new cluster. The data comes from the directory
+// of a stopped node or from a saved snapshot, and that source is never changed.
+//
+// All work happens in a scratch directory beside the target, with the subdirectories `old` and
+// `new`. One rename makes `new` the target, so a crash leaves no incomplete data directory.
 
 import { cp, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
@@ -17,7 +20,7 @@ import { renameDurably } from "../files/output-file.ts";
 
 export type NewCluster = {
   readonly directory: string;
-  /** The origin of the state, and its last entry. */
+  /** The origin of the data, with the index and the term of its last entry. */
   readonly from: Readonly<{
     cluster: string;
     clusterId: string;
@@ -27,16 +30,16 @@ export type NewCluster = {
     term: number;
   }>;
   readonly clusterId: string;
-  /** Log index of the new cluster's configuration. */
+  /** The index of the entry with the new cluster's configuration. */
   readonly index: number;
   readonly term: number;
 };
 
-/** Describes the data of a stopped node without changing it. Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
-export async function lookAt(data: string): Promise<NewCluster["from"]> {
-  await using scratch = await temporary(`${resolve(data)}.reading-`);
+/** Describes the data of a stopped node. Rejects with `QUORATE_DATA_LOCKED` if the node runs. */
+export async function readOrigin(data: string): Promise<NewCluster["from"]> {
+  await using scratch = await createScratch(`${resolve(data)}.reading-`);
   await using copy = await openCopy(data, scratch.path);
-  return factsOf(await readClusterData(copy));
+  return originOf(await readClusterData(copy));
 }
 
 /** Creates the directory `into` from the directory of a stopped node. */
@@ -71,12 +74,12 @@ export function restoreInto(
 
 type Built = Omit<NewCluster, "directory">;
 
-/** Works next to the target, and moves the result there in one step. */
+/** Runs `work` in a scratch directory, and then renames its subdirectory `new` to `into`. */
 async function build(into: string, work: (scratch: string) => Promise<Built>): Promise<NewCluster> {
   const directory = resolve(into);
   await refuseUsed(directory);
   await mkdir(dirname(directory), { recursive: true, mode: 0o700 });
-  await using scratch = await temporary(`${directory}.partial-`);
+  await using scratch = await createScratch(`${directory}.partial-`);
   const built = await work(scratch.path);
   await renameDurably(join(scratch.path, "new"), directory);
   return { directory, ...built };
@@ -84,24 +87,27 @@ async function build(into: string, work: (scratch: string) => Promise<Built>): P
 
 async function write(
   scratch: string,
-  beginning: ClusterData,
+  clusterData: ClusterData,
   founder: Founder & { type: StorageType },
 ): Promise<Built> {
   const target = join(scratch, "new");
   await mkdir(target, { recursive: true, mode: 0o700 });
   await using stores = storesIn(founder.type, target);
-  return { from: factsOf(beginning), ...(await writeNewCluster(beginning, founder, stores)) };
+  const written = await writeNewCluster(clusterData, founder, stores);
+  return { from: originOf(clusterData), ...written };
 }
 
-async function temporary(prefix: string): Promise<AsyncDisposable & { readonly path: string }> {
+/** Creates a directory that is removed when the result is disposed of. */
+async function createScratch(prefix: string): Promise<AsyncDisposable & { readonly path: string }> {
   const path = await mkdtemp(prefix);
   return { path, [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }) };
 }
 
-/** Opening a store may repair what a crash left, so a copy is opened. */
+/** Opens a copy of the stores, because opening a store may change it to repair a torn write. */
 async function openCopy(data: string, scratch: string) {
   const type = storeFiles.typeOf(await storeFilesIn(data));
   await refuseRunning(data, type);
+  // List the files again: opening an SQLite database may have removed its write-ahead log.
   const names = await storeFilesIn(data);
   const copy = join(scratch, "old");
   await mkdir(copy);
@@ -110,21 +116,28 @@ async function openCopy(data: string, scratch: string) {
 }
 
 async function storeFilesIn(data: string): Promise<readonly string[]> {
-  const names = await readdir(data).catch((cause: unknown) => Promise.reject(noStore(data, cause)));
-  if (names.some((name) => storeFiles.identities.includes(name)))
+  const names = await readdir(data).catch((cause: unknown) => {
+    throw noStore(data, cause);
+  });
+  if (names.some((name) => storeFiles.identities.includes(name))) {
     return names.filter(storeFiles.isOne);
+  }
   throw noStore(data);
 }
 
 /** Rejects if a running node has locked the directory. */
-async function refuseRunning(data: string, type: StorageType): Promise<unknown> {
-  if (type === "file") return inspectFileLog({ directory: data });
-  // Only opening the database shows it. SQLite may then recover from a crash, as at every start; the content stays the same.
+async function refuseRunning(data: string, type: StorageType): Promise<void> {
+  if (type === "file") {
+    await inspectFileLog({ directory: data });
+    return;
+  }
+  // The lock of SQLite shows only when the database is opened. SQLite may then recover from a
+  // crash, as at every start, but the content stays the same.
   await using stores = storesIn(type, data);
-  return await stores.storage.load();
+  await stores.storage.load();
 }
 
-function factsOf({ clusterId, identity, configuration, last }: ClusterData): NewCluster["from"] {
+function originOf({ clusterId, identity, configuration, last }: ClusterData): NewCluster["from"] {
   const { voters, learners, outgoing = [] } = configuration;
   return {
     cluster: identity?.clusterName ?? "unknown",
@@ -135,10 +148,11 @@ function factsOf({ clusterId, identity, configuration, last }: ClusterData): New
   };
 }
 
+/** Rejects unless the directory is missing or empty. */
 async function refuseUsed(directory: string): Promise<void> {
   const names = await readdir(directory).catch((error: unknown) => {
     if (codeOf(error) === "ENOENT") return [];
-    // It is a file.
+    // The path is a file, which counts as a used directory.
     if (codeOf(error) === "ENOTDIR") return [directory];
     throw error;
   });

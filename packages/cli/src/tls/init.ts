@@ -1,4 +1,5 @@
-// A folder of certificates for a cluster: the authority's, and one per node. Run again, it adds what is missing.
+// Creates a folder with the certificates of a cluster: an authority, and a certificate for each
+// node and client. A repeated run adds the missing files.
 
 import { existsSync, mkdirSync } from "node:fs";
 import { certificateIdentity } from "@quorate/connection/certificates";
@@ -13,6 +14,7 @@ import {
   writePair,
 } from "./authority.ts";
 
+/** The options of `initTls`. */
 export type InitOptions = {
   readonly directory: string;
   readonly cluster: string;
@@ -21,13 +23,13 @@ export type InitOptions = {
   readonly hostsOf?: (id: string) => readonly string[];
   /** Names of clients that get a certificate. */
   readonly clients?: readonly string[];
-  /** How long the nodes' certificates are valid; the authority lives ten times as long. */
+  /** How long the certificates are valid. The authority is valid ten times as long. */
   readonly validDays: number;
-  /** Makes new certificates also for nodes that have one. */
+  /** If true, replaces the existing certificates of nodes and clients. */
   readonly renew: boolean;
 };
 
-/** The files of one node or client. */
+/** The paths of the certificate and the key of one node or client. */
 export type NodeFiles = {
   readonly id: string;
   readonly cert: string;
@@ -35,7 +37,7 @@ export type NodeFiles = {
   readonly isNew: boolean;
 };
 
-/** The files of a cluster. */
+/** The paths of the files in the folder. `ca` is the certificate of the authority. */
 export type InitResult = {
   readonly ca: string;
   readonly caKey: string;
@@ -52,62 +54,79 @@ const optionsShape = shape.object({
 });
 
 /**
- * Makes what is missing in the folder. Nothing that exists is overwritten but, with `renew`, the nodes' certificates.
+ * Creates the missing files in the folder. It never replaces the authority, and replaces other
+ * certificates only with `renew`.
  *
- * Rejects with `QUORATE_CONFIG_INVALID` if a name cannot be used, and with `QUORATE_TLS_UNUSABLE` if the folder has an
- * authority without its key.
+ * Rejects with `QUORATE_CONFIG_INVALID` if a name cannot be used, and with `QUORATE_TLS_UNUSABLE`
+ * if the folder has an authority without its key.
  */
 export async function initTls(options: InitOptions): Promise<InitResult> {
   checkArgument(optionsShape, "options", options);
   const { directory, cluster, validDays, hostsOf } = options;
-  const [ids, names] = [[...new Set(options.nodes)], [...new Set(options.clients)]];
-  const wrong = [cluster, ...ids, ...names].find((name) => !namePattern.test(name));
-  if (wrong !== undefined) {
-    const message = `"${wrong}" is not a valid name.`;
-    throw new QuorateError<string>({ code: "QUORATE_CONFIG_INVALID", message, hint: nameHint });
-  }
-  refuseSharedFiles(directory, ["ca", "ca-next", ...ids, ...names.map((name) => `client-${name}`)]);
+  const nodeIds = [...new Set(options.nodes)];
+  const clientNames = [...new Set(options.clients)];
+  refuseInvalidNames([cluster, ...nodeIds, ...clientNames]);
+  refuseSharedFiles(directory, ["ca", "ca-next", ...nodeIds, ...clientNames.map(clientFileName)]);
+
   mkdirSync(directory, { recursive: true, mode: 0o700 });
-  const ca = filesOf(directory, "ca");
-  const known = readAuthority(ca);
-  const authority = known ?? (await createAuthority(options));
-  if (known === undefined) await writePair(ca, authority);
-  const issue = async (
-    id: string,
-    file: string,
-    facts: { subject: string; identity?: string; hosts?: string[] },
-  ) => {
-    const files = filesOf(directory, file);
+  const caFiles = filesOf(directory, "ca");
+  const existingAuthority = readAuthority(caFiles);
+  const isNewAuthority = existingAuthority === undefined;
+  const authority = existingAuthority ?? (await createAuthority(options));
+  if (isNewAuthority) {
+    await writePair(caFiles, authority);
+  }
+
+  const issue = async (fileName: string, names: CertificateNames) => {
+    const files = filesOf(directory, fileName);
     const isNew = options.renew || !existsSync(files.cert) || !existsSync(files.key);
-    if (isNew) await writePair(files, await issueCertificate({ authority, validDays, ...facts }));
-    return { id, ...files, isNew };
+    if (isNew) {
+      await writePair(files, await issueCertificate({ authority, validDays, ...names }));
+    }
+    return { ...files, isNew };
   };
-  const issueNode = (id: string): Promise<NodeFiles> => {
+  const issueNode = async (id: string): Promise<NodeFiles> => {
     const identity = certificateIdentity({ clusterName: cluster, nodeId: id });
-    return issue(id, id, {
-      subject: `${id} of ${cluster}`,
-      identity,
-      hosts: [...new Set(hostsOf?.(id))],
-    });
+    const hosts = [...new Set(hostsOf?.(id))];
+    const files = await issue(id, { subject: `${id} of ${cluster}`, identity, hosts });
+    return { id, ...files };
   };
-  const nodes = await Promise.all(ids.map(issueNode));
-  const clients = await Promise.all(
-    names.map((name) => issue(name, `client-${name}`, { subject: name })),
-  );
-  return { ca: ca.cert, caKey: ca.key, isNewAuthority: known === undefined, nodes, clients };
+  const issueClient = async (name: string): Promise<NodeFiles> => {
+    const files = await issue(clientFileName(name), { subject: name });
+    return { id: name, ...files };
+  };
+  const nodes = await Promise.all(nodeIds.map(issueNode));
+  const clients = await Promise.all(clientNames.map(issueClient));
+  return { ca: caFiles.cert, caKey: caFiles.key, isNewAuthority, nodes, clients };
 }
 
-/** A node named `ca` or `ca-key` would overwrite the key of the authority. Some file systems ignore the case. */
+type CertificateNames = { subject: string; identity?: string; hosts?: string[] };
+
+function clientFileName(name: string): string {
+  return `client-${name}`;
+}
+
+function refuseInvalidNames(names: readonly string[]): void {
+  const invalid = names.find((name) => !namePattern.test(name));
+  if (invalid === undefined) return;
+  const message = `"${invalid}" is not a valid name.`;
+  throw new QuorateError<string>({ code: "QUORATE_CONFIG_INVALID", message, hint: nameHint });
+}
+
+/**
+ * Throws if two names lead to the same file. For example, a node named `ca` or `ca-key` would
+ * overwrite the key of the authority. The comparison ignores the case, as some file systems do.
+ */
 function refuseSharedFiles(directory: string, names: readonly string[]): void {
-  const files = names.flatMap((name) => Object.values(filesOf(directory, name)));
-  const shared = files.find((file, at) =>
-    files.slice(0, at).some((other) => other.toLowerCase() === file.toLowerCase()),
-  );
-  if (shared === undefined) return;
-  const message = `${shared} would be the file of two certificates or keys.`;
-  throw new QuorateError<string>({
-    code: "QUORATE_CONFIG_INVALID",
-    message,
-    hint: "Rename the node or client.",
-  });
+  const seen = new Set<string>();
+  for (const file of names.flatMap((name) => Object.values(filesOf(directory, name)))) {
+    if (seen.has(file.toLowerCase())) {
+      throw new QuorateError<string>({
+        code: "QUORATE_CONFIG_INVALID",
+        message: `${file} would be the file of two certificates or keys.`,
+        hint: "Rename the node or client.",
+      });
+    }
+    seen.add(file.toLowerCase());
+  }
 }

@@ -1,4 +1,4 @@
-// The contents of a PEM file with certificates, for people who look for the one that has expired.
+// Describes the certificates in a PEM file, so that an operator can see which one expires first.
 
 import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -10,40 +10,39 @@ import {
   formatDistinguishedName,
 } from "@quorate/connection/certificates/internal";
 
-type CertificateFacts = ReturnType<typeof inspectCertificates>[number];
+/** What `quorate tls show` prints about a certificate. Times are in ISO 8601. */
+type CertificateFacts = {
+  /** The nodes that the certificate names. For an authority or a client, its subject. */
+  readonly name: string;
+  readonly signedBy: string;
+  readonly validUntil: string;
+  /** When its chain in this file expires. Earlier than `validUntil` if an issuer expires first. */
+  readonly usableUntil: string;
+  readonly fingerprint: string;
+};
 
-/** Reads all certificates of a file. Throws `QUORATE_TLS_UNUSABLE` if there is none, or if a part of it cannot be read. */
+/** Throws `QUORATE_TLS_UNUSABLE` if the file has no certificate, or a part of it is unreadable. */
 export function readCertificates(file: string): readonly X509Certificate[] {
   return certificatesIn(readFileSync(file, "utf8"), file).map((pem) => new X509Certificate(pem));
 }
 
-/** Describes each certificate of a file. Times are in ISO 8601. */
-export function inspectCertificates(file: string) {
+export function inspectCertificates(file: string): readonly CertificateFacts[] {
   const all = readCertificates(file);
   return all.map((certificate) => {
-    const identities = identitiesOf(certificate);
     const others = all.filter((other) => other !== certificate);
+    const chains = buildChains(certificate, others, []);
     return {
-      /** The nodes that it names, or its subject if it names none: an authority. */
-      name:
-        identities.length === 0
-          ? formatDistinguishedName(certificate.subject)
-          : identities.join(", "),
+      name: identitiesOf(certificate).join(", ") || formatDistinguishedName(certificate.subject),
       signedBy: formatDistinguishedName(certificate.issuer),
       validUntil: new Date(certificate.validTo).toISOString(),
-      /** The time when the first of this certificate and those above it in the file expires: no node accepts it afterwards. */
-      usableUntil: new Date(
-        firstToExpire(buildChains(certificate, others, []), Date.now()).validUntilMs,
-      ).toISOString(),
+      usableUntil: new Date(firstToExpire(chains, Date.now()).validUntilMs).toISOString(),
       fingerprint: certificate.fingerprint256,
     };
   });
 }
 
 export function describeCertificate({ name, validUntil, usableUntil }: CertificateFacts): string {
-  const limit =
-    usableUntil === validUntil
-      ? ""
-      : `, usable until ${usableUntil}: a certificate that signed it expires`;
-  return `${name}  until ${validUntil}${limit}\n`;
+  const line = `${name}  until ${validUntil}`;
+  if (usableUntil === validUntil) return `${line}\n`;
+  return `${line}, usable until ${usableUntil}: a certificate that signed it expires\n`;
 }

@@ -1,0 +1,176 @@
+// Formats what the file storage reports about a data directory, as text and as JSON. The commands
+// in ../commands/disk.ts print the results.
+
+import { basename } from "node:path";
+import type { ChecksummedSnapshot } from "@quorate/contracts";
+import type {
+  Damage,
+  LogReport,
+  ReportedEntry,
+  SegmentReport,
+  SnapshotsReport,
+} from "@quorate/storage-file";
+
+/** Describes files that are intact, but do not belong together. */
+export type Inconsistency = Pick<Damage, "code" | "file" | "means" | "remedy">;
+
+export type Log = Omit<LogReport, "notes"> & {
+  /** The id in the notes. An empty store has an id too, although it belongs to no cluster yet. */
+  readonly clusterId: string | undefined;
+};
+
+/** The number of bytes that are printed of an entry's data. */
+const PREVIEW_BYTES = 40;
+
+const verifiedLine = field("verified", "every byte is intact");
+
+export function jsonOfLog({ configurations, ...report }: Log): object {
+  return { ...report, configurations: configurations.map(({ index, term }) => ({ index, term })) };
+}
+
+export function jsonOfEntry({ data, ...entry }: ReportedEntry): object {
+  return { ...entry, bytes: data.length, data: Buffer.from(data).toString("base64") };
+}
+
+export function describeLog(log: Log): string {
+  const { hardState, last, configurations, damage } = log;
+  let text = field("directory", log.directory) + field("belongs to", describeOwner(log));
+  if (last.index > 0) {
+    text += field("cluster id", log.clusterId ?? "unknown");
+  }
+  const { term, votedFor } = hardState;
+  const vote = votedFor === undefined ? "no vote in it" : `vote for ${votedFor}`;
+  text += field("term", `${term}, ${vote}`);
+  text += describeRange(log);
+  if (configurations.length > 0) {
+    const indexes = configurations.map(({ index }) => index);
+    text += field("membership", `changed by entry ${indexes.join(", ")}`);
+  }
+  for (const segment of log.segments) {
+    text += field("segment", `${basename(segment.file)}  ${describeSegment(segment)}`);
+  }
+  text += describeTornWrite(log);
+  return damage === undefined ? text : text + describeProblem(damage);
+}
+
+/** Returns one line without its end. Bytes that are not printable ASCII appear as dots. */
+export function describeEntry({ index, term, kind, data, file, offset }: ReportedEntry): string {
+  const start = Buffer.from(data.subarray(0, PREVIEW_BYTES)).toString("latin1");
+  const preview = start.replaceAll(/[^\x20-\x7e]/g, ".") + (data.length > PREVIEW_BYTES ? "…" : "");
+  const line =
+    `${String(index).padStart(8)}  term ${String(term).padEnd(4)} ${kind.padEnd(13)} ` +
+    `${String(data.length).padStart(7)} bytes  ${basename(file)}+${offset}`;
+  return preview === "" ? line : `${line}  ${preview}`;
+}
+
+export function describeIntact(log: Log, snapshotIndex: number | undefined): string {
+  const { directory, base, last, hardState } = log;
+  const snapshot = snapshotIndex === undefined ? "" : `snapshot ${snapshotIndex}, then `;
+  const entries =
+    last.index === base.index ? "no entry" : `entries ${base.index + 1} to ${last.index}`;
+  const verdict = `${directory}: intact (${snapshot}${entries}, term ${hardState.term})\n`;
+  const hasData = last.index > 0 || snapshotIndex !== undefined;
+  const cluster = hasData ? field("cluster id", log.clusterId ?? "unknown") : "";
+  return verdict + cluster + describeTornWrite(log);
+}
+
+export function describeDamaged(log: Log, problems: readonly (Damage | Inconsistency)[]): string {
+  return `${log.directory}: damaged\n${problems.map(describeProblem).join("")}`;
+}
+
+export function describeSnapshots({ snapshots, unfinished, directory }: SnapshotsReport): string {
+  let text = snapshots.length === 0 ? `no snapshot in ${directory}\n` : "";
+  for (const snapshot of snapshots) {
+    const { file, index, stored, damage } = snapshot;
+    const isLatest = snapshot === snapshots.at(-1);
+    const use = isLatest ? "the node starts from it" : "an older one, which the next start removes";
+    text += field("snapshot", `${basename(file)}  ${use}`);
+    if (stored !== undefined) {
+      text += describeContent({ ...stored, index });
+    }
+    text += damage === undefined ? verifiedLine : describeProblem(damage);
+  }
+  for (const name of unfinished) {
+    text += field("unfinished", `${name}: the next start removes it`);
+  }
+  return text;
+}
+
+/** Describes a verified file of `snapshot save`. */
+export function describeSavedSnapshot(
+  file: string,
+  saved: ChecksummedSnapshot & { readonly node: string; readonly cluster: string },
+): string {
+  const origin = `saved from node ${saved.node} of cluster ${saved.cluster}`;
+  return field("snapshot", `${basename(file)}  ${origin}`) + describeContent(saved) + verifiedLine;
+}
+
+function describeOwner({ identity }: Log): string {
+  if (identity === undefined) return "no node yet";
+  const { nodeId, clusterName, incarnation } = identity;
+  return `node ${nodeId} of cluster ${clusterName}, incarnation ${incarnation}`;
+}
+
+function describeRange({ base, last, damage }: Log): string {
+  const isEmpty = last.index === base.index;
+  const range = isEmpty
+    ? "none"
+    : `${base.index + 1} to ${last.index}, the last of term ${last.term}`;
+  if (damage !== undefined) return field("readable", range);
+  if (base.index === 0) return field("entries", range);
+  const compacted = `entry ${base.index} of term ${base.term} and all before were compacted`;
+  return field("entries", `${range}; ${compacted}`);
+}
+
+function describeSegment({ sizeBytes, usedBytes, state, entries }: SegmentReport): string {
+  if (state === "unread") return "not read: it is damaged, or follows something that is damaged";
+  if (state === "spare") return "made ahead, not used yet";
+  const content =
+    entries === undefined
+      ? "no entry of the log"
+      : `entries ${entries.firstIndex} to ${entries.lastIndex}`;
+  return `${content}, ${formatBytes(usedBytes)} of ${formatBytes(sizeBytes)} used`;
+}
+
+function describeTornWrite({ torn }: Log): string {
+  if (torn === undefined) return "";
+  const place = `${torn.bytes} bytes at offset ${torn.offset} of ${basename(torn.file)}`;
+  return field("torn write", `${place}: never acknowledged, the next start removes them`);
+}
+
+function describeContent(snapshot: ChecksummedSnapshot): string {
+  const { clusterId, index, term, configuration, sizeBytes, checksum } = snapshot;
+  const { voters, learners, outgoing } = configuration;
+  const membership = [`voters ${voters.join(", ")}`];
+  if (learners.length > 0) {
+    membership.push(`learners ${learners.join(", ")}`);
+  }
+  if (outgoing !== undefined) {
+    membership.push(`leaving joint consensus with ${outgoing.join(", ")}`);
+  }
+  return [
+    field("cluster id", clusterId),
+    field("holds", `the state after entry ${index} of term ${term}, ${formatBytes(sizeBytes)}`),
+    field("membership", membership.join("; ")),
+    field("checksum", checksum.toString(16).padStart(8, "0")),
+  ].join("");
+}
+
+function describeProblem(problem: Damage | Inconsistency): string {
+  const title = `${problem.code} in ${problem.file}`;
+  const advice = field("means", problem.means) + field("remedy", problem.remedy);
+  if (!("offset" in problem)) return `${title}\n${advice}`;
+  const comparison = field("expected", problem.expected) + field("found", problem.found);
+  return `${title}, offset ${problem.offset}\n${comparison}${advice}`;
+}
+
+/** Returns an indented line with a name and a value, including the end of the line. */
+function field(name: string, value: string): string {
+  return `  ${name.padEnd(11)} ${value}\n`;
+}
+
+function formatBytes(bytes: number): string {
+  if (bytes < 1024) return `${bytes} bytes`;
+  if (bytes < 1024 * 1024) return `${(bytes / 1024).toFixed(1)} KiB`;
+  return `${(bytes / 1024 / 1024).toFixed(1)} MiB`;
+}
