@@ -1,4 +1,4 @@
-// The documented exchange of the certificate authority, with the certificates that `quorate tls init` makes.
+// Replaces the certificate authority by hand, in the steps of TRANSPORT.md, while a client writes.
 
 import { appendFileSync, copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -14,10 +14,10 @@ import { MemoryCluster } from "./support/memory-cluster.ts";
 
 const nodes = ["n1", "n2", "n3"];
 
-/** The files of each node, as copies that a test changes. */
-function deploy({ ca, nodes: made }: InitResult, directory: string) {
+/** Gives each node copies of its files, which the test can change. Returns the paths by node. */
+function deploy({ ca, nodes: nodeFiles }: InitResult, directory: string) {
   const files = new Map<string, { ca: string; cert: string; key: string }>();
-  for (const { id, cert, key } of made) {
+  for (const { id, cert, key } of nodeFiles) {
     const own = {
       ca: join(directory, `${id}-ca`),
       cert: join(directory, `${id}-cert`),
@@ -42,7 +42,8 @@ test("the authority is exchanged under load while nodes restart, and every ackno
       validDays: 100,
       renew: false,
     });
-  const [old, next] = [await init("old"), await init("next")];
+  const old = await init("old");
+  const next = await init("next");
   const filesOf = deploy(old, directory);
   const running = new Map<string, TcpTransport>();
   await using cluster = await MemoryCluster.start(3, {}, (id) => {
@@ -61,10 +62,11 @@ test("the authority is exchanged under load while nodes restart, and every ackno
     fetch: (url, request) => cluster.fetch(url, request),
   });
   let written = 0;
-  const leaving = new AbortController();
+  const stopping = new AbortController();
   const load = (async () => {
-    for (; !leaving.signal.aborted; written += 1)
+    for (; !stopping.signal.aborted; written += 1) {
       await client.call.counters.add({ name: "hits", by: 1 });
+    }
   })();
 
   const certificateOf = (id: string) => running.get(id)?.certificate?.fingerprint;
@@ -87,7 +89,7 @@ test("the authority is exchanged under load while nodes restart, and every ackno
   }
   for (const id of nodes) copyFileSync(next.ca, filesOf(id).ca);
   await restart("n1");
-  leaving.abort();
+  stopping.abort();
   await load;
   expect(await client.read.counters.get("hits")).toBe(written);
   expect(cluster.defects).toEqual([]);

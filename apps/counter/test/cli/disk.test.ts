@@ -1,4 +1,4 @@
-// The commands that look into a stopped node's directory: what they print, and the exit code that a script acts on.
+// The output and the exit codes of the commands that inspect the directory of a stopped node.
 
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ let directory: string;
 
 beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), "quorate-disk-"));
-  const { storage, snapshots } = adaptersOn(directory);
+  const { storage, snapshots } = storesOn(directory);
   await storage.load();
   await storage.initialise({
     clusterName: "demo",
@@ -38,7 +38,7 @@ beforeEach(async () => {
   await snapshots.close();
 });
 
-function adaptersOn(data: string): ReturnType<typeof storesIn> {
+function storesOn(data: string): ReturnType<typeof storesIn> {
   const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
   const { config } = checkConfig({ cluster: "demo", id: "n1", data, members }, "test");
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
@@ -53,7 +53,7 @@ async function append(storage: LogStorage, index: number): Promise<void> {
   });
 }
 
-/** Rot in the middle of the log. */
+/** Overwrites three bytes of entry 12, in the middle of the log. */
 function damage(): { readonly file: string } {
   const file = join(directory, "segment-0000000001.log");
   const bytes = readFileSync(file);
@@ -63,7 +63,7 @@ function damage(): { readonly file: string } {
 }
 
 describe("log show", () => {
-  test("prints whose the log is, what it holds, and its last entries", async () => {
+  test("prints the node of the log, its range and its last entries", async () => {
     const { exitCode, stdout } = await run(["log", "show", directory], {});
     expect(exitCode).toBe(0);
     expect(stdout).toContain("node n1 of cluster demo, incarnation 0a1b");
@@ -79,7 +79,7 @@ describe("log show", () => {
     );
   });
 
-  test("prints the entries of a range as JSON lines behind the report", async () => {
+  test("prints the entries of a range as JSON lines after the report", async () => {
     const { stdout } = await run(
       ["log", "show", directory, "--from", "7", "--to", "8", "-o", "json"],
       {},
@@ -105,7 +105,7 @@ describe("log show", () => {
     ]);
   });
 
-  test("shows what stands before the damage, and ends with 1", async () => {
+  test("prints the entries before the damage, and exits with 1", async () => {
     damage();
     const { exitCode, stdout } = await run(["log", "show", directory], {});
     expect(exitCode).toBe(1);
@@ -116,7 +116,7 @@ describe("log show", () => {
 });
 
 describe("log verify", () => {
-  test("says that a directory is intact, and ends with 0", async () => {
+  test("reports an intact directory, and exits with 0", async () => {
     const before = readdirSync(directory);
     await expect(run(["log", "verify", directory], {})).resolves.toMatchObject({
       exitCode: 0,
@@ -125,7 +125,7 @@ describe("log verify", () => {
     expect(readdirSync(directory)).toEqual(before);
   });
 
-  test("names file, offset, meaning and remedy of damage, and ends with 1", async () => {
+  test("names file, offset, meaning and remedy of damage, and exits with 1", async () => {
     const { file } = damage();
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
     expect(exitCode).toBe(1);
@@ -138,7 +138,7 @@ describe("log verify", () => {
     });
   });
 
-  test("finds that a snapshot is missing which the log needs", async () => {
+  test("reports a missing snapshot that the log needs", async () => {
     rmSync(join(directory, "snapshot-0000000000000005.bin"));
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
     expect(exitCode).toBe(1);
@@ -147,8 +147,8 @@ describe("log verify", () => {
     );
   });
 
-  test("finds that the snapshot is of another cluster than the log", async () => {
-    const { storage } = adaptersOn(directory);
+  test("reports a snapshot and a log of different clusters", async () => {
+    const { storage } = storesOn(directory);
     await storage.load();
     await storage.writeNotes(JSON.stringify({ clusterId: "c2", incarnation: "0a1b" }));
     await storage.close();
@@ -161,7 +161,7 @@ describe("log verify", () => {
     ["notes.bin", "is missing", (file: string) => rmSync(file)],
     ["notes.bin", "is damaged", (file: string) => writeFileSync(file, "rot")],
     ["raft-log.file", "is missing", (file: string) => rmSync(file)],
-  ])("finds that %s %s, without which no node starts", async (name, _, spoil) => {
+  ])("reports that %s %s, which prevents a start", async (name, _, spoil) => {
     spoil(join(directory, name));
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
     expect(exitCode).toBe(1);
@@ -169,7 +169,7 @@ describe("log verify", () => {
   });
 
   test("refuses a directory that a node has open", async () => {
-    const { storage } = adaptersOn(directory);
+    const { storage } = storesOn(directory);
     await storage.load();
     const { exitCode, stderr } = await run(["log", "verify", directory], {});
     await storage.close();
@@ -182,13 +182,13 @@ describe("log verify", () => {
     [["log", "verify", "/nowhere/at/all"]],
     [["log", "verify", tmpdir()]],
     [["log", "show", tmpdir(), "--from", "0"]],
-  ])("ends with 2 if it was called wrongly: %j", async (argv) => {
+  ])("exits with 2 after a usage error: %j", async (argv) => {
     await expect(run(argv, {})).resolves.toMatchObject({ exitCode: 2, stdout: "" });
   });
 });
 
 describe("snapshot inspect", () => {
-  test("prints what the snapshot holds, and ends with 0 if it is intact", async () => {
+  test("prints what the snapshot holds, and exits with 0 if it is intact", async () => {
     const { exitCode, stdout } = await run(["snapshot", "inspect", directory], {});
     expect(exitCode).toBe(0);
     expect(stdout).toContain("the state after entry 5 of term 1, 9 bytes");
@@ -197,7 +197,7 @@ describe("snapshot inspect", () => {
     expect(stdout).toContain("every byte is intact");
   });
 
-  test("verifies a saved one, and names what is wrong with it", async () => {
+  test("verifies a saved snapshot, and reports its damage", async () => {
     const service = new FakeService();
     const chunks = async function* (): AsyncIterable<Uint8Array> {
       yield Buffer.from("state!");
@@ -229,7 +229,7 @@ describe("snapshot inspect", () => {
     );
   });
 
-  test("says that it does not look into SQLite, instead of finding nothing there", async () => {
+  test("refuses a directory of SQLite, instead of reporting no snapshots", async () => {
     const other = mkdtempSync(join(tmpdir(), "quorate-disk-"));
     onTestFinished(() => rmSync(other, { recursive: true, force: true }));
     writeFileSync(join(other, "raft-log.sqlite"), "");
@@ -238,7 +238,7 @@ describe("snapshot inspect", () => {
     expect(stderr).toContain("contains SQLite databases");
   });
 
-  test("names the damage, and ends with 1", async () => {
+  test("names the damage, and exits with 1", async () => {
     const file = join(directory, "snapshot-0000000000000005.bin");
     const bytes = readFileSync(file);
     bytes.write("THE", bytes.indexOf("the state"));

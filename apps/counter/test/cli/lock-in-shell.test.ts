@@ -35,7 +35,10 @@ const helpers = "await() { until [ -s $1 ]; do sleep 0.02; done; }\n";
 /** A program that writes its process id to the file `started`, and runs until `end` exists. */
 const untilEnd = "echo $$ > started; until [ -e end ]; do sleep 0.02; done";
 
-/** Runs a script without a terminal, or in a new one. Descriptor 9 types on its keyboard. */
+/**
+ * Runs a script and returns its output. With `inTerminal`, the script gets a new terminal, and can
+ * type on its keyboard by writing to descriptor 9.
+ */
 async function bash(script: string, { inTerminal = false } = {}): Promise<string> {
   const cwd = mkdtempSync(join(tmpdir(), "quorate-shell-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));

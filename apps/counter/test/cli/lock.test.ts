@@ -18,6 +18,7 @@ afterAll(() => cluster[Symbol.asyncDispose]().then(() => rmSync(DIR, { recursive
 const env = { QUORATE_ENDPOINTS: "http://n1.test", PATH: process.env["PATH"], DIR };
 const quorate = (words: string, ...more: string[]) =>
   run([...words.split(" "), ...more], {}, { env, fetch: (url, init) => cluster.fetch(url, init) });
+/** Waits until a program has written to this file, and returns the content. */
 const written = (name: string) =>
   eventually(
     name,
@@ -47,12 +48,14 @@ test.each([
   [["list"], "`quorate locks list`"],
   [["backup", "echo a | cat"], "-c 'COMMAND LINE'"],
   [["--", "echo", "no-such-program"], "lock NAME"],
-])("the mistake %j gets its remedy", async (words, remedy) => {
+])("the error for %j suggests a remedy", async (words, remedy) => {
   expect((await quorate("lock", ...words)).stderr).toContain(remedy);
 });
 
 test("a forced release stops the program and its children, and then the waiting program runs", async () => {
-  const child = `trap 'echo yes > $DIR/stopped; exit' TERM; echo $QUORATE_LOCK_TOKEN > $DIR/token; sleep 100 & wait`;
+  const child =
+    "trap 'echo yes > $DIR/stopped; exit' TERM; " +
+    "echo $QUORATE_LOCK_TOKEN > $DIR/token; sleep 100 & wait";
   const holding = quorate(
     "lock x --ttl-ms 60000 --owner one -- sh -c",
     `trap wait TERM; (${child}) & wait`,
@@ -136,14 +139,14 @@ test("the name of an owner cannot forge lines", async () => {
 });
 
 test("a program that ignores SIGTERM is killed", async () => {
-  const holding = quorate("lock y -- sh -c", "trap '' TERM; echo yes > $DIR/deaf; sleep 200");
-  await written("deaf");
+  const holding = quorate("lock y -- sh -c", "trap '' TERM; echo yes > $DIR/ignoring; sleep 200");
+  await written("ignoring");
   await quorate("locks release y");
   expect(await holding).toMatchObject({ exitCode: 5 });
 });
 
 test("the children of a program that dies do not outlive its lock", async () => {
-  // The pipe ends when the last process that has it open ends.
+  // Reading the pipe finishes only when all processes that have it open have exited.
   execFileSync("mkfifo", [join(DIR, "pipe")]);
   const output = readFile(join(DIR, "pipe"), "utf8");
   const program = "exec > $DIR/pipe; (sleep 30; echo survived) & kill -9 $$";
@@ -157,7 +160,7 @@ test("without a reachable node, the program does not run", async () => {
   });
 });
 
-test("the command ends soon after its program, also if no node answers the release", {
+test("the command ends soon after its program, even if no node answers the release", {
   timeout: 15_000,
 }, async () => {
   const fetch = (url: string, init: RequestInit) =>

@@ -1,4 +1,4 @@
-// The steps that follow a restore: the command prints those of the guide, and they work.
+// `snapshot restore` prints the same steps as deploy/BACKUP.md, and these steps restore a cluster.
 
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";

@@ -1,4 +1,5 @@
-// quorate tls rotate, against nodes that load the files of the folder when the test lets them.
+// `quorate tls rotate` against fake nodes. Each test chooses the folder whose files a node has
+// loaded.
 
 import { X509Certificate } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -15,13 +16,8 @@ const ids = ["n1", "n2", "n3"];
 let directory = "";
 const read = (name: string): string => readFileSync(join(directory, name), "utf8");
 const certificate = (name: string) => new X509Certificate(read(name));
-const init = (folder: string) =>
-  run(
-    `tls init --directory ${folder} --cluster demo --nodes n1 --hosts a.test,::1 --clients shop`.split(
-      " ",
-    ),
-    {},
-  );
+const initFlags = "--cluster demo --nodes n1 --hosts a.test,::1 --clients shop".split(" ");
+const init = (folder: string) => run(["tls", "init", "--directory", folder, ...initFlags], {});
 
 beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), "quorate-rotate-"));
@@ -30,7 +26,7 @@ beforeEach(async () => {
   cpSync(join(directory, "tls"), join(directory, "old"), { recursive: true });
 });
 
-/** `folders` names the folder that each node has loaded when it is asked. */
+/** Runs the command. Node `i` reports the certificates that are in `folders[i]` at each request. */
 function rotate(folders: readonly string[], ...flags: readonly string[]) {
   const fetch = async (url: string, request: RequestInit): Promise<Response> => {
     const folder = folders[Number(new URL(url).port) - 8101];
@@ -73,10 +69,8 @@ test("nodes and clients get certificates of a new authority with the same names,
   expect(authority.subject).not.toBe(certificate("old/ca.pem").subject);
   expect(read("tls/ca.pem")).toBe(String(authority));
   for (const name of ["n1.pem", "client-shop.pem"]) {
-    const [{ subject, subjectAltName, keyUsage }, now] = [
-      certificate(`old/${name}`),
-      certificate(`tls/${name}`),
-    ];
+    const { subject, subjectAltName, keyUsage } = certificate(`old/${name}`);
+    const now = certificate(`tls/${name}`);
     expect([now.subject, now.subjectAltName, now.keyUsage]).toEqual([
       subject,
       subjectAltName,

@@ -1,4 +1,5 @@
-// The files in deploy/: the commands of its README complete them, and the tool of each format accepts them.
+// Checks the files in deploy/. The tests run the set-up commands of its README on a copy, and then
+// validate each file with the tool for its format.
 
 import { spawn } from "node:child_process";
 import { X509Certificate } from "node:crypto";
@@ -33,7 +34,10 @@ const tool = async (name: string, line: string) =>
   (await execute(join(tools, "bin", name), line.split(" "))).stdout;
 const installers = process.env["CI"] === "true" ? [await findInstalled("micromamba")] : [];
 
-/** Runs a line of a shell in a folder of the copy; `quorate` runs in this process. Rejects if it fails. */
+/**
+ * Runs a command line in a folder of the copy, and rejects if it fails. `quorate` runs in this
+ * process.
+ */
 async function shell(folder: string, line: string): Promise<string> {
   process.chdir(join(copy, folder));
   try {
@@ -51,7 +55,8 @@ async function shell(folder: string, line: string): Promise<string> {
 
 beforeAll(async () => {
   cpSync(new URL("../../../../deploy", import.meta.url), copy, { recursive: true });
-  // The application of `npm create quorate` has such files too, and the tools are expensive.
+  // The template of `npm create quorate` has such files too. They are checked here, so that the
+  // large tools are installed only once.
   const template = new URL("../../../../packages/create-quorate/templates/app", import.meta.url);
   cpSync(template, join(copy, "app"), { recursive: true });
   await shell("app", /```sh\n(echo "SECRET[^`]+)```/.exec(read("app/README.md"))?.[1] ?? "false");
@@ -98,10 +103,12 @@ test.runIf(process.platform === "linux")(
       packages: ["systemd"],
     };
     const { path, libraries } = await provideProgram(wanted);
-    // The units of this system are left out: it may have none.
+    // Use a stub instead of the units of this machine, which may have none.
     mkdirSync(join(copy, "units"));
     writeFileSync(join(copy, "units/sysinit.target"), "[Unit]\n");
-    const analyze = `LD_LIBRARY_PATH='${libraries}' SYSTEMD_UNIT_PATH='${copy}/systemd:${copy}/units' '${path}'`;
+    const analyze =
+      `LD_LIBRARY_PATH='${libraries}' ` +
+      `SYSTEMD_UNIT_PATH='${copy}/systemd:${copy}/units' '${path}'`;
     expect(await shell("systemd", `${analyze} verify ./*.service ./*.timer 2>&1`)).toBe("");
     expect(
       await shell("systemd", `${analyze} security --offline=true --threshold=20 ./*.service`),
@@ -109,7 +116,8 @@ test.runIf(process.platform === "linux")(
   },
 );
 
-// Only in CI: these tools are 100 MB to download, and Debian has no current ones.
+// These tests run only in CI: their tools are 100 MB to download, and Debian's versions are too
+// old.
 describe.each(installers.filter((path) => path !== undefined))(
   "with the tools that %s installs",
   (micromamba) => {
@@ -165,7 +173,9 @@ describe.each(installers.filter((path) => path !== undefined))(
   },
 );
 
-/** Starts an API server without machines, and returns its kubectl. */
+/**
+ * Starts an API server of Kubernetes without worker nodes. Returns a function that runs kubectl.
+ */
 async function startKubernetes(): Promise<(line: string) => Promise<string>> {
   const probe = createServer().listen(0, "127.0.0.1");
   await once(probe, "listening");
@@ -173,16 +183,17 @@ async function startKubernetes(): Promise<(line: string) => Promise<string>> {
   await once(probe.close(), "close");
   const token = crypto.randomUUID();
   writeFileSync(join(copy, "tokens.csv"), `${token},test,1,system:masters\n`);
-  const [clients, peers, key] = [
-    "unix://localhost:1",
-    "unix://localhost:2",
-    "systemd/tls/n1-key.pem",
-  ];
+  const clients = "unix://localhost:1";
+  const peers = "unix://localhost:2";
+  const key = "systemd/tls/n1-key.pem";
   const programs = {
-    etcd: `--listen-client-urls ${clients} --advertise-client-urls ${clients} --listen-peer-urls ${peers}`,
-    "kube-apiserver": `--etcd-servers unix://${copy}/localhost:1 --bind-address 127.0.0.1 --secure-port ${port} --cert-dir api
+    etcd: `--listen-client-urls ${clients} --advertise-client-urls ${clients}
+      --listen-peer-urls ${peers}`,
+    "kube-apiserver": `--etcd-servers unix://${copy}/localhost:1
+      --bind-address 127.0.0.1 --secure-port ${port} --cert-dir api
       --advertise-address 127.0.0.1 --endpoint-reconciler-type none --token-auth-file tokens.csv
-      --service-account-issuer test --service-account-key-file ${key} --service-account-signing-key-file ${key}`,
+      --service-account-issuer test --service-account-key-file ${key}
+      --service-account-signing-key-file ${key}`,
   };
   for (const [name, flags] of Object.entries(programs)) {
     const child = spawn(join(tools, "bin", name), flags.split(/\s+/), {
@@ -195,7 +206,9 @@ async function startKubernetes(): Promise<(line: string) => Promise<string>> {
       await ended;
     });
   }
-  const server = `--kubeconfig /dev/null --cache-dir ${copy}/cache -s https://127.0.0.1:${port} --token ${token}`;
+  const server =
+    `--kubeconfig /dev/null --cache-dir ${copy}/cache ` +
+    `-s https://127.0.0.1:${port} --token ${token}`;
   const kubectl = (line: string) =>
     tool("kubectl", `${server} --certificate-authority ${copy}/api/apiserver.crt ${line}`);
   await expect

@@ -1,12 +1,12 @@
-// The addresses that the commands for a new cluster store in its log.
+// `snapshot restore` checks the addresses that it would store in the log of the new cluster.
 
 import { expect, test } from "vitest";
 import { run } from "../support/run.ts";
 
-const restore =
-  "snapshot restore missing.snapshot --data missing --cluster new --id n1 --http 10.0.0.1:8101".split(
-    " ",
-  );
+const restore = [
+  ..."snapshot restore missing.snapshot --data missing".split(" "),
+  ..."--cluster new --id n1 --http 10.0.0.1:8101".split(" "),
+];
 
 test.each([
   ["--peer", "7101"],

@@ -1,4 +1,4 @@
-// quorate tls: certificates for a cluster, made once, added to, renewed, and shown.
+// `quorate tls init` creates, adds and renews certificates, and `quorate tls show` describes them.
 
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -23,20 +23,21 @@ const forDemo = (...args: readonly string[]) =>
 const certificate = (name: string) => new X509Certificate(readFileSync(join(directory, name)));
 
 describe("quorate tls init", () => {
-  test("makes an authority and a certificate per node that names cluster and node", async () => {
+  test("creates an authority, and for each node a certificate that names cluster and node", async () => {
     const { exitCode, stdout } = await forDemo();
     expect(exitCode).toBe(0);
     expect(stdout).toContain(`"cert":"${join(directory, "n1.pem")}"`);
-    const [ca, n1] = [certificate("ca.pem"), certificate("n1.pem")];
+    const ca = certificate("ca.pem");
+    const n1 = certificate("n1.pem");
     expect({ ca: ca.ca, signed: n1.verify(ca.publicKey), names: n1.subjectAltName }).toEqual({
       ca: true,
       signed: true,
       names: "URI:quorate://demo/n1",
     });
-    expect(Date.parse(n1.validTo) - Date.now()).toBeGreaterThan(364 * 24 * 60 * 60 * 1000);
+    expect(Date.parse(n1.validTo) - Date.now()).toBeGreaterThan(364 * dayMs);
   });
 
-  test("finds its authority behind other authorities in ca.pem", async () => {
+  test("finds its authority after other authorities in ca.pem", async () => {
     await forDemo();
     const own = certificate("ca.pem");
     writeFileSync(join(directory, "ca.pem"), new Authority("Other").pem + String(own));
@@ -44,26 +45,25 @@ describe("quorate tls init", () => {
     expect(certificate("n1.pem").checkIssued(own)).toBe(true);
   });
 
-  test("gives each authority a name of its own, which its certificates carry with the identifier of its key", async () => {
+  test("gives each authority a unique name, and writes its key identifier into its certificates", async () => {
     await forDemo();
     const first = certificate("ca.pem");
     rmSync(join(directory, "ca.pem"));
     rmSync(join(directory, "ca-key.pem"));
     await forDemo("--renew");
-    const [second, n1] = [certificate("ca.pem"), certificate("n1.pem")];
+    const second = certificate("ca.pem");
+    const n1 = certificate("n1.pem");
     expect(second.subject).not.toBe(first.subject);
-    // Both begin with the identifier of the extension, from RFC 5280.
-    const [subjectKey, authorityKey] = [
-      Buffer.from("0603551d0e", "hex"),
-      Buffer.from("0603551d23", "hex"),
-    ];
+    // The encoded object identifiers of the two extensions. RFC 5280, 4.2.1.1 and 4.2.1.2.
+    const subjectKey = Buffer.from("0603551d0e", "hex");
+    const authorityKey = Buffer.from("0603551d23", "hex");
     const keyId = second.raw.subarray(second.raw.indexOf(subjectKey)).subarray(9, 29);
     expect(n1.raw.subarray(n1.raw.indexOf(authorityKey)).subarray(0, 40).includes(keyId)).toBe(
       true,
     );
   });
 
-  test("lets nobody else read the keys", async () => {
+  test("makes the keys readable only by their owner", async () => {
     await forDemo();
     const modes = ["ca-key.pem", "n1-key.pem"].map(
       (name) => statSync(join(directory, name)).mode & 0o777,
@@ -71,7 +71,7 @@ describe("quorate tls init", () => {
     expect(modes).toEqual([0o600, 0o600]);
   });
 
-  test("run again keeps what is there and adds a new node by the same authority", async () => {
+  test("keeps existing files in a second run, and signs a new node with the same authority", async () => {
     await forDemo();
     const before = [certificate("ca.pem").fingerprint256, certificate("n1.pem").fingerprint256];
     const { stdout } = await init("--cluster", "demo", "--nodes", "n1,n4", "-o", "json");
@@ -89,14 +89,12 @@ describe("quorate tls init", () => {
     });
   });
 
-  test("renews certificates when asked to", async () => {
+  test("replaces certificates with --renew", async () => {
     await forDemo();
     const before = certificate("n1.pem").fingerprint256;
     await forDemo("--renew", "--days", "7");
     expect(certificate("n1.pem").fingerprint256).not.toBe(before);
-    expect(Date.parse(certificate("n1.pem").validTo)).toBeLessThan(
-      Date.now() + 8 * 24 * 60 * 60 * 1000,
-    );
+    expect(Date.parse(certificate("n1.pem").validTo)).toBeLessThan(Date.now() + 8 * dayMs);
   });
 
   test("takes the names from a configuration", async () => {
@@ -114,7 +112,7 @@ describe("quorate tls init", () => {
       /"\.\.\/n1" is not a valid name/,
     ],
     [
-      "with a time that is none",
+      "with an invalid number of days",
       ["--cluster", "demo", "--nodes", "n1", "--days", "0"],
       /--days must be/,
     ],
@@ -148,13 +146,13 @@ describe("quorate tls init", () => {
 });
 
 describe("quorate tls show", () => {
-  test("tells for whom a certificate speaks and until when", async () => {
+  test("prints the node of a certificate, and when it expires", async () => {
     await forDemo();
     const { stdout } = await run(["tls", "show", join(directory, "n2.pem")], {});
     expect(stdout).toMatch(/^quorate:\/\/demo\/n2 {2}until \d{4}-\d{2}-\d{2}T/);
   });
 
-  test("tells when a certificate is of no use any more because one above it expires", async () => {
+  test("prints when a certificate becomes unusable because its issuer expires", async () => {
     const department = new Authority("Department", new Authority("Root"), [-1, 3]);
     const chain = join(directory, "chain.pem");
     writeFileSync(
@@ -162,7 +160,7 @@ describe("quorate tls show", () => {
       department.issue({ name: "n1", uris: ["quorate://demo/n1"] }).cert + department.pem,
     );
     const { stdout } = await run(["tls", "show", chain], {});
-    const inThreeDays = new Date(Date.now() + 3 * 24 * 60 * 60 * 1000).toISOString().slice(0, 10);
+    const inThreeDays = new Date(Date.now() + 3 * dayMs).toISOString().slice(0, 10);
     expect(stdout).toContain(`usable until ${inThreeDays}`);
   });
 
@@ -183,7 +181,7 @@ describe("quorate tls show", () => {
     },
   );
 
-  test("tells all certificates of a file", async () => {
+  test("prints all certificates of a file", async () => {
     await forDemo();
     const both = join(directory, "both.pem");
     writeFileSync(
@@ -200,7 +198,7 @@ describe("quorate tls show", () => {
     });
   });
 
-  test("says what a file is not", async () => {
+  test("refuses a file without a certificate", async () => {
     await forDemo();
     const { exitCode, stderr } = await run(["tls", "show", join(directory, "n1-key.pem")], {});
     expect(exitCode).toBe(2);
