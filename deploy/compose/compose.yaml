@@ -1,9 +1,10 @@
-# Three nodes with TLS and tokens, and a backup every hour. ../README.md has the commands that create the missing files.
+# Three nodes with TLS and tokens, and a backup every hour.
+# ../README.md has the commands that create the missing files.
 name: quorate
 
 x-container: &container
   build: { context: .., args: { VERSION: "0.1.0" } }
-  # The owner of the keys and of the data.
+  # Run as the user who owns the keys and the data.
   user: ${OWNER:?see ../README.md}
   init: true
   read_only: true
@@ -14,13 +15,14 @@ x-container: &container
 x-node: &node
   <<: *container
   restart: unless-stopped
-  # A node hands over its leadership and its vote before it stops.
+  # Leaves time for a node to hand over its leadership and its vote before it stops.
   stop_grace_period: 15s
   volumes: ["./config:/etc/quorate:ro", "./data:/var/lib/quorate"]
   healthcheck:
     test: >-
       NODE_EXTRA_CA_CERTS=ca.pem node -e
-      "fetch('https://localhost:8101/readyz?writes=optional').then(({ ok }) => process.exit(ok ? 0 : 1))"
+      "fetch('https://localhost:8101/readyz?writes=optional')
+      .then(({ ok }) => process.exit(ok ? 0 : 1))"
     interval: 10s
     start_period: 5m
 
@@ -63,9 +65,11 @@ services:
     secrets: [{ source: backup, target: token }]
     entrypoint: [sh, -ec]
     command:
-      [
-        "while true; do quorate snapshot backup /backups --keep 24 --keep-daily 14; sleep 3600; done",
-      ]
+      - |
+        while true; do
+          quorate snapshot backup /backups --keep 24 --keep-daily 14
+          sleep 3600
+        done
 
   cli:
     <<: *client

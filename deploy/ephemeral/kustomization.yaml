@@ -6,10 +6,10 @@ namespace: quorate-locks
 resources: [namespace.yaml, nodes.yaml]
 
 images:
-  # Set newName to the place to which you pushed the image of ../Dockerfile.
+  # Build ../Dockerfile, push the image, and set newName to its name.
   - { name: quorate, newName: registry.example/quorate, newTag: "0.1.0" }
 
-# These names change with their contents, so each change starts a rolling update.
+# The generated names contain a hash of the contents, so each change starts a rolling update.
 configMapGenerator:
   - { name: quorate, files: [cluster.json] }
 secretGenerator:

@@ -1,4 +1,5 @@
-# The name in "peers" of cluster.json. Nodes must find each other before they can be ready.
+# The DNS name in "peers" of cluster.json. It lists pods that are not ready too, because the nodes
+# must find each other before they can become ready.
 apiVersion: v1
 kind: Service
 metadata: { name: members }
@@ -8,7 +9,7 @@ spec:
   selector: { app.kubernetes.io/name: quorate }
   ports: [{ name: peer, port: 7101 }]
 ---
-# The address for clients. They continue at the address of the leader's pod.
+# The address for clients. A follower redirects them to the address of the leader's pod.
 apiVersion: v1
 kind: Service
 metadata: { name: quorate }
@@ -29,7 +30,7 @@ kind: Deployment
 metadata: { name: quorate }
 spec:
   replicas: 3
-  # A new pod catches up first. The old pod then hands its vote to it.
+  # An update starts a new pod and lets it catch up. Only then does an old pod hand over its vote.
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   selector:
@@ -39,7 +40,8 @@ spec:
       labels: { app.kubernetes.io/name: quorate }
     spec:
       automountServiceAccountToken: false
-      # These variables would begin with QUORATE_, like the options.
+      # Kubernetes would add variables for the service quorate. They would begin with QUORATE_, like
+      # the variables of the configuration.
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
@@ -67,7 +69,7 @@ spec:
             httpGet: { path: "/readyz?writes=optional", port: http }
             periodSeconds: 2
             timeoutSeconds: 2
-          # No limit of CPU: a throttled leader misses heartbeats.
+          # There is no CPU limit, because a throttled leader misses heartbeats.
           resources:
             requests: { cpu: 250m, memory: 1Gi }
             limits: { memory: 1Gi }

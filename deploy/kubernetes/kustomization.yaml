@@ -1,14 +1,16 @@
-# ../README.md has the commands that create the missing files. The namespace is part of the addresses in cluster.json and backup.yaml.
+# ../README.md has the commands that create the missing files.
+# If you change the namespace, also change the addresses in cluster.json and backup.yaml.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: quorate
 resources: [namespace.yaml, nodes.yaml, backup.yaml]
 
 images:
-  # Set newName to the place to which you pushed the image of ../Dockerfile.
+  # Build ../Dockerfile, push the image, and set newName to its name.
   - { name: quorate, newName: registry.example/quorate, newTag: "0.1.0" }
 
-# With constant names, running nodes load changed tokens and certificates without a restart.
+# The generated secrets keep their names, so that running nodes load changed tokens and certificates
+# without a restart.
 generatorOptions: { disableNameSuffixHash: true }
 configMapGenerator:
   - { name: quorate, files: [cluster.json] }

@@ -1,4 +1,5 @@
-# The name in "peers" of cluster.json. Nodes must find each other before they can be ready.
+# The DNS name in "peers" of cluster.json. It lists pods that are not ready too, because the nodes
+# must find each other before they can become ready.
 apiVersion: v1
 kind: Service
 metadata: { name: members }
@@ -8,7 +9,7 @@ spec:
   selector: { app.kubernetes.io/name: quorate }
   ports: [{ name: peer, port: 7101 }, { name: https, port: 8101 }, { name: client, port: 8201 }]
 ---
-# The address for clients. They continue at the leader's own name.
+# The address for clients. A follower redirects them to the DNS name of the leader's pod.
 apiVersion: v1
 kind: Service
 metadata: { name: quorate }
@@ -31,7 +32,8 @@ spec:
   serviceName: members
   # Pods beyond "voters" of cluster.json are learners. Lower "voters" before you scale below it.
   replicas: 3
-  # No node is ready before all three have formed the cluster. Updates still replace one pod at a time.
+  # Start all pods at once, because no node is ready before all three have formed the cluster.
+  # Updates still replace one pod at a time.
   podManagementPolicy: Parallel
   minReadySeconds: 10
   selector:
@@ -41,14 +43,15 @@ spec:
       labels: { app.kubernetes.io/name: quorate }
     spec:
       automountServiceAccountToken: false
-      # These variables would begin with QUORATE_, like the options.
+      # Kubernetes would add variables for the service quorate. They would begin with QUORATE_, like
+      # the variables of the configuration.
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
-      # Needs three machines. Remove it for a trial on one.
+      # Puts each pod on another machine. Remove this rule for a trial on one machine.
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -60,7 +63,8 @@ spec:
           image: quorate
           args: [start, --config, config/cluster.json]
           env:
-            # The certificate has these names, but not the addresses of the pods.
+            # Redirect clients to the DNS name of the pod. The certificate has that name, but not
+            # the pod's IP address.
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: QUORATE_ADVERTISE_HTTP, value: "https://$(POD).members.quorate.svc:8101" }
             - { name: QUORATE_ADVERTISE_CLIENT, value: "$(POD).members.quorate.svc:8201" }
@@ -73,16 +77,17 @@ spec:
             httpGet: { path: /livez, port: https, scheme: HTTPS }
             periodSeconds: 2
             failureThreshold: 150
-          # Independent of the other nodes, so that a partition restarts no pod.
+          # This probe does not depend on other nodes, so a network partition restarts no pod.
           livenessProbe:
             httpGet: { path: /livez, port: https, scheme: HTTPS }
             timeoutSeconds: 5
-          # A full cluster stays reachable for reads and deletions.
+          # With writes=optional, a cluster whose state is full stays reachable for reads and
+          # deletions.
           readinessProbe:
             httpGet: { path: "/readyz?writes=optional", port: https, scheme: HTTPS }
             periodSeconds: 2
             timeoutSeconds: 2
-          # No limit of CPU: a throttled leader misses heartbeats.
+          # There is no CPU limit, because a throttled leader misses heartbeats.
           resources:
             requests: { cpu: 500m, memory: 2Gi }
             limits: { memory: 2Gi }

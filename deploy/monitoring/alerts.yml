@@ -19,7 +19,9 @@ groups:
           description: Writes fail. Run quorate doctor.
 
       - alert: QuorateWritesRefused
-        expr: quorate_writes_refused == 1 and on (raft_cluster, member) quorate_role{role="leader"} == 1
+        expr: >-
+          quorate_writes_refused == 1
+          and on (raft_cluster, member) quorate_role{role="leader"} == 1
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -36,7 +38,9 @@ groups:
             Run quorate doctor. If all followers report this, the damaged state is the leader's.
 
       - alert: QuorateNoFailureTolerated
-        expr: max by (raft_cluster) (quorate_tolerated_failures) == 0 and max by (raft_cluster) (quorate_voters) > 2
+        expr: >-
+          max by (raft_cluster) (quorate_tolerated_failures) == 0
+          and max by (raft_cluster) (quorate_voters) > 2
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -60,7 +64,8 @@ groups:
           description: Check that its volume is mounted. quorate doctor names the remedy.
 
       - alert: QuorateMembershipProblem
-        expr: max by (raft_cluster, code) (quorate_membership_warning{code!="QUORATE_NOT_FORMED"}) == 1
+        expr: >-
+          max by (raft_cluster, code) (quorate_membership_warning{code!="QUORATE_NOT_FORMED"}) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -94,7 +99,9 @@ groups:
           description: Give the data directory a faster disk, or a disk of its own.
 
       - alert: QuorateSlowWrites
-        expr: histogram_quantile(0.99, rate(quorate_operation_duration_seconds_bucket{operation="write"}[5m])) > 0.5
+        expr: >-
+          histogram_quantile(0.99,
+          rate(quorate_operation_duration_seconds_bucket{operation="write"}[5m])) > 0.5
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -110,11 +117,14 @@ groups:
           description: Delete keys, or raise limits.maxStateBytes.
 
       - alert: QuorateSessionsNearQuota
-        expr: max by (raft_cluster) (quorate_sessions / quorate_sessions_limit > 0.8 or quorate_answers_bytes / quorate_answers_limit_bytes > 0.8)
+        expr: >-
+          max by (raft_cluster) (quorate_sessions / quorate_sessions_limit > 0.8
+          or quorate_answers_bytes / quorate_answers_limit_bytes > 0.8)
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "Sessions or kept answers of {{ $labels.raft_cluster }} use more than 80 % of their quota"
+          summary: >-
+            Sessions or kept answers of {{ $labels.raft_cluster }} use more than 80 % of their quota
           description: Reuse clients and close them.
 
       - alert: QuorateCertificateExpiring
@@ -122,7 +132,9 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "The {{ $labels.use }} certificate of {{ $labels.member }} expires in {{ $value | humanize }} days"
+          summary: >-
+            The {{ $labels.use }} certificate of {{ $labels.member }} expires in
+            {{ $value | humanize }} days
           description: Replace its files. The node loads them without a restart.
 
       - alert: QuorateBrokerUnreachable
