@@ -14,7 +14,8 @@ const licences = (fileName: string): Plugin => ({
     );
     const texts = [...new Set(folders)].toSorted().map((folder) => {
       const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name)) ?? "package.json";
-      return `## ${folder.split("node_modules/").at(-1)}\n\n${readFileSync(`${folder}/${file}`, "utf8")}`;
+      const name = folder.split("node_modules/").at(-1);
+      return `## ${name}\n\n${readFileSync(`${folder}/${file}`, "utf8")}`;
     });
     if (texts.length > 0) this.emitFile({ type: "asset", fileName, source: texts.join("\n") });
   },
@@ -32,7 +33,8 @@ const files: Plugin = {
     if (!code.includes("import.meta") || /node_modules|rolldown/.test(id)) return;
     if (relocatable.test(id) || unused.test(id)) return;
     this.error(
-      `${id} uses import.meta: add the files that it needs to the bundle, and the module to "relocatable"`,
+      `${id} uses import.meta: add the files that it needs to the bundle, ` +
+        'and the module to "relocatable"',
     );
   },
 };

@@ -31,36 +31,33 @@ test("the shop is started, inspected, backed up and recovered", { timeout: 120_0
     return stdout;
   }
 
-  /** Resolves when the node is ready. Disposing of the result stops the node. */
-  async function start(data: string): Promise<AsyncDisposable> {
+  /** Resolves when the node is ready, with a function that stops it. */
+  async function start(data: string): Promise<() => Promise<void>> {
     const node = spawn(process.execPath, [...program, "start", "--data", data], { cwd, env });
     const exited = once(node, "exit");
     onTestFinished(() => void node.kill("SIGKILL"));
     for await (const line of createInterface(node.stdout)) {
       if (line.includes('"msg":"ready"')) break;
     }
-    return {
-      async [Symbol.asyncDispose]() {
-        node.kill();
-        expect(await exited).toEqual([0, null]);
-      },
+    return async () => {
+      node.kill();
+      expect(await exited).toEqual([0, null]);
     };
   }
 
-  {
-    await using _node = await start("first");
-    expect(await shop("sell tea")).toBe("1\n");
-    const commands = ["status", "doctor", "members list", "snapshot backup backups"];
-    expect(await Promise.all(commands.map(shop))).toEqual([
-      expect.stringMatching(/^n1 .* LEADER/m),
-      expect.stringContaining("n1 leads and answers."),
-      expect.stringContaining("1 voter"),
-      expect.stringMatching(/^backups.shop-.*\.snapshot holds the state/),
-    ]);
-  }
+  const stop = await start("first");
+  expect(await shop("sell tea")).toBe("1\n");
+  const commands = ["status", "doctor", "members list", "snapshot backup backups"];
+  expect(await Promise.all(commands.map(shop))).toEqual([
+    expect.stringMatching(/^n1 .* LEADER/m),
+    expect.stringContaining("n1 leads and answers."),
+    expect.stringContaining("1 voter"),
+    expect.stringMatching(/^backups.shop-.*\.snapshot holds the state/),
+  ]);
+  await stop();
 
   const steps = await shop("recover --data first --into second --id n1 --yes");
   expect(steps).toContain("shop members add");
-  await using _node = await start("second");
+  await start("second");
   expect(await shop("sell tea")).toBe("2\n");
 });

@@ -1,4 +1,5 @@
-// The command `quorate`: the command line of @quorate/cli, with commands for counters and registers.
+// The command `quorate`: the command line of @quorate/cli, with commands for counters and
+// registers.
 
 import { type CliOptions, runCli } from "@quorate/cli";
 import { addCounterCommands } from "./commands/counter.ts";

@@ -41,8 +41,11 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   const logs = Object.values(site.logs).join("");
   expect(logs).toMatch(/"client":"operator".*"action":"DELETE \/v1\/cluster\/members\//);
   expect(logs).not.toMatch(/"msg":"defect"|quorate_\w/);
-  const guides = ["README", "ACCESS", "MEMBERSHIP", "TRANSPORT"]
-    .map((name) => readFileSync(new URL(`../../../packages/cli/${name}.md`, import.meta.url), "utf8"))
+  const ofCli = ["README", "ACCESS", "MEMBERSHIP", "TRANSPORT"].map(
+    (name) => `../../../packages/cli/${name}.md`,
+  );
+  const guides = ["../README.md", ...ofCli]
+    .map((path) => readFileSync(new URL(path, import.meta.url), "utf8"))
     .join("");
   const used = site.commands.flatMap((line) => line.match(/^[a-z]+(?: [a-z]+)?|--[a-z-]+/g) ?? []);
   expect(used.filter((words) => !guides.includes(words))).toEqual([]);

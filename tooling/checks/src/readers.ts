@@ -8,6 +8,7 @@ export const readers: Readonly<Record<string, readonly string[]>> = {
   "apps/counter/test/deploy/files.test.ts": ["deploy/", "packages/create-quorate/templates/app/"],
   "apps/counter/test/monitoring/metrics.test.ts": ["deploy/monitoring/", "docs/monitoring.md"],
   "apps/counter/test/operator-day.test.ts": [
+    "apps/counter/README.md",
     "packages/cli/ACCESS.md",
     "packages/cli/MEMBERSHIP.md",
     "packages/cli/README.md",

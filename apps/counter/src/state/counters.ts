@@ -3,7 +3,7 @@
 import { defineState, type PageRequest, refusal, table } from "@quorate/state";
 import { isName, nameRule } from "./inputs.ts";
 
-/** The counters of the service. */
+/** The table, the commands and the queries of the counters. */
 export const counters = defineState({
   tables: { counters: table<number>("counters") },
   commands: {
@@ -11,7 +11,8 @@ export const counters = defineState({
     add({ counters: values }, { name, by }: { readonly name: string; readonly by: number }) {
       if (!isName(name)) return refusal("QUORATE_NAME_INVALID", nameRule);
       const before = values.get(name) ?? 0;
-      // Two safe integers sum up to less than 2^54 in magnitude: rounding cannot bring an unsafe sum back into the range.
+      // The sum of two safe integers is less than 2^54 in magnitude, so rounding cannot bring an
+      // unsafe sum back into the range.
       if (!Number.isSafeInteger(by) || !Number.isSafeInteger(before + by)) {
         return refusal("QUORATE_COUNTER_RANGE", { value: before });
       }

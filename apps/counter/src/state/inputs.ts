@@ -1,11 +1,12 @@
-// The names and values that counters and registers accept, whichever way a call arrives.
+// The names and values that counters and registers accept. The state checks them itself, because a
+// call from @quorate/client does not pass through the HTTP routes.
 
 const encoder = new TextEncoder();
 
-/** The bounds of a name, which are also the facts of its refusal. */
+/** The bounds of a name. The refusal of a name has them as its facts. */
 export const nameRule = { minBytes: 1, maxBytes: 256 };
 
-/** Returns true for a text of 1 to 256 bytes. */
+/** Returns true for a string of 1 to 256 bytes of UTF-8. */
 export function isName(name: unknown): boolean {
   if (typeof name !== "string" || name === "" || name.length > nameRule.maxBytes) return false;
   // A UTF-16 code unit takes at most three bytes.
@@ -20,10 +21,10 @@ export function isTtl(ttlMs: unknown): boolean {
   return typeof ttlMs === "number" && Number.isInteger(ttlMs) && ttlMs >= 1 && ttlMs <= maxTtlMs;
 }
 
-/** Returns true if JSON can express plain data: it has no bytes, bigints and infinite numbers. */
+/** Returns true if plain data is JSON: it contains no bytes, bigints or non-finite numbers. */
 export function isJson(value: unknown): boolean {
   if (value === null || typeof value === "string" || typeof value === "boolean") return true;
-  if (typeof value === "object")
-    return !(value instanceof Uint8Array) && Object.values(value).every(isJson);
+  if (value instanceof Uint8Array) return false;
+  if (typeof value === "object") return Object.values(value).every(isJson);
   return Number.isFinite(value);
 }

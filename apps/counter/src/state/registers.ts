@@ -14,9 +14,9 @@ import { isJson, isName, isTtl, nameRule, ttlRule } from "./inputs.ts";
 
 export type Register = {
   readonly value: JsonValue;
-  /** Grows with each write, also after a deletion or a restore. */
+  /** Grows with each write, even after a deletion or a restore. */
   readonly revision: number;
-  /** The time to live that the last write has given, in ms. Absent if it does not expire. */
+  /** The time to live of the last write, in ms. Absent if the register does not expire. */
   readonly ttlMs?: number;
 };
 /** A register with the time until its deletion, in ms, if it expires. */
@@ -24,18 +24,22 @@ export type InspectedRegister = Register & { readonly remainingMs?: number };
 /** A list of revisions. `any` matches every register that exists. */
 export type Revisions = readonly number[] | "any";
 /**
- * The revision that a register must have. `any`: it must exist. `none`: it must not exist.
- * With an object, the register must match `oneOf`, and must not match `noneOf`.
+ * The condition of a write.
+ *
+ * - A number: the register must have this revision.
+ * - `any`: the register must exist.
+ * - `none`: the register must not exist.
+ * - An object: the register must match `oneOf`, and must not match `noneOf`.
  */
 export type ExpectedRevision =
   | number
   | "any"
   | "none"
   | { readonly oneOf?: Revisions; readonly noneOf?: Revisions };
-/** The result of a write. */
+/** The result of a write. `created` is true if the register did not exist before. */
 export type Written = { readonly revision: number; readonly created: boolean };
 
-/** The registers of the service. */
+/** The table, the commands and the queries of the registers. */
 export const registers = defineState({
   tables: { registers: table<Register>("registers") },
   commands: {
@@ -64,7 +68,8 @@ export const registers = defineState({
   queries: {
     get: ({ registers: all }, key: string) => all.get(key),
     list: ({ registers: all }, request: PageRequest | undefined) => all.page(request),
-    // `get` and `list` lack the remaining time, because a watch on them would change all the time.
+    // `inspect` adds the remaining time. `get` and `list` omit it, because a watch on those queries
+    // would otherwise report a change all the time.
     inspect({ registers: all }, key: string) {
       const register = all.get(key);
       return register && inspected(all, key, register);

@@ -15,9 +15,14 @@ export type ServiceState = typeof serviceState;
 export function describeRefusal({ code, facts }: RefusalsOf<ServiceState>): string | undefined {
   switch (code) {
     case "QUORATE_COUNTER_RANGE":
-      return `The counter is at ${facts.value}; the result would exceed ±(2^53−1). Its value is unchanged.`;
+      return (
+        `The counter is at ${facts.value}; the result would exceed ±(2^53−1). ` +
+        "Its value is unchanged."
+      );
     case "QUORATE_PRECONDITION":
-      return `The register is not as expected: ${facts.exists ? `its revision is ${facts.revision}` : "it does not exist"}.`;
+      return facts.exists
+        ? `The register is not as expected: its revision is ${facts.revision}.`
+        : "The register is not as expected: it does not exist.";
     case "QUORATE_NOT_FOUND":
       return "There is nothing with this name.";
     case "QUORATE_NAME_INVALID":
@@ -25,7 +30,7 @@ export function describeRefusal({ code, facts }: RefusalsOf<ServiceState>): stri
     case "QUORATE_REQUEST_INVALID":
       return `The member "${facts.field}" is not ${facts.rule}.`;
     default:
-      // Locks throw their refusals, which the catalogue of errors describes.
+      // The catalogue of errors describes the refusals of the locks.
       return undefined;
   }
 }

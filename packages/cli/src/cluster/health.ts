@@ -1,29 +1,21 @@
-// Collects the status of all nodes and combines it: whether a leader answers now, and how many more failures the cluster tolerates.
+// Combines the reports of all nodes: whether the cluster has a leader now, and how many more
+// failures it tolerates. The commands `status` and `doctor` print the result.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/server/http";
+import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
-import { baseOf, type Cli } from "../program/cli.ts";
-import { askNode } from "./requests.ts";
 import { countText, membersText } from "../program/table.ts";
-
-/** The status of a node, or the error of the request. */
-export type NodeReport = {
-  readonly endpoint: string;
-  readonly id: string | undefined;
-  readonly status?: NodeStatus;
-  readonly error?: QuorateError;
-  /** With `confirm`: the node completed a linearizable read, so its leader has a majority now. */
-  readonly confirmsLeader?: boolean;
-};
+import { collectReports, type NodeReport } from "./node-reports.ts";
 
 export type ClusterHealth = {
   readonly reports: readonly NodeReport[];
-  /** The id of the cluster that the other fields describe; undefined if unknown or in dispute. */
+  /** The id of the cluster that this object describes. Undefined if it is unknown or disputed. */
   readonly clusterId: string | undefined;
-  /** Lists the cluster ids by node, if they differ and neither a leader nor a majority decides. */
+  /**
+   * A warning with the cluster id of each node, if the ids differ and no cluster has a majority.
+   */
   readonly dispute: string | undefined;
-  /** Without the nodes of other clusters. */
+  /** The statuses of the nodes that have responded, except those of other clusters. */
   readonly statuses: readonly NodeStatus[];
   /** The leader that a majority has just confirmed. */
   readonly leaderId: string | undefined;
@@ -31,79 +23,26 @@ export type ClusterHealth = {
   readonly view: NodeStatus | undefined;
   readonly voters: readonly string[];
   readonly quorum: number;
-  /** The largest group of healthy voters in which none reports a broken connection to another. */
+  /** The largest group of healthy voters that all reach each other. */
   readonly connected: readonly string[];
-  /** Undefined without a leader. */
+  /** How many more voters may fail. Undefined without a leader. */
   readonly tolerates: number | undefined;
   readonly exitCode: number;
 };
-
-const confirmPath = "/v1/cluster/members?forward=true&max_wait_ms=1000";
-
-/** Requests the status of the endpoints, then of the other members that they list. */
-export async function collectReports(
-  cli: Cli,
-  endpoints: readonly string[],
-  { confirm }: { confirm: boolean },
-) {
-  const asked = await Promise.all(
-    endpoints.map((url) => ask(cli, { endpoint: withoutLogin(url), confirm })),
-  );
-  const rejected = asked.find(({ error }) =>
-    /UNAUTHENTICATED|FORBIDDEN|CERTIFICATE|TLS|OPTIONS/.test(error?.code ?? ""),
-  );
-  // Credentials that no node accepts are a mistake of the caller, and the error has its remedy.
-  if (rejected !== undefined && asked.every(({ status }) => status === undefined))
-    throw rejected.error;
-  const answers = await Promise.all(
-    otherMembersOf(asked).map((node) => ask(cli, { ...node, confirm })),
-  );
-  // A node that does not answer still has a name if another one knows its address.
-  const members = asked.flatMap(({ status }) => status?.members ?? []);
-  const named = asked.map((one) => ({
-    ...one,
-    id: one.id ?? members.find(({ http }) => http === one.endpoint)?.id,
-  }));
-  const reports = [...named, ...answers];
-  // Of two reports of one node, the answer counts. Nodes of two clusters may have the same id.
-  const answered = new Set(reports.flatMap(({ status }) => status?.id ?? []));
-  const relevant = reports.filter((one) => one.status !== undefined || !answered.has(nameOf(one)));
-  const byNode = new Map(relevant.map((one) => [`${nameOf(one)} ${one.status?.clusterId}`, one]));
-  return [...byNode.values()].toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
-}
-
-function nameOf({ id, endpoint }: NodeReport): string {
-  return id ?? endpoint;
-}
-
-/** Returns the members that the reports list, and that have no report in the same cluster yet. */
-function otherMembersOf(asked: readonly NodeReport[]) {
-  const others = new Map<string, { readonly id: string; readonly endpoint: string }>();
-  for (const { status: lister } of asked) {
-    for (const { id, http } of lister?.members ?? []) {
-      const isAsked = asked.some(({ endpoint, status }) => {
-        const isSameNode = status?.id === id && status.clusterId === lister?.clusterId;
-        return isSameNode || endpoint === http;
-      });
-      if (http === null || isAsked) continue;
-      others.set(`${id} ${lister?.clusterId}`, { id, endpoint: http });
-    }
-  }
-  return [...others.values()];
-}
 
 export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promise<ClusterHealth> {
   const reports = await collectReports(cli, endpoints, { confirm: true });
   const clusterId = mainClusterOf(reports);
   const dispute = clusterId === undefined ? disputeOf(reports) : undefined;
   const own = reports.filter((report) => foreignClusterOf(report, clusterId) === undefined);
-  // Callers of these endpoints would end with QUORATE_CLUSTER_CHANGED, or write to either cluster.
+  // The endpoints include a second cluster with a leader. Clients with these endpoints would write
+  // to either cluster, or end with QUORATE_CLUSTER_CHANGED.
   const hasRival = reports.some((report) => report.confirmsLeader && !own.includes(report));
   const statuses = own.flatMap(({ status }) => status ?? []);
   const confirming = own.flatMap(({ status, confirmsLeader }) =>
     confirmsLeader && status?.leader ? status : [],
   );
-  // The latest term counts: an earlier leader may not have learned of it yet.
+  // The highest term counts, because the leader of an earlier term may not have stepped down yet.
   const latestFirst = confirming.toSorted((a, b) => b.term - a.term);
   const leaderId = latestFirst[0]?.leader?.id;
   const view =
@@ -119,8 +58,17 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
     !problems.some(({ code }) => code === "QUORATE_STORAGE_FULL");
   const healthy = (leaderId === undefined ? statuses : confirming).filter(isHealthy);
   const connected = largestGroup(healthy).map(({ id }) => id);
-  const identity = { clusterId, dispute };
-  const facts = { ...identity, reports, statuses, leaderId, view, voters, quorum, connected };
+  const facts = {
+    clusterId,
+    dispute,
+    reports,
+    statuses,
+    leaderId,
+    view,
+    voters,
+    quorum,
+    connected,
+  };
   if (leaderId === undefined) {
     return {
       ...facts,
@@ -128,7 +76,7 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
       exitCode: view === undefined ? exitCodes.unreachable : exitCodes.noLeader,
     };
   }
-  // The leader's own figure considers both majorities of a joint configuration.
+  // The number that the leader reports also covers both majorities of a joint configuration.
   const tolerates = Math.max(0, Math.min(connected.length - quorum, view?.tolerates ?? Infinity));
   return { ...facts, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
 }
@@ -173,6 +121,7 @@ function hasMajority({ nodes }: Cluster): boolean {
   return present.length > voters.length / 2;
 }
 
+/** Returns the warning for nodes of several clusters, of which none is clearly the right one. */
 function disputeOf(reports: readonly NodeReport[]): string | undefined {
   const ids = reports.flatMap(({ status }) =>
     status?.clusterId ? `${status.id} has the id ${status.clusterId}` : [],
@@ -185,7 +134,10 @@ function disputeOf(reports: readonly NodeReport[]): string | undefined {
   );
 }
 
-/** Returns the problems of a node. In a dispute, `dispute` replaces its remedy for a mismatch. */
+/**
+ * Returns the problems of a node. During a dispute it omits a cluster mismatch, because the remedy
+ * for that problem could make the operator empty the wrong directory.
+ */
 export function problemsOf(status: NodeStatus, { dispute }: ClusterHealth): NodeStatus["problems"] {
   if (dispute === undefined) return status.problems;
   return status.problems.filter(({ code }) => code !== "QUORATE_CLUSTER_MISMATCH");
@@ -197,29 +149,21 @@ export function diagnosisOf({ diagnosis, problems }: NodeStatus): readonly strin
   return diagnosis?.split("\n").filter((line) => !isRepeated(line)) ?? [];
 }
 
-/** Returns the line below the table. */
-export function summaryOf({
-  clusterId,
-  dispute,
-  view,
-  statuses,
-  voters,
-  quorum,
-  connected,
-  tolerates,
-}: ClusterHealth): string {
+/** Returns the line that summarizes the cluster. */
+export function summaryOf(health: ClusterHealth): string {
+  const { clusterId, dispute, view, statuses, voters, quorum, connected, tolerates } = health;
   if (view === undefined) return "no node answers";
   if (dispute !== undefined) return `cluster ${view.cluster}  NO LEADER  the cluster ids differ`;
   const members = membersText({ voters: voters.length, all: view.members.length });
   const down = voters.filter((id) => !statuses.some((status) => status.id === id)).length;
   const impaired = voters.length - down - connected.length;
-  const missing = [down > 0 && `${down} down`, impaired > 0 && `${impaired} impaired`]
-    .filter(Boolean)
-    .join(", ");
+  const missing: string[] = [];
+  if (down > 0) missing.push(`${down} down`);
+  if (impaired > 0) missing.push(`${impaired} impaired`);
   const verdict =
     tolerates === undefined ? "NO LEADER" : `tolerates ${countText(tolerates, "more failure")}`;
   const parts = [`cluster ${view.cluster}`, members, `quorum ${quorum}`];
-  parts.push(missing === "" ? verdict : `${verdict} (${missing})`);
+  parts.push(missing.length === 0 ? verdict : `${verdict} (${missing.join(", ")})`);
   if (clusterId !== undefined) parts.push(`id ${clusterId}`);
   return parts.join("  ");
 }
@@ -242,6 +186,7 @@ export function jsonOf({ view, clusterId, leaderId, tolerates, reports }: Cluste
   return { schemaVersion: 1, ...facts, nodes };
 }
 
+/** Returns the state of the connection to member `id`, as `observer` reports it. */
 export function stateOf(
   observer: NodeStatus | undefined,
   id: string | undefined,
@@ -249,6 +194,7 @@ export function stateOf(
   return observer?.members.find((member) => member.id === id)?.state;
 }
 
+/** Returns the largest subset in which all nodes reach each other. Clusters are small. */
 function largestGroup([first, ...others]: readonly NodeStatus[]): readonly NodeStatus[] {
   if (first === undefined) return [];
   const reaches = (from: NodeStatus, { id }: NodeStatus) => stateOf(from, id) !== "silent";
@@ -256,34 +202,4 @@ function largestGroup([first, ...others]: readonly NodeStatus[]): readonly NodeS
   const including = [first, ...largestGroup(linked)];
   const excluding = linked.length === others.length ? [] : largestGroup(others);
   return including.length >= excluding.length ? including : excluding;
-}
-
-async function ask(
-  cli: Cli,
-  node: { endpoint: string; id?: string; confirm: boolean },
-): Promise<NodeReport> {
-  const { endpoint, id, confirm } = node;
-  const get = (path: string) => askNode(cli, { endpoint, path });
-  try {
-    const confirmsLeader = confirm && (await get(confirmPath).then(() => true, isUnconfirmed));
-    const status = (await get("/v1/status")) as NodeStatus; // the body of every node's status
-    return { endpoint, id: status.id, status, confirmsLeader };
-  } catch (error) {
-    // Other errors, such as a wrong address, are mistakes of the caller.
-    if (error instanceof QuorateError) return { endpoint, id, error };
-    throw error;
-  }
-}
-
-function isUnconfirmed(error: unknown): false {
-  // Also the status would not arrive.
-  if (codeOf(error) === "QUORATE_UNREACHABLE") throw error;
-  // The node has not tried to confirm its leader.
-  if (codeOf(error) === "QUORATE_RATE_LIMITED") throw error;
-  return false;
-}
-
-/** Endpoints are printed and saved, so they must contain no password. */
-function withoutLogin(endpoint: string): string {
-  return /^https?:/.test(endpoint) && URL.canParse(endpoint) ? baseOf(endpoint) : endpoint;
 }

@@ -1,6 +1,7 @@
-// quorate doctor: asks every reachable node, names the cause of a missing leader, and lists each problem with its remedy.
+// The command `doctor`. It lists the problems of every reachable node with their remedies, and
+// names the cause if the cluster has no leader.
 
-import type { NodeStatus, ServiceEvent } from "@quorate/server/http";
+import type { ServiceEvent } from "@quorate/server/http";
 import { describeCode, exitCodes } from "../program/exit-codes.ts";
 import { writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
@@ -10,10 +11,11 @@ import {
   diagnosisOf,
   foreignClusterOf,
   jsonOf,
-  type NodeReport,
   problemsOf,
   summaryOf,
 } from "../cluster/health.ts";
+import { explainMissingLeader } from "../cluster/missing-leader.ts";
+import type { NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
 import { openResponse } from "../cluster/requests.ts";
 
@@ -35,12 +37,10 @@ export function addDoctorCommand(cli: Cli): void {
       const findings = health.reports.flatMap((report) => findingsOf(report, health));
       const streams = Object.values(await download(cli, health, "/v1/events?follow=false"));
       const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
-      const result = { ...jsonOf(health), cause: causeOf(health) ?? null, findings };
+      const result = { ...jsonOf(health), cause: explainMissingLeader(health) ?? null, findings };
       cli.print(result, cli.programName.translate(textOf(health, findings, events)));
-      cli.exitCode =
-        health.exitCode === exitCodes.ok && findings.length > 0
-          ? exitCodes.failure
-          : health.exitCode;
+      const hasOnlyFindings = health.exitCode === exitCodes.ok && findings.length > 0;
+      cli.exitCode = hasOnlyFindings ? exitCodes.failure : health.exitCode;
       if (bundle === undefined) return;
       const contents = {
         ...result,
@@ -51,78 +51,6 @@ export function addDoctorCommand(cli: Cli): void {
       await writeOutputFile(bundle, [`${JSON.stringify(contents, undefined, 2)}\n`], 0o600);
       cli.io.stderr(`wrote ${bundle}\n`);
     });
-}
-
-/** Returns why there is no leader; undefined if there is one. */
-function causeOf({
-  reports,
-  clusterId,
-  dispute,
-  leaderId,
-  view,
-  statuses,
-  voters,
-  quorum,
-  connected,
-}: ClusterHealth): string | undefined {
-  if (leaderId !== undefined) return undefined;
-  if (dispute !== undefined) return dispute;
-  if (view === undefined)
-    return "No node reports its status. Check the endpoints, the token, and that the nodes run.";
-  const running = statuses.filter(({ id }) => voters.includes(id));
-  const down = voters.filter((id) => !running.some((status) => status.id === id));
-  const names = (test: (node: NodeStatus) => boolean) =>
-    running.flatMap((one) => (test(one) ? one.id : [])).join(", ");
-  const foreign = names(({ cluster }) => cluster !== view.cluster);
-  const brokerless = names(({ broker }) => broker?.connected === false);
-  const full = names(({ problems }) =>
-    problems.some(({ code }) => code === "QUORATE_STORAGE_FULL"),
-  );
-  const stored = running.filter(({ lastIndex }) => lastIndex > 0).length;
-  const needed = `An election needs ${quorum} of ${voters.length} voters`;
-  const displaced = reports.flatMap((report) => {
-    const isForeign = foreignClusterOf(report, clusterId) !== undefined;
-    return isForeign && down.some((id) => id === report.id) ? [report.id] : [];
-  });
-  if (running.length < quorum && displaced.length > 0) {
-    const cause = `${needed}, and ${displaced.join(", ")} runs with the data of another cluster.`;
-    return `${cause} Start it with its own data directory.`;
-  }
-  if (stored === 0 && down.length > 0)
-    return `The first election needs all voters. Start ${down.join(", ")}.`;
-  const notFormed = running.flatMap(({ problems }) => problems).find(isNotFormed);
-  if (stored === 0 && notFormed !== undefined) return `${notFormed.detail}.`;
-  if (running.length < quorum) {
-    const cause = `${needed}, and ${down.join(", ")} cannot be reached.`;
-    const remedy = `Start ${quorum - running.length} of them.`;
-    const limit = " Other nodes cannot replace them: if their data is lost, use quorate recover.";
-    return `${cause} ${remedy}${statuses.length > running.length ? limit : ""}`;
-  }
-  if (foreign !== "")
-    return `The name of the cluster is not ${view.cluster} on ${foreign}. Use one name on all nodes.`;
-  if (brokerless !== "")
-    return `${brokerless} cannot reach the broker. Start it, or correct transport.servers.`;
-  if (full !== "") return `The disk of ${full} is full. Free some space.`;
-  if (connected.length < (stored === 0 ? voters.length : quorum))
-    return "The voters run, but too few reach each other. Repair the connections above.";
-  if (stored > 0 && stored < quorum) {
-    const empty = names(({ lastIndex }) => lastIndex === 0);
-    return `${needed} with their data, and the disk of ${empty} is empty. Start a voter that has its data, or see quorate recover --help.`;
-  }
-  const slow = running.flatMap(({ problems }) => problems.filter(isAboutSpeed));
-  if (slow.length > 0) {
-    const details = [...new Set(slow.map(({ detail }) => detail))].join("; ");
-    return `The election is slow: ${details}. The timeouts grow until it succeeds.`;
-  }
-  return "Enough voters run, but their votes do not arrive in time. If this lasts, check for packet loss, slow disks and CPU load.";
-}
-
-function isNotFormed({ code }: { readonly code: string }): boolean {
-  return code === "QUORATE_NOT_FORMED";
-}
-
-function isAboutSpeed({ code }: { readonly code: string }): boolean {
-  return ["QUORATE_DISK_SLOW", "QUORATE_LOOP_SLOW", "QUORATE_ELECTION_SLOW"].includes(code);
 }
 
 function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
@@ -150,11 +78,12 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
     return [...findings, { node, detail: `has the data of the cluster ${status.clusterId}` }];
   }
   for (const key of ["cluster", "version"] as const) {
-    if (status[key] !== view[key])
+    if (status[key] !== view[key]) {
       findings.push({
         node,
         detail: `its ${key} is ${status[key]}, that of ${view.id} is ${view[key]}`,
       });
+    }
   }
   const isComparable = status.cluster === view.cluster && status.lastApplied === view.lastApplied;
   if (isComparable && status.stateHash !== view.stateHash) {
@@ -168,7 +97,10 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
   return findings;
 }
 
-/** A problem of the membership ends with a remedy of its own, which names nodes and values. */
+/**
+ * Prefers the remedy at the end of a problem's detail, which names nodes and values, to the general
+ * remedy of its code.
+ */
 function findingOf(node: string, problem: { code: string; detail: string }): Finding {
   const [detail = "", hint = describeCode(problem.code).hint] = problem.detail.split(". To do: ");
   return problem.code === "QUORATE_NO_LEADER" ? { node, detail } : { node, detail, hint };
@@ -179,36 +111,42 @@ function textOf(
   findings: readonly Finding[],
   events: readonly ServiceEvent[],
 ): string {
-  const cause = causeOf(health);
-  const isNotable = (event: ServiceEvent): boolean =>
-    event.type === "electionCompleted"
-      ? event.node === event.leaderId
-      : event.level === "warn" || event.level === "error";
-  // Such an event contains the remedy for a wrong volume.
-  const isMisleading = (event: ServiceEvent): boolean =>
-    health.dispute !== undefined && "code" in event && event.code === "QUORATE_CLUSTER_MISMATCH";
-  const recent = events
-    .filter((event) => event.timeMs > (health.view?.timeMs ?? 0) - RECENT_MS && isNotable(event))
-    .filter((event) => !isMisleading(event))
-    .slice(-MAX_RECENT_EVENTS);
-  const lines = [
-    summaryOf(health),
-    ...(recent.length > 0 ? ["\nRecent events (UTC)"] : []),
-    ...recent.map(
-      ({ timeMs, node, text }) =>
-        `  ${new Date(timeMs).toISOString().slice(11, 23)}  ${node}  ${text}`,
-    ),
-    findings.length > 0 ? "\nProblems" : "\nNo problems.",
-    ...findings.flatMap(({ node, detail, hint }, i) => [
-      `  ${node}  ${detail}`,
-      ...(hint === undefined || hint === findings[i + 1]?.hint ? [] : [`      To do: ${hint}`]),
-    ]),
-    cause === undefined ? `\n${health.leaderId} leads and answers.` : `\nCause: ${cause}`,
-  ];
+  const lines = [summaryOf(health)];
+  const recent = recentEventsOf(health, events);
+  if (recent.length > 0) lines.push("", "Recent events (UTC)");
+  for (const { timeMs, node, text } of recent) {
+    const timeOfDay = new Date(timeMs).toISOString().slice(11, 23);
+    lines.push(`  ${timeOfDay}  ${node}  ${text}`);
+  }
+  lines.push("", findings.length > 0 ? "Problems" : "No problems.");
+  for (const [position, { node, detail, hint }] of findings.entries()) {
+    lines.push(`  ${node}  ${detail}`);
+    const isSharedWithNext = hint === findings[position + 1]?.hint;
+    if (hint !== undefined && !isSharedWithNext) lines.push(`      To do: ${hint}`);
+  }
+  const cause = explainMissingLeader(health);
+  lines.push("", cause === undefined ? `${health.leaderId} leads and answers.` : `Cause: ${cause}`);
   return `${lines.join("\n")}\n`;
 }
 
-/** Returns the text at `path` of each node that answers, by its id. */
+/** Returns the latest elections, warnings and errors. */
+function recentEventsOf(
+  { dispute, view }: ClusterHealth,
+  events: readonly ServiceEvent[],
+): readonly ServiceEvent[] {
+  const isNotable = (event: ServiceEvent): boolean => {
+    if (event.type === "electionCompleted") return event.node === event.leaderId;
+    // The remedy in this event could make the operator empty the wrong directory.
+    const isMismatch = "code" in event && event.code === "QUORATE_CLUSTER_MISMATCH";
+    if (isMismatch && dispute !== undefined) return false;
+    return event.level === "warn" || event.level === "error";
+  };
+  const sinceMs = (view?.timeMs ?? 0) - RECENT_MS;
+  const recent = events.filter((event) => event.timeMs > sinceMs && isNotable(event));
+  return recent.slice(-MAX_RECENT_EVENTS);
+}
+
+/** Reads `path` from each node of the cluster. Resolves with the bodies by the id of the node. */
 async function download(
   cli: Cli,
   { reports, statuses }: ClusterHealth,
@@ -230,5 +168,6 @@ async function download(
 
 function eventsIn(stream: string): readonly ServiceEvent[] {
   const lines = stream.split("\n").filter((line) => line.startsWith("data: "));
-  return lines.map((line) => JSON.parse(line.slice("data: ".length)) as ServiceEvent); // written by a node
+  // A node writes each event as JSON in one line.
+  return lines.map((line) => JSON.parse(line.slice("data: ".length)) as ServiceEvent);
 }

@@ -1,4 +1,4 @@
-// quorate jobs list|show|reset
+// The commands `jobs list`, `jobs show` and `jobs reset`, for the scheduled jobs of @quorate/locks.
 
 import type { IncompleteRun, ListedJob, Locks } from "@quorate/locks";
 import type { Cli } from "../program/cli.ts";
@@ -33,7 +33,7 @@ export function addJobCommands(cli: Cli): void {
     });
 
   addClusterOptions(group.command("reset <name>"))
-    .description("let a job continue whose latest due time a wrong clock has put in the future")
+    .description("unblock a job whose latest due time is in the future because of a wrong clock")
     .action(async (name: string) => {
       await using session = await openLocks(cli);
       cli.isWriting = true;

@@ -1,8 +1,8 @@
-// quorate leader show|transfer
+// The commands `leader show` and `leader transfer`.
 
 import { QuorateError } from "@quorate/contracts";
 import { type Cli, UsageError } from "../program/cli.ts";
-import { collectReports, type NodeReport } from "../cluster/health.ts";
+import { collectReports, type NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
 import { askCluster } from "../cluster/requests.ts";
 
@@ -22,20 +22,7 @@ export function addLeaderCommands(cli: Cli): void {
     .description("print the leader, its term, and its address")
     .action(async () => {
       const reports = await collectReports(cli, cli.endpoints(), { confirm: false });
-      const claims = reports.flatMap(({ endpoint, status }) =>
-        status?.leader
-          ? {
-              leader: status.leader,
-              term: status.term,
-              endpoint,
-              confirmed: status.role === "leader",
-            }
-          : [],
-      );
-      // The latest term counts; of equals, the leader's own report.
-      const [latest] = claims.toSorted(
-        (a, b) => b.term - a.term || Number(b.confirmed) - Number(a.confirmed),
-      );
+      const latest = latestClaimOf(reports);
       if (latest === undefined) throw noLeader(reports);
       print(latest);
       if (latest.confirmed) return;
@@ -47,8 +34,9 @@ export function addLeaderCommands(cli: Cli): void {
   addClusterOptions(group.command("transfer [id]"))
     .description("transfer leadership to the node ID, or to the voter with the most complete log")
     .action(async (to: string | undefined) => {
-      if (to === "")
+      if (to === "") {
         throw new UsageError("the id of the node is empty", "quorate leader transfer [ID]");
+      }
       const unknownOutcomeHint =
         "Check the current leader with quorate leader show before you repeat it.";
       const path = "/v1/cluster/leader-transfer";
@@ -58,8 +46,20 @@ export function addLeaderCommands(cli: Cli): void {
         body: { to },
         unknownOutcomeHint,
       });
-      print(body as Leadership); // the body of this route
+      // This route responds with the new leader.
+      print(body as Leadership);
     });
+}
+
+/** Returns the leader of the highest term. Within a term, the leader's own report is preferred. */
+function latestClaimOf(reports: readonly NodeReport[]) {
+  const claims = reports.flatMap(({ endpoint, status }) => {
+    if (!status?.leader) return [];
+    const { leader, term, role } = status;
+    return [{ leader, term, endpoint, confirmed: role === "leader" }];
+  });
+  claims.sort((a, b) => b.term - a.term || Number(b.confirmed) - Number(a.confirmed));
+  return claims[0];
 }
 
 function noLeader(reports: readonly NodeReport[]): QuorateError {
@@ -73,6 +73,7 @@ function noLeader(reports: readonly NodeReport[]): QuorateError {
   }
   const message = `No node knows a leader. ${nodes}`;
   const hint =
-    "Try again in a moment. If the error persists, check that a majority of the nodes is running.";
+    "Try again in a moment. " +
+    "If the error persists, check that a majority of the nodes is running.";
   return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, retryable: true });
 }

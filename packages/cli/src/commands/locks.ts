@@ -1,4 +1,5 @@
-// quorate locks list|show|release
+// The commands `locks list`, `locks show` and `locks release`. The command `lock`, which runs a
+// program under a lock, is in `../lock`.
 
 import type { LockInfo } from "@quorate/locks";
 import type { Cli } from "../program/cli.ts";
@@ -34,9 +35,9 @@ export function addLockCommands(cli: Cli): void {
 
   addClusterOptions(group.command("release <name>"))
     .description(
-      "take a lock from its holder; it passes on when the holder has stopped or its time is over",
+      "revoke a lock; the next owner gets it when the holder has stopped or its time has expired",
     )
-    .option("--immediately", "pass it on at once, although the holder may still work")
+    .option("--immediately", "pass the lock on at once, even if the holder still works")
     .action(async (name: string, { immediately }: { readonly immediately?: boolean }) => {
       await using session = await openLocks(cli);
       cli.isWriting = true;
@@ -55,5 +56,11 @@ function describeLock(lock: LockInfo | undefined): string {
   const { owner, token = "not issued yet", remainingMs, isRevoked, waiting } = lock;
   const remaining = `${remainingMs} ms${isRevoked ? ", revoked" : ""}`;
   const others = waiting.map(quoteName).join(", ") || "-";
-  return `owner      ${quoteName(owner)}\ntoken      ${token}\nremaining  ${remaining}\nwaiting    ${others}\n`;
+  const lines = [
+    `owner      ${quoteName(owner)}`,
+    `token      ${token}`,
+    `remaining  ${remaining}`,
+    `waiting    ${others}`,
+  ];
+  return `${lines.join("\n")}\n`;
 }

@@ -1,8 +1,7 @@
-// quorate members list|add|promote|demote|remove|change|replace|prioritize|readmit|wait
+// The commands `members list`, `add`, `promote`, `demote`, `remove`, `change`, `replace`,
+// `prioritize`, `readmit` and `wait`. MEMBERSHIP.md describes when to use them.
 
-import { setTimeout as pause } from "node:timers/promises";
-import { codeOf, QuorateError } from "@quorate/contracts";
-import type { MemberWarning } from "@quorate/node";
+import { QuorateError } from "@quorate/contracts";
 import type { ListedMember } from "@quorate/server/http";
 import { type Command, InvalidArgumentError } from "commander";
 import { type Cli, UsageError } from "../program/cli.ts";
@@ -12,30 +11,23 @@ import {
   type Addresses,
   wholeNumber,
 } from "../program/options.ts";
-import type { Body } from "../cluster/http.ts";
-import { askCluster, type ClusterRequest } from "../cluster/requests.ts";
+import {
+  askMembers,
+  MEMBERS_PATH,
+  type MemberList,
+  requireMembers,
+  waitForMembers,
+} from "../cluster/members.ts";
+import type { ClusterRequest } from "../cluster/requests.ts";
 import { durationText, membersText, tableText } from "../program/table.ts";
 
 type Flags = Addresses & Readonly<{ learner?: true; force?: true; wait?: true; ifMatch?: string }>;
 type GroupFlags = Flags & Readonly<{ promote?: string[]; demote?: string[]; remove?: string[] }>;
-/** `--wait` waits for the member `awaited`, or else for all. */
+/** A request, and the member for which `--wait` waits. Without `awaited`, it waits for all. */
 type Change = ClusterRequest & { readonly awaited?: string };
-type MemberList = Body & {
-  readonly members: readonly ListedMember[];
-  readonly warnings?: readonly MemberWarning[];
-};
-
-const route = "/v1/cluster/members";
-const pathOf = (id: string): string => `${route}/${encodeURIComponent(id)}`;
+const pathOf = (id: string): string => `${MEMBERS_PATH}/${encodeURIComponent(id)}`;
 const parsePriority = wholeNumber(0, { to: 100, expected: "a whole number from 0 to 100" });
 const parseIds = (text: string): string[] => text.split(",");
-
-const WAIT_MS = 60_000;
-const POLL_MS = 100;
-/** Under load no member has the whole log. It has caught up if it lacks only commits that are younger than this. */
-const MAX_LAG_MS = 1000;
-/** A warning about lists also concerns later promotions, so the awaited one may still happen. */
-const WITHHELD_MS = 1000;
 
 export function addMemberCommands(cli: Cli): void {
   const members = cli.program
@@ -45,15 +37,16 @@ export function addMemberCommands(cli: Cli): void {
   addClusterOptions(members.command("list"))
     .description("print every member, its role and its lag")
     .option("--stale", "accept possibly outdated data from any node; works without a leader")
-    .action(async ({ stale }) =>
-      print(cli, await askMembers(cli, { path: stale ? `${route}?consistency=stale` : route })),
-    );
+    .action(async ({ stale }: { readonly stale?: true }) => {
+      const path = stale ? `${MEMBERS_PATH}?consistency=stale` : MEMBERS_PATH;
+      print(cli, await askMembers(cli, { path }));
+    });
 
   addRoleCommands(cli, members);
 
   addClusterOptions(members.command("wait [ids...]"))
     .description(
-      "wait until these members, or all, respond, have caught up and count; by default for at most 60 s",
+      "wait until these members, or all, have caught up and have their votes (default: up to 60 s)",
     )
     .action(async (ids: readonly string[]) => print(cli, await waitForMembers(cli, ids)));
 
@@ -147,7 +140,7 @@ function additionOf(id: string, { peer, http, client, learner }: Flags): Cluster
   }
   return {
     method: "POST",
-    path: route,
+    path: MEMBERS_PATH,
     body: { id, peer, http, client, role: learner ? "learner" : "voter" },
   };
 }
@@ -159,29 +152,7 @@ function groupChangeOf({ promote = [], demote = [], remove = [] }: GroupFlags): 
       "Use --promote, --demote or --remove with the ids of members.",
     );
   }
-  return { method: "PATCH", path: route, body: { promote, demote, remove } };
-}
-
-/**
- * Resolves with the list of members, which is also the response to each change. Changes have no idempotency key: one that may have
- * taken effect is not repeated.
- */
-export async function askMembers(
-  cli: Cli,
-  request: ClusterRequest = { path: route },
-  withinMs?: number,
-) {
-  const unknownOutcomeHint =
-    "Check quorate members list before you repeat it: the change may have taken effect.";
-  const body = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
-  // The service writes this list; `schemaVersion` identifies its format.
-  if (Array.isArray(body["members"])) return body as MemberList;
-  const hint = "Check that the endpoint is a Quorate node of this version.";
-  throw new QuorateError({
-    code: "QUORATE_ANSWER_INVALID",
-    message: "The response contains no list of members.",
-    hint,
-  });
+  return { method: "PATCH", path: MEMBERS_PATH, body: { promote, demote, remove } };
 }
 
 /** Makes a change and prints the members. */
@@ -189,7 +160,8 @@ async function change(cli: Cli, { awaited, ...request }: Change, flags: Flags): 
   const path = flags.force ? `${request.path}?force=true` : request.path;
   const headers = flags.ifMatch === undefined ? {} : { "if-match": `"${flags.ifMatch}"` };
   const list = await askMembers(cli, { ...request, path, headers });
-  print(cli, flags.wait ? await waitForMembers(cli, awaited === undefined ? [] : [awaited]) : list);
+  const awaitedIds = awaited === undefined ? [] : [awaited];
+  print(cli, flags.wait ? await waitForMembers(cli, awaitedIds) : list);
 }
 
 /** Changes some properties of one member. */
@@ -204,9 +176,10 @@ async function replace(
 ): Promise<void> {
   const before = await askMembers(cli);
   requireMembers(before, [old]);
-  // After an interruption, the same command can be run again.
-  if (!before.members.some((member) => member.id === id))
+  // The new node is already a member if the command is run again after an interruption.
+  if (!before.members.some((member) => member.id === id)) {
     await askMembers(cli, additionOf(id, flags));
+  }
   cli.io.stderr(`${id} was added; waiting until it has caught up\n`);
   const { members } = await waitForMembers(cli, [id]).catch((error: unknown) => {
     cli.io.stderr(
@@ -220,12 +193,14 @@ async function replace(
     throw new QuorateError({ code: "QUORATE_CHANGE_REFUSED", message, hint });
   }
   cli.io.stderr(`${id} is a voter; removing ${old}\n`);
-  // Never forced: the new voter is already counted, so the removal is refused only if another voter stopped responding in
-  // the meantime. The user has to decide whether to give that voter up.
+  // The removal is never forced. The new voter counts already, so the leader refuses only if
+  // another voter has stopped responding. The user must decide whether to give that voter up.
   print(cli, await askMembers(cli, { method: "DELETE", path: pathOf(old) }));
 }
 
-/** The remedy for outdated lists does not complete a replacement: the old member would stay. */
+/**
+ * Adds a step to the remedy for outdated lists, which alone would leave the old member in place.
+ */
 function addRepeatHint(error: unknown): never {
   if (!(error instanceof QuorateError) || error.code !== "QUORATE_MEMBERS_OUTDATED") {
     throw error;
@@ -236,90 +211,6 @@ function addRepeatHint(error: unknown): never {
   throw new QuorateError({ code, message, details, hint });
 }
 
-/**
- * Returns the list once `ids`, or all members if it is empty, respond to the leader, have caught up, and have the vote that they
- * are due. Rejects with `QUORATE_MEMBER_BEHIND`, or with `QUORATE_MEMBERS_OUTDATED` if the leader
- * withholds a promotion.
- */
-async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<MemberList> {
-  const timeoutMs = cli.timeoutMs(WAIT_MS);
-  const startMs = performance.now();
-  let obstacles = "";
-  let printed = "";
-  let withheldSinceMs = 0;
-  for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs = performance.now() - startMs) {
-    const list = await askMembers(cli, { path: route }, timeoutMs - waitedMs).catch(
-      (error: unknown) => {
-        // The time may end during a request. The last obstacle is then the better explanation.
-        if (obstacles === "" || codeOf(error) !== "QUORATE_UNREACHABLE") throw error;
-      },
-    );
-    if (list === undefined) break;
-    requireMembers(list, ids);
-    const awaited = list.members.filter(({ id }) => ids.length === 0 || ids.includes(id));
-    const pending = list["committed"] === true ? [] : ["a change of the members is not committed"];
-    obstacles = [
-      ...awaited.flatMap((member) => obstacleOf(member, waitedMs) ?? []),
-      ...pending,
-    ].join("; ");
-    if (obstacles === "") return list;
-    const refusal = withheldPromotion(list, awaited);
-    if (refusal === undefined) withheldSinceMs = waitedMs;
-    else if (waitedMs - withheldSinceMs >= WITHHELD_MS) throw refusal;
-    if (cli.io.isTerminal && waitedMs > MAX_LAG_MS && obstacles !== printed) {
-      cli.io.stderr(`waiting: ${obstacles}\n`);
-      printed = obstacles;
-    }
-    await pause(POLL_MS);
-  }
-  throw new QuorateError({
-    code: "QUORATE_MEMBER_BEHIND",
-    message: `After ${timeoutMs} ms, ${obstacles}.`,
-    hint: "Run quorate doctor for the cause, or wait longer with quorate members wait. A change that was made stays in effect.",
-  });
-}
-
-/** Returns an error if an awaited learner has caught up, and the leader withholds its vote. */
-function withheldPromotion(
-  { warnings = [] }: MemberList,
-  awaited: readonly ListedMember[],
-): QuorateError | undefined {
-  const code = "QUORATE_MEMBERS_OUTDATED";
-  const outdated = warnings.flatMap((warning) => (warning.code === code ? warning.peer : []));
-  const learner = awaited.find(
-    ({ promotes, matchIndex = 0, lagMs = Infinity }) =>
-      promotes && matchIndex > 0 && lagMs < MAX_LAG_MS,
-  );
-  if (learner === undefined || outdated.length === 0) return undefined;
-  const names = outdated.join(", ");
-  return new QuorateError({
-    code,
-    message:
-      `${learner.id} has caught up, but stays a learner: the configuration of ${names} lists ` +
-      "less than a majority of the voters, and would form a second cluster on empty disks.",
-    hint:
-      `Restart ${names}, one node at a time, with all nodes in "members" or with a formUntil ` +
-      `that has passed. ${learner.id} then becomes a voter by itself.`,
-  });
-}
-
-function obstacleOf(member: ListedMember, waitedMs: number): string | undefined {
-  const { id, store, promotes, matchIndex, lastContactMs = Infinity, lagMs = Infinity } = member;
-  // An earlier response may have come from the disk that was just replaced.
-  const responds = lastContactMs < Math.min(waitedMs, MAX_LAG_MS);
-  if (!responds)
-    return store === "replaced" ? `${id} waits for its readmission` : `${id} does not respond`;
-  if (matchIndex === 0 || lagMs >= MAX_LAG_MS) return `${id} has not caught up`;
-  return promotes ? `${id} waits for its promotion` : undefined;
-}
-
-function requireMembers({ members }: MemberList, ids: readonly string[]): void {
-  const known = members.map(({ id }) => id);
-  const unknown = ids.find((id) => !known.includes(id));
-  if (unknown !== undefined)
-    throw new UsageError(`${unknown} is not a member`, `The members are ${known.join(", ")}.`);
-}
-
 function print(cli: Cli, list: MemberList): void {
   const { members, configurationIndex, committed, warnings = [] } = list;
   const head = ["NODE", "ROLE", "PEER", "HTTP", "MATCH", "LAG", "BEHIND", "LAST CONTACT", "STORE"];
@@ -327,33 +218,34 @@ function print(cli: Cli, list: MemberList): void {
     voters: members.filter(({ role }) => role === "voter").length,
     all: members.length,
   });
-  const summary = `${counts}, configuration at index ${String(configurationIndex)}${committed === true ? "" : ", not committed yet"}`;
+  const pending = committed === true ? "" : ", not committed yet";
+  const summary = `${counts}, configuration at index ${String(configurationIndex)}${pending}`;
   const lines = warnings.map(({ detail, hint }) => `warning: ${detail}. To do: ${hint}.\n`);
   cli.report(list, `${tableText(head, members.map(rowOf))}${summary}\n${lines.join("")}`);
 }
 
-function rowOf({
-  id,
-  role,
-  promotes,
-  priority,
-  leaving,
-  peer,
-  http,
-  matchIndex,
-  store,
-  ...lag
-}: ListedMember) {
-  const wanted = priority === 0 ? "" : `, priority ${priority}`;
+function rowOf(member: ListedMember) {
+  const { id, peer, http, matchIndex, lagEntries, lagMs, lastContactMs } = member;
   return [
     id,
-    `${role}${promotes ? " (to be promoted)" : leaving ? " (leaving)" : wanted}`,
+    roleText(member),
     peer ?? undefined,
     http?.replace(/^http:\/\//, "") ?? "?",
     matchIndex,
-    lag.lagEntries,
-    durationText(lag.lagMs) ?? (matchIndex === undefined ? "-" : "long"),
-    durationText(lag.lastContactMs),
-    store === "replaced" ? "replaced, waits for readmission" : store === "current" ? "ok" : "-",
+    lagEntries,
+    durationText(lagMs) ?? (matchIndex === undefined ? "-" : "long"),
+    durationText(lastContactMs),
+    storeText(member),
   ];
+}
+
+function roleText({ role, promotes, leaving, priority }: ListedMember): string {
+  if (promotes) return `${role} (to be promoted)`;
+  if (leaving) return `${role} (leaving)`;
+  return priority === 0 ? role : `${role}, priority ${priority}`;
+}
+
+function storeText({ store }: ListedMember): string {
+  if (store === "replaced") return "replaced, waits for readmission";
+  return store === "current" ? "ok" : "-";
 }

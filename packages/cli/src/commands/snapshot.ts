@@ -1,4 +1,5 @@
-// quorate snapshot take|save|backup: snapshots of running nodes.
+// The commands `snapshot take`, `save` and `backup`, which work with running nodes. The commands
+// `snapshot restore` and `inspect` work with files, and are in `offline.ts` and `disk.ts`.
 
 import { QuorateError } from "@quorate/contracts";
 import type { TakenSnapshot } from "@quorate/server/http";
@@ -9,27 +10,30 @@ import type { Cli } from "../program/cli.ts";
 import { addClusterOptions, wholeNumber } from "../program/options.ts";
 import { openResponse } from "../cluster/requests.ts";
 
-const route = "/v1/cluster/snapshot";
+const SNAPSHOT_PATH = "/v1/cluster/snapshot";
 /** Long enough for a large state. */
-const defaultTimeoutMs = 600_000;
-/** Every node would reject the same credentials. */
+const DEFAULT_TIMEOUT_MS = 600_000;
+/** After these errors no further node is asked, because each would reject the same credentials. */
 const credentialCodes = /UNAUTHENTICATED|FORBIDDEN|OPTIONS_INVALID|CERTIFICATE_REFUSED/;
 
 export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
   addClusterOptions(snapshot.command("take"))
     .description("take a snapshot on every node in --endpoints and shorten its log")
     .action(async () => {
-      const timeoutMs = cli.timeoutMs(defaultTimeoutMs);
-      // One after the other: each takes disk and time from its node.
+      const timeoutMs = cli.timeoutMs(DEFAULT_TIMEOUT_MS);
+      // One node at a time, because a snapshot slows its node down.
       for (const endpoint of cli.endpoints()) {
         const response = await openResponse(
           cli,
-          { method: "POST", endpoint, path: route, timeoutMs },
+          { method: "POST", endpoint, path: SNAPSHOT_PATH, timeoutMs },
           "raft-index",
         );
-        const taken = (await response.json()) as TakenSnapshot; // the body of this route
+        // This route responds with the snapshot that it has taken.
+        const taken = (await response.json()) as TakenSnapshot;
         const { node, index, sizeBytes, firstIndex } = taken;
-        const text = `${node}: the state after entry ${index}, ${sizeBytes} bytes; its log begins at entry ${firstIndex}\n`;
+        const text =
+          `${node}: the state after entry ${index}, ${sizeBytes} bytes; ` +
+          `its log begins at entry ${firstIndex}\n`;
         cli.report(taken, text);
       }
     });
@@ -49,7 +53,7 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
     .option("--keep <count>", "latest backups to keep", wholeNumber(1), 24)
     .option(
       "--keep-daily <days>",
-      "also keep the last backup of so many days (UTC)",
+      "also keep the last backup of this many days (UTC)",
       wholeNumber(0),
       14,
     )
@@ -77,16 +81,20 @@ async function save(
   file: string,
 ): Promise<{ clusterId: string; index: number; from: string }> {
   // With `forward`, a follower responds too, which spares the leader.
-  const request = { path: `${route}?forward=true`, timeoutMs: cli.timeoutMs(defaultTimeoutMs) };
+  const request = {
+    path: `${SNAPSHOT_PATH}?forward=true`,
+    timeoutMs: cli.timeoutMs(DEFAULT_TIMEOUT_MS),
+  };
   const problems: QuorateError[] = [];
   for (const endpoint of cli.endpoints()) {
-    const response = await openResponse(cli, { ...request, endpoint }, "raft-index").catch(
-      (error: unknown) => {
-        if (!(error instanceof QuorateError) || credentialCodes.test(error.code)) throw error;
-        problems.push(error);
-      },
-    );
-    if (response === undefined) continue;
+    let response: Response;
+    try {
+      response = await openResponse(cli, { ...request, endpoint }, "raft-index");
+    } catch (error) {
+      if (!(error instanceof QuorateError) || credentialCodes.test(error.code)) throw error;
+      problems.push(error);
+      continue;
+    }
     await writeOutputFile(file, completeBody(response), 0o600);
     const { headers } = response;
     const clusterId = headers.get("raft-cluster-id") ?? "unknown";
@@ -94,7 +102,7 @@ async function save(
   }
   const reasons = problems.map(({ code, message }) => `${code}: ${message}`);
   const message = `No node returned a snapshot. ${reasons.join(" ")}`;
-  // The answer of a node, such as "no leader", says more than an endpoint that is down.
+  // The error of a node, such as a missing leader, explains more than an endpoint that is down.
   const answer = problems.find(({ code }) => code !== "QUORATE_UNREACHABLE");
   const hint = "Check that the nodes are running and that there is a leader.";
   throw new QuorateError({ code: answer?.code ?? "QUORATE_UNREACHABLE", message, hint });

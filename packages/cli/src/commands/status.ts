@@ -1,4 +1,4 @@
-// quorate status: prints the status of every node in one table, once or continuously.
+// The command `status`. It prints one table with the status of every node, once or continuously.
 
 import { setTimeout as pause } from "node:timers/promises";
 import type { NodeStatus } from "@quorate/server/http";
@@ -9,18 +9,20 @@ import {
   diagnosisOf,
   foreignClusterOf,
   jsonOf,
-  type NodeReport,
   problemsOf,
   stateOf,
   summaryOf,
 } from "../cluster/health.ts";
+import type { NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions, milliseconds, wholeNumber } from "../program/options.ts";
 import { durationText, tableText } from "../program/table.ts";
 import { escapeControls } from "../program/terminal.ts";
 
 type Flags = { readonly watch?: true; readonly intervalMs: number; readonly count?: number };
 
-/** Short names of problems for the table. Others appear with their code. */
+const CLEAR_SCREEN = "\u001b[H\u001b[J";
+
+/** Short names of problems, for the table. Any other problem appears with its code. */
 const problemNames: Readonly<Record<string, string>> = {
   QUORATE_UNREACHABLE: "unreachable",
   QUORATE_NO_LEADER: "no leader",
@@ -39,33 +41,47 @@ export function addStatusCommand(cli: Cli): void {
       "refresh the table until interrupted; without a terminal, print only changes",
     )
     .option("--interval-ms <ms>", "time between refreshes of --watch", milliseconds, 1000)
-    .option("--count <number>", "end --watch after so many refreshes", wholeNumber(1))
-    .action(async ({ watch, intervalMs, count = Infinity }: Flags) => {
-      const redraws = watch && cli.io.isTerminal && !cli.isJson;
-      let health: ClusterHealth | undefined;
-      for (let round = 0; round < (watch ? count : 1); round += 1) {
-        if (round > 0) await pause(intervalMs);
-        if (cli.io.readerLeft?.aborted === true) return;
-        const previous = health;
-        // The members that were found stay visible when the given endpoints fail.
-        const isMember = ({ id }: NodeReport) =>
-          previous?.view === undefined || stateOf(previous.view, id) !== undefined;
-        const found = previous?.reports.filter(isMember).map(({ endpoint }) => endpoint) ?? [];
-        health = await checkHealth(cli, [...new Set([...found, ...cli.endpoints()])]);
-        cli.exitCode = health.exitCode;
-        if (!redraws && previous !== undefined && conditionOf(previous) === conditionOf(health))
-          continue;
-        const title = watch
-          ? `${redraws ? "\u001b[H\u001b[J" : ""}${new Date().toISOString()}\n`
-          : "";
-        if (cli.isJson) cli.print(jsonOf(health), "");
-        else cli.draw(title + textOf(cli, health));
-        for (const line of detailsOf(health)) cli.io.stderr(`${line}\n`);
-      }
+    .option("--count <number>", "end --watch after this many refreshes", wholeNumber(1))
+    .action(async (flags: Flags) => {
+      if (flags.watch) await watchStatus(cli, flags);
+      else printStatus(cli, await checkHealth(cli), "");
     });
 }
 
-/** Returns the table without indexes and times, which change in a healthy cluster too. */
+async function watchStatus(cli: Cli, { intervalMs, count = Infinity }: Flags): Promise<void> {
+  const redraws = cli.io.isTerminal && !cli.isJson;
+  let previous: ClusterHealth | undefined;
+  for (let round = 0; round < count; round += 1) {
+    if (round > 0) await pause(intervalMs);
+    if (cli.io.readerLeft?.aborted === true) return;
+    // The members of the last round are asked too, so they stay visible if the endpoints fail.
+    const endpoints = new Set([...memberEndpointsOf(previous), ...cli.endpoints()]);
+    const health = await checkHealth(cli, [...endpoints]);
+    cli.exitCode = health.exitCode;
+    if (redraws || previous === undefined || conditionOf(previous) !== conditionOf(health)) {
+      printStatus(cli, health, `${redraws ? CLEAR_SCREEN : ""}${new Date().toISOString()}\n`);
+    }
+    previous = health;
+  }
+}
+
+function printStatus(cli: Cli, health: ClusterHealth, title: string): void {
+  cli.exitCode = health.exitCode;
+  if (cli.isJson) cli.print(jsonOf(health), "");
+  else cli.draw(title + textOf(cli, health));
+  for (const line of detailsOf(health)) cli.io.stderr(`${line}\n`);
+}
+
+function memberEndpointsOf(health: ClusterHealth | undefined): readonly string[] {
+  const { view, reports = [] } = health ?? {};
+  const members = reports.filter(({ id }) => view === undefined || stateOf(view, id) !== undefined);
+  return members.map(({ endpoint }) => endpoint);
+}
+
+/**
+ * Returns the facts whose change makes `--watch` print again. Indexes and times are left out,
+ * because they also change in a healthy cluster.
+ */
 function conditionOf(health: ClusterHealth): string {
   const nodes = health.reports.map((node) => [
     node.id,
@@ -120,21 +136,23 @@ function roleOf({ id, role, members }: NodeStatus): string {
 function errorsOf(report: NodeReport, { view, clusterId }: ClusterHealth): string {
   if (foreignClusterOf(report, clusterId) !== undefined) return "other cluster";
   const { id, status, error } = report;
-  const state = view?.role === "leader" ? stateOf(view, id) : undefined;
-  const own =
-    error === undefined
-      ? (status?.problems.filter(({ peer }) => peer === undefined) ?? [])
-      : [error];
-  const inWords = (code: string): string =>
-    code
-      .replace(/^QUORATE_(PEER_)?/, "")
-      .replaceAll("_", " ")
-      .toLowerCase();
-  const links = (status?.members ?? []).map(
-    ({ id: peer, lastError }) => lastError?.current && `${peer}: ${inWords(lastError.code)}`,
-  );
-  const names = own.map(({ code }) => problemNames[code] ?? code);
-  return [...names, state !== "ok" && state, ...links].filter(Boolean).join(", ");
+  const ownProblems = status?.problems.filter(({ peer }) => peer === undefined) ?? [];
+  const problems = error === undefined ? ownProblems : [error];
+  const errors = problems.map(({ code }) => problemNames[code] ?? code);
+  const stateAtLeader = view?.role === "leader" ? stateOf(view, id) : undefined;
+  if (stateAtLeader !== undefined && stateAtLeader !== "ok") errors.push(stateAtLeader);
+  for (const { id: peer, lastError } of status?.members ?? []) {
+    if (lastError?.current) errors.push(`${peer}: ${inWords(lastError.code)}`);
+  }
+  return errors.join(", ");
+}
+
+/** Returns "unreachable" for `QUORATE_PEER_UNREACHABLE`, for example. */
+function inWords(code: string): string {
+  return code
+    .replace(/^QUORATE_(PEER_)?/, "")
+    .replaceAll("_", " ")
+    .toLowerCase();
 }
 
 function detailsOf(health: ClusterHealth): readonly string[] {

@@ -14,7 +14,7 @@ import { isObject, valueAt } from "../config/json.ts";
 import type { InitOptions, InitResult } from "../tls/init.ts";
 import type { RotationStep } from "../tls/rotate.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
-import { askMembers } from "./members.ts";
+import { askMembers } from "../cluster/members.ts";
 import { addClusterOptions, addOutputOption } from "../program/options.ts";
 import { askNode } from "../cluster/requests.ts";
 

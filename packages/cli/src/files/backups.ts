@@ -1,13 +1,18 @@
-// A directory of backups, named CLUSTER-20300131T120000Z-CLUSTERID.snapshot, so that they sort by
-// time. Old ones are deleted only after a new one of the same cluster id is verified and durable.
-// If all disks are lost and an empty cluster forms, its backups must not expire the good ones.
+// Keeps a directory of backups. They are named CLUSTER-20300131T120000Z-CLUSTERID.snapshot, so that
+// they sort by time.
+//
+// Old backups are deleted only after a new backup with the same cluster id is verified and durable.
+// If all disks are lost and an empty cluster forms, its backups must not replace the good backups.
 
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { verifySnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { renameDurably } from "./output-file.ts";
 
-/** Keeps the latest `keep` backups, and the last one of each of the latest `keepDaily` days that have one. */
+/**
+ * Keeps the latest `keep` backups. Also keeps the last backup of each of the latest `keepDaily`
+ * days that have a backup.
+ */
 export type Retention = { readonly keep: number; readonly keepDaily: number };
 
 const backupName = /^(?<cluster>.+)-(?<day>\d{8})T\d{6}Z-(?<id>.+)\.snapshot$/;
@@ -17,11 +22,14 @@ export type Backup = {
   readonly clusterId: string;
   readonly index: number;
   readonly deleted: readonly string[];
-  /** The latest backup of each other cluster with the same name. These never expire. */
+  /** The latest backup of each other cluster with the same name. These backups never expire. */
   readonly namesakes: readonly string[];
 };
 
-/** Adds the snapshot that `save` writes. Rejects with its error or `QUORATE_SNAPSHOT_CORRUPT`, and then deletes no backup. */
+/**
+ * Adds the snapshot that `save` writes, and deletes expired backups. If it rejects with the error
+ * of `save` or with `QUORATE_SNAPSHOT_CORRUPT`, it has deleted nothing.
+ */
 export async function backUp(
   directory: string,
   retention: Retention,
@@ -47,7 +55,10 @@ export async function backUp(
   }
 }
 
-/** Ignores other ids, and later dates: a clock that was set back must not expire the new backup. */
+/**
+ * Returns the expired backups of the cluster of `latest`. It ignores backups with a later time,
+ * because otherwise the new backup could expire after the clock was set back.
+ */
 function expired(
   oldestFirst: readonly string[],
   latest: string,

@@ -1,4 +1,5 @@
-// Writes files that are named on the command line. Devices, pipes and symbolic links are written to and not replaced.
+// Writes the files that a user names on the command line. Such a path may be a device, a pipe or a
+// symbolic link, and none of these may be replaced by a regular file.
 
 import {
   closeSync,
@@ -16,11 +17,14 @@ import { codeOf } from "@quorate/contracts";
 
 type Content = Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>;
 
-const mostLinks = 40;
+const MAX_LINKS = 40;
 
 /**
- * Writes content to a file. A regular file, also behind symbolic links, is replaced when all of the content is on disk, or keeps
- * what it has; it keeps permissions and owner, and a new one gets `mode`. Anything else is written to as the content comes.
+ * Writes content to a path.
+ *
+ * A regular file is replaced atomically when all content is on disk, even behind symbolic links. It
+ * keeps its permissions and its owner, and a new file gets `mode`. A device or a pipe receives the
+ * content as it arrives.
  */
 export async function writeOutputFile(path: string, content: Content, mode: number): Promise<void> {
   const found = statSync(path, { throwIfNoEntry: false });
@@ -58,9 +62,13 @@ export function syncDirectory(path: string): void {
   }
 }
 
-/** Whether a path leads to where standard output goes, as `/dev/stdout` does: nothing else may then be written there. */
+/**
+ * Returns true if a path leads to the target of standard output, as `/dev/stdout` does. The command
+ * must then print nothing else to standard output.
+ */
 export function isStandardOutput(path: string): boolean {
-  const [found, output] = [statSync(path, { throwIfNoEntry: false }), fstatSync(1)];
+  const found = statSync(path, { throwIfNoEntry: false });
+  const output = fstatSync(1);
   return (
     found !== undefined &&
     !found.isCharacterDevice() &&
@@ -69,24 +77,25 @@ export function isStandardOutput(path: string): boolean {
   );
 }
 
-/** The path at the end of a chain of symbolic links, which need not exist. */
+/** Returns the path at the end of a chain of symbolic links. No file needs to exist there. */
 async function followLinks(path: string): Promise<string> {
   let target = path;
-  for (let links = 0; links < mostLinks; links += 1) {
+  for (let links = 0; links < MAX_LINKS; links += 1) {
     const next = await readlink(target).catch((error: unknown) => {
-      // EINVAL: this is no link.
+      // EINVAL means that the path is not a link.
       if (codeOf(error) === "EINVAL" || codeOf(error) === "ENOENT") return undefined;
       throw error;
     });
     if (next === undefined) break;
-    // Not normalised: `..` after a symbolic link refers to the parent of the link's target.
+    // The path is not normalized, because `..` after a symbolic link refers to the parent of the
+    // link's target.
     target = isAbsolute(next) ? next : `${dirname(target)}/${next}`;
   }
   return target;
 }
 
 async function copyAccess({ mode, uid, gid }: Stats, path: string): Promise<void> {
-  // Only the system's administrator may give files away.
+  // Only root may change the owner of a file.
   if (process.getuid?.() === 0) await chown(path, uid, gid);
   await chmod(path, mode & 0o777);
 }

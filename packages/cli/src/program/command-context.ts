@@ -23,11 +23,15 @@ export type CommandContext<S extends State> = {
   write<Answer>(
     makeCall: (call: StateClient<S>["call"], options: ClientCallOptions) => Promise<Answer>,
   ): Promise<WriteResult<Answer>>;
-  /** Adds the option `--idempotency-key` to a command, and returns the command. `write` reads it. */
+  /**
+   * Adds the option `--idempotency-key` to a command, and returns the command. `write` reads it.
+   */
   addIdempotencyKey(command: Command): Command;
   /** Prints `json` as one line with `-o json`, and `text` otherwise. `text` ends its own lines. */
   print(json: object, text: string): void;
-  /** Returns the options for a watch or a change feed, which end it when stdout loses its reader. */
+  /**
+   * Returns the options for a watch or a change feed, which end it when stdout loses its reader.
+   */
   watchOptions(): { readonly timeoutMs: number; readonly signal: AbortSignal };
 };
 
@@ -100,7 +104,7 @@ function explainRefusal(
     code,
     message: describeRefusal?.(code, facts) ?? error.message,
     hint: describeCode(code).hint,
-    details: facts instanceof Object ? { ...facts } : { facts },
+    details: typeof facts === "object" ? { ...facts } : { facts },
     cause: error,
   });
 }

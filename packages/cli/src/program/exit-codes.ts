@@ -1,8 +1,8 @@
-// The exit code of every error, with the titles and remedies of those that only this service has.
+// The exit code of every error, and the titles and remedies of the errors that only the command
+// line has. The exit codes are a published interface.
 
 import { describeProblem } from "@quorate/server/internal";
 
-/** Exit codes of the command line. */
 export const exitCodes = {
   ok: 0,
   failure: 1,
@@ -13,16 +13,16 @@ export const exitCodes = {
   unreachable: 6,
 } as const;
 
-/** How an error is described to people, whatever caused it. */
+/** The general description of an error code. An error may have a more specific hint. */
 type Description = { readonly title: string; readonly hint: string; readonly exitCode: number };
 
 const { failure, usage, noLeader, preconditionFailed, unreachable } = exitCodes;
 
-/** An error of the service itself. */
 function entry(exitCode: number, title: string, hint: string): Description {
   return { exitCode, title, hint };
 }
 
+// The errors that only the command line has.
 const ownErrors: Readonly<Record<string, Description>> = {
   QUORATE_CONFIG_INVALID: entry(
     usage,
@@ -52,7 +52,9 @@ const systemError = entry(
   "Check the path, its permissions and the free space of its disk.",
 );
 
-/** Remedies that name the commands and settings of the service, in place of those of the HTTP interface. */
+/**
+ * Remedies that name commands and configuration keys. They replace the remedies for HTTP callers.
+ */
 const hints: Readonly<Record<string, string>> = {
   QUORATE_STORE_OUTDATED: "Start the node with --rebuild: the others send it everything.",
   QUORATE_STATE_DIVERGED:
@@ -68,7 +70,7 @@ const hints: Readonly<Record<string, string>> = {
     "Use a separate certificate for each node; quorate tls show prints its name.",
 };
 
-/** The errors that do not end with `failure`. A write with an unknown outcome overrides these. */
+/** Any other error ends with `failure`. An unknown outcome overrides the exit code of its error. */
 const exitCodesOfErrors: Readonly<Record<string, number>> = {
   QUORATE_NOT_LEADER: noLeader,
   QUORATE_NO_LEADER: noLeader,
@@ -101,7 +103,7 @@ const exitCodesOfErrors: Readonly<Record<string, number>> = {
   QUORATE_ARGUMENT_INVALID: usage,
 };
 
-/** The codes in the tables. */
+/** All error codes in the tables of this file. */
 export const catalogueCodes: readonly string[] = Object.keys({
   ...ownErrors,
   ...hints,
@@ -110,8 +112,8 @@ export const catalogueCodes: readonly string[] = Object.keys({
 
 /** Returns the description of a code, or a general one if no table has it. */
 export function describeCode(code: string): Description {
-  const { title, hint } = describeProblem(code);
   if (/^E[A-Z]+$/.test(code)) return systemError;
+  const { title, hint } = describeProblem(code);
   if (!catalogueCodes.includes(code)) return { title, hint, exitCode: failure };
   return (
     ownErrors[code] ?? {

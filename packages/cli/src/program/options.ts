@@ -74,8 +74,9 @@ export function wholeNumber(
   const { expected = `a whole number${range}` } = options;
   return (text: string): number => {
     const value = Number(text);
-    if (/^\d+$/.test(text) && Number.isSafeInteger(value) && value >= from && value <= to)
+    if (/^\d+$/.test(text) && Number.isSafeInteger(value) && value >= from && value <= to) {
       return value;
+    }
     throw new InvalidArgumentError(`It must be ${expected}.`);
   };
 }

@@ -1,4 +1,5 @@
-// Puts the commands together, runs one of them, and turns its error into a message and an exit code.
+// Puts the commands together, runs one of them, and turns its error into a message and an exit
+// code.
 
 import { codeOf, type QuorateError } from "@quorate/contracts";
 import type { State } from "@quorate/state";

@@ -1,4 +1,4 @@
-// Tables, durations and counts, as every command prints them.
+// Formats tables, durations and counts in the same way for all commands.
 
 type Cell = string | number | undefined | { readonly bold: string };
 
@@ -6,7 +6,7 @@ type Cell = string | number | undefined | { readonly bold: string };
 const wide =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60\p{Emoji_Presentation}]/gu;
 
-/** Returns columns with two blanks between them and none at the ends of lines. An undefined cell is a dash. */
+/** Returns the lines of a table, with two spaces between columns. An undefined cell is a dash. */
 export function tableText(head: readonly string[], body: readonly (readonly Cell[])[]): string {
   const rows = [head, ...body];
   const widths = head.map((_, column) =>
@@ -20,12 +20,12 @@ export function tableText(head: readonly string[], body: readonly (readonly Cell
   return rows.map((row) => `${row.map(padded).join("  ").trimEnd()}\n`).join("");
 }
 
-/** Cells come from the nodes. Control characters are replaced, so that they cannot forge rows or control the terminal. */
+/**
+ * Replaces control characters, so that text from a node cannot forge rows or control a terminal.
+ */
 function textOf(cell: Cell): string {
-  return String((cell instanceof Object ? cell.bold : cell) ?? "-").replaceAll(
-    /\p{Cc}/gu,
-    "\uFFFD",
-  );
+  const content = cell instanceof Object ? cell.bold : cell;
+  return String(content ?? "-").replaceAll(/\p{Cc}/gu, "\uFFFD");
 }
 
 function widthOf(text: string): number {
@@ -42,12 +42,8 @@ export function countText(count: number, noun: string): string {
 }
 
 /** Returns a text such as "3 voters and 1 learner". */
-export function membersText({
-  voters,
-  all,
-}: {
-  readonly voters: number;
-  readonly all: number;
-}): string {
-  return `${countText(voters, "voter")}${all === voters ? "" : ` and ${countText(all - voters, "learner")}`}`;
+export function membersText(counts: { readonly voters: number; readonly all: number }): string {
+  const voters = countText(counts.voters, "voter");
+  const learners = counts.all - counts.voters;
+  return learners === 0 ? voters : `${voters} and ${countText(learners, "learner")}`;
 }

@@ -11,7 +11,9 @@ export function escapeControls(text: string): string {
   );
 }
 
-/** Returns a name for one line of output: as a JSON string if it has control characters or quotes. */
+/**
+ * Returns a name for one line of output: as a JSON string if it has control characters or quotes.
+ */
 export function quoteName(name: string): string {
   checkArgument(shape.string, "name", name);
   return /[\p{Cc}"]/u.test(name) ? JSON.stringify(name) : name;

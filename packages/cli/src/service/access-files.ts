@@ -1,8 +1,10 @@
-// Reloads the certificates of both ports, and `access` of the configuration file, while a node runs.
+// Reloads the files that control access while a node runs: the certificates of the HTTP port and of
+// the client port, and the key `access` of the configuration file.
 
 import { statSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { CertificateFiles, type CertificateSet } from "@quorate/connection/certificates";
+import { messageOf } from "@quorate/contracts";
 import type { Access, RunningService } from "@quorate/server";
 import type { Logger } from "pino";
 import type { CheckedConfig } from "../config/types.ts";
@@ -10,11 +12,11 @@ import type { CheckedConfig } from "../config/types.ts";
 type Port = "http" | "client";
 type Service = Pick<RunningService, "setAccess" | "setHttpTls" | "setClientTls">;
 
-const reloadMs = 2000;
+const RELOAD_MS = 2000;
 
 /** The files that control access to one node. */
 export class AccessFiles {
-  /** The certificates that were loaded last, as an option of each port. */
+  /** The certificates that were loaded last, in the form of the options of each port. */
   readonly ports: Record<Port, { tls?: CertificateSet }> = { http: {}, client: {} };
   readonly #checked: CheckedConfig;
   readonly #logger: Pick<Logger, "info" | "warn">;
@@ -24,6 +26,7 @@ export class AccessFiles {
   #timer: NodeJS.Timeout | undefined;
   /** Identifies the version of the configuration file that was loaded last. */
   #version: string | undefined;
+  /** The warning that was logged last. It is not logged again while the file has this mistake. */
   #problem: string | undefined;
 
   constructor(checked: CheckedConfig, logger: Pick<Logger, "info" | "warn">) {
@@ -44,7 +47,8 @@ export class AccessFiles {
           onLoaded: ({ loaded }, tls) => {
             this.ports[port].tls = tls;
             this.#applyTls();
-            const text = `the ${port} certificate expires ${new Date(loaded.validUntilMs).toJSON()}`;
+            const expiry = new Date(loaded.validUntilMs).toJSON();
+            const text = `the ${port} certificate expires ${expiry}`;
             this.#logger.info({ ...loaded, text }, `${port}CertificateLoaded`);
           },
           onWarning: (warning) => this.#logger.warn(warning, `${port}CertificateWarning`),
@@ -55,17 +59,18 @@ export class AccessFiles {
     }
   }
 
-  /** Applies all later changes to the service. */
+  /** Applies every later change of the files to the running service. */
   follow(service: Service): void {
     this.#service = service;
     // The files may have changed while the node started.
     this.#applyTls();
     const { source } = this.#checked;
-    if (source !== undefined)
-      this.#timer = setInterval(() => this.#reload(source, service), reloadMs);
+    if (source !== undefined) {
+      this.#timer = setInterval(() => this.#reload(source, service), RELOAD_MS);
+    }
   }
 
-  /** Idempotent. */
+  /** Stops reading the files. Idempotent. */
   close(): void {
     clearInterval(this.#timer);
     for (const certificate of this.#certificates) certificate.close();
@@ -92,7 +97,7 @@ export class AccessFiles {
       this.#version = version;
       this.#problem = undefined;
     } catch (error) {
-      const detail = `the previous rules stay in force: ${error instanceof Error ? error.message : String(error)}`;
+      const detail = `the previous rules stay in force: ${messageOf(error)}`;
       if (detail !== this.#problem) this.#logger.warn({ detail }, "accessNotReloaded");
       this.#problem = detail;
     }

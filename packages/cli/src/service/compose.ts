@@ -1,5 +1,5 @@
-// Creates the storage, snapshot store and transport that a configuration selects. No other file of the service creates
-// adapters.
+// Creates the log storage, the snapshot store and the transport that a configuration selects. This
+// is the only file of the package that imports adapters.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { LogStorage, SnapshotStore, Transport } from "@quorate/contracts";
@@ -14,7 +14,10 @@ export { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file";
 
 export type StorageType = Config["storage"]["type"];
 
-/** The files of each storage in a data directory. A storage refuses a directory with the `identity` of another one. */
+/**
+ * The names of the files of each storage. A storage refuses a data directory that contains the
+ * `identity` file of another storage.
+ */
 export const filesOfStorage: Readonly<
   Record<StorageType, { readonly identity: string; readonly names: RegExp }>
 > = {
@@ -26,40 +29,42 @@ export const filesOfStorage: Readonly<
   sqlite: { identity: markerFileName("sqlite"), names: /^(raft-log|snapshots)\.sqlite/ },
 };
 
-/** Identifies files of the log and the snapshots in a data directory. A store without one of the `identities` is unused. */
+/**
+ * Recognizes the files of the log and of the snapshots in a data directory. A directory without one
+ * of the `identities` has never been used.
+ */
 export const storeFiles = {
   isOne: (name: string): boolean =>
     Object.values(filesOfStorage).some(({ names }) => names.test(name)),
   identities: Object.values(filesOfStorage).map(({ identity }) => identity) as readonly string[],
-  /** Which storage made the files with these names. */
+  /** Returns the storage that has created the files with these names. */
   typeOf: (names: readonly string[]): StorageType =>
     names.includes(filesOfStorage.sqlite.identity) ? "sqlite" : "file",
 };
 
 type Stores = AsyncDisposable & { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
 
-/** Makes log and snapshots in a directory; nothing is opened yet. `onEvent` gets the events of the storage that are not errors. */
+/**
+ * Creates the stores for a directory without opening them. `onEvent` receives the events of the
+ * storage that are not errors.
+ */
 export function storesIn(
   type: StorageType,
   directory: string,
   onEvent = (_event: FileLogEvent) => {},
 ): Stores {
-  const { storage, snapshots } = {
-    file: () => ({
-      storage: fileLogStorage({ directory, onEvent }),
-      snapshots: fileSnapshotStore({ directory }),
-    }),
-    sqlite: () => ({
-      storage: sqliteLogStorage({ directory }),
-      snapshots: sqliteSnapshotStore({ directory }),
-    }),
-  }[type]();
-  const close = async (): Promise<void> =>
-    void (await Promise.allSettled([storage.close(), snapshots.close()]));
+  const isFile = type === "file";
+  const storage = isFile ? fileLogStorage({ directory, onEvent }) : sqliteLogStorage({ directory });
+  const snapshots = isFile ? fileSnapshotStore({ directory }) : sqliteSnapshotStore({ directory });
+  const close = async (): Promise<void> => {
+    await Promise.allSettled([storage.close(), snapshots.close()]);
+  };
   return { storage, snapshots, [Symbol.asyncDispose]: close };
 }
 
-/** Returns a function, because an ephemeral node needs a new transport after it has lost its data. */
+/**
+ * Resolves with a factory, because an ephemeral node needs a new transport when it loses its data.
+ */
 export async function composeTransport({
   transport,
   id,
@@ -78,7 +83,7 @@ export async function composeTransport({
           ...(transport.secrets !== undefined && { secret: transport.secrets }),
         });
     case "nats": {
-      // Loaded only here: the client of NATS would delay the start of every node.
+      // Loaded only here, because the NATS client would delay the start of every node.
       const { natsTransport } = await import("@quorate/transport-nats");
       const { servers, subjectPrefix } = transport;
       return () => natsTransport({ servers, subjectPrefix, codec: msgpackCodec() });
@@ -94,9 +99,10 @@ function peersOf(
   return Object.fromEntries(others.map(([member, { peer }]) => [member, addressOf(peer)]));
 }
 
-/** Checked configurations have the addresses that their transport needs. */
+/** A checked configuration has all addresses that its transport needs. */
 function addressOf(address: TcpAddress | undefined): TcpAddress {
-  if (address === undefined)
+  if (address === undefined) {
     throw new Error("a configuration without peer addresses was accepted for TCP");
+  }
   return address;
 }

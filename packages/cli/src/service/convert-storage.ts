@@ -1,6 +1,10 @@
-// Converts the data directory of a node to another storage, in place: the directory may be a mounted volume.
-// The copy is written to a folder inside it, and takes effect when its identity file moves up. Both identities are there from then
-// until the last old file is deleted, so no storage opens the directory, and the next start completes the conversion.
+// Converts the data directory of a node to another storage. It works in place, because the
+// directory may be a mounted volume.
+//
+// The copy is written to a folder inside the directory. It takes effect when its identity file
+// moves up into the directory. From then until the last old file is deleted, the directory has two
+// identity files. No storage opens such a directory, and after a crash the next start completes the
+// conversion.
 
 import { existsSync } from "node:fs";
 import { mkdir, readdir, rm } from "node:fs/promises";
@@ -18,8 +22,10 @@ const conversions: readonly Conversion[] = [
 ];
 
 /**
- * Completes an interrupted conversion. Then, with `storage.convert`, converts the data of another storage to `storage.type`.
- * Rejects with the errors of the storages, such as `QUORATE_DATA_LOCKED`; no data is lost then.
+ * Completes an interrupted conversion. Then, if `storage.convert` is set, converts the data of
+ * another storage to `storage.type`.
+ *
+ * Rejects with the errors of the storages, such as `QUORATE_DATA_LOCKED`. No data is lost then.
  */
 export async function convertStorage(
   { data, storage }: Pick<Config, "storage"> & { readonly data: string },
@@ -48,7 +54,8 @@ async function writeCopy(data: string, { from, to }: Conversion): Promise<void> 
       [from, to].map((type) => rm(folderOf(data, type), { recursive: true, force: true })),
     );
   await using original = storesIn(from, data);
-  // Loading locks the directory. No other process can change the original, or write the copy, until the copy has taken effect.
+  // `load` locks the directory, so no other process can change the original or the copy until the
+  // copy has taken effect.
   const stored = await original.storage.load();
   await removeFolders();
   await mkdir(folder, { mode: 0o700 });
@@ -59,18 +66,21 @@ async function writeCopy(data: string, { from, to }: Conversion): Promise<void> 
     await removeFolders();
     throw error;
   }
-  [folder, data].forEach(syncDirectory);
+  syncDirectory(folder);
+  syncDirectory(data);
   const { identity } = filesOfStorage[to];
   await renameDurably(join(folder, identity), join(data, identity));
 }
 
 async function replaceFiles(data: string, { from, to }: Conversion): Promise<void> {
   const folder = folderOf(data, to);
-  for (const name of await readdir(folder))
+  for (const name of await readdir(folder)) {
     await renameDurably(join(folder, name), join(data, name));
+  }
   const { identity, names } = filesOfStorage[from];
-  for (const name of await readdir(data))
+  for (const name of await readdir(data)) {
     if (names.test(name) && name !== identity) await rm(join(data, name));
+  }
   syncDirectory(data);
   await rm(join(data, identity));
   syncDirectory(data);

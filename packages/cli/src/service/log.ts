@@ -13,10 +13,13 @@ type Line = Readonly<Record<"level" | "time" | "cluster" | "msg", string>> & {
   readonly stack?: string;
 };
 
-/** ANSI colours. */
+/** The ANSI colour of each level. */
 const colours: Readonly<Record<string, number>> = { debug: 90, info: 32, warn: 33, error: 31 };
 
-/** Returns a logger that writes JSON lines. Without `id`, each line gets the result of `randomId`. */
+/**
+ * Returns a logger that writes JSON lines. If the configuration has no `id`, each line gets the
+ * current result of `randomId`.
+ */
 export function createLogger(
   { cluster, id, log }: Pick<Config, "cluster" | "id" | "log">,
   destination: DestinationStream,
@@ -35,34 +38,32 @@ export function createLogger(
   );
 }
 
-/** Writes one line for the event: its type is the message, its sentence and facts are the fields. */
+/** Logs an event. Its type becomes the message, and its sentence and facts become fields. */
 export function logEvent(logger: Logger, event: RecordedEvent): void {
   const { type, level, sequence: _sequence, timeMs: _timeMs, ...facts } = event;
   logger[level](facts, type);
 }
 
-/** Converts a JSON line of the logger to one line of text: local time, level, node, and the sentence or the fields. */
+/** Converts a JSON line of the logger to text: local time, level, node, and sentence or fields. */
 export function prettyLine(json: string, usesColor: boolean): string {
-  const {
-    level,
-    time,
-    cluster: _cluster,
-    node = "-",
-    msg,
-    text,
-    ...facts
-  } = JSON.parse(json) as Line; // the logger wrote it
+  // `createLogger` has written this line.
+  const line = JSON.parse(json) as Line;
+  const { level, time, cluster: _cluster, node = "-", msg, text, ...facts } = line;
   const { hint, repeats, stack } = facts;
-  const fields = Object.entries<unknown>(
-    text === undefined ? facts : { repeats, hint, stack },
-  ).flatMap(([name, value]) =>
-    value === undefined
-      ? []
-      : `${name}=${typeof value === "string" && /^\S+$/.test(value) ? value : JSON.stringify(value)}`,
-  );
+  // A sentence contains the other facts already.
+  const shown = text === undefined ? facts : { repeats, hint, stack };
+  const fields = Object.entries<unknown>(shown)
+    .filter(([, value]) => value !== undefined)
+    .map(([name, value]) => `${name}=${fieldText(value)}`);
   // Remote hosts choose some of this text. It must not start a line or control the terminal.
   const message = [text ?? msg, ...fields].join(" ").replaceAll(/\p{Cc}+/gu, " ");
   const label = level.toUpperCase().padEnd(5);
-  const clock = new Date(time).toTimeString().slice(0, 8) + time.slice(19, 23);
-  return `${clock} ${usesColor ? `\u001b[${colours[level]}m${label}\u001b[39m` : label} ${node}  ${message}\n`;
+  const shownLabel = usesColor ? `\u001b[${colours[level]}m${label}\u001b[39m` : label;
+  const localTime = new Date(time).toTimeString().slice(0, 8) + time.slice(19, 23);
+  return `${localTime} ${shownLabel} ${node}  ${message}\n`;
+}
+
+function fieldText(value: unknown): string {
+  const isOneWord = typeof value === "string" && /^\S+$/.test(value);
+  return isOneWord ? value : JSON.stringify(value);
 }

@@ -1,24 +1,27 @@
-// Removes the permissions of other users from a node's files. New files are private, but files from a copy or an archive may
-// not be.
+// Removes the permissions of other users from a node's files. The stores create private files, but
+// files from a copy or an archive may be readable by all.
 
 import { chmod, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { storeFiles } from "./compose.ts";
 
-const othersMask = 0o077;
+const GROUP_AND_OTHERS = 0o077;
 
 /**
- * Takes all permissions of group and others from the store's files in a directory. Resolves with the names of the changed ones.
- * The directory keeps its permissions, since it may hold more than a store, and so do files of other users.
+ * Removes all permissions of group and others from the stores' files in a directory. Resolves with
+ * the names of the files that it has changed.
+ *
+ * The directory keeps its permissions, because it may hold other files too. Files of other users
+ * are not changed.
  */
 export async function makeStoreFilesPrivate(directory: string): Promise<readonly string[]> {
-  // The store makes a missing directory, or reports what is wrong with it.
+  // The store creates a missing directory later, or reports why the directory cannot be read.
   const names = await readdir(directory).catch(() => []);
   const changed: string[] = [];
   for (const name of names.filter(storeFiles.isOne)) {
     const path = join(directory, name);
     const { mode, uid } = await stat(path);
-    if ((mode & othersMask) === 0 || uid !== process.getuid?.()) continue;
+    if ((mode & GROUP_AND_OTHERS) === 0 || uid !== process.getuid?.()) continue;
     await chmod(path, mode & 0o700);
     changed.push(name);
   }

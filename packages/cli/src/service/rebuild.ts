@@ -1,5 +1,7 @@
-// A node with damaged files must not vote or acknowledge entries. It stops with advice or, if configured, sets the files
-// aside and starts with an empty store. The other nodes then readmit it as a learner, and as a voter when it has caught up.
+// Handles a node with damaged files, which must not vote or acknowledge entries.
+//
+// By default the node stops with advice. If configured, it sets the files aside and starts with an
+// empty store. The leader then readmits it as a learner, and promotes it when it has caught up.
 
 import { mkdir, readdir, readFile, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -15,7 +17,9 @@ import { syncDirectory } from "../files/output-file.ts";
 
 type Context = {
   readonly config: Config;
-  /** How long to wait for a leader among the others, who may be starting too. Default 30,000 ms. */
+  /**
+   * How long to wait until the other nodes, which may be starting too, have a leader. Default 30 s.
+   */
   readonly leaderWithinMs?: number;
 };
 
@@ -29,16 +33,16 @@ const damageCodes: readonly string[] = [
   "QUORATE_STORE_OUTDATED",
   "QUORATE_STATE_CORRUPT",
 ];
-const defaultLeaderWithinMs = 30_000;
-const askEveryMs = 250;
-const answerWithinMs = 2000;
+const DEFAULT_LEADER_WITHIN_MS = 30_000;
+const POLL_MS = 250;
+const PROBE_TIMEOUT_MS = 2000;
 
 /**
- * Starts a node. If its files are damaged, rejects with advice, or moves them into a folder of the data directory and starts
- * again, depending on the configuration.
+ * Starts a node. If its files are damaged, `storage.onCorruption` decides: this function rejects
+ * with advice, or moves the files into a folder of the data directory and starts the node again.
  *
- * Rejects with `QUORATE_REBUILD_IMPOSSIBLE`, and touches nothing, if the other members have no leader: only a leader can
- * readmit this node.
+ * Rejects with `QUORATE_REBUILD_IMPOSSIBLE` and changes nothing if the other members have no
+ * leader. Only a leader can readmit this node.
  */
 export async function startOrRebuild<Service>(
   context: Context & { readonly logger: Logger },
@@ -83,14 +87,14 @@ type Damage = { readonly code: string; readonly message: string };
 function withAdvice(cause: Damage, { data, storage, peers }: Config): QuorateError {
   // The files of an older copy are intact.
   const canInspect = storage.type === "file" && cause.code !== "QUORATE_STORE_OUTDATED";
-  const look = canInspect ? `To inspect the damage: quorate log verify ${data}. ` : "";
+  const inspection = canInspect ? `To inspect the damage: quorate log verify ${data}. ` : "";
   const remedy =
     peers === undefined
       ? 'with --rebuild, or with "storage": {"onCorruption": "rebuild"}. It moves the files to a ' +
         "folder in the data directory, and copies all data from the other nodes."
       : "with an empty directory. It joins as a new member, and copies all data from the others.";
   const hint =
-    `The node did not start, and its files were not changed. ${look}` +
+    `The node did not start, and its files were not changed. ${inspection}` +
     `If a majority of the nodes has intact files, start this node ${remedy}`;
   return new QuorateError({ code: cause.code, message: cause.message, hint, cause });
 }
@@ -101,20 +105,21 @@ function impossible({ message }: Damage, { id, members, data }: Config): Quorate
   return new QuorateError({
     code: "QUORATE_REBUILD_IMPOSSIBLE",
     message:
-      `The files of ${id} are damaged, and the other nodes have no leader. Rebuilding ${id} requires ` +
-      `${quorum} of ${voters} nodes with intact files. ${message}`,
+      `The files of ${id} are damaged, and the other nodes have no leader. ` +
+      `Rebuilding ${id} requires ${quorum} of ${voters} nodes with intact files. ${message}`,
     hint:
-      `Nothing was changed. If other nodes are stopped, start them, then this one. If the files of ${voters - quorum + 1} ` +
-      `or more nodes are damaged, acknowledged writes may be lost: keep ${data} and the directories of the other nodes. ` +
-      "Then create a new cluster, either from a backup (quorate snapshot restore) or from the intact node with the " +
-      "newest data (quorate recover).",
+      "Nothing was changed. If other nodes are stopped, start them, then this one. " +
+      `If the files of ${voters - quorum + 1} or more nodes are damaged, acknowledged writes ` +
+      `may be lost: keep ${data} and the directories of the other nodes. ` +
+      "Then create a new cluster, either from a backup (quorate snapshot restore) " +
+      "or from the intact node with the newest data (quorate recover).",
   });
 }
 
-/** A member that is ready has a leader. So a majority has intact stores without this node. */
+/** A member that is ready has a leader, so a majority without this node has intact stores. */
 async function othersHaveLeader({
   config,
-  leaderWithinMs = defaultLeaderWithinMs,
+  leaderWithinMs = DEFAULT_LEADER_WITHIN_MS,
 }: Context): Promise<boolean> {
   const others = Object.entries(config.members).flatMap(([id, { http }]) =>
     id === config.id ? [] : urlOf(http),
@@ -124,7 +129,7 @@ async function othersHaveLeader({
     const answers = await Promise.all(others.map((url) => isReady(url, config)));
     if (answers.includes(true)) return true;
     if (performance.now() >= deadlineMs) return false;
-    await pause(askEveryMs);
+    await pause(POLL_MS);
   }
 }
 
@@ -132,7 +137,7 @@ async function othersHaveLeader({
 async function isReady(url: string, { http }: Config): Promise<boolean> {
   try {
     const send = fetchWith({ tls: http.tls && (await readTls(http.tls)) });
-    const signal = AbortSignal.timeout(answerWithinMs);
+    const signal = AbortSignal.timeout(PROBE_TIMEOUT_MS);
     const response = await send(`${url}/readyz?writes=optional`, { signal });
     await response.body?.cancel();
     return response.status === 200;
@@ -147,8 +152,8 @@ async function readTls({ ca, cert, key }: CertificateSet): Promise<CertificateSe
 }
 
 /**
- * Moves log and snapshots into a new folder of the data directory, which may be a mounted volume. The files with the identity are
- * moved first, so that a store that was moved only in part is never used.
+ * Moves the log and the snapshots into a new folder inside the data directory, which may be a
+ * mounted volume. The identity files move first, so that a node never uses a partly moved store.
  */
 async function setAside(directory: string): Promise<string> {
   const folder = join(
@@ -157,11 +162,18 @@ async function setAside(directory: string): Promise<string> {
   );
   await mkdir(folder, { mode: 0o700 });
   const names = (await readdir(directory)).filter(storeFiles.isOne);
-  const sync = (): void => [folder, directory].forEach(syncDirectory);
-  const isFirst = (name: string): boolean => storeFiles.identities.includes(name);
-  for (const name of [...names.filter(isFirst), ...names.filter((one) => !isFirst(one))]) {
+  const sync = (): void => {
+    syncDirectory(folder);
+    syncDirectory(directory);
+  };
+  const isIdentity = (name: string): boolean => storeFiles.identities.includes(name);
+  const identitiesFirst = [
+    ...names.filter(isIdentity),
+    ...names.filter((name) => !isIdentity(name)),
+  ];
+  for (const name of identitiesFirst) {
     await rename(join(directory, name), join(folder, name));
-    if (isFirst(name)) sync();
+    if (isIdentity(name)) sync();
   }
   sync();
   return folder;

@@ -1,0 +1,137 @@
+// Reads and changes the list of members, and waits until members have caught up.
+
+import { setTimeout as pause } from "node:timers/promises";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import type { MemberWarning } from "@quorate/node";
+import type { ListedMember } from "@quorate/server/http";
+import { type Cli, UsageError } from "../program/cli.ts";
+import type { Body } from "./http.ts";
+import { askCluster, type ClusterRequest } from "./requests.ts";
+
+export type MemberList = Body & {
+  readonly members: readonly ListedMember[];
+  readonly warnings?: readonly MemberWarning[];
+};
+
+export const MEMBERS_PATH = "/v1/cluster/members";
+
+const WAIT_MS = 60_000;
+const POLL_MS = 100;
+/**
+ * Under load, no follower has the whole log. A member counts as caught up if the commits that it
+ * lacks are younger than this.
+ */
+const MAX_LAG_MS = 1000;
+/**
+ * How long a promotion must be withheld before the wait fails. The leader's warning about outdated
+ * lists may concern a later promotion, so the awaited promotion may still happen.
+ */
+const WITHHELD_MS = 1000;
+
+/** Sends a read or a change, and resolves with the list of members in the response. */
+export async function askMembers(
+  cli: Cli,
+  request: ClusterRequest = { path: MEMBERS_PATH },
+  withinMs?: number,
+): Promise<MemberList> {
+  const unknownOutcomeHint =
+    "Check quorate members list before you repeat it: the change may have taken effect.";
+  const body = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
+  // A node has written this body, so the other fields are trusted.
+  if (Array.isArray(body["members"])) return body as MemberList;
+  throw new QuorateError({
+    code: "QUORATE_ANSWER_INVALID",
+    message: "The response contains no list of members.",
+    hint: "Check that the endpoint is a Quorate node of this version.",
+  });
+}
+
+/**
+ * Waits until the members `ids` respond to the leader, have caught up, and await no promotion. An
+ * empty `ids` stands for all members.
+ *
+ * Rejects with `QUORATE_MEMBER_BEHIND` when the time is over, or with `QUORATE_MEMBERS_OUTDATED` if
+ * the leader withholds a promotion.
+ */
+export async function waitForMembers(cli: Cli, ids: readonly string[]): Promise<MemberList> {
+  const timeoutMs = cli.timeoutMs(WAIT_MS);
+  const startMs = performance.now();
+  let obstacles = "";
+  let printed = "";
+  let withheldSinceMs = 0;
+  for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs = performance.now() - startMs) {
+    let list: MemberList;
+    try {
+      list = await askMembers(cli, { path: MEMBERS_PATH }, timeoutMs - waitedMs);
+    } catch (error) {
+      // If the time ends during a request, the last obstacles explain more than this error does.
+      if (obstacles !== "" && codeOf(error) === "QUORATE_UNREACHABLE") break;
+      throw error;
+    }
+    requireMembers(list, ids);
+    const awaited = list.members.filter(({ id }) => ids.length === 0 || ids.includes(id));
+    const found = awaited.flatMap((member) => obstacleOf(member, waitedMs) ?? []);
+    if (list["committed"] !== true) found.push("a change of the members is not committed");
+    if (found.length === 0) return list;
+    obstacles = found.join("; ");
+    const refusal = withheldPromotion(list, awaited);
+    if (refusal === undefined) withheldSinceMs = waitedMs;
+    else if (waitedMs - withheldSinceMs >= WITHHELD_MS) throw refusal;
+    if (cli.io.isTerminal && waitedMs > MAX_LAG_MS && obstacles !== printed) {
+      cli.io.stderr(`waiting: ${obstacles}\n`);
+      printed = obstacles;
+    }
+    await pause(POLL_MS);
+  }
+  throw new QuorateError({
+    code: "QUORATE_MEMBER_BEHIND",
+    message: `After ${timeoutMs} ms, ${obstacles}.`,
+    hint:
+      "Run quorate doctor for the cause, or wait longer with quorate members wait. " +
+      "A change that was made stays in effect.",
+  });
+}
+
+/** Throws `UsageError` unless all `ids` are in the list. */
+export function requireMembers({ members }: MemberList, ids: readonly string[]): void {
+  const known = members.map(({ id }) => id);
+  const unknown = ids.find((id) => !known.includes(id));
+  if (unknown !== undefined) {
+    throw new UsageError(`${unknown} is not a member`, `The members are ${known.join(", ")}.`);
+  }
+}
+
+/** Returns an error if an awaited learner has caught up, and the leader withholds its vote. */
+function withheldPromotion(
+  { warnings = [] }: MemberList,
+  awaited: readonly ListedMember[],
+): QuorateError | undefined {
+  const code = "QUORATE_MEMBERS_OUTDATED";
+  const outdated = warnings.flatMap((warning) => (warning.code === code ? warning.peer : []));
+  const learner = awaited.find(
+    ({ promotes, matchIndex = 0, lagMs = Infinity }) =>
+      promotes && matchIndex > 0 && lagMs < MAX_LAG_MS,
+  );
+  if (learner === undefined || outdated.length === 0) return undefined;
+  const names = outdated.join(", ");
+  return new QuorateError({
+    code,
+    message:
+      `${learner.id} has caught up, but stays a learner: the configuration of ${names} lists ` +
+      "less than a majority of the voters, and would form a second cluster on empty disks.",
+    hint:
+      `Restart ${names}, one node at a time, with all nodes in "members" or with a formUntil ` +
+      `that has passed. ${learner.id} then becomes a voter by itself.`,
+  });
+}
+
+function obstacleOf(member: ListedMember, waitedMs: number): string | undefined {
+  const { id, store, promotes, matchIndex, lastContactMs = Infinity, lagMs = Infinity } = member;
+  // A response from before the wait may have come from a process whose disk was replaced since.
+  const responds = lastContactMs < Math.min(waitedMs, MAX_LAG_MS);
+  if (!responds) {
+    return store === "replaced" ? `${id} waits for its readmission` : `${id} does not respond`;
+  }
+  if (matchIndex === 0 || lagMs >= MAX_LAG_MS) return `${id} has not caught up`;
+  return promotes ? `${id} waits for its promotion` : undefined;
+}

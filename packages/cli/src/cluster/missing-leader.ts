@@ -1,0 +1,110 @@
+// Explains why a cluster has no leader, for the command `doctor`. The causes are tested in order,
+// from the most certain to the most general, and the first that applies is reported.
+
+import type { NodeStatus } from "@quorate/server/http";
+import { type ClusterHealth, foreignClusterOf } from "./health.ts";
+
+const slowCodes = new Set(["QUORATE_DISK_SLOW", "QUORATE_LOOP_SLOW", "QUORATE_ELECTION_SLOW"]);
+
+/** Returns the cause with its remedy, or undefined if the cluster has a leader. */
+export function explainMissingLeader(health: ClusterHealth): string | undefined {
+  const { leaderId, dispute, view, statuses, voters } = health;
+  if (leaderId !== undefined) return undefined;
+  if (dispute !== undefined) return dispute;
+  if (view === undefined) {
+    return "No node reports its status. Check the endpoints, the token, and that the nodes run.";
+  }
+  const running = statuses.filter(({ id }) => voters.includes(id));
+  return (
+    explainAbsentVoters(health, running) ??
+    explainImpairedVoters(health, running) ??
+    explainSlowElection(running)
+  );
+}
+
+function explainAbsentVoters(
+  health: ClusterHealth,
+  running: readonly NodeStatus[],
+): string | undefined {
+  const { reports, clusterId, statuses, voters, quorum } = health;
+  const down = voters.filter((id) => !running.some((status) => status.id === id));
+  const foreign = reports.filter((report) => foreignClusterOf(report, clusterId) !== undefined);
+  const displaced = down.filter((id) => foreign.some((report) => report.id === id));
+  if (running.length < quorum && displaced.length > 0) {
+    return (
+      `${quorumText(health)}, and ${displaced.join(", ")} runs with the data of another cluster. ` +
+      "Start it with its own data directory."
+    );
+  }
+  if (!running.some(hasData)) {
+    if (down.length > 0) return `The first election needs all voters. Start ${down.join(", ")}.`;
+    const problems = running.flatMap((status) => status.problems);
+    const notFormed = problems.find(({ code }) => code === "QUORATE_NOT_FORMED");
+    if (notFormed !== undefined) return `${notFormed.detail}.`;
+  }
+  if (running.length >= quorum) return undefined;
+  const cause =
+    `${quorumText(health)}, and ${down.join(", ")} cannot be reached. ` +
+    `Start ${quorum - running.length} of them.`;
+  if (statuses.length === running.length) return cause;
+  return `${cause} Other nodes cannot replace them: if their data is lost, use quorate recover.`;
+}
+
+function explainImpairedVoters(
+  health: ClusterHealth,
+  running: readonly NodeStatus[],
+): string | undefined {
+  const { view, voters, quorum, connected } = health;
+  const idsOf = (matches: (status: NodeStatus) => boolean): string =>
+    running
+      .filter(matches)
+      .map(({ id }) => id)
+      .join(", ");
+  const misnamed = idsOf(({ cluster }) => cluster !== view?.cluster);
+  if (misnamed !== "") {
+    return (
+      `The name of the cluster is not ${view?.cluster} on ${misnamed}. ` +
+      "Use one name on all nodes."
+    );
+  }
+  const withoutBroker = idsOf(({ broker }) => broker?.connected === false);
+  if (withoutBroker !== "") {
+    return `${withoutBroker} cannot reach the broker. Start it, or correct transport.servers.`;
+  }
+  const full = idsOf(({ problems }) =>
+    problems.some(({ code }) => code === "QUORATE_STORAGE_FULL"),
+  );
+  if (full !== "") return `The disk of ${full} is full. Free some space.`;
+  const withData = running.filter(hasData).length;
+  if (connected.length < (withData === 0 ? voters.length : quorum)) {
+    return "The voters run, but too few reach each other. Repair the connections above.";
+  }
+  if (withData === 0 || withData >= quorum) return undefined;
+  const empty = idsOf((status) => !hasData(status));
+  return (
+    `${quorumText(health)} with their data, and the disk of ${empty} is empty. ` +
+    "Start a voter that has its data, or see quorate recover --help."
+  );
+}
+
+function explainSlowElection(running: readonly NodeStatus[]): string {
+  const slow = running
+    .flatMap(({ problems }) => problems)
+    .filter(({ code }) => slowCodes.has(code));
+  if (slow.length === 0) {
+    return (
+      "Enough voters run, but their votes do not arrive in time. " +
+      "If this lasts, check for packet loss, slow disks and CPU load."
+    );
+  }
+  const details = [...new Set(slow.map(({ detail }) => detail))].join("; ");
+  return `The election is slow: ${details}. The timeouts grow until it succeeds.`;
+}
+
+function quorumText({ quorum, voters }: ClusterHealth): string {
+  return `An election needs ${quorum} of ${voters.length} voters`;
+}
+
+function hasData({ lastIndex }: NodeStatus): boolean {
+  return lastIndex > 0;
+}
