@@ -34,7 +34,7 @@ test(`${runs} hostile inputs (seed ${seed}) are refused or understood at once, a
   const report = fuzzCodec({ codec, runs, seed });
   // The margin is for compiled code. A leak of a few bytes for each input would exceed it.
   expect(keptBytes() - before).toBeLessThan(4 * megabyte);
-  expect(report.refused).toBeGreaterThan(report.understood);
-  expect(report.understood).toBeGreaterThan(0);
+  expect(report.rejected).toBeGreaterThan(report.accepted);
+  expect(report.accepted).toBeGreaterThan(0);
   expect(report.slowestMs).toBeLessThan(2000);
 });

@@ -1,28 +1,37 @@
-// Ports for time and randomness, and the clock of the process. A simulator passes its own instead.
+// The ports for time and randomness, and the clock of the process. Tests and simulators pass their
+// own implementations, which makes their runs repeatable.
 
-/** A source of time and of callbacks. */
+/** A source of time, timers and deferred callbacks. */
 export type Clock = {
-  /** Monotonic milliseconds from an arbitrary origin; never decreases. */
+  /** Returns monotonic time in milliseconds from an arbitrary origin. It never decreases. */
   now(): number;
   /**
-   * Milliseconds since the Unix epoch. May be set forward or back at any time, so nothing is scheduled by it: it only shows
-   * that the monotonic clock stood still, as on a suspended machine.
+   * Returns milliseconds since the Unix epoch.
+   *
+   * The wall clock may be set forward or back at any time, so no timer depends on it. A comparison
+   * with `now` reveals that the monotonic clock stood still, as it does on a suspended machine.
    */
   wallTime(): number;
-  /** Calls back once, at `atMs` or later. The returned function cancels; calling it twice is harmless. */
+  /**
+   * Calls `callback` once, when `now` has reached `atMs` or later. Returns a function that cancels
+   * the timer. Cancelling twice is harmless.
+   */
   schedule(atMs: number, callback: () => void): () => void;
-  /** Calls back once, after the inputs that are already waiting in this turn of the event loop. Cannot be cancelled. */
+  /**
+   * Calls `callback` once, after the IO that is already waiting in this turn of the event loop. The
+   * call cannot be cancelled.
+   */
   defer(callback: () => void): void;
 };
 
-/** A random number, 0 inclusive to 1 exclusive. */
+/** Returns a random number from 0 (inclusive) to 1 (exclusive), like `Math.random`. */
 export type Random = () => number;
 
-/** The longest delay that timers accept. Longer delays use several timers in sequence. */
+/** The longest delay that `setTimeout` accepts. A longer delay uses several timers in sequence. */
 const MAX_TIMER_MS = 2 ** 31 - 1;
 /**
- * Timers of this length get a spare millisecond. Without it, about every third timer fires early,
- * and wakes an idle process twice.
+ * Delays of at least this length get one spare millisecond. Without it, about every third timer
+ * fires early and must be restarted, which wakes an idle process twice.
  */
 const LONG_DELAY_MS = 200;
 
@@ -37,15 +46,18 @@ export const systemClock: Clock = {
       const spareMs = delayMs >= LONG_DELAY_MS ? 1 : 0;
       timer = setTimeout(onTimer, Math.min(delayMs + spareMs, MAX_TIMER_MS));
     };
-    // The runtime measures whole milliseconds with a clock of its own, so a timer may fire before
-    // `now` has reached `atMs`.
-    const onTimer = (): void => (performance.now() < atMs ? arm() : callback());
+    // The runtime measures timers in whole milliseconds with its own clock, so a timer may fire
+    // before `now` has reached `atMs`.
+    const onTimer = (): void => {
+      if (performance.now() < atMs) arm();
+      else callback();
+    };
     arm();
     return () => clearTimeout(timer);
   },
   defer(callback) {
-    // `setImmediate` runs after the poll phase, which delivers all input that has arrived in this turn. Browsers do not have
-    // it.
+    // `setImmediate` runs after the poll phase, which delivers all input that has arrived in this
+    // turn. Browsers have no `setImmediate`.
     if (typeof setImmediate === "function") setImmediate(callback);
     else setTimeout(callback, 0);
   },

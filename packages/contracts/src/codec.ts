@@ -3,19 +3,27 @@
 import type { Envelope } from "./message.ts";
 
 /**
- * Encodes envelopes to bytes and decodes them. `createCodec` of the adapter kit makes a codec from a format.
- *
- * - `decode(encode(e))` equals `e`. The bytes of entries may be views into the input of `decode`: copy them if you keep them
- *   longer than the input.
- * - `decode` throws a `QuorateError` with code `QUORATE_DECODE_FAILED` for every input that is not a well-formed envelope of
- *   a supported version. Its work and memory are bounded for every input.
- * - `encode` returns bytes that neither the codec nor the caller modifies afterwards. It may throw `QUORATE_TOO_LARGE` for an
- *   envelope over the codec's limit.
+ * Encodes envelopes as bytes, and decodes them. Build a codec with `createCodec` of the adapter
+ * kit. For every envelope, `decode(encode(envelope))` equals `envelope`.
  */
 export type Codec = {
+  /** Identifies the format. Transports may reject a peer whose codec has another name. */
   readonly name: string;
-  /** Version of the format that `encode` writes; `decode` accepts all versions up to it. */
+  /** The version of the format that `encode` writes. `decode` accepts all versions up to it. */
   readonly version: number;
+  /**
+   * Returns bytes that neither the codec nor the caller modifies afterwards.
+   *
+   * @throws QuorateError `QUORATE_TOO_LARGE` if the envelope exceeds the limit of the codec.
+   */
   encode(envelope: Envelope): Uint8Array;
+  /**
+   * Decodes an envelope, with bounded time and memory for every input.
+   *
+   * The data of entries may be views into `bytes`. Copy that data before you reuse `bytes`.
+   *
+   * @throws QuorateError `QUORATE_DECODE_FAILED` for every input that is not a well-formed envelope
+   * of a supported version.
+   */
   decode(bytes: Uint8Array): Envelope;
 };

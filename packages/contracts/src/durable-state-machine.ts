@@ -1,42 +1,49 @@
 // The port through which a node drives every state machine. The machine may keep its state on disk
-// and apply asynchronously. A `StateMachine` reaches the node through an adapter onto this port.
+// and apply commands asynchronously. The node wraps a plain `StateMachine` to fit this port.
 
 import type { SnapshotPosition, SnapshotStore, StoredSnapshot } from "./snapshot-store.ts";
 import type { CommittedCommand } from "./state-machine.ts";
 
 /**
- * A state machine that decides how its state becomes durable. Thesis 5.1 and 5.2.
+ * A state machine that makes its own state durable. Thesis 5.1 and 5.2.
  *
- * A node calls none of these methods while `apply` or `install` is in progress, but it continues to
- * use `snapshots`. While `persist` is in progress, it calls every method except `persist`.
+ * While `apply` or `install` is in progress, the node calls no method of the machine, but it
+ * continues to use `snapshots`. While `persist` is in progress, the node may call every method
+ * except `persist`.
  */
 export type DurableStateMachine<Query, Answer, Result> = {
   /** Applies a batch in order and returns one result for each command. An error stops the node. */
   apply(batch: readonly CommittedCommand[]): readonly Result[] | Promise<readonly Result[]>;
-  /** Answers from the current state without changing it. */
+  /** Answers a query from the current state, without changing the state. */
   query(query: Query): Answer;
   /**
-   * Makes the state at the time of this call durable, as the latest snapshot of `snapshots`. The
-   * node then compacts its log. `position` is the last applied entry.
+   * Makes the state at the time of this call durable, as the latest snapshot in `snapshots`. The
+   * node then compacts its log. `position` identifies the last applied entry.
    *
-   * Rejects with `QUORATE_SNAPSHOT_STALE` if a later snapshot was received meanwhile.
+   * Rejects with `QUORATE_SNAPSHOT_STALE` if a later snapshot was received in the meantime.
    */
   persist(position: SnapshotPosition): Promise<StoredSnapshot>;
   /**
-   * `load` returns the persisted position, `openLatest` streams that state to a peer, and `create`
-   * receives the state of the leader. Undefined for a machine that keeps nothing: the node then
-   * keeps its whole log, and calls neither `persist` nor `install`.
+   * The persisted state, presented as a snapshot store. `load` returns the persisted position,
+   * `openLatest` streams the persisted state to a peer, and `create` receives the leader's state.
    *
-   * - After `load` and `install`, the state has nothing that was applied after that position. If
-   *   `load` finds no snapshot, the state is empty.
-   * - A received snapshot changes the state only by `install`. The node omits that call if its log
-   *   has overtaken the snapshot, and receives no other snapshot until the call has ended.
-   * - The node calls `close` after a running `apply`. It must end `persist` and `install`.
+   * Undefined for a machine that persists nothing. The node then keeps its whole log, and calls
+   * neither `persist` nor `install`.
+   *
+   * - After `load` and `install`, the state contains no command after the persisted position,
+   *   because the node applies those commands again. If `load` finds no snapshot, the state is
+   *   empty.
+   * - A received snapshot changes the state only through `install`. The node omits that call if its
+   *   log has overtaken the snapshot. It receives no other snapshot until `install` has settled.
+   * - The node calls `close` when no `apply` is in progress. `close` must end any `persist` or
+   *   `install` that is still in progress.
    */
   readonly snapshots: SnapshotStore | undefined;
   /**
-   * Switches to the latest snapshot of `snapshots`: at a start, and after it was received. Rejects
-   * with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is damaged.
+   * Replaces the state with the latest snapshot in `snapshots`. The node calls this method at a
+   * start, and after it has received a snapshot from the leader.
+   *
+   * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the snapshot is damaged.
    */
   install(snapshot: StoredSnapshot): Promise<void>;
 };

@@ -1,10 +1,14 @@
-// Every error code of the published packages, declared once: its title, remedy, and whether the call may be repeated. Errors take
-// these values unless the place that throws knows a more specific remedy.
+// Every error code of the published packages, with its title and its default remedy. The code that
+// throws an error may replace the remedy with a more specific one.
 
-import type { Outcome } from "./errors.ts";
+/**
+ * Whether a failed operation may have taken effect. With `none`, it has not taken effect and never
+ * will. With `unknown`, it may have taken effect, or may do so later.
+ */
+export type Outcome = "none" | "unknown";
 
 export type ErrorDescription = {
-  /** Short and the same for every occurrence. */
+  /** A short description that is the same for every occurrence. */
   readonly title: string;
   /** The remedy. */
   readonly hint: string;
@@ -14,11 +18,12 @@ export type ErrorDescription = {
   readonly outcome?: Outcome;
 };
 
-/** Returns the description of an error that may succeed when the same call is repeated later. */
+/** Describes an error after which the same call may succeed later. */
 function retryable(title: string, hint: string, outcome: Outcome = "none"): ErrorDescription {
   return { title, hint, retryable: true, outcome };
 }
 
+/** Describes an error that repeats until its cause is removed. */
 function permanent(title: string, hint: string, outcome: Outcome = "none"): ErrorDescription {
   return { title, hint, outcome };
 }
@@ -41,27 +46,27 @@ const descriptions = {
     "Use the values in the message.",
   ),
   QUORATE_CLOSED: permanent(
-    "It is closed",
-    "Create a new one: what is closed cannot be used again.",
+    "The node, client, store or transport is closed",
+    "Create a new instance. A closed instance cannot be used again.",
   ),
   QUORATE_BUSY: retryable(
-    "Too much is waiting",
+    "Too many operations are waiting",
     "Retry after a moment, with fewer concurrent calls.",
   ),
   QUORATE_TOO_LARGE: permanent(
     "The data is too large",
-    "Split it, or raise the limit in the message on every server.",
+    "Split the data, or raise the limit in the message on every server.",
   ),
   QUORATE_CLUSTER_CHANGED: permanent(
-    "Another cluster has taken the place of the caller's cluster",
-    "Connect anew and read the state again: sessions, locks and indexes of the old cluster are " +
-      "void. If no cluster was restored or replaced, check that the endpoints are of one cluster.",
+    "The caller's cluster was replaced by another cluster",
+    "Connect again and read the state again: sessions, locks and indexes of the old cluster are " +
+      "void. If no cluster was restored or replaced, check that all endpoints are in one cluster.",
   ),
 
   // Access
   QUORATE_UNAUTHENTICATED: permanent(
     "The client is not identified",
-    "Use a token or certificate that the option access of the nodes lists.",
+    "Use a token or certificate that is listed in the nodes' option access.",
   ),
   QUORATE_FORBIDDEN: permanent(
     "The role does not allow this request",
@@ -69,7 +74,7 @@ const descriptions = {
   ),
   QUORATE_AUTHORIZATION_FAILED: retryable(
     "The service could not decide whether the request is allowed",
-    "Retry. If the error persists, read the log of the node: its option authorize fails.",
+    "Retry. If the error persists, read the node's log to see why its function authorize fails.",
   ),
   QUORATE_RATE_LIMITED: retryable(
     "The client has reached its limit",
@@ -79,7 +84,8 @@ const descriptions = {
   // Messages and connections
   QUORATE_DECODE_FAILED: permanent(
     "The data cannot be decoded",
-    "Check that all servers and clients use compatible versions and the same codec, and that nothing else connects to their ports.",
+    "Check that all servers and clients use compatible versions and the same codec, " +
+      "and that no other program connects to their ports.",
   ),
   QUORATE_ENCODE_FAILED: permanent(
     "A message cannot be encoded",
@@ -99,7 +105,7 @@ const descriptions = {
   ),
   QUORATE_PEER_UNREACHABLE: retryable(
     "A peer does not respond",
-    "Check that it runs, and that its address is correct.",
+    "Check that the peer is running and that its address is correct.",
   ),
   QUORATE_LOOKUP_FAILED: retryable(
     "A DNS lookup has failed",
@@ -115,7 +121,7 @@ const descriptions = {
   ),
   QUORATE_SENDER_FORGED: permanent(
     "A message names another sender",
-    "Check which programs may publish to the subjects of the cluster.",
+    "Check which programs may send messages to the cluster through the broker.",
   ),
   QUORATE_UNREACHABLE: retryable(
     "No node responds",
@@ -151,27 +157,27 @@ const descriptions = {
   ),
   QUORATE_CERTIFICATE_EXPIRED: permanent(
     "The certificate has expired",
-    "Replace it. Running nodes load the new file.",
+    "Replace the certificate. Running nodes load the new file.",
   ),
   QUORATE_CERTIFICATE_EXPIRING: permanent(
     "The certificate expires soon",
-    "Replace it. Running nodes load the new file.",
+    "Replace the certificate. Running nodes load the new file.",
   ),
   QUORATE_BROKER_UNAVAILABLE: retryable(
-    "The NATS server does not respond",
-    "Check that it runs, and that its address is correct.",
+    "The message broker does not respond",
+    "Check that the broker is running and that its address is correct.",
   ),
   QUORATE_BROKER_REFUSED: permanent(
-    "The NATS server denies access",
+    "The message broker denies access",
     "Correct the credentials and permissions.",
   ),
   QUORATE_BROKER_PAYLOAD_LIMIT: permanent(
-    "The NATS server accepts only small messages",
-    "Raise max_payload of the NATS server.",
+    "The message broker accepts only small messages",
+    "Raise the broker's limit for the size of a message, or lower maxMessageBytes on all servers.",
   ),
   QUORATE_BROKER_MISSING: permanent(
-    "The program nats-server cannot be started",
-    "Install it, or set its path.",
+    "The program of the message broker cannot be started",
+    "Install the program, or set its path.",
   ),
 
   // Storage
@@ -193,8 +199,8 @@ const descriptions = {
     "Stop the other process, or give each server a directory of its own.",
   ),
   QUORATE_ALREADY_INITIALISED: permanent(
-    "The store belongs to a server already",
-    "Use the store for that server, or another store for this one.",
+    "The store already belongs to a server",
+    "Use the store only for that server. Give each other server its own store.",
   ),
   QUORATE_NOT_LOADED: permanent(
     "The store is not loaded",
@@ -202,7 +208,8 @@ const descriptions = {
   ),
   QUORATE_WRITE_REFUSED: permanent(
     "The write does not match the stored data",
-    "Nothing was changed. This is a bug in the caller: open and load the store again, and report the bug.",
+    "Nothing was changed. This is a bug in the caller: " +
+      "open and load the store again, and report the bug.",
   ),
   QUORATE_OUT_OF_RANGE: permanent(
     "The requested data is not stored",
@@ -214,11 +221,15 @@ const descriptions = {
   ),
   QUORATE_LOG_CORRUPT: permanent(
     "The log is damaged",
-    "Durable data was lost, so this server must not vote or acknowledge with the remaining data: keep the directory for analysis and start the server with an empty one: if a majority of the other servers is intact, they readmit it and send it the log.",
+    "Durable data was lost, so this server must not vote or acknowledge with the remaining data. " +
+      "Keep the directory for analysis, and start the server with an empty directory. " +
+      "If a majority of the servers is intact, they readmit this server and send it the log.",
   ),
   QUORATE_SNAPSHOT_CORRUPT: permanent(
     "The snapshot is damaged",
-    "Do not restore from it. If it was being received, the leader sends it again. If the server needs it to start, start it with an empty directory: the other servers send it their data.",
+    "Do not restore from this snapshot. If it was being received, the leader sends it again. " +
+      "If the server needs it to start, start the server with an empty directory: " +
+      "the other servers send it their data.",
   ),
   QUORATE_SNAPSHOT_STALE: permanent(
     "A later snapshot exists",
@@ -233,7 +244,8 @@ const descriptions = {
   QUORATE_NOT_LEADER: retryable("This node is not the leader", "Send the request to the leader."),
   QUORATE_NO_LEADER: retryable(
     "No leader is known",
-    "Retry after a moment. If this lasts, check that a majority of the nodes is running and connected.",
+    "Retry after a moment. " +
+      "If this lasts, check that a majority of the nodes is running and connected.",
   ),
   QUORATE_PROPOSAL_TIMEOUT: retryable(
     "The outcome of the write is unknown",
@@ -271,7 +283,7 @@ const descriptions = {
   ),
   QUORATE_CHANGE_IN_PROGRESS: retryable(
     "Another change of the members is in progress",
-    "Wait until it is committed.",
+    "Wait until the other change is committed.",
   ),
   QUORATE_CHANGE_REFUSED: permanent(
     "This change of the members is not possible",
@@ -286,7 +298,7 @@ const descriptions = {
     "Check the disks and the network of the voters.",
   ),
   QUORATE_DISK_SLOW: retryable(
-    "A disk needs a long time for many writes",
+    "Many writes to a disk are slow",
     "Check whether the volume is throttled or shared, or move the data to a faster disk.",
   ),
   QUORATE_LINK_SLOW: retryable(
@@ -312,11 +324,11 @@ const descriptions = {
   ),
   QUORATE_MEMBER_BEHIND: retryable(
     "A member has not caught up",
-    "Wait. If it lasts, check its disk and its network.",
+    "Wait. If this lasts, check the member's disk and network.",
   ),
   QUORATE_MEMBER_REPLACED: retryable(
-    "A member has another disk",
-    "Wait, or readmit it if readmission is manual.",
+    "A member has lost or replaced its disk",
+    "Wait until the member is readmitted. If readmission is manual, readmit the member.",
   ),
   QUORATE_NOT_FORMED: permanent(
     "The node has no data and forms no cluster",
@@ -327,7 +339,7 @@ const descriptions = {
     "Use each directory and address only with its own cluster.",
   ),
   QUORATE_EPHEMERAL_MISMATCH: permanent(
-    "An ephemeral node has met a node with a disk",
+    "Ephemeral nodes and nodes with disks are mixed",
     "Set the option ephemeral on all instances or on none.",
   ),
   QUORATE_NODE_MISMATCH: permanent(
@@ -345,11 +357,13 @@ const descriptions = {
   ),
   QUORATE_APPLY_FAILED: permanent(
     "The state machine failed",
-    "Every server stops at this command, also after a restart. Deploy a state machine to all servers that returns a result for it, for example an error value.",
+    "Every server stops at this command, even after a restart. Deploy a state machine " +
+      "to all servers that returns a result for the command, for example an error value.",
   ),
   QUORATE_INVARIANT_VIOLATED: permanent(
     "An invariant of the protocol is broken",
-    "This is a defect in Quorate. The node stopped to protect the data: keep the directories and report it.",
+    "This is a defect in Quorate. The node stopped to protect the data. " +
+      "Keep the data directories and report the defect.",
   ),
   QUORATE_STORE_OUTDATED: permanent(
     "The data directory is an older copy",
@@ -358,7 +372,7 @@ const descriptions = {
   QUORATE_WRITES_LOST: permanent(
     "The leader lacks committed entries",
     "A member probably ran on an older copy of its disk. Keep this data directory: it has the " +
-      "lost writes. To rejoin without them, start with an empty one.",
+      "lost writes. To rejoin without them, start with an empty directory.",
   ),
   QUORATE_SIMULATION_FAILED: permanent(
     "A simulated cluster broke a guarantee",
@@ -368,7 +382,7 @@ const descriptions = {
   // Replicated state
   QUORATE_COMMAND_FAILED: permanent(
     "The command threw an error, and its changes were undone",
-    "The node that led reports the error. Correct the command, or the input that it cannot handle.",
+    "The node that was the leader reports the error. Correct the command or its input.",
   ),
   QUORATE_COMMAND_UNKNOWN: permanent(
     "The release of the leader has no such command",
@@ -380,11 +394,11 @@ const descriptions = {
   ),
   QUORATE_RELEASE_OUTDATED: retryable(
     "The release of this member lacks a breaking migration that the cluster has begun",
-    "Call another member, and deploy the release with that migration to this one.",
+    "Call another member, and deploy the release with that migration to this member.",
   ),
   QUORATE_MIGRATION_BLOCKED: permanent(
-    "A breaking migration cannot begin, because not every member reports that it has the step",
-    "Deploy the release to every member, remove those that are gone for good, and migrate again.",
+    "A breaking migration cannot begin until every member has it",
+    "Deploy the release to every member, remove members that will not return, and migrate again.",
   ),
   QUORATE_RESTORE_FAILED: permanent(
     "The restored cluster refuses writes, because onRestore threw an error",
@@ -396,7 +410,7 @@ const descriptions = {
   ),
   QUORATE_QUERY_UNKNOWN: permanent(
     "There is no such query",
-    "Use a query of the state's definition; start the latest version of the program on all servers.",
+    "Use a query of the state's definition. Start the latest release on all servers.",
   ),
   QUORATE_INPUT_INVALID: permanent(
     "The input is not valid",
@@ -404,7 +418,7 @@ const descriptions = {
   ),
   QUORATE_DATA_INVALID: permanent(
     "A value is not plain data",
-    "Use objects, arrays, text, numbers, booleans, null, 64-bit bigints and bytes.",
+    "Use objects, arrays, strings, numbers, booleans, null, 64-bit bigints and bytes.",
   ),
   QUORATE_BYTES_MALFORMED: permanent(
     "The bytes were not written by this package",
@@ -440,7 +454,7 @@ const descriptions = {
   ),
   QUORATE_CALL_FAILED: permanent(
     "The call failed on another server",
-    "The log of the server that answered may explain it.",
+    "Read the log of that server for the cause.",
     "unknown",
   ),
   QUORATE_LOCK_LOST: permanent(
@@ -456,7 +470,7 @@ const descriptions = {
     "Synchronise the clocks of this machine and of the members.",
   ),
   QUORATE_JOB_BLOCKED: permanent(
-    "A wrong clock has started a due time of the job in the future",
+    "A wrong clock has started a run of the job that is due in the future",
     "Correct the clocks. Then call resetJob(name), or run `quorate jobs reset NAME`.",
   ),
   QUORATE_KEY_REUSED: permanent(
@@ -469,12 +483,13 @@ const descriptions = {
     "unknown",
   ),
   QUORATE_SESSION_WINDOW: retryable(
-    "Too many calls of the session are waiting for the oldest one",
+    "Too many calls of the session are waiting for its oldest call",
     "Repeat the call when older calls of the session have ended.",
   ),
   QUORATE_ANSWER_DISCARDED: permanent(
     "The answer was acknowledged and is no longer kept",
-    "Do not repeat a call after acknowledging its answer. Read the state to see whether the call took effect.",
+    "Do not repeat a call after acknowledging its answer. " +
+      "Read the state to see whether the call took effect.",
     "unknown",
   ),
 };
@@ -482,5 +497,5 @@ const descriptions = {
 /** The error codes of Quorate. */
 export type ErrorCode = keyof typeof descriptions;
 
-/** The descriptions of all error codes. */
+/** The description of each `ErrorCode`. */
 export const errorCatalogue: Readonly<Record<string, ErrorDescription>> = descriptions;

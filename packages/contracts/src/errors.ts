@@ -1,38 +1,46 @@
-// The one error shape of all packages: a stable code, a message and a remedy. Recognise errors by `code`, never by
-// `instanceof`: two copies of a package may be installed side by side.
+// The error class of all packages, and functions that inspect any thrown value.
 
-import { errorCatalogue, type ErrorCode } from "./error-catalogue.ts";
+import { errorCatalogue, type ErrorCode, type Outcome } from "./error-catalogue.ts";
 
-/** Whether the operation that failed may have taken effect: `none` = it has not and never will. */
-export type Outcome = "none" | "unknown";
-
-/** The parts of a `QuorateError`. */
+/** The argument of the constructor of `QuorateError`. */
 export type ErrorFacts<Code extends string = string> = {
   /**
-   * Stable identifier. A code that begins with `QUORATE_` compiles only if `errorCatalogue` has it:
-   * with a mistyped code, a node would not recognise a full disk, for example. For the codes of
-   * another catalogue, write `new QuorateError<string>(…)`.
+   * A stable identifier of the failure.
+   *
+   * A code that begins with `QUORATE_` compiles only if `errorCatalogue` lists it. Nodes act on
+   * codes, so a mistyped code could hide a full disk, for example. To use a code of another
+   * catalogue, write `new QuorateError<string>(…)`.
    */
   readonly code: Code extends `QUORATE_${string}` ? ErrorCode : Code;
   /** Describes the failure, with names and numbers. */
   readonly message: string;
-  /** The remedy. Default: that of the catalogue. */
+  /** The remedy. Default: the hint in `errorCatalogue`. */
   readonly hint?: string;
-  /** True if the same call may succeed later without any change. Default: as in the catalogue, or else false. */
+  /** True if the same call may succeed later. Default: the value in `errorCatalogue`, or false. */
   readonly retryable?: boolean;
-  /** Default: as in the catalogue, or else `none`. */
+  /** Default: the value in `errorCatalogue`, or `none`. */
   readonly outcome?: Outcome;
   /** Further facts for programs, for example `{ leaderId: "n2" }`. */
   readonly details?: Readonly<Record<string, unknown>>;
   readonly cause?: unknown;
 };
 
-/** An expected failure with a code and a remedy. */
+/**
+ * An expected failure, with a stable code and a remedy.
+ *
+ * Recognise errors by `code` or with `isQuorateError`. `instanceof` fails if two copies of this
+ * package are installed side by side.
+ */
 export class QuorateError<Code extends string = string> extends Error {
+  /** A stable identifier, such as `QUORATE_NO_LEADER`. */
   readonly code: string;
+  /** The remedy, for people. Its wording may change in any release. */
   readonly hint: string;
+  /** True if the same call may succeed later. Check `outcome` before you repeat a write. */
   readonly retryable: boolean;
+  /** Whether the failed operation may have taken effect. */
   readonly outcome: Outcome;
+  /** Further facts for programs, for example `{ leaderId: "n2" }`. */
   readonly details: Readonly<Record<string, unknown>>;
 
   constructor(facts: ErrorFacts<Code>) {
@@ -54,18 +62,24 @@ export function rootCauseOf(error: Error): Error {
   return error instanceof Error && error.cause instanceof Error ? rootCauseOf(error.cause) : error;
 }
 
-/** The `code` of anything that was thrown, or undefined if it has none. Works for system errors (`ENOSPC`) too. */
+/**
+ * Returns the `code` of any thrown value, or undefined if the value has no code. System errors such
+ * as `ENOSPC` have codes too.
+ */
 export function codeOf(error: unknown): string | undefined {
   if (typeof error !== "object" || error === null || !("code" in error)) return undefined;
   return typeof error.code === "string" ? error.code : undefined;
 }
 
-/** The message of anything that was thrown. */
+/** Returns the message of an error, or any other thrown value as a string. */
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** Returns true for an error with a `QUORATE_…` code, including errors created by another copy of this package. */
+/**
+ * Returns true for an error with a `QUORATE_…` code, including errors created by another copy of
+ * this package.
+ */
 export function isQuorateError(error: unknown): error is QuorateError {
   return codeOf(error)?.startsWith("QUORATE_") === true;
 }

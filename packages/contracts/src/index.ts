@@ -1,7 +1,8 @@
-// The ports between Raft and its environment, the errors of all packages, and the system clock. Implement a port with the helpers
-// of ./adapter-kit and test it with the suites of ./conformance.
+// The ports between Raft and its environment, the errors of all packages, and the system clock. To
+// implement a port, use the helpers in ./adapter-kit and the test suites in ./conformance.
 
-// Re-exported from the core because the ports use these types: an adapter then depends on this package only.
+// The ports use these types of the core. They are exported here so that an adapter needs to depend
+// on this package only.
 export type {
   Configuration,
   Entry,
@@ -24,7 +25,6 @@ export {
   QuorateError,
   rootCauseOf,
   type ErrorFacts,
-  type Outcome,
 } from "./errors.ts";
 export type {
   CallRequest,

@@ -1,20 +1,28 @@
-// The port for a server's persistent state: its identity, term, vote and log. Correctness depends on one guarantee: the data
-// of a resolved `write` survives a crash and a loss of power.
+// The port for the persistent state of a server: its identity, term, vote and log.
+//
+// Raft's safety depends on one guarantee: the data of a resolved `write` survives a crash and a
+// loss of power.
 
 import type { Entry, EntryId, HardState, LogSummary } from "@quorate/core";
 
-/** The server that a store belongs to. Written once and checked at every start: a store must not be moved between servers. */
+/**
+ * The server to which a store belongs. A node writes the identity once and checks it at every
+ * start, because a server must never use the votes and entries of another server.
+ */
 export type StoreIdentity = {
   readonly clusterName: string;
   readonly nodeId: string;
-  /** A random id, chosen when the store is created. A server that lost its disk restarts with a new incarnation. */
+  /**
+   * A random id, chosen when the store is created. A server that lost its disk restarts with a new
+   * incarnation.
+   */
   readonly incarnation: string;
 };
 
-/** Largest notes of a node in bytes; see `LogStorage.writeNotes`. */
+/** The maximum size of the argument of `LogStorage.writeNotes`, in bytes of UTF-8. */
 export const maxNotesBytes: number = 60 * 1024;
 
-/** The result of `load`. */
+/** The result of `LogStorage.load`. */
 export type StoredState = {
   /** Undefined for a store that was never initialised. */
   readonly identity: StoreIdentity | undefined;
@@ -23,22 +31,27 @@ export type StoredState = {
   readonly log: LogSummary;
   /** All stored entries of kind `configuration`, ascending by index. */
   readonly configurations: readonly Entry[];
-  /** The latest text of `writeNotes`; undefined if it was never called. */
+  /** The string most recently passed to `writeNotes`. Undefined if notes were never written. */
   readonly notes: string | undefined;
 };
 
 /**
- * One atomic change: truncates the log, then appends entries, and replaces the hard state. After a crash the store contains
- * either the whole write or nothing of it and of later writes.
+ * One atomic change that truncates the log, appends entries, and replaces the hard state.
+ *
+ * After a crash, the store contains either the whole write, or no part of it and no later write.
  */
 export type LogWrite = {
+  /** The new term and vote. If it is omitted, the stored term and vote are kept. */
   readonly hardState?: HardState | undefined;
   /**
-   * Deletes the entry at this index and all after it, before `entries` are appended. At most `lastIndex + 1`, which deletes
-   * nothing.
+   * Deletes the entry at this index and all later entries, before `entries` are appended. The
+   * maximum is `lastIndex + 1`, which deletes nothing.
    */
   readonly truncateFrom?: number | undefined;
-  /** Consecutive entries. The first one follows the last entry that remains after the truncation. May be empty. */
+  /**
+   * Consecutive entries, possibly none. The first entry follows the last entry that remains after
+   * the truncation.
+   */
   readonly entries: readonly Entry[];
 };
 
@@ -46,75 +59,106 @@ export type LogWrite = {
 export type LogRange = {
   readonly firstIndex: number;
   readonly lastIndex: number;
-  /** Stop before the sum of `data` lengths passes this many bytes, but return at least one entry. */
+  /**
+   * The limit for the total length of the entries' `data`. The first entry is returned even if it
+   * exceeds the limit.
+   */
   readonly maxBytes: number;
 };
 
 /** The guarantees of an adapter. They are shown to users and checked by the conformance suite. */
 export type LogStorageSupports = {
-  /** A resolved write survives a crash of the process and loss of power. */
+  /** True if a resolved write survives a crash of the process and a loss of power. */
   readonly durable: boolean;
   /**
-   * The store reserves disk space before it is needed. It reports early that space runs short, delays writes on a full disk
-   * instead of failing, and can be opened on a full disk. Default false: a write to a full disk fails.
+   * True if the store reserves disk space in advance. Such a store sets `isShortOfSpace` before the
+   * disk is full, delays writes instead of failing them, and can be opened on a full disk.
+   *
+   * Default false: a write to a full disk fails.
    */
   readonly reservesSpace?: boolean;
 };
 
 /**
- * Storage of one server's log.
+ * Stores the identity, term, vote and log of one server.
  *
- * - `write` calls take effect in call order. Several may be in flight; each resolves when it **and all before it** are
- *   durable. An adapter may join waiting writes into one disk operation (group commit).
- * - `read` includes every write that was called before it, durable or not, and no write that was called after it.
- * - A write that does not match the log after the preceding writes (entries not consecutive, a term lower than the term
- *   before it or than the base's, `truncateFrom` outside the log or not behind the base) rejects with `QUORATE_WRITE_REFUSED`
- *   and changes nothing. The store stays usable.
- * - Fail closed: once a write has failed, every later call rejects with `QUORATE_STORAGE_FAILED` until the store is opened
- *   again. A failed flush is not retried: the operating system may have discarded the data that it could not write.
- * - A write to a full disk fails, unless the adapter `reservesSpace`. Such an adapter delays writes, in order, until there is
- *   space or the store is closed; reads continue.
- * - The caller does not copy entries and bytes that it passes in, and neither side modifies them afterwards.
+ * Calls take effect in the order in which they are made, even if several are in flight.
+ *
+ * After a write has failed, every call rejects with `QUORATE_STORAGE_FAILED` until the store is
+ * opened again. A store must not retry a failed flush, because the operating system may have
+ * discarded the data that it could not write.
+ *
+ * Entries and their bytes are shared without copying. Neither the caller nor the store modifies
+ * them afterwards.
  */
 export type LogStorage = {
   readonly supports: LogStorageSupports;
   /**
-   * True while the remaining space suffices only for terms, votes and writes in flight. A leader then accepts no new
-   * commands. Only for adapters that reserve space.
+   * True while the remaining space suffices only for terms, votes and the writes in flight. A
+   * leader then accepts no new commands. Only stores with `reservesSpace` have this property.
    */
   readonly isShortOfSpace?: boolean;
   /**
-   * Reads what is stored. Called once, before any other method. Rejects with `QUORATE_LOG_CORRUPT` if the data is damaged,
-   * and with `QUORATE_DATA_LOCKED` if another process has the store open.
+   * Opens the store and returns its state. Called once, before any other method.
+   *
+   * Rejects with `QUORATE_LOG_CORRUPT` if the data is damaged, and with `QUORATE_DATA_LOCKED` if
+   * another process has the store open.
    */
   load(): Promise<StoredState>;
   /**
-   * Persists the identity of a new store, before or after its first writes. Rejects with
-   * `QUORATE_ALREADY_INITIALISED` if there is one.
+   * Persists the identity of a new store, before or after the first writes. Rejects with
+   * `QUORATE_ALREADY_INITIALISED` if the store already has an identity.
    */
   initialise(identity: StoreIdentity): Promise<void>;
+  /**
+   * Resolves when this write **and all earlier writes** are durable. A store may combine waiting
+   * writes into one disk operation (group commit).
+   *
+   * Rejects with `QUORATE_WRITE_REFUSED`, changes nothing, and leaves the store usable if the write
+   * does not continue the log that the earlier writes produce:
+   *
+   * - The indexes of the entries are not consecutive.
+   * - An entry has a lower term than the entry or the base before it.
+   * - `truncateFrom` is at or before the base, or greater than `lastIndex + 1`.
+   *
+   * On a full disk the write fails, unless the store has `reservesSpace`. Such a store delays
+   * writes until there is space or until it is closed, and continues to serve reads.
+   */
   write(write: LogWrite): Promise<void>;
   /**
-   * Replaces the notes that the node keeps beside its log, atomically. Resolves when they are durable. Notes are text of at most
-   * `maxNotesBytes` in UTF-8. They change about once a minute, and must not make other writes larger.
+   * Atomically replaces the notes, a string of at most `maxNotesBytes` that the node keeps beside
+   * its log. Resolves when the notes are durable.
+   *
+   * The notes change about once a minute. Store them separately, so that they do not enlarge other
+   * writes.
    */
   writeNotes(notes: string): Promise<void>;
-  /** Returns the entries of a range. Rejects with `QUORATE_OUT_OF_RANGE` if the range is not inside the log. */
+  /**
+   * Returns the entries of a range. The result reflects every earlier call of `write`, durable or
+   * not, and no later call.
+   *
+   * Rejects with `QUORATE_OUT_OF_RANGE` if the range is not inside the log.
+   */
   read(range: LogRange): Promise<readonly Entry[]>;
   /**
-   * Deletes the log up to and including `base`, whose content is now in a durable snapshot.
+   * Deletes the log up to and including `base`, which a durable snapshot now covers. The term, the
+   * vote and the identity are kept.
    *
-   * If the log contains `base` with this term, the entries after it are kept. Otherwise (`base` is after the last entry, or
-   * has another term) the log becomes empty and continues after `base`. A base at or before the current one changes nothing,
-   * whatever its term. Term, vote and identity are kept.
+   * - If the log has an entry with the index and term of `base`, the later entries are kept.
+   * - If `base` is after the last entry or has another term, the log becomes empty and continues
+   *   after `base`.
+   * - If `base.index` is at or before the current base, nothing changes, whatever the term.
    *
-   * Takes effect in call order with `write`, and resolves when it and all preceding writes are durable. Disk space may be
-   * freed later. Reads at or before `base.index` then reject with `QUORATE_OUT_OF_RANGE`.
+   * Resolves when the compaction and all earlier writes are durable. The disk space may be freed
+   * later. Reads at or before `base.index` reject with `QUORATE_OUT_OF_RANGE`.
    *
-   * While preceding writes wait for space, an adapter may delete durable entries up to `base` ahead of them. After a crash,
-   * its base may then be one of these entries.
+   * While earlier writes wait for space, a store may delete durable entries up to `base` ahead of
+   * those writes. After a crash, the base of the log may then be one of the deleted entries.
    */
   compact(base: EntryId): Promise<void>;
-  /** Waits for writes in flight, also of notes, and releases everything. Idempotent. Later calls reject with `QUORATE_CLOSED`. */
+  /**
+   * Waits for all writes in flight, including notes, and releases all resources. Idempotent. Later
+   * calls of other methods reject with `QUORATE_CLOSED`.
+   */
   close(): Promise<void>;
 };

@@ -1,5 +1,5 @@
-// The port for the replicated state machine, implemented by users. Every server applies the same commands in the same order,
-// so `apply` must depend on the state and the command only. Thesis 2.1, chapter 5 for snapshots.
+// The port that users implement to replicate their own state. Thesis 2.1, and chapter 5 for
+// snapshots.
 
 /** A committed command, as passed to the state machine. */
 export type CommittedCommand = {
@@ -9,32 +9,40 @@ export type CommittedCommand = {
 };
 
 /**
- * A serialised state: one array of bytes, or pieces that are produced on demand. The boundaries between pieces have no
- * meaning; empty pieces are allowed.
+ * A serialised state: one array of bytes, or pieces that are produced on demand. The boundaries
+ * between pieces have no meaning, and pieces may be empty.
  */
 export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
 
 /**
- * A deterministic state machine. All methods are synchronous and are never called concurrently.
+ * A deterministic state machine. Every server applies the same commands in the same order, and must
+ * arrive at the same state. All methods are synchronous and are never called concurrently.
  *
- * Return expected errors ("no such key") as results. If `apply` throws, the node stops: the same command would throw on every
- * server. Throw a `QuorateError` to give this failure its own code and remedy.
+ * Return expected errors, such as "no such key", as results. If `apply` throws, the node stops, and
+ * so does every other server that applies the command. Throw a `QuorateError` to give that failure
+ * its own code and remedy.
  */
 export type StateMachine<Query, Answer, Result> = {
-  /** Applies a batch in order and returns one result for each command. No clock, no randomness, no IO. */
+  /**
+   * Applies a batch in order and returns one result for each command. It may depend only on the
+   * state and the commands: not on a clock, random numbers or IO.
+   */
   apply(batch: readonly CommittedCommand[]): readonly Result[];
-  /** Answers from the current state without changing it. */
+  /** Answers a query from the current state, without changing the state. */
   query(query: Query): Answer;
   /**
-   * Returns the complete current state. Servers that applied the same commands must return equal bytes.
+   * Returns the complete current state. Servers that have applied the same commands must return
+   * equal bytes.
    *
-   * Returning bytes is simplest, but blocks the server until they are complete. For a large state, return pieces, for example
-   * from a generator: between two pieces the server continues and calls `apply` and `query`. The pieces must therefore
-   * describe the state at the time of the call of `snapshot`: use persistent or copy-on-write data structures. A server reads
-   * one snapshot at a time. If it stops early, it calls the iterator's `return`, which ends a generator. It never calls
-   * `next` while another method runs.
+   * Returning one array is simplest, but blocks the server until the array is complete. For a large
+   * state, return pieces, for example from a generator. The server then calls `apply` and `query`
+   * between two pieces. The pieces must still describe the state at the time of this call, so use
+   * persistent or copy-on-write data structures.
+   *
+   * A server reads one snapshot at a time, and never calls `next` while another method runs. If it
+   * stops early, it calls `return` on the iterator.
    */
   snapshot(): SnapshotContent;
-  /** Replaces the whole state with that of a snapshot. Throws if the bytes are not a valid snapshot. */
+  /** Replaces the whole state with a snapshot. Throws if the bytes are not a valid snapshot. */
   restore(snapshot: Uint8Array): void;
 };

@@ -1,10 +1,11 @@
-// The port that carries messages between servers: at most once and in any order. Raft needs no stronger guarantee.
+// The port that carries messages between servers. Raft tolerates lost, repeated and reordered
+// messages, so a transport needs no acknowledgements and no retries.
 
 import type { Message, MessageType } from "./message.ts";
 
 /**
- * Lanes keep urgent messages from queueing behind bulk: queued messages of `append` must not delay `control`, and a snapshot
- * transfer must delay neither.
+ * A class of messages with its own queue. Lanes keep urgent messages from waiting behind bulk data:
+ * `append` must not delay `control`, and `snapshot` must delay neither.
  */
 export type Lane = "control" | "append" | "snapshot";
 
@@ -39,7 +40,7 @@ export type TransportIdentity = {
   readonly incarnation: string;
 };
 
-/** Why a peer cannot be reached. */
+/** The reason why a peer cannot be reached: an error code, and a description for people. */
 export type PeerFailure = {
   readonly peer: string;
   readonly code: string;
@@ -50,28 +51,31 @@ export type PeerFailure = {
 export type LoadedCertificate = {
   /** SHA-256, as `openssl x509 -fingerprint -sha256` prints it. */
   readonly fingerprint: string;
-  /** When the first certificate of its chain expires, in milliseconds since 1970. */
+  /** The earliest expiry of any certificate in the chain, in milliseconds since 1970. */
   readonly validUntilMs: number;
-  /** The subject of the authority that signed it. */
+  /** The subject of the authority that signed the certificate. */
   readonly issuer: string;
   /** The subjects of the authorities that the server trusts on the same connections. */
   readonly authorities: readonly string[];
 };
 
-/** The events that a transport reports. One event for each change of state, not for each attempt. */
+/** An event of a transport. Report each change of state once, not each failed attempt. */
 export type TransportEvent =
   /**
-   * A link to a peer is established: the first one, and each one after a disconnect or a change of
-   * address. Earlier messages may be lost, so the node introduces itself again.
+   * A link to a peer was established: at first, after a disconnect, or after a change of address.
+   * Earlier messages may be lost, so the node sends its hello again.
    */
   | { readonly type: "peerConnected"; readonly peer: string }
   | ({ readonly type: "peerDisconnected" } & PeerFailure)
-  /** A connection attempt failed or a message was refused: timed out, name not found, wrong cluster, wrong node id … */
+  /**
+   * A connection attempt failed or a message was rejected. Typical causes are a timeout, an unknown
+   * host name, and a wrong cluster name or node id.
+   */
   | ({ readonly type: "peerUnreachable" } & PeerFailure)
   /**
-   * The connection to the broker is open: the first one, and each one after a disconnect. Reported
-   * by transports that send all messages through a broker. Such transports cannot detect which
-   * peers are connected, so they report no `peerConnected`.
+   * The connection to a message broker was established, at first or after a disconnect. A transport
+   * that uses a broker cannot detect which peers are connected, so it reports this event instead of
+   * `peerConnected`.
    */
   | { readonly type: "brokerConnected"; readonly broker: string }
   | {
@@ -87,14 +91,20 @@ export type TransportEvent =
       readonly code: string;
       readonly detail: string;
     }
-  /** Received data that is not a message of this protocol. The data was discarded and its connection closed. */
+  /**
+   * The transport received data of another protocol. It discarded the data and closed the
+   * connection.
+   */
   | {
       readonly type: "garbageReceived";
       readonly from: string;
       readonly code: string;
       readonly detail: string;
     }
-  /** Rejected an incoming connection of a server that uses this protocol: wrong cluster, wrong node id … */
+  /**
+   * The transport rejected an incoming connection that uses the right protocol, for example because
+   * of a wrong cluster name or node id.
+   */
   | {
       readonly type: "peerRefused";
       /** The node id that the remote server sent. */
@@ -104,11 +114,14 @@ export type TransportEvent =
       readonly code: string;
       readonly detail: string;
     }
-  /** The certificate that this server presents from now on. Its remaining validity is a useful metric. */
+  /**
+   * The certificate that this server presents from now on. Its remaining validity is a useful
+   * metric.
+   */
   | ({ readonly type: "certificateLoaded" } & LoadedCertificate)
-  /** The transport works, but needs attention: a certificate expires soon, connections are not encrypted … */
+  /** The transport works but needs attention, for example because a certificate expires soon. */
   | { readonly type: "transportWarning"; readonly code: string; readonly detail: string }
-  /** Messages were dropped; the count covers everything since the last such event. */
+  /** Messages were dropped. `count` is their number since the previous event of this kind. */
   | {
       readonly type: "messagesDropped";
       readonly peer: string;
@@ -117,51 +130,64 @@ export type TransportEvent =
       readonly reason: DropReason;
     };
 
-/** Why messages were dropped. Messages to an unreachable peer may be dropped without a separate event. */
+/**
+ * Why messages were dropped. Messages to an unreachable peer may be dropped without a separate
+ * event.
+ */
 export type DropReason =
   /** Messages are sent faster than the peer receives them. */
   | "queueFull"
   /** The message exceeds `maxMessageBytes` or the limit of its lane. */
   | "tooLarge"
-  /** The codec rejected the message: a programming error in the sender. */
+  /** The codec rejected the message. This is a bug in the sender. */
   | "notEncodable";
 
-/** Receives messages and events from a transport. Both functions return immediately and never throw. */
+/**
+ * Receives messages and events from a transport. Both functions return immediately and never throw.
+ */
 export type TransportReceiver = {
   readonly identity: TransportIdentity;
-  /** `incarnation` identifies the sender's store, so that the receiver detects a server that lost its disk. */
+  /**
+   * Delivers a message. `incarnation` identifies the sender's store, so that the receiver can
+   * detect a server that has lost its disk.
+   */
   onMessage(message: Message, incarnation: string): void;
   onEvent(event: TransportEvent): void;
 };
 
 /**
- * The address book of a transport: the node ids to which it sends, and the addresses (`host:port`)
- * at which they listen. An address is undefined if the transport's options contain it or the
- * transport needs none.
+ * The address book of a transport. It maps the node id of each peer to the address (`host:port`) at
+ * which the peer listens. The address is undefined if the transport's options contain it, or if the
+ * transport needs no addresses.
  */
 export type PeerDirectory = ReadonlyMap<string, string | undefined>;
 
-/** The server that has answered at an address. It may be the server that asked. */
+/** The result of `Discovery.identify`. The found server may be the calling server itself. */
 export type FoundServer = {
   readonly nodeId: string;
-  /** Where the found server can reach the server that asked, as `host:port`. */
+  /** The address (`host:port`) at which the found server can reach the calling server. */
   readonly ownAddress: string;
 };
 
 /**
- * Finds servers whose node ids are not known in advance. Its methods work between `start` and
- * `close` of the transport, settle within a few seconds, and reject with a `QuorateError`.
+ * Finds servers whose node ids are not known in advance.
+ *
+ * The methods work between `start` and `close` of the transport. They settle within a few seconds,
+ * and reject only with a `QuorateError`.
  */
 export type Discovery = {
   /**
-   * Returns the present addresses (`host:port`) of a name: `host:port`, or the name of an SRV
-   * record. A name that does not exist has none. Rejects with `QUORATE_LOOKUP_FAILED` if the lookup
-   * has failed, even in part.
+   * Returns the current addresses (`host:port`) of a name. The name is `host:port` or the name of
+   * an SRV record. A name that does not exist has no addresses.
+   *
+   * Rejects with `QUORATE_LOOKUP_FAILED` if the lookup fails, even in part.
    */
   resolve(name: string): Promise<readonly string[]>;
   /**
-   * Asks who listens at an address. Rejects if no server of this cluster answers there; the code
-   * `QUORATE_PEER_UNREACHABLE` means that nothing has answered.
+   * Returns the server that listens at an address.
+   *
+   * Rejects with `QUORATE_PEER_UNREACHABLE` if nothing responds, and with another code if the
+   * response does not come from a server of this cluster.
    */
   identify(address: string): Promise<FoundServer>;
 };
@@ -169,38 +195,44 @@ export type Discovery = {
 /**
  * Carries messages between the servers of one cluster.
  *
- * - Delivery is at most once; loss, reordering and (after reconnects) duplication are allowed, corruption is not.
- * - `send` never blocks, never throws and never queues without bound: over the limit, messages are dropped and counted.
- * - Messages of one turn of the event loop to one peer should leave in one write.
- * - Messages from every server with the same cluster name are delivered, even if it is not a peer.
- *   The state for such servers is bounded, and they never displace a peer.
- * - If two processes use one node id, the messages of both are delivered. The transport cannot
- *   know which process is the member, so preferring one of them could lock the member out.
+ * - Messages may be lost, reordered and, after a reconnect, duplicated. They are never altered.
+ * - Messages that are sent to one peer in one turn of the event loop should leave in one write.
+ * - Messages from every server with the same cluster name are delivered, even if the sender is not
+ *   a peer. The resources for such senders are bounded, and are never taken from peers.
+ * - If two processes use the same node id, the messages of both are delivered. The transport cannot
+ *   tell which process is the member, so preferring either could lock the member out.
  */
 export type Transport = {
-  /** The largest encoded message that `send` can carry. */
+  /** The size of the largest encoded message that `send` can carry. */
   readonly maxMessageBytes: number;
-  /** Absent if the transport has no addresses, or must know all node ids in advance. */
+  /** Undefined if the transport has no addresses, or requires all node ids in advance. */
   readonly discovery?: Discovery | undefined;
-  /** Starts listening and delivering. Rejects if the address cannot be used (`QUORATE_ADDRESS_IN_USE` …). Called once. */
+  /**
+   * Starts to listen and to deliver messages. Called once. Rejects if the address cannot be used,
+   * for example with `QUORATE_ADDRESS_IN_USE`.
+   */
   start(receiver: TransportReceiver): Promise<void>;
   /**
-   * Replaces the address book. Messages to servers that are not in it are dropped. It has no effect
-   * on receiving: connections from a removed server stay open.
+   * Replaces the address book. Until the first call, the transport's options define the peers.
+   *
+   * Messages to servers outside the address book are dropped. Receiving is not affected, so
+   * connections from a removed server stay open. An entry for this server itself is ignored.
    *
    * A message that is sent directly after its peer was added or has moved is delivered if the peer
-   * is reachable. Earlier failed attempts to connect do not delay it.
+   * is reachable. Earlier failed attempts to connect do not delay the message.
    *
-   * Before the first call, the transport's options define the peers. May be called at any time,
-   * even before `start` or during a delivery, and never throws; an invalid address is reported as
-   * the event `peerUnreachable`. The server itself may be included and is ignored.
+   * This method may be called at any time, even before `start` or during a delivery. It never
+   * throws: an invalid address is reported with the event `peerUnreachable`.
    */
   setPeers(peers: PeerDirectory): void;
   /**
-   * Sends to `message.to`; the message is never delivered during this call. Does nothing before `start`, after `close`, or if
-   * the message is addressed to the server itself.
+   * Sends a message to `message.to`. It never blocks, never throws, and never delivers the message
+   * during the call. If the bounded queue is full, the message is dropped and counted in the event
+   * `messagesDropped`.
+   *
+   * Does nothing before `start`, after `close`, or if the message is addressed to this server.
    */
   send(message: Message): void;
-  /** Stops the delivery and releases all resources. Idempotent. */
+  /** Stops delivering messages and releases all resources. Idempotent. */
   close(): Promise<void>;
 };

@@ -3,16 +3,18 @@
 import { type Discovery, QuorateError, type TransportIdentity } from "@quorate/contracts";
 
 /**
- * The addresses (`host:port`) of a name. A function receives the address of the server that asks,
- * so its answers can be stale or partial for some servers. If it throws, the lookup fails.
+ * The addresses (`host:port`) of a name.
+ *
+ * A function receives the address of the server that looks up the name, so it can give stale or
+ * partial results to some servers. If the function throws, the lookup fails.
  */
 export type MemoryDnsRecord = readonly string[] | ((askedBy: string) => readonly string[]);
 
-/** The network, as the server at one address sees it. */
+/** The parts of the network that the discovery of one server uses. */
 type View = {
   readonly ownAddress: string;
   readonly dns: ReadonlyMap<string, MemoryDnsRecord>;
-  /** Resolves when a delivery would run. */
+  /** Resolves after the delay of one delivery. */
   travel(): Promise<void>;
   /** Undefined before `start` and after `close`. */
   ownIdentity(): TransportIdentity | undefined;
@@ -60,7 +62,7 @@ export function memoryDiscovery(view: View): Discovery {
   };
 }
 
-/** The error of `identify` for an address that cannot be reached. */
+/** Creates the error of `identify` for an address that cannot be reached. */
 export function noAnswer(address: string): QuorateError {
   const message = `no server answers at ${address}`;
   return new QuorateError({ code: "QUORATE_PEER_UNREACHABLE", message });

@@ -1,5 +1,5 @@
-// A faulty network around any transport: loses, duplicates, delays and reorders messages, and cuts links. Without faults it
-// changes nothing.
+// Injects network faults into any transport: it drops, duplicates, delays and reorders messages,
+// and cuts links. Until a fault is set, a wrapped transport behaves like the original.
 
 import type {
   Clock,
@@ -14,28 +14,37 @@ import { check, shape } from "@quorate/contracts/internal";
 import { noAnswer } from "./discovery.ts";
 import { queueFull } from "./transport.ts";
 
-/** The faults of one direction; probabilities are 0 to 1. */
+/** The faults in one direction of a link. Probabilities range from 0 to 1. */
 export type LinkFaults = {
-  /** Chance to be lost. */
+  /** The probability that a message is lost. */
   readonly drop?: number;
-  /** Chance to be sent twice; each copy has a delay of its own. */
+  /** The probability that a message is sent twice. Each copy has its own delay. */
   readonly duplicate?: number;
-  /** Every message waits between these two, in ms. */
+  /** The minimum and the maximum of the random delay of each message. */
   readonly delayMs?: readonly [number, number];
-  /** Chance to be held back until the next message in this direction has gone, or `holdMs` have passed. */
+  /**
+   * The probability that a message is held back until the next message in this direction has been
+   * sent, or until `holdMs` have passed.
+   */
   readonly reorder?: number;
 };
 
-/** One direction between two servers. A missing end means every server. */
+/** One direction between two node ids. An omitted end matches every server. */
 export type FaultyLink = { readonly from?: string; readonly to?: string };
 
 export type FaultyNetworkOptions = {
   readonly clock: Clock;
-  /** Decides about chances and delays. Default `Math.random`; give a seeded one to repeat a run. */
+  /** Chooses faults and delays. Default `Math.random`. Pass a seeded generator to repeat a run. */
   readonly random?: Random;
-  /** How long a message that is to be overtaken waits for the next one, in ms. Default 50, at least 0. */
+  /**
+   * The longest time for which a reordered message waits for the next message. Default 50, at
+   * least 0.
+   */
   readonly holdMs?: number;
-  /** Messages that wait in all wrapped transports together; more are lost. Default 10,000, at least 1. */
+  /**
+   * The maximum number of delayed and held messages in all wrapped transports together. Further
+   * messages are dropped. Default 10,000, at least 1.
+   */
   readonly maxWaiting?: number;
 };
 
@@ -45,21 +54,30 @@ export type FaultCounts = {
   readonly duplicated: number;
   readonly delayed: number;
   readonly reordered: number;
-  /** Messages that a cut or a partition kept away, on either side. */
+  /** Messages that a cut or a partition stopped, at the sender or at the receiver. */
   readonly cut: number;
-  /** Messages that were lost because too many waited. */
+  /** Messages that were dropped because of `maxWaiting`. */
   readonly overflowed: number;
 };
 
-/** The faults of one process; wraps one transport or many. In a cluster of processes, each has its own. */
+/**
+ * Controls the faults of the transports in one process. In a cluster of several processes, each
+ * process has its own `FaultyNetwork`.
+ */
 export type FaultyNetwork = {
-  /** The same transport with this network's faults. */
+  /** Returns a transport that adds the faults of this network to `transport`. */
   wrap(transport: Transport): Transport;
-  /** From now on these are the faults of a direction; `{}` ends them. The latest call that names a direction counts. */
+  /**
+   * Sets the faults of a direction; `{}` removes them. If several calls match a message, the latest
+   * call applies.
+   */
   set(link: FaultyLink, faults: LinkFaults): void;
   /** Drops every message in this direction, including delayed ones. */
   cut(link: FaultyLink): void;
-  /** Cuts the links between groups; a server in no group keeps all its links. Replaces an earlier partition. */
+  /**
+   * Cuts the links between the groups, and replaces any earlier partition. A server that is in no
+   * group keeps all its links.
+   */
   partition(...groups: readonly (readonly string[])[]): void;
   /** Ends all cuts, the partition and all faults. Delayed messages are still sent. */
   heal(): void;
@@ -76,9 +94,10 @@ const networkOptions = object<FaultyNetworkOptions>({
 });
 
 /**
- * Makes a network without faults.
+ * Creates a network that has no faults yet.
  *
- * Faults strike once, on the sender's side; cuts and partitions also keep away what arrives from a process without faults.
+ * Random faults are applied once, at the sender. Cuts and partitions also apply at the receiver, so
+ * they stop messages from processes whose transports are not wrapped.
  */
 export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
   check(networkOptions, {
@@ -96,7 +115,8 @@ export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
     rules.findLast(({ link }) => covers(link, message))?.faults ?? {};
   const isCut = (message: Direction): boolean => {
     const groupOf = (server: string) => groups.find((group) => group.includes(server));
-    const [sender, receiver] = [groupOf(message.from), groupOf(message.to)];
+    const sender = groupOf(message.from);
+    const receiver = groupOf(message.to);
     const isApart = sender !== undefined && receiver !== undefined && sender !== receiver;
     if (!isApart && !cuts.some((link) => covers(link, message))) return false;
     counts.cut += 1;
@@ -112,8 +132,12 @@ export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
         { link, faults },
       ];
     },
-    cut: (link) => void cuts.push(link),
-    partition: (...parts) => void (groups = parts),
+    cut(link) {
+      cuts.push(link);
+    },
+    partition(...newGroups) {
+      groups = newGroups;
+    },
     heal() {
       rules = [];
       cuts = [];
@@ -130,10 +154,12 @@ type Direction = Required<FaultyLink>;
 /** The state that the transports of one faulty network share. */
 type Shared = Required<FaultyNetworkOptions> & {
   readonly counts: Record<keyof FaultCounts, number>;
-  /** Number of messages that are delayed or held back. */
+  /** The number of messages that are delayed or held back. */
   waiting: number;
   readonly faultsOf: (message: Message) => LinkFaults;
-  /** Whether a cut or a partition separates sender and receiver; counts the message if so. */
+  /**
+   * Returns true, and counts the message, if a cut or a partition separates sender and receiver.
+   */
   readonly isCut: (message: Direction) => boolean;
 };
 
@@ -142,9 +168,9 @@ class FaultyTransport implements Transport {
   readonly #inner: Transport;
   readonly #network: Shared;
   #receiver: TransportReceiver | undefined;
-  /** Ends the waiting of each message that waits. */
+  /** For each delayed or held message, a function that cancels its timer. */
   readonly #waiting = new Set<() => void>();
-  /** By peer: sends the message that is held back until the next one has gone. */
+  /** For each peer, a function that sends the message that is held back for reordering. */
   readonly #held = new Map<string, () => void>();
   #isOpen = false;
 
@@ -192,8 +218,11 @@ class FaultyTransport implements Transport {
       counts.duplicated += 1;
       this.#delay(message);
     }
-    if (!happens(reorder) || this.#held.has(message.to)) return this.#delay(message);
-    // Let the next message in this direction overtake.
+    if (!happens(reorder) || this.#held.has(message.to)) {
+      this.#delay(message);
+      return;
+    }
+    // Hold the message back, so that the next message in this direction overtakes it.
     counts.reordered += 1;
     const sendNow = this.#later(message, holdMs);
     if (sendNow !== undefined) this.#held.set(message.to, sendNow);
@@ -206,7 +235,7 @@ class FaultyTransport implements Transport {
     return this.#inner.close();
   }
 
-  /** A server behind a cut or a partition does not answer. */
+  /** Wraps a discovery so that servers behind a cut or a partition are unreachable. */
   #withCuts(discovery: Discovery): Discovery {
     const { isCut } = this.#network;
     return {
@@ -232,7 +261,10 @@ class FaultyTransport implements Transport {
     } else this.#forward(message);
   }
 
-  /** Sends after a while. Returns a function that sends at once; undefined if too many wait already. */
+  /**
+   * Sends the message after a delay. Returns a function that sends it at once instead, or undefined
+   * if the message was dropped because of `maxWaiting`.
+   */
   #later(message: Message, delayMs: number): (() => void) | undefined {
     const network = this.#network;
     if (network.waiting >= network.maxWaiting) {
@@ -249,7 +281,7 @@ class FaultyTransport implements Transport {
     const sendNow = (): void => {
       end();
       if (this.#held.get(message.to) === sendNow) this.#held.delete(message.to);
-      // A partition that came up meanwhile also stops what is under way.
+      // A link may have been cut while the message was waiting.
       if (!network.isCut(message)) this.#forward(message);
     };
     const cancelTimer = network.clock.schedule(network.clock.now() + delayMs, sendNow);

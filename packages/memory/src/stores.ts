@@ -1,24 +1,30 @@
-// Log storage and snapshots in memory: short, correct adapters to copy. All data is lost with the process, so a server that
-// uses them must not restart under the same id. Tests pass a disk object, which outlives its server, to simulate a restart.
+// A log storage and a snapshot store in memory. They are also short examples of correct adapters.
+//
+// All data is lost with the process, so a server that uses them must not restart under the same id.
+// To simulate a restart, a test passes the same `MemoryDisk` to new stores.
 
-import type {
-  LogStorage,
-  SnapshotReader,
-  SnapshotStore,
-  ChecksummedSnapshot,
+import {
+  type ChecksummedSnapshot,
+  type LogStorage,
+  QuorateError,
+  type SnapshotReader,
+  type SnapshotStore,
 } from "@quorate/contracts";
-import { QuorateError } from "@quorate/contracts";
 import {
   changeLog,
   createSnapshotStore,
   emptyLog,
+  type LogContent,
   readLog,
+  type SnapshotDraft,
   storedStateOf,
 } from "@quorate/contracts/adapter-kit";
 import { check, shape, snapshotBytes } from "@quorate/contracts/internal";
-import type { LogContent, SnapshotDraft } from "@quorate/contracts/adapter-kit";
 
-/** The content of a log storage and a snapshot store. Pass the same object to new ones to simulate a restart. */
+/**
+ * The content of a log storage and a snapshot store. Pass the same object to new stores to simulate
+ * a restart.
+ */
 export type MemoryDisk = LogContent & {
   /** The latest snapshot. */
   snapshot: MemorySnapshot | undefined;
@@ -27,24 +33,26 @@ export type MemoryDisk = LogContent & {
 /** A snapshot and its content. */
 export type MemorySnapshot = { readonly stored: ChecksummedSnapshot; readonly content: Uint8Array };
 
-/** An empty disk. */
+/** Creates an empty disk. */
 export function memoryDisk(): MemoryDisk {
   return { ...emptyLog(), snapshot: undefined };
 }
 
-/** Log storage that keeps everything in `disk` and nothing beyond the life of the process. */
+/** Creates a log storage that keeps its data in `disk`. */
 export function memoryLogStorage(disk: MemoryDisk = memoryDisk()): LogStorage {
   checkDisk(disk);
   let isClosed = false;
   const opened = (): MemoryDisk => {
-    if (isClosed)
+    if (isClosed) {
       throw new QuorateError({
         code: "QUORATE_CLOSED",
         message: "The log storage has been closed.",
       });
+    }
     return disk;
   };
-  // No method awaits anything, so calls take effect in call order and promises resolve in that order.
+  // No method awaits anything, so calls take effect in call order and promises resolve in that
+  // order.
   return {
     supports: { durable: false },
     load: async () => storedStateOf(opened()),
@@ -53,11 +61,13 @@ export function memoryLogStorage(disk: MemoryDisk = memoryDisk()): LogStorage {
     writeNotes: async (notes) => changeLog(opened(), { writeNotes: notes }),
     read: async (range) => readLog(opened(), range),
     compact: async (base) => changeLog(opened(), { compact: base }),
-    close: async () => void (isClosed = true),
+    async close() {
+      isClosed = true;
+    },
   };
 }
 
-/** A snapshot store that keeps the latest snapshot in `disk` and nothing beyond the life of the process. */
+/** Creates a snapshot store that keeps the latest snapshot in `disk`. */
 export function memorySnapshotStore(disk: MemoryDisk = memoryDisk()): SnapshotStore {
   checkDisk(disk);
   return createSnapshotStore("a disk in memory", async () => ({
@@ -70,12 +80,16 @@ export function memorySnapshotStore(disk: MemoryDisk = memoryDisk()): SnapshotSt
 function draftOn(disk: MemoryDisk): SnapshotDraft {
   const blocks: Uint8Array[] = [];
   return {
-    append: async (block) => void blocks.push(block),
+    async append(block) {
+      blocks.push(block);
+    },
     async install(stored) {
-      // One assignment replaces the latest snapshot, so readers never see an incomplete one.
+      // One assignment replaces the latest snapshot, so no reader sees an incomplete snapshot.
       disk.snapshot = { stored, content: snapshotBytes(blocks.splice(0)) };
     },
-    discard: async () => void blocks.splice(0),
+    async discard() {
+      blocks.length = 0;
+    },
   };
 }
 
@@ -93,11 +107,11 @@ const anyDisk = shape.object({
   base: shape.object({}),
 });
 
-/** Throws `QUORATE_OPTIONS_INVALID` for anything but a disk: a directory, for example, has no meaning in memory. */
+/** Throws `QUORATE_OPTIONS_INVALID` for anything but a disk, such as the path of a directory. */
 function checkDisk(disk: MemoryDisk): void {
   check(anyDisk, {
     name: "disk",
     value: disk,
-    hint: "Give a disk that memoryDisk() has made, or nothing.",
+    hint: "Pass the result of memoryDisk(), or no argument.",
   });
 }

@@ -1,26 +1,28 @@
-// Delivers messages between servers of one process by reference. A short, correct transport to copy, with links that tests
-// can cut.
+// A transport between the servers of one process. It delivers messages by reference, over links
+// that tests can cut.
 
-import type {
-  Discovery,
-  Message,
-  PeerDirectory,
-  Transport,
-  TransportEvent,
-  TransportReceiver,
+import {
+  type Discovery,
+  type Message,
+  type PeerDirectory,
+  QuorateError,
+  type Transport,
+  type TransportEvent,
+  type TransportReceiver,
 } from "@quorate/contracts";
-import { QuorateError } from "@quorate/contracts";
 import { laneOf } from "@quorate/contracts/adapter-kit";
 import { check, shape } from "@quorate/contracts/internal";
 import { memoryDiscovery, type MemoryDnsRecord } from "./discovery.ts";
 
-/** How a network in memory delivers. */
 export type MemoryNetworkOptions = {
-  /** Runs a delivery soon, never inside the call. Default `queueMicrotask`; a test may collect and order deliveries. */
+  /**
+   * Runs a delivery later, never during the call. Default `queueMicrotask`. A test may pass a
+   * function that collects and reorders deliveries.
+   */
   readonly defer?: (deliver: () => void) => void;
   /**
-   * Messages in flight to one server from its peers; more are dropped. All other senders share a
-   * second limit of this size. Default 10,000, at least 1.
+   * The maximum number of messages in flight to one server from its peers. Further messages are
+   * dropped. All other senders share a second limit of this size. Default 10,000, at least 1.
    */
   readonly maxInFlight?: number;
 };
@@ -30,7 +32,10 @@ export type MemoryLink = { readonly from: string; readonly to: string };
 
 /** The servers of one process that can reach each other. */
 export type MemoryNetwork = {
-  /** A transport for this server, which refuses others (`QUORATE_NODE_MISMATCH`). It joins the network at `start` and takes the place of an earlier one of that name. */
+  /**
+   * Creates the transport of a node. It joins the network at `start`, and replaces any earlier
+   * transport of that node. `start` rejects with `QUORATE_NODE_MISMATCH` for another node id.
+   */
   transport(nodeId: string): Transport;
   /**
    * A transport with `discovery` for a server with any node id. It listens at `address`
@@ -38,18 +43,18 @@ export type MemoryNetwork = {
    */
   listen(address: string): Transport & { readonly discovery: Discovery };
   /**
-   * The answers of `discovery.resolve`, by name (`app.internal:7100`). Tests may change them at any
-   * time. An IP address, and an address at which a server listens, resolve to themselves.
+   * The results of `discovery.resolve` for each name, such as `app.internal:7100`. Tests may change
+   * them at any time. IP addresses, and addresses at which a server listens, resolve to themselves.
    */
   readonly dns: Map<string, MemoryDnsRecord>;
-  /** Drops everything sent in this direction from now on, and what is under way. */
+  /** Drops all messages in this direction, including messages in flight. */
   cut(link: MemoryLink): void;
-  /** Repairs all links. */
+  /** Restores all links. */
   heal(): void;
 };
 
 /** The state that the members of one network share. */
-type Wires = Required<MemoryNetworkOptions> & {
+type NetworkState = Required<MemoryNetworkOptions> & {
   readonly members: Map<string, Member>;
   readonly cutLinks: Set<string>;
   readonly dns: Map<string, MemoryDnsRecord>;
@@ -62,9 +67,9 @@ type Member = {
   readonly address: string | undefined;
   /** The argument of the latest `setPeers`. Before the first call, every server is a peer. */
   peers: PeerDirectory | undefined;
-  /** The established links that were reported, by peer. */
+  /** For each peer, the link for which `peerConnected` was last reported. */
   links: Map<string, { readonly target: Member; readonly address: string | undefined }>;
-  /** Counted separately, so that other senders cannot take the room of the peers. */
+  /** Two counts, so that other senders cannot use up the limit of the peers. */
   readonly inFlight: { fromPeers: number; fromOthers: number };
 };
 
@@ -74,8 +79,10 @@ const networkOptions = shape.object<MemoryNetworkOptions>({
 });
 
 /**
- * Makes a network without members. Messages are neither copied nor measured, so `maxMessageBytes` is as good as endless.
- * In order per pair of servers as long as `defer` keeps its order.
+ * Creates a network without members.
+ *
+ * Messages are neither copied nor measured, so their size is unlimited. Between two servers they
+ * arrive in order, provided that `defer` keeps the order of its callbacks.
  */
 export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork {
   check(networkOptions, {
@@ -85,26 +92,32 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
   });
   const { defer = queueMicrotask, maxInFlight = 10_000 } = options;
   const dns = new Map<string, MemoryDnsRecord>();
-  const wires: Wires = { members: new Map(), cutLinks: new Set(), dns, defer, maxInFlight };
+  const network: NetworkState = {
+    members: new Map(),
+    cutLinks: new Set(),
+    dns,
+    defer,
+    maxInFlight,
+  };
   return {
     dns,
     transport(nodeId) {
-      const hint = "Give the id of the node that will use the transport.";
+      const hint = "Pass the id of the node that will use the transport.";
       check(shape.text, { name: "nodeId", value: nodeId, hint });
-      return memoryTransport({ nodeId }, wires).transport;
+      return memoryTransport({ nodeId }, network).transport;
     },
     listen(address) {
       check(shape.text, { name: "address", value: address, hint: "Write it as host:port." });
-      const { transport, self } = memoryTransport({ address }, wires);
-      return { ...transport, discovery: discoveryAt(address, self, wires) };
+      const { transport, self } = memoryTransport({ address }, network);
+      return { ...transport, discovery: discoveryAt(address, self, network) };
     },
     cut(link) {
-      wires.cutLinks.add(linkKey(link));
-      updateLinks(wires);
+      network.cutLinks.add(linkKey(link));
+      updateLinks(network);
     },
     heal() {
-      wires.cutLinks.clear();
-      updateLinks(wires);
+      network.cutLinks.clear();
+      updateLinks(network);
     },
   };
 }
@@ -112,9 +125,9 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
 /** Returns a transport, and a function that returns its member while it runs. */
 function memoryTransport(
   place: { readonly nodeId?: string; readonly address?: string },
-  wires: Wires,
+  network: NetworkState,
 ): { readonly transport: Transport; readonly self: () => Member | undefined } {
-  const { members, defer, maxInFlight } = wires;
+  const { members, defer, maxInFlight } = network;
   const { address } = place;
   let peers: PeerDirectory | undefined;
   let self: Member | undefined;
@@ -126,17 +139,17 @@ function memoryTransport(
       if (place.nodeId !== undefined && place.nodeId !== nodeId) {
         throw otherNode(place.nodeId, nodeId);
       }
-      if (address !== undefined) leave(memberAt(address, wires), wires);
+      if (address !== undefined) leave(memberAt(address, network), network);
       const inFlight = { fromPeers: 0, fromOthers: 0 };
       self = { receiver, address, peers, links: new Map(), inFlight };
       members.set(nodeId, self);
-      updateLinks(wires);
+      updateLinks(network);
     },
     setPeers(directory) {
       peers = new Map(directory);
       if (self === undefined) return;
       self.peers = peers;
-      updateLinks(wires);
+      updateLinks(network);
     },
     send(message) {
       const sender = self;
@@ -144,48 +157,55 @@ function memoryTransport(
       if (sender === undefined || target === undefined || !maySend(sender, target)) return;
       const { nodeId, incarnation } = sender.receiver.identity;
       const share = target.peers?.has(nodeId) === false ? "fromOthers" : "fromPeers";
-      if (target.inFlight[share] >= maxInFlight) return sender.receiver.onEvent(queueFull(message));
+      if (target.inFlight[share] >= maxInFlight) {
+        sender.receiver.onEvent(queueFull(message));
+        return;
+      }
       target.inFlight[share] += 1;
       defer(() => {
         target.inFlight[share] -= 1;
         // The receiver may have been closed or replaced since the message was sent.
         if (members.get(message.to) !== target) return;
-        if (isCut({ from: sender, to: target }, wires)) return;
+        if (isCut({ from: sender, to: target }, network)) return;
         target.receiver.onMessage(message, incarnation);
       });
     },
     async close() {
-      leave(self, wires);
+      leave(self, network);
       self = undefined;
     },
   };
   return { transport, self: () => self };
 }
 
-function discoveryAt(ownAddress: string, self: () => Member | undefined, wires: Wires): Discovery {
-  const { dns, defer } = wires;
+function discoveryAt(
+  ownAddress: string,
+  self: () => Member | undefined,
+  network: NetworkState,
+): Discovery {
+  const { dns, defer } = network;
   return memoryDiscovery({
     ownAddress,
     dns,
     travel: () => new Promise((resolve) => defer(resolve)),
     ownIdentity: () => self()?.receiver.identity,
-    isListening: (address) => memberAt(address, wires) !== undefined,
+    isListening: (address) => memberAt(address, network) !== undefined,
     reach(address) {
       const from = self();
-      const to = memberAt(address, wires);
+      const to = memberAt(address, network);
       if (from === undefined || to === undefined) return undefined;
-      const isApart = isCut({ from, to }, wires) || isCut({ from: to, to: from }, wires);
+      const isApart = isCut({ from, to }, network) || isCut({ from: to, to: from }, network);
       return isApart ? undefined : to.receiver.identity;
     },
   });
 }
 
-function memberAt(address: string, { members }: Wires): Member | undefined {
+function memberAt(address: string, { members }: NetworkState): Member | undefined {
   return [...members.values()].find((member) => member.address === address);
 }
 
-/** Removes a member, unless another one has replaced it. */
-function leave(member: Member | undefined, { members }: Wires): void {
+/** Removes a member, unless another member has replaced it. */
+function leave(member: Member | undefined, { members }: NetworkState): void {
   if (member === undefined) return;
   const { nodeId } = member.receiver.identity;
   if (members.get(nodeId) === member) members.delete(nodeId);
@@ -201,7 +221,10 @@ function maySend(sender: Member, target: Member): boolean {
   return isPeer && !hasMoved && from.nodeId !== to.nodeId && from.clusterName === to.clusterName;
 }
 
-function isCut(link: { readonly from: Member; readonly to: Member }, { cutLinks }: Wires): boolean {
+function isCut(
+  link: { readonly from: Member; readonly to: Member },
+  { cutLinks }: NetworkState,
+): boolean {
   if (cutLinks.size === 0) return false;
   return namesOf(link.from).some((from) =>
     namesOf(link.to).some((to) => cutLinks.has(linkKey({ from, to }))),
@@ -214,15 +237,15 @@ function namesOf({ receiver, address }: Member): readonly string[] {
 }
 
 /** Reports `peerConnected` for each link that is new, was cut, or has another target or address. */
-function updateLinks(wires: Wires): void {
-  const { members, defer } = wires;
+function updateLinks(network: NetworkState): void {
+  const { members, defer } = network;
   for (const [from, member] of members) {
     const before = member.links;
     member.links = new Map();
     for (const [to, address] of member.peers ?? []) {
       const target = members.get(to);
       if (target === undefined || !maySend(member, target)) continue;
-      if (isCut({ from: member, to: target }, wires)) continue;
+      if (isCut({ from: member, to: target }, network)) continue;
       member.links.set(to, { target, address });
       const known = before.get(to);
       if (known?.target === target && known.address === address) continue;
@@ -247,7 +270,7 @@ function otherNode(ownId: string, nodeId: string): QuorateError {
   });
 }
 
-/** The event for a message that is dropped because too many wait. */
+/** Creates the event for a message that was dropped because too many messages are waiting. */
 export function queueFull(message: Message): TransportEvent {
   return {
     type: "messagesDropped",

@@ -98,7 +98,7 @@ export class VirtualClock implements Clock {
    */
   async settle<Value>(promise: Promise<Value>): Promise<Value> {
     const state = { isSettled: false };
-    void Promise.allSettled([promise]).then(() => {
+    void Promise.allSettled([promise]).finally(() => {
       state.isSettled = true;
     });
     do {
@@ -107,7 +107,7 @@ export class VirtualClock implements Clock {
     } while (this.#fireNext(Number.POSITIVE_INFINITY));
     throw new QuorateError({
       code: "QUORATE_ARGUMENT_INVALID",
-      message: `The promise is still pending at ${this.#nowMs} ms, and the clock has no timer left.`,
+      message: `The promise is still pending at ${this.#nowMs} ms, with no timer left.`,
       hint: "Pass this clock to the code under test. If that code waits for IO, raise idleTurns.",
     });
   }

@@ -1,4 +1,4 @@
-// The bad network: each fault by itself, and that it changes nothing without any.
+// Tests each fault of the faulty network, and that it changes nothing while no fault is set.
 
 import { transportConformance } from "@quorate/contracts/conformance";
 import { describe, expect, test } from "vitest";
@@ -22,7 +22,7 @@ transportConformance(
   },
 );
 
-/** Three servers on a bad network; everything that arrives is in the log of the network, in order. */
+/** Starts three servers on a faulty network, and logs every message that arrives. */
 async function makeStage(options: Partial<FaultyNetworkOptions> = {}) {
   const clock = new VirtualClock();
   const faults = faultyNetwork({ clock, ...options });
@@ -58,7 +58,7 @@ async function makeStage(options: Partial<FaultyNetworkOptions> = {}) {
 }
 
 describe("a faulty network", () => {
-  test("loses messages in the direction that was named, and counts them", async () => {
+  test("loses messages in the given direction, and counts them", async () => {
     const { faults, arrived, n1, n2 } = await makeStage();
     faults.set({ from: "n1", to: "n2" }, { drop: 1 });
     n1.send("n2", 1);
@@ -68,7 +68,7 @@ describe("a faulty network", () => {
     expect(faults.counts.dropped).toBe(1);
   });
 
-  test("loses as many as the chance says", async () => {
+  test("drops messages with the given probability", async () => {
     let count = 0;
     const random = () => (count++ % 10) / 10;
     const { faults, arrived, n1 } = await makeStage({ random });
@@ -78,14 +78,14 @@ describe("a faulty network", () => {
     expect((await arrived()).length).toBe(100 - faults.counts.dropped);
   });
 
-  test("sends twice", async () => {
+  test("duplicates messages", async () => {
     const { faults, arrived, n1 } = await makeStage();
     faults.set({ to: "n2" }, { duplicate: 1 });
     n1.send("n2", 1);
     expect(await arrived()).toEqual(["n1>n2 1", "n1>n2 1"]);
   });
 
-  test("delays by a time between the two that were named", async () => {
+  test("delays messages by a time within the given bounds", async () => {
     const { clock, faults, arrived, n1 } = await makeStage({ random: () => 0.5 });
     faults.set({ from: "n1" }, { delayMs: [10, 30] });
     n1.send("n2", 1);
@@ -108,7 +108,7 @@ describe("a faulty network", () => {
     expect(await arrived()).toEqual(["n1>n2 3"]);
   });
 
-  test("keeps the groups of a partition apart in both directions, also what is under way, until it heals", async () => {
+  test("keeps the groups of a partition apart in both directions, including messages in flight, until it heals", async () => {
     const { clock, faults, arrived, n1, n2, n3 } = await makeStage({ random: () => 0.5 });
     faults.set({ from: "n3" }, { delayMs: [10, 10] });
     n3.send("n1", 1);
@@ -125,7 +125,7 @@ describe("a faulty network", () => {
     expect(faults.counts.cut).toBe(3);
   });
 
-  test("cuts one direction alone, also for what is under way, until it heals", async () => {
+  test("cuts one direction alone, including messages in flight, until it heals", async () => {
     const { clock, faults, arrived, n1, n2 } = await makeStage();
     faults.set({ from: "n1" }, { delayMs: [10, 10] });
     n1.send("n2", 1);
@@ -141,7 +141,7 @@ describe("a faulty network", () => {
     expect(await arrived()).toEqual(["n1>n2 5"]);
   });
 
-  test("keeps away what arrives from beyond a partition that only the receiver knows", async () => {
+  test("stops messages across a partition that is set only at the receiver", async () => {
     const network = memoryNetwork();
     const faults = faultyNetwork({ clock: new VirtualClock() });
     const received: unknown[] = [];
@@ -158,7 +158,7 @@ describe("a faulty network", () => {
     expect(received).toEqual([]);
   });
 
-  test("of two calls about the same direction the later counts, and an empty one ends the faults", async () => {
+  test("the latest faults of a direction apply, and an empty object removes them", async () => {
     const { faults, arrived, n1 } = await makeStage();
     faults.set({ from: "n1", to: "n2" }, { drop: 1 });
     faults.set({ from: "n1", to: "n2" }, {});
@@ -166,7 +166,7 @@ describe("a faulty network", () => {
     expect(await arrived()).toEqual(["n1>n2 1"]);
   });
 
-  test("loses what exceeds its bound, and says so", async () => {
+  test("drops and reports messages beyond maxWaiting", async () => {
     const { clock, faults, arrived, n1 } = await makeStage({ maxWaiting: 2 });
     faults.set({}, { delayMs: [10, 10] });
     for (const round of [1, 2, 3]) n1.send("n2", round);

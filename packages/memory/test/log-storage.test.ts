@@ -1,15 +1,15 @@
-// Memory's log storage under the suite that defines the port.
+// Runs the conformance suite on the log storage in memory.
 
 import {
   callStorage,
-  storageConformance,
+  logStorageConformance,
   type StorageCall,
   type StorageCrash,
 } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
 import { type MemoryDisk, memoryDisk, memoryLogStorage } from "../src/index.ts";
 
-storageConformance(
+logStorageConformance(
   { describe, test },
   {
     name: "memoryLogStorage",
@@ -20,7 +20,9 @@ storageConformance(
   },
 );
 
-/** Each call is one operation on the disk: a crash leaves what was there before it, or after it. */
+/**
+ * Each call is one atomic operation, so a crash leaves the disk as it was before or after a call.
+ */
 async function* crashesOf(calls: readonly StorageCall[]): AsyncGenerator<StorageCrash<MemoryDisk>> {
   const disk = memoryDisk();
   const storage = memoryLogStorage(disk);

@@ -1,4 +1,4 @@
-// Memory's snapshot store under the suite that defines the port.
+// Runs the conformance suite on the snapshot store in memory.
 
 import { snapshotStoreConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";

@@ -90,7 +90,7 @@ describe("links in memory", () => {
     expect(stage.deliverAll()).toEqual(["n1 to n2"]);
   });
 
-  test("a cut also stops what is under way", async () => {
+  test("a cut also stops messages in flight", async () => {
     const stage = new Stage();
     const [n1] = [await stage.start("n1"), await stage.start("n2")];
     n1.send(beat("n1", "n2"));
@@ -98,7 +98,7 @@ describe("links in memory", () => {
     expect(stage.deliverAll()).toEqual([]);
   });
 
-  test("a message that was under way does not reach the successor of its receiver", async () => {
+  test("a message in flight does not reach the successor of its receiver", async () => {
     const stage = new Stage();
     const [n1, n2] = [await stage.start("n1"), await stage.start("n2")];
     n1.send(beat("n1", "n2"));
@@ -107,7 +107,7 @@ describe("links in memory", () => {
     expect(stage.deliverAll()).toEqual([]);
   });
 
-  test("messages beyond the limit under way are dropped and told", async () => {
+  test("messages beyond the limit in flight are dropped and reported", async () => {
     const stage = new Stage(2);
     const [n1] = [await stage.start("n1"), await stage.start("n2")];
     for (let count = 0; count < 3; count += 1) n1.send(beat("n1", "n2"));

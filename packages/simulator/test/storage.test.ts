@@ -1,5 +1,5 @@
 // The simulated disk: first the suite that every log storage must pass, then what a crash and a failure do to it.
-import { snapshotStoreConformance, storageConformance } from "@quorate/contracts/conformance";
+import { snapshotStoreConformance, logStorageConformance } from "@quorate/contracts/conformance";
 import { describe, expect, test } from "vitest";
 import type {
   Entry,
@@ -94,7 +94,7 @@ function entry(index: number, term = 1): Entry {
   return { index, term, kind: "command", data: Uint8Array.of(index) };
 }
 
-storageConformance(
+logStorageConformance(
   { describe, test },
   {
     name: "SimulatedStorage",

@@ -6,7 +6,7 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { EntryId, HardState } from "@quorate/contracts";
-import { formatUnsupported, logCorrupt, MAX_VOTED_FOR_BYTES } from "@quorate/contracts/adapter-kit";
+import { formatUnsupported, logCorrupt, maxVotedForBytes } from "@quorate/contracts/adapter-kit";
 import { createFile, failedTo, overwrite, type Place, readFile } from "./file-system.ts";
 import { beginsWith, getUint53, hexOf, LOG_ID_BYTES, setUint53, viewOf } from "./format.ts";
 import type { RecoveredLog } from "./recovery.ts";
@@ -17,7 +17,7 @@ const SLOTS_VERSION = 1;
 const pageBytes = 4096;
 const baseAt = 40 + LOG_ID_BYTES;
 const nameAt = baseAt + 16;
-const crcAt = nameAt + MAX_VOTED_FOR_BYTES;
+const crcAt = nameAt + maxVotedForBytes;
 const slotBytes = crcAt + 4;
 const magic = Buffer.from("QUOSLOT\n");
 /** The length field of a slot without a vote. */

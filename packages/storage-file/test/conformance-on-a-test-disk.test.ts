@@ -5,7 +5,7 @@ import {
   type SnapshotToWrite,
   snapshotStoreConformance,
   type StorageCall,
-  storageConformance,
+  logStorageConformance,
   type StorageCrash,
 } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
@@ -62,7 +62,7 @@ function* crashesOf(steps: readonly Step[]): Generator<StorageCrash<TestDisk>> {
   }
 }
 
-storageConformance(
+logStorageConformance(
   { describe, test },
   {
     name: "fileLogStorage on a disk in memory",

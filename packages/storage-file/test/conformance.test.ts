@@ -1,12 +1,12 @@
 // Both stores under the suites that define their ports; the log with small segments, so that it spans many of them.
 
-import { snapshotStoreConformance, storageConformance } from "@quorate/contracts/conformance";
+import { snapshotStoreConformance, logStorageConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { directoryFiles } from "./directory-files.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-storageConformance(
+logStorageConformance(
   { describe, test },
   {
     name: "fileLogStorage",

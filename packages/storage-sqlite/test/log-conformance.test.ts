@@ -1,13 +1,13 @@
 // The log under the suite that defines its port.
 
-import { storageConformance } from "@quorate/contracts/conformance";
+import { logStorageConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
 import { sqliteLogStorage } from "../src/index.ts";
 import { openSqliteLogStorage } from "../src/log-storage.ts";
 import { crashesOfLog, directoryFiles, readOnlyDirectory } from "./medium.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-storageConformance(
+logStorageConformance(
   { describe, test },
   {
     name: "sqliteLogStorage",

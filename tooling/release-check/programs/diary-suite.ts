@@ -6,7 +6,7 @@ import { describe, test } from "node:test";
 import type { LogStorage } from "@quorate/contracts";
 import {
   callStorage,
-  storageConformance,
+  logStorageConformance,
   type StorageCall,
   type StorageCrash,
 } from "@quorate/contracts/conformance";
@@ -41,7 +41,7 @@ async function* crashes(calls: readonly StorageCall[]): AsyncGenerator<StorageCr
   await storage.close();
 }
 
-storageConformance(
+logStorageConformance(
   { describe, test },
   {
     name: "a diary",

@@ -1,20 +1,23 @@
-// The checksum of snapshots: CRC-32 as in zlib, PNG and Ethernet. Implemented here because this package uses no platform
-// APIs; an adapter may use the implementation of its platform, which returns the same values.
+// The checksum of snapshots: CRC-32 as in zlib, PNG and Ethernet. It is implemented here because
+// this package also runs in browsers. In Node, `crc32` of `node:zlib` is faster and returns the
+// same values.
 
 import * as shape from "../internal/shape.ts";
 
 const polynomial = 0xedb88320;
 const table: Uint32Array = Uint32Array.from({ length: 256 }, (_, byte) => {
   let value = byte;
-  for (let bit = 0; bit < 8; bit += 1)
+  for (let bit = 0; bit < 8; bit += 1) {
     value = (value & 1) === 1 ? (value >>> 1) ^ polynomial : value >>> 1;
+  }
   return value;
 });
 
 /**
- * CRC-32 of bytes, as an unsigned number.
+ * Returns the CRC-32 of the bytes, as an unsigned number.
  *
- * @param previous The checksum of the preceding bytes: `crc32(b, crc32(a))` is the checksum of `a` followed by `b`.
+ * @param previous The checksum of the preceding bytes. `crc32(b, crc32(a))` is the checksum of `a`
+ *   followed by `b`.
  */
 export function crc32(bytes: Uint8Array, previous = 0): number {
   shape.checkArgument(shape.bytes, "bytes", bytes);

@@ -1,15 +1,9 @@
-// Makes a codec from a format: adds the limit on sizes, the validation of everything that was decoded, and errors with codes.
+// Builds a codec from a format. It adds the size limit, the validation of decoded envelopes, and
+// the error codes that the port requires.
 
 import { findMismatch } from "@quorate/core/internal";
 import type { Codec } from "../codec.ts";
 import { codeOf, messageOf, QuorateError } from "../errors.ts";
-import {
-  type Envelope,
-  envelopeFields,
-  findMalformed,
-  headerFields,
-  messageFields,
-} from "../message.ts";
 import {
   check,
   checkArgument,
@@ -19,26 +13,29 @@ import {
   type Shape,
   wholeNumber,
 } from "../internal/shape.ts";
+import type { Envelope } from "../message.ts";
+import { envelopeFields, findMalformed, headerFields, messageFields } from "./message-fields.ts";
 
-/** Options of every codec made by `createCodec`. */
+/** The options of every codec that `createCodec` builds. */
 export type CodecOptions = {
   /**
-   * The largest envelope in bytes, for both directions. Default 8 MiB, like the limit of the
-   * transports; at least 1 KiB. It must not be below the limit of the transport on any server, or
-   * this one rejects what that sends.
+   * The size of the largest envelope that is encoded or decoded. Default 8 MiB, at least 1 KiB.
+   *
+   * It must not be lower than the transport's limit on any server. Otherwise this codec rejects
+   * messages that other servers send.
    */
   readonly maxBytes?: number;
 };
 
-/** A way to write envelopes as bytes. */
-export type Format = {
+/** Converts envelopes to bytes and back, without validation. */
+export type CodecFormat = {
   readonly name: string;
   readonly version: number;
   /** Returns bytes that are not modified afterwards. */
   write(envelope: Envelope): Uint8Array;
   /**
-   * Returns the envelope that the bytes describe. Its values may be of any type: the codec validates them. Throws any error
-   * for bytes that do not have this format.
+   * Returns the envelope that the bytes describe. Its values may have any type, because the codec
+   * validates them. May throw any error if the bytes have another format.
    */
   read(bytes: Uint8Array): unknown;
 };
@@ -49,15 +46,18 @@ const optionsShape: Shape = object<CodecOptions>({
 });
 
 /**
- * Makes a codec that keeps the contract of `Codec` if `format` does not modify its input and its results.
+ * Builds a `Codec`. The format must modify neither its input nor the bytes that it has returned.
  *
- * `encode` throws `QUORATE_TOO_LARGE` for an envelope over `maxBytes`, and `QUORATE_ENCODE_FAILED` for ids that are empty,
- * longer than 256 characters or not well-formed text. `decode` throws `QUORATE_DECODE_FAILED` with `details.field` or
- * `details.offset` for everything that is not a well-formed envelope.
+ * - `encode` throws `QUORATE_TOO_LARGE` for an envelope larger than `maxBytes`.
+ * - `encode` throws `QUORATE_ENCODE_FAILED` for an id that is empty, longer than 256 characters, or
+ *   not well-formed Unicode.
+ * - `decode` throws `QUORATE_DECODE_FAILED` for any input that is not a well-formed envelope.
+ *   `details.field` or `details.offset` locates the problem.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` is not a whole number of at least 1 KiB.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` is not a whole number of at
+ *   least 1024.
  */
-export function createCodec(format: Format, options: CodecOptions = {}): Codec {
+export function createCodec(format: CodecFormat, options: CodecOptions = {}): Codec {
   checkArgument(port("a format", "write", "read"), "format", format);
   const hint = "Omit maxBytes, or set it to the transport's maxMessageBytes.";
   check(optionsShape, { name: "", value: options, hint });
@@ -68,8 +68,9 @@ export function createCodec(format: Format, options: CodecOptions = {}): Codec {
     encode(envelope) {
       checkHeader(envelope);
       const bytes = format.write(envelope);
-      if (bytes.length > maxBytes)
+      if (bytes.length > maxBytes) {
         throw tooLarge(envelope.message.type, { sizeBytes: bytes.length, maxBytes });
+      }
       return bytes;
     },
     decode(bytes) {
@@ -80,8 +81,11 @@ export function createCodec(format: Format, options: CodecOptions = {}): Codec {
       }
       const envelope = read(format, bytes);
       const malformed = findMalformed(envelope);
-      if (malformed === undefined) return envelope as Envelope; // Just validated.
-      throw decodeFailed(`${malformed.field} ${malformed.problem}`, { field: malformed.field });
+      if (malformed !== undefined) {
+        throw decodeFailed(`${malformed.field} ${malformed.problem}`, { field: malformed.field });
+      }
+      // `findMalformed` has checked every field.
+      return envelope as Envelope;
     },
   };
 }
@@ -93,17 +97,21 @@ type DecodeFacts = Readonly<{
   cause?: unknown;
 }>;
 
-/** The error for bytes that are not a well-formed envelope. `problem` completes "Not a Raft message: …". */
+/**
+ * Creates `QUORATE_DECODE_FAILED`, for bytes that are not a well-formed envelope. `problem`
+ * completes the sentence "Not a Raft message: …".
+ */
 export function decodeFailed(problem: string, { cause, ...place }: DecodeFacts = {}): QuorateError {
+  const offset = place.offset === undefined ? "" : ` (at byte ${place.offset})`;
   return new QuorateError({
     code: "QUORATE_DECODE_FAILED",
-    message: `Not a Raft message: ${problem}${place.offset === undefined ? "" : ` (at byte ${place.offset})`}.`,
+    message: `Not a Raft message: ${problem}${offset}.`,
     details: { problem, ...place },
     cause,
   });
 }
 
-function read(format: Format, bytes: Uint8Array): unknown {
+function read(format: CodecFormat, bytes: Uint8Array): unknown {
   try {
     return format.read(bytes);
   } catch (cause) {
@@ -112,7 +120,7 @@ function read(format: Format, bytes: Uint8Array): unknown {
   }
 }
 
-/** Ids come from users, so they may be invalid. The core creates the other fields. */
+/** Checks the ids of an envelope, which come from users. The core creates all other fields. */
 function checkHeader(envelope: Envelope): void {
   const { message } = envelope;
   const malformed = Object.hasOwn(messageFields, message.type)
@@ -130,9 +138,10 @@ function tooLarge(
   type: string,
   sizes: { readonly sizeBytes: number; readonly maxBytes: number },
 ): QuorateError {
+  const { sizeBytes, maxBytes } = sizes;
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: `A message of type ${type} has ${sizes.sizeBytes} bytes; the limit is ${sizes.maxBytes}.`,
+    message: `A message of type ${type} has ${sizeBytes} bytes; the limit is ${maxBytes}.`,
     hint: "Send fewer or smaller entries in one message, or raise maxBytes on every server.",
     details: sizes,
   });

@@ -1,6 +1,8 @@
-// Makes a log storage from two functions: one that loads the content and one that stores changes. The log is kept in memory
-// too, which suits logs that snapshots keep short.
+// Builds a log storage from two functions that load the content and store changes. The whole log is
+// also kept in memory, which suits logs that snapshots keep short.
 
+import * as shape from "../internal/shape.ts";
+import type { LogStorage, LogStorageSupports } from "../log-storage.ts";
 import {
   changeLog,
   emptyLog,
@@ -9,25 +11,35 @@ import {
   readLog,
   storedStateOf,
 } from "./log-content.ts";
-import type { LogStorage, LogStorageSupports } from "../log-storage.ts";
-import * as shape from "../internal/shape.ts";
 import { StoreLifecycle } from "./store-lifecycle.ts";
 
-/** The disk behind a log storage. Errors of `store`, and those of `load` without a `QUORATE_…` code, become `QUORATE_STORAGE_FAILED`. */
+/**
+ * The persistence behind `createLogStorage`.
+ *
+ * Every error of `store` becomes `QUORATE_STORAGE_FAILED`. So does an error of `load`, unless it
+ * has a `QUORATE_…` code.
+ */
 export type LogDisk = {
-  /** Returns everything that was stored; undefined for a new store. Rejects with `QUORATE_LOG_CORRUPT` if it is damaged. */
+  /**
+   * Returns the stored content, or undefined for a new store. Rejects with `QUORATE_LOG_CORRUPT` if
+   * the content is damaged.
+   */
   load(): Promise<LogContent | undefined>;
   /**
-   * Stores changes, all or none of them, and resolves when they are durable. `content` is the whole content after the changes;
-   * read it before the first `await`, because later calls change it. Never called again before it has resolved, nor after it
-   * has rejected.
+   * Stores the changes atomically, and resolves when they are durable.
+   *
+   * `content` is the whole content after the changes. Read it before the first `await`, because
+   * later writes modify it. Calls never overlap, and no call follows a call that has rejected.
    */
   store(changes: readonly LogChange[], content: LogContent): Promise<void>;
-  /** Releases everything, also after `load` has failed. */
+  /** Releases all resources. It is called even if `load` has failed. */
   close?(): Promise<void>;
 };
 
-/** Makes a log storage that keeps the contract of `LogStorage` if the disk keeps that of `LogDisk`. Joins waiting writes. */
+/**
+ * Builds a `LogStorage` on a disk. It validates and orders the calls, and passes all changes that
+ * wait for the disk to one call of `store` (group commit).
+ */
 export function createLogStorage(
   disk: LogDisk,
   supports: LogStorageSupports = { durable: true },
@@ -36,9 +48,12 @@ export function createLogStorage(
   shape.checkArgument(shape.object({ durable: shape.flag }), "supports", supports);
   const lifecycle = new StoreLifecycle<LogContent>("the disk of the log");
   const waiting: LogChange[] = [];
-  /** Stores the waiting changes. Undefined if there are none. */
+  /** The scheduled call of `store` for the waiting changes. Undefined if no change is waiting. */
   let nextStore: Promise<void> | undefined;
-  /** Stays rejected after a failure, so that nothing is stored after it. */
+  /**
+   * The end of the chain of `store` calls. After a failure it stays rejected, which stops the
+   * chain.
+   */
   let lastStore = Promise.resolve();
   let closing: Promise<void> | undefined;
 
@@ -51,25 +66,35 @@ export function createLogStorage(
     }
   };
   // The content changes before the first `await`, so calls take effect in call order.
-  const change = async (one: LogChange): Promise<void> => {
+  const submit = async (change: LogChange): Promise<void> => {
     const content = lifecycle.use();
-    changeLog(content, one);
-    waiting.push(one);
-    nextStore ??= lastStore = lastStore.then(() => storeWaiting(content));
+    changeLog(content, change);
+    waiting.push(change);
+    if (nextStore === undefined) {
+      lastStore = lastStore.then(() => storeWaiting(content));
+      nextStore = lastStore;
+    }
     return nextStore;
+  };
+  const close = async (): Promise<void> => {
+    await lifecycle.close(() => lastStore.catch(() => undefined));
+    await disk.close?.();
   };
 
   return {
     supports,
-    load: () => lifecycle.load(async () => (await disk.load()) ?? emptyLog()).then(storedStateOf),
-    initialise: (identity) => change({ initialise: identity }),
-    write: (write) => change({ write }),
-    writeNotes: (notes) => change({ writeNotes: notes }),
-    compact: (base) => change({ compact: base }),
+    async load() {
+      const content = await lifecycle.load(async () => (await disk.load()) ?? emptyLog());
+      return storedStateOf(content);
+    },
+    initialise: (identity) => submit({ initialise: identity }),
+    write: (write) => submit({ write }),
+    writeNotes: (notes) => submit({ writeNotes: notes }),
+    compact: (base) => submit({ compact: base }),
     read: async (range) => readLog(lifecycle.use(), range),
-    close: () =>
-      (closing ??= lifecycle
-        .close(() => lastStore.catch(() => undefined))
-        .then(() => disk.close?.())),
+    close() {
+      closing ??= close();
+      return closing;
+    },
   };
 }

@@ -1,35 +1,42 @@
-// Makes a snapshot store from a disk that stores blocks. Order of calls, validation, checksums and failures are the same for
-// every adapter.
+// Builds a snapshot store on a disk that stores blocks. It adds the parts that every adapter needs:
+// the order of calls, validation, checksums, and the handling of failures.
 
-import { crc32 } from "./crc32.ts";
 import { codeOf, QuorateError } from "../errors.ts";
 import * as shape from "../internal/shape.ts";
+import { isCount } from "../internal/whole-number.ts";
 import type {
+  ChecksummedSnapshot,
   SnapshotPosition,
   SnapshotReader,
   SnapshotStore,
   SnapshotWriter,
-  ChecksummedSnapshot,
 } from "../snapshot-store.ts";
+import { crc32 } from "./crc32.ts";
 import { outOfRange, snapshotCorrupt, storeClosed, writeRefused } from "./store-errors.ts";
 import { StoreLifecycle } from "./store-lifecycle.ts";
-import { isCount } from "../internal/whole-number.ts";
 
 /**
- * The loaded disk behind a snapshot store. Every error ends the store, with two exceptions: `QUORATE_STORAGE_FULL` discards
- * one draft, and `QUORATE_SNAPSHOT_CORRUPT` rejects one read. Calls of `begin`, `open` and `install` never overlap.
+ * The persistence behind `createSnapshotStore`. Calls of `begin`, `open` and `install` never
+ * overlap.
+ *
+ * An error makes the whole store fail, with two exceptions. `QUORATE_STORAGE_FULL` only discards
+ * the draft that was being written, and `QUORATE_SNAPSHOT_CORRUPT` only rejects one read.
  */
 export type SnapshotDisk = {
-  /** The latest snapshot at the time of loading, verified. */
+  /** The latest snapshot that was found, and verified, when the disk was loaded. */
   readonly found: ChecksummedSnapshot | undefined;
   /** The size of every block except the last. Default: each written chunk is a block. */
   readonly blockBytes?: number;
   /** A faster implementation of `crc32`, such as that of `node:zlib`. */
   readonly crc32?: typeof crc32;
+  /** Begins a new snapshot. Several drafts may exist at the same time. */
   begin(position: SnapshotPosition): Promise<SnapshotDraft>;
-  /** Opens the latest snapshot. `read` receives only ranges that are inside the content and not empty. */
+  /**
+   * Opens the latest snapshot. The reader's `read` receives only non-empty ranges inside the
+   * content.
+   */
   open(): Promise<SnapshotReader | undefined>;
-  /** Releases everything. All drafts and readers have ended before. */
+  /** Releases all resources. It is called after all drafts and readers have ended. */
   close?(): Promise<void>;
 };
 
@@ -37,15 +44,24 @@ export type SnapshotDisk = {
 export type SnapshotDraft = {
   /** Stores the next block, and may keep its buffer. Blocks are numbered from 0. */
   append(block: Uint8Array, blockNumber: number): Promise<void>;
-  /** Does slow work before `install`, such as a sync, while other calls go on. */
+  /** Does slow work before `install`, such as a sync. Unlike `install`, it delays no other call. */
   finish?(stored: ChecksummedSnapshot): Promise<void>;
   /** Makes the draft the latest snapshot, atomically and durably. */
   install(stored: ChecksummedSnapshot): Promise<void>;
-  /** Deletes the blocks. Errors are ignored: loading the disk must delete unfinished snapshots too. */
+  /**
+   * Deletes the blocks. An error is ignored, because loading the disk must delete unfinished
+   * snapshots anyway.
+   */
   discard(): Promise<void>;
 };
 
-/** Makes a store that keeps the contract of `SnapshotStore` if the disk keeps that of `SnapshotDisk`. `path` names it in errors. */
+/**
+ * Builds a `SnapshotStore` on a disk.
+ *
+ * @param path Names the store in error messages.
+ *
+ * @param load Opens the disk. The store's `load` calls it once.
+ */
 export function createSnapshotStore(
   path: string,
   load: () => Promise<SnapshotDisk>,
@@ -63,7 +79,7 @@ class DiskSnapshotStore implements SnapshotStore {
   readonly #load: () => Promise<SnapshotDisk>;
   readonly #lifecycle: StoreLifecycle<SnapshotDisk>;
   readonly #inTurn = serialQueue();
-  /** Ends each open writer and reader. */
+  /** One function for each open writer and reader, which aborts or closes it. */
   readonly #closers = new Set<() => Promise<void>>();
   #latestIndex = 0;
 
@@ -87,16 +103,8 @@ class DiskSnapshotStore implements SnapshotStore {
   create(position: SnapshotPosition): Promise<SnapshotWriter> {
     return this.#inTurn(async () => {
       const disk = this.#lifecycle.use();
-      const { clusterId, index, term, configuration } = position;
-      if (typeof clusterId !== "string" || clusterId === "" || clusterId.length > maxIdLength) {
-        throw writeRefused(`a snapshot without a cluster id of 1 to ${maxIdLength} characters`);
-      }
-      if (!Number.isSafeInteger(index) || !isCount(term))
-        throw writeRefused(`a snapshot at index ${index} of term ${term}`);
-      if (new TextEncoder().encode(JSON.stringify(configuration)).length > maxConfigurationBytes) {
-        throw writeRefused(`a configuration of more than ${maxConfigurationBytes} bytes`);
-      }
-      this.#refuseStale(index);
+      checkPosition(position);
+      this.#checkNotStale(position.index);
       const draft = await this.#orFail(disk.begin(position));
       return this.#writer(position, draft, new Blocks(disk, draft));
     });
@@ -111,6 +119,7 @@ class DiskSnapshotStore implements SnapshotStore {
 
   close(): Promise<void> {
     return this.#lifecycle.close(async (disk) => {
+      // Wait for the calls that are already queued.
       await this.#inTurn(async () => undefined);
       // Aborting a writer waits for a commit that has begun.
       await Promise.all([...this.#closers].map((close) => close()));
@@ -125,6 +134,7 @@ class DiskSnapshotStore implements SnapshotStore {
       if (this.#closers.has(abort)) await draft.discard().catch(() => undefined);
       this.#closers.delete(abort);
     };
+    // Runs a call of the writer after its earlier calls. A failure ends the writer.
     const step = <Result>(work: () => Promise<Result>): Promise<Result> =>
       inTurn(async () => {
         this.#lifecycle.use();
@@ -143,8 +153,8 @@ class DiskSnapshotStore implements SnapshotStore {
       await this.#orFail(blocks.flush().then(() => draft.finish?.(stored)));
       await this.#inTurn(async () => {
         if (this.#lifecycle.failure !== undefined) throw this.#lifecycle.failure;
-        this.#refuseStale(stored.index);
-        // A failed install may have taken effect, so its blocks must stay.
+        this.#checkNotStale(stored.index);
+        // An install that fails may still have taken effect, so the draft must not be discarded.
         await this.#orFail(draft.install(stored)).finally(() => this.#closers.delete(abort));
         this.#latestIndex = stored.index;
       });
@@ -170,15 +180,20 @@ class DiskSnapshotStore implements SnapshotStore {
       await source.close().catch(() => undefined);
       this.#closers.delete(close);
     };
-    const close = (): Promise<void> => (closing ??= release());
+    const close = (): Promise<void> => {
+      closing ??= release();
+      return closing;
+    };
     const read: SnapshotReader["read"] = async (offsetBytes, lengthBytes) => {
       this.#lifecycle.use();
       if (closing !== undefined) throw storeClosed(this.#path);
-      if (!isCount(offsetBytes) || !isCount(lengthBytes))
+      if (!isCount(offsetBytes) || !isCount(lengthBytes)) {
         throw outOfRange(`${lengthBytes} bytes from ${offsetBytes} on of a snapshot`);
+      }
       const inside = Math.min(lengthBytes, snapshot.sizeBytes - offsetBytes);
       if (inside <= 0) return new Uint8Array(0);
-      // Damage affects only this snapshot, and a new one replaces it.
+      // Damage affects only this snapshot. The store stays usable, so that a new snapshot can
+      // replace the damaged one.
       const reading = this.#orFail(source.read(offsetBytes, inside), "QUORATE_SNAPSHOT_CORRUPT");
       reads.add(reading);
       return reading.finally(() => reads.delete(reading));
@@ -187,19 +202,19 @@ class DiskSnapshotStore implements SnapshotStore {
     return { snapshot, read, close };
   }
 
+  /** Makes the whole store fail if `work` rejects with any code but `toleratedCode`. */
   #orFail<Result>(work: Promise<Result>, toleratedCode = "QUORATE_STORAGE_FULL"): Promise<Result> {
     return work.catch((error: unknown) => {
       throw codeOf(error) === toleratedCode ? error : this.#lifecycle.fail(error);
     });
   }
 
-  #refuseStale(index: number): void {
+  #checkNotStale(index: number): void {
     const latestIndex = this.#latestIndex;
     if (index > latestIndex) return;
-    const message = `The latest snapshot, at index ${latestIndex}, already includes index ${index}.`;
     throw new QuorateError({
       code: "QUORATE_SNAPSHOT_STALE",
-      message,
+      message: `The latest snapshot, at index ${latestIndex}, already includes index ${index}.`,
       details: { index, latestIndex },
     });
   }
@@ -226,7 +241,10 @@ class Blocks {
     this.checksum = checksumOf(chunk, this.checksum);
     this.sizeBytes += chunk.length;
     const isWholeBlock = this.#filledBytes === 0 && chunk.length === blockBytes;
-    if (blockBytes === undefined || isWholeBlock) return this.#draft.append(chunk, this.#count++);
+    if (blockBytes === undefined || isWholeBlock) {
+      await this.#append(chunk);
+      return;
+    }
     for (let at = 0; at < chunk.length; ) {
       const taken = chunk.subarray(at, at + blockBytes - this.#filledBytes);
       this.#block ??= new Uint8Array(blockBytes);
@@ -241,11 +259,29 @@ class Blocks {
     const block = this.#block?.subarray(0, this.#filledBytes);
     this.#block = undefined;
     this.#filledBytes = 0;
-    if (block !== undefined) await this.#draft.append(block, this.#count++);
+    if (block !== undefined) await this.#append(block);
+  }
+
+  #append(block: Uint8Array): Promise<void> {
+    const blockNumber = this.#count;
+    this.#count += 1;
+    return this.#draft.append(block, blockNumber);
   }
 }
 
-/** Returns a function that runs calls one after the other. */
+function checkPosition({ clusterId, index, term, configuration }: SnapshotPosition): void {
+  if (typeof clusterId !== "string" || clusterId === "" || clusterId.length > maxIdLength) {
+    throw writeRefused(`a snapshot without a cluster id of 1 to ${maxIdLength} characters`);
+  }
+  if (!Number.isSafeInteger(index) || !isCount(term)) {
+    throw writeRefused(`a snapshot at index ${index} of term ${term}`);
+  }
+  if (new TextEncoder().encode(JSON.stringify(configuration)).length > maxConfigurationBytes) {
+    throw writeRefused(`a configuration of more than ${maxConfigurationBytes} bytes`);
+  }
+}
+
+/** Returns a function that runs each call after the previous call has settled. */
 function serialQueue(): <Result>(call: () => Promise<Result>) => Promise<Result> {
   let last: Promise<unknown> = Promise.resolve();
   return (call) => {

@@ -1,10 +1,10 @@
-// Helpers for everything that implements or drives a port: adapters, nodes and simulators.
+// Building blocks for adapters: the parts that every codec, storage or transport needs.
 
 // Codecs
-export { createCodec, decodeFailed, type CodecOptions, type Format } from "./create-codec.ts";
+export { createCodec, decodeFailed, type CodecOptions, type CodecFormat } from "./create-codec.ts";
 export { entryKinds, visitFields, voteRefusals } from "@quorate/core/internal";
 export type { Choice, FieldKind, Fields, Malformed } from "@quorate/core/internal";
-export { envelopeFields, headerFields, messageFields } from "../message.ts";
+export { envelopeFields, headerFields, messageFields } from "./message-fields.ts";
 
 // Storages
 export { createLogStorage, type LogDisk } from "./create-log-storage.ts";

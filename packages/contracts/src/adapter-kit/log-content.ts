@@ -1,11 +1,11 @@
-// The rules of a log. Every log storage validates its calls with the checks; one that keeps the log in memory too can leave
-// all changes of that content to this file.
+// The rules of a log. Every log storage validates its calls with the `check…` functions. A storage
+// that keeps its log in memory can also leave changes and reads to `changeLog` and `readLog`.
 
 import type { Entry, EntryId, HardState } from "@quorate/core";
-import type { LogRange, LogWrite, StoredState, StoreIdentity } from "../log-storage.ts";
 import * as shape from "../internal/shape.ts";
-import { alreadyInitialised, outOfRange, writeRefused } from "./store-errors.ts";
 import { isCount } from "../internal/whole-number.ts";
+import type { LogRange, LogWrite, StoredState, StoreIdentity } from "../log-storage.ts";
+import { alreadyInitialised, outOfRange, writeRefused } from "./store-errors.ts";
 
 const contentShape = shape.object({ base: shape.anyObject, entries: shape.anyObject });
 
@@ -19,7 +19,7 @@ export type LogContent = {
   notes: string | undefined;
 };
 
-/** A call that changes the content, by the name of its method. */
+/** A call that changes the content. The key is the name of the method of `LogStorage`. */
 export type LogChange =
   | { readonly initialise: StoreIdentity }
   | { readonly write: LogWrite }
@@ -39,9 +39,10 @@ export function emptyLog(): LogContent {
 }
 
 /**
- * Changes the content as the port requires.
+ * Applies a change to the content, as `LogStorage` specifies it.
  *
- * @throws QuorateError `QUORATE_WRITE_REFUSED` or `QUORATE_ALREADY_INITIALISED`. The content is unchanged then.
+ * @throws QuorateError `QUORATE_WRITE_REFUSED` or `QUORATE_ALREADY_INITIALISED`, without changing
+ *   the content.
  */
 export function changeLog(content: LogContent, change: LogChange): void {
   shape.checkArgument(contentShape, "content", content);
@@ -54,9 +55,9 @@ export function changeLog(content: LogContent, change: LogChange): void {
 }
 
 /**
- * Returns the entries of a range, as `read` of the port.
+ * Returns the entries of a range, as `LogStorage.read` specifies it.
  *
- * @throws QuorateError `QUORATE_OUT_OF_RANGE`
+ * @throws QuorateError `QUORATE_OUT_OF_RANGE` if the range is not inside the log.
  */
 export function readLog(content: LogContent, range: LogRange): readonly Entry[] {
   shape.checkArgument(contentShape, "content", content);
@@ -74,7 +75,7 @@ export function readLog(content: LogContent, range: LogRange): readonly Entry[] 
   return found;
 }
 
-/** Returns the result of `load`. */
+/** Returns the result of `LogStorage.load` for this content. */
 export function storedStateOf(content: LogContent): StoredState {
   shape.checkArgument(contentShape, "content", content);
   const { identity, hardState, base, entries, notes } = content;
@@ -86,13 +87,14 @@ export function storedStateOf(content: LogContent): StoredState {
   return { identity, hardState, log, configurations, notes };
 }
 
-/** The maximum length of `votedFor` in UTF-8. */
-export const MAX_VOTED_FOR_BYTES = 512;
+/** The maximum size of `votedFor`, in bytes of UTF-8. */
+export const maxVotedForBytes = 512;
 
-/** The log after all preceding calls. `termAt` receives indexes from the base to the last one, inclusive. */
+/** The extent of the log after all earlier calls, durable or not. */
 export type LogBounds = {
   readonly base: EntryId;
   readonly lastIndex: number;
+  /** Receives only indexes from `base.index` to `lastIndex`, both inclusive. */
   termAt(index: number): number | undefined;
 };
 
@@ -117,22 +119,26 @@ export function checkWrite(log: LogBounds, write: LogWrite): void {
   for (const entry of entries) {
     const { index, term } = entry;
     if (index !== last.index + 1) throw writeRefused(`entry ${index} after entry ${last.index}`);
-    if (!isCount(term) || term < last.term)
+    if (!isCount(term) || term < last.term) {
       throw writeRefused(`entry ${index} of term ${term} after one of term ${last.term}`);
+    }
     last = entry;
   }
   if (hardState === undefined) return;
   if (!isCount(hardState.term)) throw writeRefused(`term ${hardState.term}`);
   const { length } = new TextEncoder().encode(hardState.votedFor ?? "");
-  if (length > MAX_VOTED_FOR_BYTES) throw writeRefused(`a vote for a name of ${length} bytes`);
+  if (length > maxVotedForBytes) throw writeRefused(`a vote for a name of ${length} bytes`);
 }
 
-/** Throws `QUORATE_WRITE_REFUSED` unless the base of a compaction is a position of a log. */
+/**
+ * Throws `QUORATE_WRITE_REFUSED` unless the index and term of a base are whole numbers, 0 or more.
+ */
 export function checkBase(base: EntryId): void {
   shape.checkArgument(shape.anyObject, "base", base);
   const { index, term } = base;
-  if (!isCount(index) || !isCount(term))
+  if (!isCount(index) || !isCount(term)) {
     throw writeRefused(`a base of index ${index} and term ${term}`);
+  }
 }
 
 /** Throws `QUORATE_OUT_OF_RANGE` unless the log has all entries of the range. */

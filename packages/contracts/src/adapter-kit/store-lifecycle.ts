@@ -1,11 +1,13 @@
-// The states of every store: new, loaded, failed and closed. A failure is final: the store rejects all calls until it is opened
-// again, because it cannot know which writes have reached the disk.
+// The states of every store: new, loaded, failed and closed.
+//
+// A failure is final, because it is unknown which writes have reached the disk. The store rejects
+// all calls until it is opened again.
 
 import { isQuorateError, QuorateError } from "../errors.ts";
 import * as shape from "../internal/shape.ts";
 import { asStorageFailure, storageFailed, storeClosed } from "./store-errors.ts";
 
-/** Tracks whether a store may be used. `Loaded` is its state after `load`. */
+/** Tracks whether a store may be used. `Loaded` is the value that loading the store produces. */
 export class StoreLifecycle<Loaded> {
   readonly #path: string;
   #loading: Promise<Loaded> | undefined;
@@ -19,7 +21,7 @@ export class StoreLifecycle<Loaded> {
     this.#path = path;
   }
 
-  /** The result of `load`, also after a failure and after `close`. */
+  /** The result of `load`. It stays available after a failure and after `close`. */
   get loaded(): Loaded | undefined {
     return this.#loaded;
   }
@@ -45,7 +47,11 @@ export class StoreLifecycle<Loaded> {
     return this.#loaded;
   }
 
-  /** Returns the result of `load`. Throws `QUORATE_CLOSED`, `QUORATE_STORAGE_FAILED` or `QUORATE_NOT_LOADED`. */
+  /**
+   * Returns the result of `load` if the store is usable. Call it at the beginning of every method.
+   *
+   * @throws QuorateError `QUORATE_CLOSED`, `QUORATE_STORAGE_FAILED` or `QUORATE_NOT_LOADED`.
+   */
   use(): Loaded {
     if (this.isClosed) throw storeClosed(this.#path);
     if (this.#failure !== undefined) throw this.#failure;
@@ -53,7 +59,7 @@ export class StoreLifecycle<Loaded> {
     return this.#loaded;
   }
 
-  /** Ends the store: all later calls reject with the returned error. */
+  /** Marks the store as failed. Returns the first failure, which `use` throws from now on. */
   fail(error: unknown): QuorateError {
     if (isQuorateError(error) && error.code === "QUORATE_STORAGE_FAILED") this.#failure ??= error;
     // The code of the system error selects the remedy.
@@ -62,14 +68,19 @@ export class StoreLifecycle<Loaded> {
     return this.#failure;
   }
 
-  /** Waits for `load`, and runs `release` if it has succeeded. Idempotent. */
+  /**
+   * Marks the store as closed, waits for `load`, and calls `release` if `load` has succeeded.
+   * Idempotent.
+   */
   close(release: (loaded: Loaded) => Promise<void>): Promise<void> {
     this.#closing ??= this.#loading?.then(release, () => undefined) ?? Promise.resolve();
     return this.#closing;
   }
 
   #notLoaded(): QuorateError {
-    const message = `The store on ${this.#path} was used before load had resolved, or load was called twice.`;
+    const message =
+      `The store on ${this.#path} was used before load had resolved, ` +
+      "or load was called twice.";
     return new QuorateError({ code: "QUORATE_NOT_LOADED", message });
   }
 }

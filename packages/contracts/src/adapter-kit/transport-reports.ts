@@ -1,14 +1,21 @@
-// How every transport reports to its operator: frequent occurrences as few events, and texts from outside fit for a log.
+// Helpers for the events and errors of transports. They keep a remote sender from flooding the log
+// or forging its lines.
 
 import type { Clock } from "../clock.ts";
 import { QuorateError } from "../errors.ts";
 import * as shape from "../internal/shape.ts";
 
 const intervalMs = 1000;
-/** Unknown senders choose some of the kinds, so their number is bounded; further kinds are not counted. */
+/**
+ * Remote senders determine some of the kinds, so their number is bounded. Occurrences of further
+ * kinds are not counted.
+ */
 const maxKinds = 256;
 
-/** Counts occurrences by kind, and reports them: the first ones soon, then at most once per second. */
+/**
+ * Counts occurrences by kind, such as dropped messages, and reports the counts at most once a
+ * second. After a quiet second, the first report follows without delay.
+ */
 export class ReportThrottle {
   readonly #clock: Clock;
   readonly #kinds: Map<string, { count: number; readonly report: (count: number) => void }> =
@@ -21,15 +28,17 @@ export class ReportThrottle {
     this.#clock = clock;
   }
 
-  /** Calls `report` of the first occurrence of a kind with the number of occurrences since the last report. */
+  /**
+   * Counts one occurrence. The next report calls one `report` for each kind, namely the first that
+   * was passed, with the number of occurrences since the previous report.
+   */
   add(kind: string, report: (count: number) => void): void {
     const known = this.#kinds.get(kind);
     if (known !== undefined) known.count += 1;
     else if (this.#kinds.size < maxKinds) this.#kinds.set(kind, { count: 1, report });
-    this.#cancel ??= this.#clock.schedule(
-      Math.max(this.#clock.now(), this.#lastMs + intervalMs),
-      () => this.#flush(),
-    );
+    if (this.#cancel !== undefined) return;
+    const atMs = Math.max(this.#clock.now(), this.#lastMs + intervalMs);
+    this.#cancel = this.#clock.schedule(atMs, () => this.#flush());
   }
 
   /** Cancels the pending reports. */
@@ -47,16 +56,23 @@ export class ReportThrottle {
   }
 }
 
-/** Returns text from outside made fit for a log line: no control characters, not long. */
+/**
+ * Makes a string from a remote sender safe for a log line. Replaces control characters with `?`,
+ * and truncates the string after 200 characters.
+ */
 export function printable(text: string): string {
   shape.checkArgument(shape.string, "text", text);
   const clean = text.replaceAll(/[\p{Cc}\p{Cf}\u2028\u2029]/gu, "?");
   return clean.length > 200 ? `${clean.slice(0, 200)}…` : clean;
 }
 
-/** The error of `start` for a transport that was started or closed before. `factory` names the function that makes one. */
+/**
+ * Creates `QUORATE_CLOSED`, for `start` on a transport that was started or closed before.
+ *
+ * @param factory The name of the function that creates the transport, for the hint.
+ */
 export function alreadyStarted(factory: string): QuorateError {
-  const hint = `Make a new one with ${factory} for every start.`;
+  const hint = `Create a new transport with ${factory} for every start.`;
   return new QuorateError({
     code: "QUORATE_CLOSED",
     message: "This transport was started or closed before.",

@@ -1,5 +1,8 @@
-// Helpers for the suites: test declarations for any framework, assertions, seeded randomness, and waiting with deadlines.
-// They are implemented here because this package has no dependencies.
+// The harness of all suites: test declarations for any framework, assertions, deadlines and seeded
+// randomness. They are implemented here so that the suites depend on no test framework.
+//
+// A law is one test of a suite, which every implementation of the port must pass. A session is the
+// fixture of one law, such as an open store.
 
 import { codeOf, messageOf } from "../errors.ts";
 import { checkArgument, object, port, text } from "../internal/shape.ts";
@@ -13,33 +16,44 @@ export type TestFramework = {
   readonly test: TestFunction & { readonly skip: TestFunction };
 };
 
-/** The body of a test that receives what it needs, such as an open store. A promise that it returns is awaited. */
+/** The body of a test. It receives its fixture, and may return a promise. */
 export type Check<Subject> = (subject: Subject) => unknown;
 
 /** Declares a test. */
 export type Law<Subject> = (title: string, check: Check<Subject>) => void;
 
-/** Declares the tests of one adapter. Skipped tests are listed with the reason, so that they do not look verified. */
+/**
+ * The functions that declare the tests of one adapter. A test that does not apply is reported as
+ * skipped, with the reason, so that it does not look verified.
+ */
 export type Suite<Options, Session> = {
   readonly options: Options;
-  /** Declares a test that has a session of its own. */
+  /** Declares a test that receives a new session. */
   readonly law: Law<Session>;
   /** Declares a test without a session. */
   readonly test: Law<void>;
-  /** Like `law`, but skips the test if there is a reason. */
+  /** Like `law`, but skips the test if `reason` is defined. */
   readonly lawUnless: (reason: string | undefined) => Law<Session>;
-  /** Declares a test that needs an optional part of the setup instead of a session. Skips it if that part is missing. */
+  /**
+   * Declares a test that receives an optional part of the setup instead of a session. If the part
+   * is undefined, the test is skipped with the reason `missing`.
+   */
   readonly lawWith: <Part>(part: Part | undefined, missing: string) => Law<Part>;
 };
 
-/** Declares the suite of a port. `inSession` runs one test and cleans up after it. Throws `QUORATE_ARGUMENT_INVALID`. */
+/**
+ * Declares the suite of a port.
+ *
+ * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the framework or the options are not valid.
+ */
 export function declareSuite<Options extends { readonly name: string }, Session>(
   framework: TestFramework,
   contract: {
     port: string;
     options: Options;
+    /** Creates a session, runs `check` with it, and closes the session. */
     inSession(check: Check<Session>, title: string): unknown;
-    /** Called after a test, also a failed one, unless another test still runs. */
+    /** Called after each test, even after a failure, unless another test is still running. */
     cleanUp?: () => Promise<void>;
   },
   declare: (suite: Suite<Options, Session>) => void,
@@ -74,12 +88,17 @@ export function declareSuite<Options extends { readonly name: string }, Session>
   );
 }
 
-/** Fails unless the condition holds. `expectation` is a sentence such as "the write resolves after the one before it". */
+/**
+ * Fails unless the condition holds. `expectation` is a sentence such as "the write resolves after
+ * the one before it".
+ */
 export function assertThat(condition: boolean, expectation: string): asserts condition {
   if (!condition) throw new Error(`Expected: ${expectation}`);
 }
 
-/** Fails unless both are deeply equal. A property whose value is undefined counts as absent. */
+/**
+ * Fails unless the values are deeply equal. A property whose value is undefined counts as absent.
+ */
 export function assertEqual(actual: unknown, expected: unknown, what: string): void {
   const difference = findDifference(actual, expected, what);
   if (difference !== undefined) throw new Error(difference);
@@ -102,7 +121,8 @@ export function assertThrows(call: () => unknown, code: string, what: string): v
   try {
     call();
   } catch (error) {
-    return assertCode(error, code, what);
+    assertCode(error, code, what);
+    return;
   }
   throw new Error(`Expected: ${what} throws ${code}, but it returned`);
 }
@@ -122,25 +142,35 @@ export async function failureOf(
   return outcome.status === "rejected" ? outcome : undefined;
 }
 
-/** Marks a promise that the test awaits later. If the test fails first, a rejection is not reported as unhandled. */
+/**
+ * Marks a promise that the test awaits later. If the test fails before that, a rejection of the
+ * promise is not reported as unhandled.
+ */
 export function inFlight<Value>(promise: Promise<Value>): Promise<Value> {
   promise.catch(() => undefined);
   return promise;
 }
 
-/** Returns the promise's value. Fails after the deadline, which counts like that of `eventually`, with `what` in the message. */
+/**
+ * Returns the value of the promise. Fails after the deadline, which is measured as in `eventually`.
+ */
 export async function withDeadline<Value>(
   promise: Promise<Value>,
   what: string,
   deadlineMs = 4000,
 ): Promise<Value> {
   let isSettled = false;
-  const settled = promise.finally(() => (isSettled = true));
+  const settled = promise.finally(() => {
+    isSettled = true;
+  });
   await Promise.race([settled, eventually(() => isSettled, what, deadlineMs)]);
   return settled;
 }
 
-/** Waits until the condition holds; fails after the deadline. Only the pauses count, so a busy machine has more time. */
+/**
+ * Polls until the condition holds, and fails after the deadline. Only the intended pauses count
+ * towards the deadline, so a test gets more time on a busy machine.
+ */
 export async function eventually(
   condition: () => boolean,
   what: string,
@@ -172,7 +202,7 @@ export class SeededRandom {
     this.#state = seed >>> 0;
   }
 
-  /** 0 inclusive to 1 exclusive (mulberry32). */
+  /** Returns a number from 0 (inclusive) to 1 (exclusive). The algorithm is mulberry32. */
   next(): number {
     this.#state = (this.#state + 0x6d2b79f5) >>> 0;
     let mixed = this.#state;
@@ -181,7 +211,7 @@ export class SeededRandom {
     return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
   }
 
-  /** A whole number, both ends inclusive. */
+  /** Returns a whole number from `minimum` to `maximum`, both inclusive. */
   integer(minimum: number, maximum: number): number {
     return minimum + Math.floor(this.next() * (maximum - minimum + 1));
   }
@@ -202,7 +232,10 @@ export class SeededRandom {
   }
 }
 
-/** Runs a randomised test body for `runs` seeds, beginning with `seed`. A failure names the seed that reproduces it. */
+/**
+ * Runs a randomised test body for `runs` seeds, beginning with `seed`. A failure names the seed
+ * that reproduces it.
+ */
 export async function forEachSeed(
   { seed: firstSeed, runs }: { readonly seed: number; readonly runs: number },
   body: Check<SeededRandom>,
@@ -247,7 +280,8 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 }
 
 function describe(value: unknown): string {
-  if (value instanceof Uint8Array)
+  if (value instanceof Uint8Array) {
     return `[${value.slice(0, 32).join(" ")}${value.length > 32 ? " …" : ""}]`;
+  }
   return typeof value === "string" ? JSON.stringify(value) : String(value);
 }

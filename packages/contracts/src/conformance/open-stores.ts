@@ -1,19 +1,20 @@
-// Closes every store that a test has opened, however the test ends. After a failed law, an open
-// store would keep its lock or its thread, so that later laws fail or the test runner hangs.
+// Closes every store that a test has opened, even if the test fails. A store that stayed open would
+// keep its lock or its thread, so later tests would fail or the test runner would hang.
 
 import { checkArgument, port } from "../internal/shape.ts";
 import { failureOf, withDeadline } from "./harness.ts";
-import type { StoreHazards } from "./stores.ts";
+import type { StoreSetup } from "./stores.ts";
 
 type Closable = { close(): Promise<void> };
 
 export type TrackedSetup<Setup> = {
-  /** The same setup, which now records the stores that it opens. */
+  /** A proxy of the setup that records every store that it opens. */
   readonly options: Setup;
+  /** Closes the recorded stores. */
   readonly cleanUp: () => Promise<void>;
 };
 
-export function trackStores<Setup extends StoreHazards<unknown, Closable>>(
+export function trackStores<Setup extends StoreSetup<unknown, Closable>>(
   setup: Setup,
 ): TrackedSetup<Setup> {
   checkArgument(port("the setup of a suite", "open"), "options", setup);
@@ -23,10 +24,12 @@ export function trackStores<Setup extends StoreHazards<unknown, Closable>>(
     stores.push(store);
     return store;
   };
-  // The setup may be an instance of a class, so its other methods keep it as their `this`.
+  // The setup may be an instance of a class. Unlike a copy, a proxy keeps its inherited methods and
+  // can call them with the right `this`.
   const options = new Proxy(setup, {
     get(target, name) {
-      const member = Reflect.get(target, name) as Setup["open"]; // or no function, see below
+      // The cast matters only for the two methods that open a store.
+      const member = Reflect.get(target, name) as Setup["open"];
       if (typeof member !== "function") return member;
       return name === "open" || name === "openOnSmallDisk" ? tracked(member) : member.bind(target);
     },
@@ -34,7 +37,10 @@ export function trackStores<Setup extends StoreHazards<unknown, Closable>>(
   return { options, cleanUp: () => closeAll(stores.splice(0)) };
 }
 
-/** Ignores errors and waits a limited time: the laws test `close`, and a first failure must show. */
+/**
+ * Closes the resources within a deadline, and ignores errors. Other tests check `close`, and an
+ * error here would hide the original failure of the test.
+ */
 export async function closeAll(resources: readonly Closable[]): Promise<void> {
   const closings = resources.map(async (resource) => resource.close());
   await failureOf(withDeadline(Promise.allSettled(closings), "everything is closed"));

@@ -1,17 +1,18 @@
-// The parts that the suites of log storages and snapshot stores share: the setup, sessions, and the tests of closing, damaged
-// files, read-only disks and a second process. The setup provides the faults; tests without their fault are skipped.
+// The parts that the suites for log storages and snapshot stores share: the setup, the session, and
+// the tests of closing, damaged files, read-only disks and a second process.
 
 import { codeOf, messageOf } from "../errors.ts";
 import {
   assertEqual,
   assertRejects,
   assertThat,
+  type Check,
   failureOf,
   SeededRandom,
+  type Suite,
   withDeadline,
   withFlippedBit,
 } from "./harness.ts";
-import type { Check, Suite } from "./harness.ts";
 
 /** Access to the files of a closed store. */
 export type StoreFiles<Location> = {
@@ -24,41 +25,51 @@ export type StoreFiles<Location> = {
 };
 
 /**
- * The setup of a suite for stores, with the faults that it can inject. `Location` identifies the stored data, for example a
- * path. Tests whose optional parts are missing are reported as skipped, with the reason.
+ * The setup of a suite for stores. `Location` identifies the stored data, for example by a path.
+ *
+ * The optional members inject faults. A test whose fault is missing is reported as skipped.
  */
-export type StoreHazards<Location, Store> = {
+export type StoreSetup<Location, Store> = {
   /** Shown in the titles of the tests. */
   readonly name: string;
   /** Creates an empty location. The caller deletes it after the tests. */
   newLocation(): Location | Promise<Location>;
-  /** Creates a store at the location, without loading it. Called again for the same location after `close`. */
+  /**
+   * Creates a store at the location, without loading it. Called again for the same location after
+   * `close`.
+   */
   open(location: Location): Store | Promise<Store>;
-  /** Number of bits that are flipped in each file, one at a time. Default 100. */
+  /** The number of bits that are flipped in each file, one at a time. Default 100. */
   readonly flipsPerFile?: number;
-  /** For tests with flipped bits, truncated files and unrelated files. */
+  /** Enables the tests with flipped bits, truncated files and unrelated files. */
   readonly files?: StoreFiles<Location>;
   /** Opens the store on a disk with a capacity of a few mebibytes. */
   openOnSmallDisk?(location: Location): Store | Promise<Store>;
   /** Creates a location that no user can write to. */
   readOnlyLocation?(): Location | Promise<Location>;
-  /** Set, with the reason, if a durable store cannot reject a second process. Stores in memory need no lock. */
+  /**
+   * The reason why a durable store cannot reject a second process. If it is set, that test is
+   * skipped. Stores in memory need not set it.
+   */
   readonly cannotLock?: string;
 };
 
 /** The location after a crash, and the progress of the calls. */
 export type StorageCrash<Location> = {
   readonly location: Location;
-  /** Number of calls that were acknowledged; `begun` is the number of calls that were begun. */
+  /** The number of calls that had resolved before the crash. */
   readonly acknowledged: number;
+  /** The number of calls that had begun before the crash. */
   readonly begun: number;
-  /** Shown in failures, for example `after the second write, its second half lost`. */
+  /**
+   * Describes the crash in failure messages, for example `after the second write, half of it lost`.
+   */
   readonly moment: string;
 };
 
 type AnyStore = { load(): Promise<unknown>; close(): Promise<void> };
 type Loaded<Store extends AnyStore> = Awaited<ReturnType<Store["load"]>>;
-type StoreSuite<Session> = Suite<StoreHazards<unknown, AnyStore>, Session>;
+type StoreSuite<Session> = Suite<StoreSetup<unknown, AnyStore>, Session>;
 
 /** An open store, with the result of its latest `load`. */
 export type StoreSession<Store extends AnyStore> = {
@@ -74,7 +85,7 @@ export const noSmallDisk = "the test setup has no small disk (openOnSmallDisk)";
 
 /** Opens and loads the location, runs the check, and closes the store in any case. */
 export async function withStore<Store extends AnyStore>(
-  setup: Pick<StoreHazards<unknown, Store>, "open">,
+  setup: Pick<StoreSetup<unknown, Store>, "open">,
   location: unknown,
   check: Check<StoreSession<Store>>,
 ): Promise<void> {
@@ -83,8 +94,10 @@ export async function withStore<Store extends AnyStore>(
   const load = async () => (await store.load()) as Loaded<Store>;
   const reopen = async (): Promise<Loaded<Store>> => {
     await store.close();
-    session.store = store = await setup.open(location);
-    return (session.loaded = await load());
+    store = await setup.open(location);
+    session.store = store;
+    session.loaded = await load();
+    return session.loaded;
   };
   let session: StoreSession<Store>;
   try {
@@ -101,7 +114,7 @@ export function inTime<Session>(check: Check<Session>, title: string): Check<Ses
 }
 
 export function declareCloseLaws({ law, options }: StoreSuite<{ readonly store: AnyStore }>): void {
-  law("close may be called again, also while the first close is running", async ({ store }) => {
+  law("close may be called again, even while the first close is running", async ({ store }) => {
     await Promise.all([store.close(), store.close()]);
     await store.close();
   });
@@ -120,8 +133,11 @@ type StoredContent = {
   readonly seed: number;
   /** Opens a store at the location, writes to it and closes it. */
   fill(location: unknown): Promise<void>;
-  /** Opens the location and compares everything with what `fill` wrote. Rejects with the store's error or the difference. */
-  look(location: unknown): Promise<void>;
+  /**
+   * Opens the location and compares its content with the data of `fill`. Rejects with the store's
+   * error, or with the difference.
+   */
+  verify(location: unknown): Promise<void>;
 };
 
 /** Yields damaged versions of a file, each with its description. */
@@ -134,7 +150,10 @@ export function declareFileLaws(
   const law = lawWith(options.files, "the test setup has no access to the files (files)");
   const codes = [content.corrupt, "QUORATE_FORMAT_UNSUPPORTED"];
 
-  /** Damages one file at a time, in a copy. Fails unless each damage is rejected or harmless; counts the rejected ones. */
+  /**
+   * Damages one file at a time, in a copy of the store. Fails unless each damage is rejected or
+   * harmless. Returns the number of rejections.
+   */
   const countRejected = async (files: StoreFiles<unknown>, damages: Damages): Promise<number> => {
     const location = await options.newLocation();
     await content.fill(location);
@@ -143,7 +162,7 @@ export function declareFileLaws(
       for (const [what, bytes] of damages(name, await files.read(location, name))) {
         const copy = await files.copy(location);
         await files.write(copy, name, bytes);
-        const failure = await failureOf(content.look(copy));
+        const failure = await failureOf(content.verify(copy));
         if (failure === undefined) continue;
         const expectation = `${what} is rejected with ${codes.join(" or ")}, or harmless`;
         assertThat(
@@ -159,11 +178,8 @@ export function declareFileLaws(
   law("a flipped bit in a closed store is rejected or harmless", async (files) => {
     const random = new SeededRandom(content.seed);
     await countRejected(files, function* (name, bytes) {
-      for (
-        let count = 0;
-        count < Math.min(options.flipsPerFile ?? 100, bytes.length * 8);
-        count += 1
-      ) {
+      const flips = Math.min(options.flipsPerFile ?? 100, bytes.length * 8);
+      for (let count = 0; count < flips; count += 1) {
         const bit = random.integer(0, bytes.length * 8 - 1);
         yield [`bit ${bit} of ${name} flipped`, withFlippedBit(bytes, bit)];
       }
@@ -187,17 +203,17 @@ export function declareFileLaws(
     const note = Uint8Array.of(1, 2, 3);
     await files.write(location, "unrelated-note", note);
     await content.fill(location);
-    await content.look(location);
+    await content.verify(location);
     assertEqual(await files.read(location, "unrelated-note"), note, "the unrelated file");
   });
 }
 
 type LockedUse<Session> = {
-  /** The reason why this store needs no lock, if it needs none. */
+  /** The reason why this store needs no lock. Undefined if it needs a lock. */
   readonly needsNoLock: string | undefined;
   /** Writes before a second process tries to open the store. */
   before(session: Session): Promise<unknown>;
-  /** Writes afterwards, opens the store again and compares it. */
+  /** Writes after the attempt of the second process, and checks the content after a restart. */
   after(session: Session): Promise<unknown>;
 };
 

@@ -1,19 +1,21 @@
-// Short arrays of bytes as parts of larger buffers. A buffer of its own costs ten times as much as filling such an array.
-
-import { bytes, checkArgument } from "./shape.ts";
+// Allocates short byte arrays as views of larger buffers. For a short array, allocating a separate
+// buffer costs ten times as much as filling it.
 
 const BUFFER_BYTES = 8192;
 const MAX_SHARED_BYTES = BUFFER_BYTES / 4;
 
-/** Makes arrays that share buffers. Each keeps its whole buffer in memory, so use one pool for arrays of similar lifetime. */
+/**
+ * Allocates arrays that share buffers. Each array keeps its whole buffer in memory, so use one pool
+ * only for arrays of similar lifetime.
+ */
 export class BytePool {
   #buffer = new ArrayBuffer(0);
   #usedBytes = 0;
 
-  /** Returns zeros. No other array of the pool overlaps them. */
+  /** Returns an array of zeros that overlaps no other array of the pool. */
   allocate(sizeBytes: number): Uint8Array {
     if (sizeBytes > MAX_SHARED_BYTES) return new Uint8Array(sizeBytes);
-    // A buffer that was transferred to another thread has the length 0.
+    // This also replaces a buffer that was transferred to another thread: its length is 0.
     if (this.#usedBytes + sizeBytes >= this.#buffer.byteLength) {
       this.#buffer = new ArrayBuffer(BUFFER_BYTES);
       this.#usedBytes = 0;
@@ -24,8 +26,7 @@ export class BytePool {
   }
 
   copy(source: Uint8Array): Uint8Array {
-    checkArgument(bytes, "source", source);
-    // The constructor does not fill the new buffer with zeros first.
+    // Faster than `allocate`, because this constructor does not fill the buffer with zeros first.
     if (source.length > MAX_SHARED_BYTES) return new Uint8Array(source);
     const part = this.allocate(source.length);
     part.set(source);

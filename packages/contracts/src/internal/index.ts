@@ -7,12 +7,13 @@ export { wholeNumbersOf } from "./whole-number.ts";
 
 // Driving a state machine
 export { applyBatch, startBatch } from "./apply-batch.ts";
-export { concatBytes, snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
+export { snapshotBytes, snapshotPieces } from "./snapshot-content.ts";
 
 // Driving the core
-export { isRaftMessage } from "../message.ts";
+export { isRaftMessage } from "./raft-message.ts";
 export { LeaseClock } from "./lease-clock.ts";
 
-// Containers that reduce garbage collection under load
+// Bytes, and containers that reduce garbage collection under load
 export { BytePool } from "./byte-pool.ts";
+export { concatBytes } from "./bytes.ts";
 export { RecentMap } from "./recent-map.ts";

@@ -1,96 +1,100 @@
-// A map for pending requests: its keys are increasing numbers, and most values are removed soon after they were added.
+// A map for pending requests, whose keys increase and whose values are soon removed.
 //
-// A `Map` would work too, but it reallocates its table frequently when entries are added and removed. An old table keeps its
-// values and refers to the next table. Once the garbage collector has promoted one of them, all later tables survive until
-// the next full collection. Measured at 50,000 answers a second: pauses of 12 ms instead of 1 or 2 ms.
+// A `Map` reallocates its table often under this load. Each old table keeps its values and refers
+// to the next table. Once the garbage collector has promoted one table, all later tables survive
+// until the next full collection. At 50,000 responses a second, pauses took 12 ms instead of 1 or 2
+// ms.
 
-const MIN_PLACES = 16;
+const MIN_SLOTS = 16;
 
 /**
- * Maps whole numbers from 0 on to values. Optimised for increasing numbers whose values are removed soon. Values cannot be
- * `undefined`.
+ * Maps whole numbers, 0 or more, to objects. Optimised for increasing keys that are soon deleted.
  */
 export class RecentMap<Value extends object> {
-  /** A number is stored at the place of its lowest bits; the number of places is a power of two. */
-  #values: (Value | undefined)[] = Array.from({ length: MIN_PLACES });
-  #numbers: number[] = Array.from({ length: MIN_PLACES }, () => 0);
-  #inPlace = 0;
-  /** Values whose place was needed by a later number. */
+  /** The lowest bits of a key select its slot. The number of slots is a power of two. */
+  #values: (Value | undefined)[] = Array.from({ length: MIN_SLOTS });
+  #keys: number[] = Array.from({ length: MIN_SLOTS }, () => 0);
+  #usedSlots = 0;
+  /** The values whose slot was taken by a later key. */
   readonly #displaced = new Map<number, Value>();
 
   get size(): number {
-    return this.#inPlace + this.#displaced.size;
+    return this.#usedSlots + this.#displaced.size;
   }
 
-  get(number: number): Value | undefined {
-    const place = this.#placeOf(number);
-    return this.#numbers[place] === number ? this.#values[place] : this.#displaced.get(number);
+  get(key: number): Value | undefined {
+    const slot = this.#slotOf(key);
+    return this.#keys[slot] === key ? this.#values[slot] : this.#displaced.get(key);
   }
 
-  /** Stores a value; replaces the value with the same number. */
-  set(number: number, value: Value): void {
-    if (this.#displaced.size > 0 && this.#displaced.has(number)) {
-      this.#displaced.set(number, value);
+  set(key: number, value: Value): void {
+    if (this.#displaced.size > 0 && this.#displaced.has(key)) {
+      this.#displaced.set(key, value);
       return;
     }
-    // Keep half of the places free, so that long-lived values displace few others.
-    if (2 * this.#inPlace >= this.#values.length) this.#grow();
-    this.#put(number, value);
+    // Keep half of the slots free, so that few values are displaced.
+    if (2 * this.#usedSlots >= this.#values.length) this.#grow();
+    this.#put(key, value);
   }
 
-  delete(number: number): void {
-    const place = this.#placeOf(number);
-    if (this.#numbers[place] === number && this.#values[place] !== undefined) {
-      this.#values[place] = undefined;
-      this.#inPlace -= 1;
-    } else if (this.#displaced.size > 0) this.#displaced.delete(number);
+  delete(key: number): void {
+    const slot = this.#slotOf(key);
+    if (this.#keys[slot] === key && this.#values[slot] !== undefined) {
+      this.#values[slot] = undefined;
+      this.#usedSlots -= 1;
+    } else if (this.#displaced.size > 0) this.#displaced.delete(key);
   }
 
-  /** Returns a copy of all numbers with their values, in no particular order. The map may be changed during the iteration. */
+  /**
+   * Returns a copy of all entries, in no particular order. The caller may change the map while it
+   * iterates over the copy.
+   */
   entries(): (readonly [number, Value])[] {
     if (this.size === 0) return [];
     const entries = [...this.#displaced];
-    this.#values.forEach(
-      (value, place) => value && entries.push([this.#numbers[place] ?? 0, value]),
-    );
+    for (const [slot, value] of this.#values.entries()) {
+      if (value !== undefined) entries.push([this.#keys[slot] ?? 0, value]);
+    }
     return entries;
   }
 
   /** Returns a copy of all values, in no particular order. */
   values(): Value[] {
-    return this.size === 0
-      ? []
-      : [...this.#displaced.values()].concat(this.#values.filter((value) => value !== undefined));
+    if (this.size === 0) return [];
+    const inSlots = this.#values.filter((value) => value !== undefined);
+    return [...this.#displaced.values(), ...inSlots];
   }
 
   clear(): void {
     this.#displaced.clear();
     this.#values.fill(undefined);
-    this.#inPlace = 0;
+    this.#usedSlots = 0;
   }
 
-  #placeOf(number: number): number {
-    return number & (this.#values.length - 1);
+  #slotOf(key: number): number {
+    return key & (this.#values.length - 1);
   }
 
-  #put(number: number, value: Value): void {
-    const place = this.#placeOf(number);
-    const before = this.#values[place];
-    const numberBefore = this.#numbers[place];
-    if (before === undefined) this.#inPlace += 1;
-    else if (numberBefore !== undefined && numberBefore !== number)
-      this.#displaced.set(numberBefore, before);
-    this.#values[place] = value;
-    this.#numbers[place] = number;
+  #put(key: number, value: Value): void {
+    const slot = this.#slotOf(key);
+    const before = this.#values[slot];
+    const keyBefore = this.#keys[slot];
+    if (before === undefined) this.#usedSlots += 1;
+    else if (keyBefore !== undefined && keyBefore !== key) {
+      this.#displaced.set(keyBefore, before);
+    }
+    this.#values[slot] = value;
+    this.#keys[slot] = key;
   }
 
   #grow(): void {
-    const [values, numbers] = [this.#values, this.#numbers];
+    const values = this.#values;
+    const keys = this.#keys;
     this.#values = Array.from({ length: 2 * values.length });
-    this.#numbers = Array.from({ length: 2 * values.length }, () => 0);
-    this.#inPlace = 0;
-    for (const [place, value] of values.entries()) {
-      if (value !== undefined) this.#put(numbers[place] ?? 0, value);
+    this.#keys = Array.from({ length: 2 * values.length }, () => 0);
+    this.#usedSlots = 0;
+    for (const [slot, value] of values.entries()) {
+      if (value !== undefined) this.#put(keys[slot] ?? 0, value);
     }
   }
 }

@@ -1,5 +1,5 @@
-// Declares the valid arguments of public functions as data shapes, so that every package reports the same mistake in the same
-// words. Types do not protect callers that use no type checker.
+// Validates the arguments of public functions, because types do not protect callers that use plain
+// JavaScript. All packages use these shapes, so they report the same mistake in the same words.
 
 import { QuorateError } from "../errors.ts";
 
@@ -8,7 +8,7 @@ export type Mismatch = {
   readonly path: string;
   readonly expected: string;
   readonly value: unknown;
-  /** Set if the value is the name of a property of the object at `path`. */
+  /** Set if `value` is the name of an unknown property of the object at `path`. */
   readonly isName?: true;
 };
 
@@ -17,7 +17,10 @@ export type Shape = (value: unknown, path: string) => Mismatch | undefined;
 
 /** The value to check, and the parts of the error message. */
 export type Checked = {
-  /** The argument's name in the public API. Empty for an options object, whose property names are sufficient. */
+  /**
+   * The name of the argument in the public API. Empty for an options object, so that the message
+   * begins with the name of the option.
+   */
   readonly name: string;
   readonly value: unknown;
   /** The remedy, for example where the option is documented or which value to pass instead. */
@@ -26,7 +29,12 @@ export type Checked = {
   readonly code?: string;
 };
 
-/** @throws QuorateError `QUORATE_OPTIONS_INVALID`, or the given code, if the value does not have the shape. */
+/**
+ * Checks options or another value from a user, with a hint that the caller chooses.
+ *
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID`, or the given code, if the value does not have the
+ *   shape.
+ */
 export function check(
   shape: Shape,
   { name, value, hint, code = "QUORATE_OPTIONS_INVALID" }: Checked,
@@ -45,7 +53,9 @@ export function check(
 }
 
 /**
- * Checks an argument of a public function. It allocates nothing for a valid value of a shape that `is` created.
+ * Checks an argument of a public function. For a valid value and a shape that `is` created, the
+ * check allocates nothing.
+ *
  * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if the value does not have the shape.
  */
 export function checkArgument(shape: Shape, name: string, value: unknown): void {
@@ -58,7 +68,9 @@ export function checkArgument(shape: Shape, name: string, value: unknown): void 
   });
 }
 
-/** Creates a shape from a predicate, for example `is("an even number", (value) => value % 2 === 0)`. */
+/**
+ * Creates a shape from a predicate, for example `is("an even number", (value) => value % 2 === 0)`.
+ */
 export function is(expected: string, accepts: (value: unknown) => boolean): Shape {
   return (value, path) => (accepts(value) ? undefined : { path, expected, value });
 }
@@ -79,7 +91,10 @@ export const flag: Shape = is("true or false", (value) => typeof value === "bool
 
 export const callback: Shape = is("a function", (value) => typeof value === "function");
 
-/** Bytes, including those of another realm, for which `instanceof` is false. Some test frameworks use several realms. */
+/**
+ * A `Uint8Array` of any realm. Some test frameworks use several realms, between which `instanceof`
+ * is false.
+ */
 export const bytes: Shape = is(
   "a Uint8Array",
   (value) =>
@@ -93,7 +108,6 @@ export const duration: Shape = is(
   (value) => typeof value === "number" && value >= 0,
 );
 
-/** An `AbortSignal`. */
 export const signal: Shape = is(
   "an AbortSignal",
   (value) =>
@@ -152,21 +166,25 @@ export function recordOf(shape: Shape): Shape {
   };
 }
 
-/** An object with these properties. Each property of `T` must be listed; the object may have others. */
+/**
+ * An object with these properties, and possibly others. The compiler requires a shape for each
+ * property of `T`.
+ */
 export function object<T>(properties: { readonly [Key in keyof Required<T>]: Shape }): Shape {
   const entries = Object.entries<Shape>(properties);
   return (value, path) => {
     if (!isObject(value) || Array.isArray(value)) return { path, expected: "an object", value };
     for (const [key, shape] of entries) {
       const mismatch = shape(Reflect.get(value, key), key);
-      if (mismatch !== undefined)
+      if (mismatch !== undefined) {
         return path === "" ? mismatch : { ...mismatch, path: `${path}.${mismatch.path}` };
+      }
     }
     return undefined;
   };
 }
 
-/** Like `object`, but refuses other properties: a misspelled option would be ignored. */
+/** Like `object`, but rejects other properties, so that a misspelled option is not ignored. */
 export function exactObject<T>(properties: { readonly [Key in keyof Required<T>]: Shape }): Shape {
   const values = object<T>(properties);
   const names = new Set(Object.keys(properties));
@@ -174,7 +192,7 @@ export function exactObject<T>(properties: { readonly [Key in keyof Required<T>]
   return (value, path) => {
     const mismatch = values(value, path);
     if (mismatch !== undefined || !isObject(value)) return mismatch;
-    // Every call checks its options, and `Object.keys` would allocate an array.
+    // This runs for every call with options, so it avoids the array that `Object.keys` allocates.
     for (const key in value) {
       if (names.has(key) || !Object.hasOwn(value, key)) continue;
       const unknown = known(key, path);
@@ -196,8 +214,9 @@ function hasMethods(value: unknown, methods: readonly string[]): value is object
 
 /** Describes a value briefly. Omits the contents of objects, which may be large or secret. */
 function describeValue(value: unknown): string {
-  if (typeof value === "string")
+  if (typeof value === "string") {
     return value.length > 40 ? `a string of ${value.length} characters` : JSON.stringify(value);
+  }
   if (typeof value === "function") return "a function";
   if (!isObject(value)) return String(value);
   if (Array.isArray(value)) return `an array of ${value.length}`;

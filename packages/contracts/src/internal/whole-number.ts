@@ -3,8 +3,11 @@
 import { check, wholeNumber } from "./shape.ts";
 
 /**
- * Returns a function that reads one whole number of a group of options, for bounds that depend on other options. It raises a
- * default to the minimum, which is 1 unless given, and throws `QUORATE_OPTIONS_INVALID` for a number out of bounds.
+ * Returns a function that reads the whole-number options of a group one at a time, so that the
+ * bounds of an option can depend on other options.
+ *
+ * The minimum is 1 unless `bounds` are given. A default below the minimum is raised to the minimum.
+ * A given value outside the bounds throws `QUORATE_OPTIONS_INVALID`.
  */
 export function wholeNumbersOf<Name extends string>(
   group: string,
@@ -18,7 +21,7 @@ export function wholeNumbersOf<Name extends string>(
   };
 }
 
-/** Returns whether a number is a safe integer and not negative. */
+/** Returns true for a safe integer that is 0 or more. */
 export function isCount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 0;
 }

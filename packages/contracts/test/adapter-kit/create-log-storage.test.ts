@@ -1,12 +1,13 @@
-// A log storage made from two functions keeps the contract, joins waiting writes, and stores nothing after a failure.
+// A log storage that `createLogStorage` builds passes the suite, combines waiting writes, and
+// stores nothing after a failure.
 
 import { describe, expect, test } from "vitest";
 import { createLogStorage, type LogChange, type LogContent } from "../../src/adapter-kit/index.ts";
-import { storageConformance } from "../../src/conformance/index.ts";
+import { logStorageConformance } from "../../src/conformance/index.ts";
 
 type Place = { stored: LogContent | undefined };
 
-storageConformance(
+logStorageConformance(
   { describe, test },
   {
     name: "createLogStorage",

@@ -11,8 +11,9 @@ function recorded() {
   const reports = new ReportThrottle(systemClock);
   const lines: string[] = [];
   const add = (kind: string, times = 1): void => {
-    for (let each = 0; each < times; each += 1)
+    for (let each = 0; each < times; each += 1) {
       reports.add(kind, (count) => lines.push(`${count} ${kind}`));
+    }
   };
   return { reports, lines, add };
 }

@@ -1,5 +1,5 @@
-// A small durable snapshot store in a simulated file with a checksum. It can have defects that only crashes, damaged files,
-// full disks and a second process reveal.
+// A small durable snapshot store in a simulated file with a checksum. A test can select defects
+// that only crashes, damaged files, full disks or a second process reveal.
 
 import {
   QuorateError,
@@ -41,13 +41,15 @@ export class CheckedSnapshots implements SnapshotStore {
 
   async load(): Promise<StoredSnapshot | undefined> {
     if (this.#place.isReadOnly) throw this.#refusal("QUORATE_STORAGE_FAILED");
-    if (this.#place.isOpen && this.#mistake !== "has no lock")
+    if (this.#place.isOpen && this.#mistake !== "has no lock") {
       throw this.#refusal("QUORATE_DATA_LOCKED");
+    }
     const latest = this.#read();
     this.#place.isOpen = true;
     this.#isLoaded = true;
-    if (this.#mistake === "deletes files that it does not know")
+    if (this.#mistake === "deletes files that it does not know") {
       this.#place.files.delete("unrelated-note");
+    }
     return latest?.stored;
   }
 
@@ -66,9 +68,9 @@ export class CheckedSnapshots implements SnapshotStore {
       },
       commit: async () => {
         const stored = { stored: describe(), content };
-        if (this.#mistake === "resolves before it has stored")
+        if (this.#mistake === "resolves before it has stored") {
           setTimeout(() => this.#store(stored), 0);
-        else this.#store(stored);
+        } else this.#store(stored);
         return stored.stored;
       },
       abort: async () => undefined,
@@ -109,8 +111,9 @@ export class CheckedSnapshots implements SnapshotStore {
     const [, checksum, text = ""] = /^(\d+) (.*)$/s.exec(new TextDecoder().decode(bytes)) ?? [];
     const isWhole = crc32(new TextEncoder().encode(text)) === Number(checksum);
     if (!isWhole && this.#mistake === "treats a damaged file as an empty store") return undefined;
-    if (!isWhole && this.#mistake !== "ignores the checksum")
+    if (!isWhole && this.#mistake !== "ignores the checksum") {
       throw this.#refusal("QUORATE_SNAPSHOT_CORRUPT");
+    }
     return JSON.parse(text) as Stored;
   }
 

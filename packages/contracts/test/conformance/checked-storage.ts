@@ -1,5 +1,5 @@
-// A small durable log storage in a simulated file with a checksum, rewritten with every call. It can have defects that only
-// crashes, damaged files, full disks and a second process reveal.
+// A small durable log storage that rewrites one simulated file, with a checksum, on every call. A
+// test can select defects that only crashes, damaged files, full disks or a second process reveal.
 
 import {
   type Entry,
@@ -74,13 +74,15 @@ export class CheckedStorage implements LogStorage {
   async load(): Promise<StoredState> {
     if (this.#isClosed) throw this.#refusal("QUORATE_CLOSED");
     if (this.#place.isReadOnly) throw this.#refusal("QUORATE_STORAGE_FAILED");
-    if (this.#place.isOpen && this.#mistake !== "has no lock")
+    if (this.#place.isOpen && this.#mistake !== "has no lock") {
       throw this.#refusal("QUORATE_DATA_LOCKED");
+    }
     this.#content = this.#stored();
     this.#place.isOpen = true;
     this.#isLoaded = true;
-    if (this.#mistake === "deletes files that it does not know")
+    if (this.#mistake === "deletes files that it does not know") {
       this.#place.files.delete("unrelated-note");
+    }
     const { identity, hardState, base, entries, notes } = this.#content;
     const termRuns = entries
       .filter(({ term }, position) => term !== entries[position - 1]?.term)
@@ -105,8 +107,9 @@ export class CheckedStorage implements LogStorage {
       entries: [...kept, ...entries],
       hardState: hardState ?? this.#content.hardState,
     };
-    if (this.#mistake === "stores half a write first")
+    if (this.#mistake === "stores half a write first") {
       this.#store({ ...next, hardState: this.#content.hardState });
+    }
     return this.#change(next);
   }
 
@@ -137,9 +140,9 @@ export class CheckedStorage implements LogStorage {
   async #change(content: Content): Promise<void> {
     if (this.#hasFailed) throw this.#refusal("QUORATE_STORAGE_FAILED");
     this.#content = content;
-    if (this.#mistake === "resolves before it has stored")
+    if (this.#mistake === "resolves before it has stored") {
       setTimeout(() => this.#store(content), 0);
-    else this.#store(content);
+    } else this.#store(content);
   }
 
   #store(content: Content): void {
@@ -161,8 +164,9 @@ export class CheckedStorage implements LogStorage {
     const [, checksum, text = ""] = /^(\d+) (.*)$/s.exec(new TextDecoder().decode(bytes)) ?? [];
     const isWhole = crc32(new TextEncoder().encode(text)) === Number(checksum);
     if (!isWhole && this.#mistake === "treats a damaged file as an empty store") return fresh;
-    if (!isWhole && this.#mistake !== "ignores the checksum")
+    if (!isWhole && this.#mistake !== "ignores the checksum") {
       throw this.#refusal("QUORATE_LOG_CORRUPT");
+    }
     const content = JSON.parse(text) as Content;
     const entries = content.entries.map((entry) => ({
       ...entry,

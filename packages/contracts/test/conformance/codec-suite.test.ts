@@ -1,8 +1,8 @@
-// Tests the codec suite itself: a correct codec passes, and each defect fails the test that forbids it. The codec is JSON
-// that accepts only its own output.
+// Tests the codec suite itself: a correct codec passes, and each defect fails the test that forbids
+// it. The codec is JSON that accepts only its own output.
 
 import { describe, expect, test } from "vitest";
-import { findMalformed } from "../../src/message.ts";
+import { findMalformed } from "../../src/adapter-kit/message-fields.ts";
 import { codecConformance } from "../../src/conformance/index.ts";
 import { type Codec, type Envelope, QuorateError } from "../../src/index.ts";
 import { brokenLaws, collectLaws } from "./suite-runner.ts";
@@ -46,8 +46,9 @@ class JsonCodec implements Codec {
     const known = key === undefined ? undefined : this.#remembered.get(key);
     if (known !== undefined) return known;
     const written = this.#write(envelope);
-    if (written.length > this.#maxBytes && this.#mistake !== "has no limit")
+    if (written.length > this.#maxBytes && this.#mistake !== "has no limit") {
       throw refuse("QUORATE_TOO_LARGE");
+    }
     if (key !== undefined) this.#remembered.set(key, written);
     if (this.#mistake !== "writes into its last result") return written;
     this.#shared.set(written);
@@ -57,15 +58,17 @@ class JsonCodec implements Codec {
   decode(input: Uint8Array): Envelope {
     const bytes =
       this.#mistake === "reads the buffer around its input" ? new Uint8Array(input.buffer) : input;
-    if (bytes.length > this.#maxBytes && this.#mistake !== "has no limit")
+    if (bytes.length > this.#maxBytes && this.#mistake !== "has no limit") {
       throw refuse("QUORATE_DECODE_FAILED");
+    }
     try {
       const envelope = this.#read(bytes);
       if (this.#mistake === "changes its input") input.fill(0, 0, 1);
       return envelope;
     } catch (error) {
-      if (this.#mistake === "throws a code instead of an error")
+      if (this.#mistake === "throws a code instead of an error") {
         throw refuse("QUORATE_DECODE_FAILED").code;
+      }
       throw this.#mistake === "throws errors without a code"
         ? error
         : refuse("QUORATE_DECODE_FAILED");
@@ -102,8 +105,9 @@ class JsonCodec implements Codec {
     }) as Envelope;
     if (this.#mistake === "accepts whatever can be parsed") return envelope;
     const isCanonical = Buffer.from(this.#write(envelope)).equals(new TextEncoder().encode(whole));
-    if (!isCanonical || findMalformed(envelope) !== undefined)
+    if (!isCanonical || findMalformed(envelope) !== undefined) {
       throw refuse("QUORATE_DECODE_FAILED");
+    }
     return envelope;
   }
 }

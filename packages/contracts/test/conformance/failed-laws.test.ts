@@ -1,9 +1,9 @@
-// A law that fails leaves nothing open.
+// A conformance test that fails leaves no store and no network open.
 
 import { expect, test } from "vitest";
 import {
   snapshotStoreConformance,
-  storageConformance,
+  logStorageConformance,
   transportConformance,
 } from "../../src/conformance/index.ts";
 import { brokenLaws, collectLaws } from "./suite-runner.ts";
@@ -12,7 +12,7 @@ function fail(): Promise<never> {
   return Promise.reject(new Error("broken"));
 }
 
-test.for([storageConformance, snapshotStoreConformance])(
+test.for([logStorageConformance, snapshotStoreConformance])(
   "the suite %# closes every store, although all loads fail",
   async (suite) => {
     const open = new Set<object>();

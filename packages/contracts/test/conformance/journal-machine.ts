@@ -20,7 +20,10 @@ export type Mistake =
 
 export const KEYS = 4;
 
-/** The counts in `base`, and one more for each key in the journal from `from` to before `to`. */
+/**
+ * A state: the counts in `base`, incremented for each key in the journal from `from` (inclusive) to
+ * `to` (exclusive).
+ */
 type Extent = { readonly base: Uint8Array; readonly from: number; readonly to: number };
 type Marker = Extent & { readonly stored: Required<StoredSnapshot> };
 
@@ -36,7 +39,7 @@ export class JournalDisk {
   }
 }
 
-/** Counts for each key; a command is a key. */
+/** Counts how often each key was applied. A command consists of one key. */
 export class JournalMachine implements DurableStateMachine<number, number, number> {
   readonly snapshots: SnapshotStore;
   readonly #disk: JournalDisk;

@@ -1,5 +1,5 @@
-// The small durable log storage, extended to reserve space: it reports when half of its disk is used, and delays writes that
-// do not fit. It can have the defects that only such a store can have.
+// The log storage of `checked-storage.ts`, extended to reserve space. It reports when half of its
+// disk is used, and delays writes that do not fit. A test can select defects in this behaviour.
 
 import {
   type Entry,
@@ -70,8 +70,9 @@ export class ReservingStorage implements LogStorage {
   }
 
   read(range: LogRange): Promise<readonly Entry[]> {
-    if (this.#mistake === "stops reading while it waits" && this.#waiting.length > 0)
+    if (this.#mistake === "stops reading while it waits" && this.#waiting.length > 0) {
       return Promise.reject(failure());
+    }
     return this.#inner.read(range);
   }
 
@@ -80,8 +81,9 @@ export class ReservingStorage implements LogStorage {
   }
 
   close(): Promise<void> {
-    if (this.#mistake !== "never settles delayed writes")
+    if (this.#mistake !== "never settles delayed writes") {
       for (const reject of this.#waiting) reject(failure());
+    }
     return this.#inner.close();
   }
 }

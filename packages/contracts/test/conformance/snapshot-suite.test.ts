@@ -1,5 +1,5 @@
-// Tests the snapshot suite itself: a correct store passes, and each defect fails the test that forbids it. The store is a
-// small one of its own, because this package depends on no adapter.
+// Tests the snapshot suite itself: a correct store passes, and each defect fails the test that
+// forbids it. The store is defined here, because this package depends on no adapter.
 
 import { describe, expect, test } from "vitest";
 import { snapshotStoreConformance } from "../../src/conformance/index.ts";
@@ -74,8 +74,9 @@ class ArraySnapshotStore implements SnapshotStore {
       write: async (chunk) => {
         check();
         for (const byte of chunk) content.push(byte);
-        if (mistake === "shows what is not committed")
+        if (mistake === "shows what is not committed") {
           this.#disk.latest = { stored: describeContent(), content };
+        }
       },
       commit: async (expected) => {
         check();
@@ -84,8 +85,9 @@ class ArraySnapshotStore implements SnapshotStore {
         const fits =
           stored.sizeBytes === expected?.sizeBytes && stored.checksum === expected.checksum;
         if (expected !== undefined && !fits && mistake !== "takes whatever was expected") {
-          if (mistake === "drops the old one when it refuses the new one")
+          if (mistake === "drops the old one when it refuses the new one") {
             this.#disk.latest = undefined;
+          }
           throw refuse("QUORATE_SNAPSHOT_CORRUPT");
         }
         this.#refuseStale(position, "lets the slower one win");
@@ -119,8 +121,9 @@ class ArraySnapshotStore implements SnapshotStore {
   }
 
   async close(): Promise<void> {
-    if (this.#isClosed && this.#mistake === "fails the second close")
+    if (this.#isClosed && this.#mistake === "fails the second close") {
       throw refuse("QUORATE_CLOSED");
+    }
     this.#isClosed = true;
     if (this.#mistake === "forgets the latest on restart") this.#disk.latest = undefined;
   }
@@ -195,7 +198,7 @@ describe("the snapshot suite", () => {
     },
     {
       mistake: "counts no bytes",
-      law: "continues at the writer's size, also with chunks that are views of a larger buffer",
+      law: "continues at the writer's size, even with chunks that are views of a larger buffer",
     },
     {
       mistake: "reads over the end",
@@ -207,11 +210,11 @@ describe("the snapshot suite", () => {
     },
     {
       mistake: "goes on after close",
-      law: "every call after close is rejected, also on writers and readers",
+      law: "every call after close is rejected, even on writers and readers",
     },
     {
       mistake: "fails the second close",
-      law: "close may be called again, also while the first close is running",
+      law: "close may be called again, even while the first close is running",
     },
   ])("catches a store that $mistake", async ({ mistake, law }) => {
     expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
@@ -227,7 +230,8 @@ describe("the snapshot suite", () => {
       }),
     );
     expect(skipped).toContain(
-      "a second process cannot open the store until the first has closed it (skipped: it has no files)",
+      "a second process cannot open the store until the first has closed it " +
+        "(skipped: it has no files)",
     );
   });
 });

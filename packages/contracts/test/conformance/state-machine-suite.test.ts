@@ -1,4 +1,5 @@
-// Tests the state machine suite itself: a correct machine passes, and each defect fails the test that forbids it.
+// Tests the state machine suite itself: a correct machine passes, and each defect fails the test
+// that forbids it.
 
 import { describe, expect, test } from "vitest";
 import { stateMachineConformance } from "../../src/conformance/index.ts";

@@ -1,9 +1,9 @@
-// Tests the storage suite itself: a correct store passes, and each defect fails the test that forbids it. The store is a
-// small one of its own, because this package depends on no adapter.
+// Tests the log storage suite itself: a correct store passes, and each defect fails the test that
+// forbids it. The store is defined here, because this package depends on no adapter.
 
 import { describe as nodeDescribe, test as nodeTest } from "node:test";
 import { describe, expect, test } from "vitest";
-import { storageConformance, type TestFramework } from "../../src/conformance/index.ts";
+import { logStorageConformance, type TestFramework } from "../../src/conformance/index.ts";
 import {
   type Entry,
   type EntryId,
@@ -48,7 +48,7 @@ type Mistake =
   | "begins a term run at every write"
   | "keeps the base among the entries"
   | "keeps the log of another term"
-  | "ignores a base behind the end"
+  | "ignores a base after the end"
   | "moves the base back"
   | "forgets the base"
   | "forgets the vote when it compacts"
@@ -126,16 +126,18 @@ class ArrayStorage implements LogStorage {
       ...(this.#mistake === "keeps what a truncation removes" ? disk.entries : keptEntries),
       ...write.entries,
     ];
-    if (this.#mistake === "takes a hard state although it refuses the entries")
+    if (this.#mistake === "takes a hard state although it refuses the entries") {
       this.#takeHardState(write.hardState);
+    }
     if (kept < 0 || kept > disk.entries.length) throw refuse("QUORATE_WRITE_REFUSED");
     const isGap = log.some(
       (entry, position) =>
         entry.index !== disk.base.index + position + 1 ||
         entry.term < (log[position - 1] ?? disk.base).term,
     );
-    if (isGap && this.#mistake !== "takes entries that leave a gap")
+    if (isGap && this.#mistake !== "takes entries that leave a gap") {
       throw refuse("QUORATE_WRITE_REFUSED");
+    }
     this.#takeHardState(write.hardState);
     disk.entries = log;
     this.#configurations.push(...write.entries.filter(({ kind }) => kind === "configuration"));
@@ -147,10 +149,12 @@ class ArrayStorage implements LogStorage {
     const { base, entries } = this.#disk;
     const isOutside =
       firstIndex <= base.index || lastIndex < firstIndex || lastIndex > base.index + entries.length;
-    if (isOutside && this.#mistake !== "reads outside of the log")
+    if (isOutside && this.#mistake !== "reads outside of the log") {
       throw refuse("QUORATE_OUT_OF_RANGE");
-    if (this.#mistake === "reads what is there later")
+    }
+    if (this.#mistake === "reads what is there later") {
       for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
+    }
     const found: Entry[] = [];
     let bytes = this.#mistake === "reads one byte too many" ? -1 : 0;
     for (const entry of this.#disk.entries.slice(
@@ -169,16 +173,18 @@ class ArrayStorage implements LogStorage {
 
   async compact(base: EntryId): Promise<void> {
     this.#checkOpen();
-    if (this.#mistake === "compacts late")
+    if (this.#mistake === "compacts late") {
       for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
+    }
     const disk = this.#disk;
     const position = base.index - disk.base.index - 1;
     if (position < 0) {
       if (this.#mistake === "moves the base back") disk.base = base;
       return;
     }
-    if (position >= disk.entries.length && this.#mistake === "ignores a base behind the end")
+    if (position >= disk.entries.length && this.#mistake === "ignores a base after the end") {
       return;
+    }
     const hasTerm =
       disk.entries[position]?.term === base.term ||
       this.#mistake === "keeps the log of another term";
@@ -188,15 +194,18 @@ class ArrayStorage implements LogStorage {
       this.#mistake === "takes a compaction's base for an entry of term 0"
         ? { ...base, term: 0 }
         : base;
-    if (this.#mistake === "forgets the vote when it compacts")
+    if (this.#mistake === "forgets the vote when it compacts") {
       disk.hardState = { term: 0, votedFor: undefined };
-    if (this.#mistake === "resolves a compaction late")
+    }
+    if (this.#mistake === "resolves a compaction late") {
       for (let turn = 0; turn < 5; turn += 1) await Promise.resolve();
+    }
   }
 
   async close(): Promise<void> {
-    if (!this.#isClosed && this.#mistake === "loses the last write")
+    if (!this.#isClosed && this.#mistake === "loses the last write") {
       this.#disk.entries = this.#disk.entries.slice(0, -1);
+    }
     if (this.#mistake === "forgets the base") this.#disk.base = { index: 0, term: 0 };
     this.#isClosed = true;
   }
@@ -227,7 +236,9 @@ class ArrayStorage implements LogStorage {
   }
 }
 
-/** Runs the suite on a store that makes this mistake; returns the titles of the laws that it broke. */
+/**
+ * Runs the suite on a store that makes this mistake; returns the titles of the laws that it broke.
+ */
 async function brokenLaws(mistake: Mistake): Promise<readonly string[]> {
   const bodies = new Map<string, () => Promise<void> | void>();
   const collect = Object.assign(
@@ -237,7 +248,7 @@ async function brokenLaws(mistake: Mistake): Promise<readonly string[]> {
     },
   );
   const framework: TestFramework = { describe: (_title, body) => body(), test: collect };
-  storageConformance(framework, {
+  logStorageConformance(framework, {
     name: "array",
     newLocation: (): Disk => ({
       identity: undefined,
@@ -267,7 +278,7 @@ const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
   { mistake: "initialises twice", law: "a second identity is refused" },
   {
     mistake: "forgets the notes",
-    law: "notes are found again, the latest alone, and leave log, term and vote as they are",
+    law: "only the latest notes are kept, and they leave log, term and vote unchanged",
   },
   {
     mistake: "drops notes in flight when it closes",
@@ -329,11 +340,15 @@ const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
   },
   {
     mistake: "keeps the log of another term",
-    law: "a compaction to a base with a lower term than the log's entry replaces the log with an empty one after the base",
+    law:
+      "a compaction to a base with a lower term than the log's entry " +
+      "replaces the log with an empty one after the base",
   },
   {
-    mistake: "ignores a base behind the end",
-    law: "a compaction to a base directly after the end of the log replaces the log with an empty one after the base",
+    mistake: "ignores a base after the end",
+    law:
+      "a compaction to a base directly after the end of the log " +
+      "replaces the log with an empty one after the base",
   },
   { mistake: "moves the base back", law: "a base at or before the present one changes nothing" },
   { mistake: "forgets the base", law: "an empty log can be compacted, and goes on after the base" },
@@ -364,7 +379,7 @@ describe("the storage suite", () => {
   test("reports the laws that an adapter cannot keep as skipped, with the reason", () => {
     const skipped: string[] = [];
     const collect = Object.assign(() => {}, { skip: (title: string) => skipped.push(title) });
-    storageConformance(
+    logStorageConformance(
       { describe: (_title, body) => body(), test: collect },
       {
         name: "array",
@@ -376,7 +391,8 @@ describe("the storage suite", () => {
     );
     expect(skipped).toHaveLength(7);
     expect(skipped).toContain(
-      "a second process cannot open the store until the first has closed it (skipped: it has no files)",
+      "a second process cannot open the store until the first has closed it " +
+        "(skipped: it has no files)",
     );
   });
 

@@ -4,13 +4,13 @@ import type { TestFramework } from "../../src/conformance/index.ts";
 
 type Body = () => Promise<void> | void;
 
-/** The laws of a suite: titles and bodies, in order. Skipped ones are listed by title alone. */
+/** The tests of a suite, in order: the body for each title, and the titles of skipped tests. */
 export type Laws = {
   readonly bodies: ReadonlyMap<string, Body>;
   readonly skipped: readonly string[];
 };
 
-/** Collects what a suite declares. */
+/** Collects the tests that a suite declares, without running them. */
 export function collectLaws(declare: (framework: TestFramework) => void): Laws {
   const bodies = new Map<string, Body>();
   const skipped: string[] = [];
@@ -21,7 +21,7 @@ export function collectLaws(declare: (framework: TestFramework) => void): Laws {
   return { bodies, skipped };
 }
 
-/** Titles of the laws that are broken: of all, or of the one that is named. */
+/** Runs all tests, or the test with the title `only`. Returns the titles of the tests that fail. */
 export async function brokenLaws(laws: Laws, only?: string): Promise<readonly string[]> {
   const broken: string[] = [];
   if (only !== undefined && !laws.bodies.has(only)) throw new Error(`There is no law "${only}"`);
@@ -36,7 +36,7 @@ export async function brokenLaws(laws: Laws, only?: string): Promise<readonly st
   return broken;
 }
 
-/** What the failure of one law says; undefined if it holds. */
+/** Runs one test. Returns its failure message, or undefined if it passes. */
 export async function failureOf(laws: Laws, title: string): Promise<string | undefined> {
   const body = laws.bodies.get(title);
   if (body === undefined) throw new Error(`There is no law "${title}"`);

@@ -1,5 +1,5 @@
-// Tests the transport suite itself: a correct transport passes, and each defect fails the test that forbids it. The transport
-// delivers messages in memory.
+// Tests the transport suite itself: a correct transport passes, and each defect fails the test that
+// forbids it. The transport delivers messages in memory.
 
 import { describe, expect, test } from "vitest";
 import { transportConformance } from "../../src/conformance/index.ts";
@@ -23,7 +23,7 @@ type Mistake =
   | "keeps what is sent before start"
   | "delivers after close"
   | "hangs in a second close"
-  | "hangs in close while messages are under way"
+  | "hangs in close while messages are in flight"
   | "does not notice a restart"
   | "delivers messages of unknown servers"
   | "delivers to itself"
@@ -123,8 +123,9 @@ class HandOver implements Transport {
   }
 
   send(message: Message): void {
-    if (this.#self === undefined && this.#mistake === "keeps what is sent before start")
+    if (this.#self === undefined && this.#mistake === "keeps what is sent before start") {
       this.#early.push(message);
+    }
     if (this.#self?.isOpen !== true || this.#isPausing) return;
     if (message.to === this.#nodeId && this.#mistake !== "delivers to itself") return;
     this.#network.count += 1;
@@ -140,19 +141,21 @@ class HandOver implements Transport {
       return;
     }
     if (this.#mistake === "loses one in a hundred" && this.#network.count % 100 === 0) return;
-    if (this.#mistake === "repeats one in a hundred" && this.#network.count % 100 === 0)
+    if (this.#mistake === "repeats one in a hundred" && this.#network.count % 100 === 0) {
       this.#hand(message);
+    }
     this.#hand(message);
   }
 
   close(): Promise<void> {
     this.#closes += 1;
-    if (this.#closes === 1 && this.#self !== undefined && this.#mistake !== "leaks a handle")
+    if (this.#closes === 1 && this.#self !== undefined && this.#mistake !== "leaks a handle") {
       openCount -= 1;
+    }
     if (this.#self !== undefined) this.#self.isOpen = this.#mistake === "delivers after close";
     const hangs =
       (this.#mistake === "hangs in a second close" && this.#closes === 2) ||
-      (this.#mistake === "hangs in close while messages are under way" &&
+      (this.#mistake === "hangs in close while messages are in flight" &&
         this.#network.underWay > 0);
     return hangs ? new Promise(() => {}) : Promise.resolve();
   }
@@ -164,8 +167,9 @@ class HandOver implements Transport {
     const target = members.get(message.to) ?? stranger;
     const self = this.#self;
     if (self === undefined) return;
-    if (target === undefined && this.#mistake === "keeps everything for a peer that is down")
+    if (target === undefined && this.#mistake === "keeps everything for a peer that is down") {
       kept.push(message);
+    }
     if (target === undefined || !this.#mayTalk(target)) return;
     if (this.#mistake === "delivers nothing to n1" && message.to === "n1") return;
     if (this.#mistake === "delivers once per peer and turn" && this.#isBusy) return;
@@ -206,8 +210,9 @@ class HandOver implements Transport {
 
   #mayTalk(target: Member): boolean {
     const [self, other] = [this.#nodeId, target.receiver.identity.nodeId];
-    if (this.#peers?.has(other) === false && this.#mistake !== "sends to removed peers")
+    if (this.#peers?.has(other) === false && this.#mistake !== "sends to removed peers") {
       return false;
+    }
     const isUnknown = target.peers?.has(self) === false;
     if (isUnknown && this.#mistake === "refuses servers that are not peers") return false;
     const isReplaced = this.#network.members.get(self) !== this.#self;
@@ -332,8 +337,8 @@ const basicMistakes: readonly { mistake: Mistake; law: string }[] = [
     law: "can be closed twice, at the same time, and without having been started",
   },
   {
-    mistake: "hangs in close while messages are under way",
-    law: "can be closed while messages are under way",
+    mistake: "hangs in close while messages are in flight",
+    law: "can be closed while messages are in flight",
   },
   {
     mistake: "does not notice a restart",
@@ -364,7 +369,7 @@ describe("the transport suite", () => {
     expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
   });
 
-  // By itself: the count of open transports is one for all.
+  // This test is not concurrent, because all tests share the count of open transports.
   test("catches a transport that leaves something open", async () => {
     const law = "leaves nothing open when it is closed";
     expect(await brokenLaws(lawsOf("none"), law)).toEqual([]);
@@ -382,9 +387,12 @@ describe("the transport suite", () => {
       }),
     );
     expect(skipped).toEqual([
-      "drops and reports a message that is too large, and delivers the next one (skipped: it measures nothing)",
-      "drops and counts messages that exceed its queue, and continues (skipped: it measures nothing)",
-      "reports invalid data, delivers nothing of it, and continues (skipped: this transport receives no bytes from outside)",
+      "drops and reports a message that is too large, and delivers the next one " +
+        "(skipped: it measures nothing)",
+      "drops and counts messages that exceed its queue, and continues " +
+        "(skipped: it measures nothing)",
+      "reports invalid data, delivers nothing of it, and continues " +
+        "(skipped: this transport receives no bytes from outside)",
       "leaves nothing open when it is closed (skipped: this transport has no handles to count)",
     ]);
   });

@@ -1,4 +1,5 @@
-// applyBatch rejects a state machine that breaks its contract. The error has the reason, the indexes and the commands.
+// applyBatch rejects a state machine that breaks its contract. The error has the reason, the
+// indexes and the commands.
 
 import { expect, test } from "vitest";
 import type { CommittedCommand } from "../../src/index.ts";
@@ -32,7 +33,8 @@ test("a machine that throws is reported with the command, its index and the erro
     expect.objectContaining({
       code: "QUORATE_APPLY_FAILED",
       message:
-        'apply of the state machine threw: cannot count; the batch was the command at index 7 ("{bad")',
+        "apply of the state machine threw: cannot count; " +
+        'the batch was the command at index 7 ("{bad")',
       hint: expect.stringContaining("every server of the cluster stops"),
       details: { firstIndex: 7, lastIndex: 7 },
       cause,

@@ -1,14 +1,15 @@
-// P87: a suspended machine must not count on leases from before, and a stepped wall clock must not do harm.
+// P87: a machine that was suspended must not rely on its earlier leases, and setting the wall clock
+// must do no harm.
 
 import { expect, test } from "vitest";
 import type { Clock } from "../../src/index.ts";
 import { LeaseClock } from "../../src/internal/index.ts";
 
-/** Two clocks that the test moves, and what happens between two readings of them. */
+/** A monotonic clock and a wall clock, which a test can move even between two readings. */
 class TwoClocks implements Clock {
   monotonicMs = 5_000;
   wallMs = 1_700_000_000_000;
-  /** What happens between two readings. */
+  /** Called after each reading of either clock. */
   afterReading = (): void => {};
 
   now(): number {

@@ -15,7 +15,7 @@ export type ClockConformance = {
   /** Shown in the titles of the tests. */
   readonly name: string;
   readonly clock: Clock;
-  /** Advances a simulated clock. Default: the clock runs by itself. */
+  /** Moves a simulated clock forward. Omit it for a clock that follows real time. */
   readonly advance?: (ms: number) => Promise<void> | void;
 };
 
@@ -25,7 +25,7 @@ export function clockConformance(framework: TestFramework, options: ClockConform
   const { clock, advance } = options;
   /** Resolves with the clock's time at the moment of the callback. */
   const scheduled = (atMs: number) =>
-    new Promise<number>((resolve) => void clock.schedule(atMs, () => resolve(clock.now())));
+    new Promise<number>((resolve) => clock.schedule(atMs, () => resolve(clock.now())));
 
   declareSuite(
     framework,
@@ -35,7 +35,7 @@ export function clockConformance(framework: TestFramework, options: ClockConform
         const dueMs = range(0, 39).map((step) => clock.now() + 1 + step / 7);
         const calls = Promise.all(dueMs.map((atMs) => scheduled(atMs)));
         await advance?.(10);
-        const calledMs = await withDeadline(calls, "every callback comes");
+        const calledMs = await withDeadline(calls, "every callback is called");
         for (const [position, atMs] of dueMs.entries()) {
           const nowMs = calledMs[position] ?? Number.NaN;
           assertThat(nowMs >= atMs, `a callback at ${atMs} ms or later, not at ${nowMs} ms`);
@@ -49,7 +49,7 @@ export function clockConformance(framework: TestFramework, options: ClockConform
         cancel();
         const later = scheduled(clock.now() + 5);
         await advance?.(10);
-        await withDeadline(later, "a callback that was not cancelled comes");
+        await withDeadline(later, "a callback that was not cancelled is called");
         assertEqual(calls, [], "the callbacks that were cancelled");
       });
 
@@ -64,7 +64,7 @@ export function clockConformance(framework: TestFramework, options: ClockConform
           await Promise.resolve();
           order.push("promise");
           await advance?.(1);
-          await withDeadline(deferred, "the deferred callback comes");
+          await withDeadline(deferred, "the deferred callback is called");
           assertEqual(order, ["caller", "promise", "deferred"], "the order");
         },
       );

@@ -1,28 +1,30 @@
-// Fuzzes codecs with invalid input. Each case has a seed of its own, so that one number reproduces a failure. The suite
-// does not run these cases: a million of them need a separate test with a memory limit.
+// Fuzzes a codec with damaged input. Each input has its own seed, so one number reproduces a
+// failure. Run the fuzzer in a separate test with a memory limit: the codec suite tries only a few
+// hundred such inputs.
 
-import { hex } from "../../internal/apply-batch.ts";
+import { findMalformed } from "../../adapter-kit/message-fields.ts";
 import { systemClock } from "../../clock.ts";
 import type { Codec } from "../../codec.ts";
 import { messageOf } from "../../errors.ts";
-import { type Envelope, findMalformed } from "../../message.ts";
+import { concatBytes, hex } from "../../internal/bytes.ts";
 import { checkArgument, number, object, port } from "../../internal/shape.ts";
-import { concatBytes } from "../../internal/snapshot-content.ts";
-import { sampleEnvelopes } from "./sample-envelopes.ts";
+import type { Envelope } from "../../message.ts";
 import { assertCode, assertEqual, assertThat, SeededRandom } from "../harness.ts";
+import { sampleEnvelopes } from "./sample-envelopes.ts";
 
 export type CodecFuzz = {
   readonly codec: Codec;
-  /** Number of invalid inputs. */
+  /** The number of inputs. */
   readonly runs: number;
-  /** Seed of the first; the others follow. */
+  /** The seed of the first input. Each further input uses the next number. */
   readonly seed: number;
 };
 
 export type CodecFuzzReport = {
-  readonly refused: number;
-  /** Number of inputs that were decoded to a well-formed message. */
-  readonly understood: number;
+  /** The number of inputs that were rejected with `QUORATE_DECODE_FAILED`. */
+  readonly rejected: number;
+  /** The number of inputs that were decoded to a well-formed message. */
+  readonly accepted: number;
   /** The longest decoding time of an input. */
   readonly slowestMs: number;
 };
@@ -33,10 +35,10 @@ const edges: readonly number[] = [
 ];
 
 /**
- * Decodes invalid inputs: messages with changed, missing, repeated, inserted and extreme bytes, and random bytes.
+ * Decodes random bytes, and valid messages with changed, missing, repeated or inserted bytes.
  *
- * @throws Error with the seed and the bytes of the first input that is neither rejected with `QUORATE_DECODE_FAILED` nor
- * decoded to a well-formed message.
+ * @throws Error for the first input that is neither rejected with `QUORATE_DECODE_FAILED` nor
+ *   decoded to a well-formed message. The error contains the seed and the bytes.
  */
 export function fuzzCodec(options: CodecFuzz): CodecFuzzReport {
   checkArgument(
@@ -46,30 +48,35 @@ export function fuzzCodec(options: CodecFuzz): CodecFuzzReport {
   );
   const { codec, runs, seed } = options;
   const valid = sampleEnvelopes().map((envelope) => codec.encode(envelope));
-  let understood = 0;
+  let accepted = 0;
   let slowestMs = 0;
   for (let run = seed; run < seed + runs; run += 1) {
-    const bytes = hostileInput(new SeededRandom(run), valid);
+    const bytes = damagedInput(new SeededRandom(run), valid);
     const beganMs = systemClock.now();
-    if (isUnderstood(codec, bytes, run)) understood += 1;
+    if (isAccepted(codec, bytes, run)) accepted += 1;
     slowestMs = Math.max(slowestMs, systemClock.now() - beganMs);
   }
-  return { refused: runs - understood, understood, slowestMs };
+  return { rejected: runs - accepted, accepted, slowestMs };
 }
 
-function isUnderstood(codec: Codec, bytes: Uint8Array, seed: number): boolean {
+function isAccepted(codec: Codec, bytes: Uint8Array, seed: number): boolean {
   try {
     const envelope = decodeOrRefuse(codec, bytes, "the input");
-    // An accepted message must have the same meaning when it is written again.
+    // An accepted message must survive another round trip unchanged.
     if (envelope !== undefined) assertRoundTrip(codec, envelope);
     return envelope !== undefined;
   } catch (cause) {
-    const problem = `was neither rejected nor decoded to a well-formed message: ${messageOf(cause)}`;
-    throw new Error(`The input of seed ${seed} ${problem}\n${hex(bytes)}`, { cause });
+    const message =
+      `The input of seed ${seed} was neither rejected nor decoded to a well-formed message: ` +
+      `${messageOf(cause)}\n${hex(bytes)}`;
+    throw new Error(message, { cause });
   }
 }
 
-/** Returns the envelope, or undefined if the codec rejects the bytes. Fails on another error, or a malformed envelope. */
+/**
+ * Returns the envelope, or undefined if the codec rejects the bytes. Fails if the codec throws
+ * another error or returns a malformed envelope.
+ */
 export function decodeOrRefuse(
   codec: Codec,
   bytes: Uint8Array,
@@ -95,7 +102,7 @@ export function assertRoundTrip(codec: Codec, envelope: Envelope): void {
 }
 
 /** Returns one of the valid inputs after a random kind of damage. */
-export function hostileInput(random: SeededRandom, valid: readonly Uint8Array[]): Uint8Array {
+export function damagedInput(random: SeededRandom, valid: readonly Uint8Array[]): Uint8Array {
   const original = random.pick(valid);
   const position = random.integer(0, original.length);
   switch (random.integer(0, 5)) {
@@ -134,7 +141,7 @@ function withChangedBytes(random: SeededRandom, original: Uint8Array): Uint8Arra
   const bytes = original.slice();
   for (let count = random.integer(1, 5); count > 0; count -= 1) {
     const edge = random.pick(edges);
-    // Lengths use several bytes: replace all of them.
+    // A length has several bytes, so overwrite several bytes in a row.
     const width = random.integer(1, 5);
     const first = random.integer(0, bytes.length - 1);
     if (random.chance(0.5)) bytes.fill(edge, first, first + width);

@@ -1,14 +1,15 @@
-// A minimal codec for tests of transports: writes messages as JSON, followed by the bytes of their entries.
+// A minimal codec for tests of transports. It writes a message as one line of JSON, followed by the
+// bytes of its entries.
 
 import type { Codec } from "../../codec.ts";
 import { QuorateError } from "../../errors.ts";
-import type { Envelope } from "../../message.ts";
+import { concatBytes } from "../../internal/bytes.ts";
 import { checkArgument, number, object, optional, text } from "../../internal/shape.ts";
-import { concatBytes } from "../../internal/snapshot-content.ts";
+import type { Envelope } from "../../message.ts";
 
 /**
- * Creates a codec for tests of transports. Handshakes compare `name` and `version`. The codec does not validate its input, so
- * do not use it elsewhere.
+ * Creates a codec for tests of transports. It does not validate its input, so do not use it
+ * elsewhere. Set `name` or `version` to test a handshake between different codecs.
  */
 export function plainCodec(
   facts: { readonly name?: string; readonly version?: number } = {},

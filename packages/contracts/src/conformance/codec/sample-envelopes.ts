@@ -1,24 +1,23 @@
-// Envelopes for the suites, created from the table of message fields: samples with common and extreme values, and random
-// ones.
+// Creates envelopes from the table of message fields, so that the suites cover every new field
+// automatically. There are fixed samples with common and extreme values, and random envelopes.
 
 import type { Entry, EntryKind } from "@quorate/core";
-import { entryKinds, visitFields, voteRefusals } from "@quorate/core/internal";
-import type { FieldKind, Fields } from "@quorate/core/internal";
 import {
-  type Envelope,
-  envelopeFields,
-  headerFields,
-  type Message,
-  messageFields,
-  type MessageType,
-} from "../../message.ts";
+  entryKinds,
+  type FieldKind,
+  type Fields,
+  visitFields,
+  voteRefusals,
+} from "@quorate/core/internal";
+import { envelopeFields, headerFields, messageFields } from "../../adapter-kit/message-fields.ts";
+import type { Envelope, Message, MessageType } from "../../message.ts";
 import { range, type SeededRandom } from "../harness.ts";
 
 const largest = Number.MAX_SAFE_INTEGER;
 // The keys of the table are the types of messages; Object.keys widens them to string.
 const types = Object.keys(messageFields) as readonly MessageType[];
 
-/** Sample values of each kind. The n-th sample of a type has the n-th value of each of its fields. */
+/** Sample values for each kind of field. The n-th sample of a message uses the n-th values. */
 const sampleValues: Readonly<Record<FieldKind, readonly unknown[]>> = {
   name: ["n1", "节点一", "n\u{1f980}"],
   count: [300, 0, largest],
@@ -48,7 +47,10 @@ export function sampleEnvelopes(): readonly Envelope[] {
   });
 }
 
-/** Returns a random well-formed envelope. Numbers and lengths are often near the boundaries where encodings change. */
+/**
+ * Returns a random well-formed envelope. Numbers and lengths are often near the boundaries where
+ * encodings change.
+ */
 export function randomEnvelope(random: SeededRandom): Envelope {
   const bytes = () => random.bytes(random.pick([0, 1, 31, 32, 200, 255, 256, 300]));
   const draw: Readonly<Record<FieldKind, () => unknown>> = {
@@ -99,14 +101,17 @@ function createEnvelope(type: MessageType, draw: (kind: FieldKind) => unknown): 
   };
   const message = fill(messageFields[type], fill(headerFields, { type }));
   if (message["granted"] === true) delete message["reason"];
-  // Each field has just got a value of its kind.
+  // `fill` has given each field a value of its kind.
   return {
     ...fill(envelopeFields, {}),
     message: withConsecutiveEntries(message as Message),
   } as Envelope;
 }
 
-/** Moves the entries behind the previous position. Their terms are differences until then. */
+/**
+ * Renumbers the entries so that they follow `prevLogIndex`. On input, the `term` of an entry is the
+ * increase over the term of the previous entry.
+ */
 function withConsecutiveEntries(message: Message): Message {
   if (message.type !== "appendRequest") return message;
   const prevLogIndex = Math.min(message.prevLogIndex, largest - 100);

@@ -1,19 +1,22 @@
 // The conformance suite for codecs.
 
+import { findMalformed } from "../../adapter-kit/message-fields.ts";
 import type { Codec } from "../../codec.ts";
-import { type Envelope, findMalformed } from "../../message.ts";
-import { assertRoundTrip, decodeOrRefuse, hostileInput } from "./fuzz.ts";
-import { appendRequest, randomEnvelope, sampleEnvelopes } from "./sample-envelopes.ts";
+import type { Envelope } from "../../message.ts";
 import {
   assertEqual,
   assertThat,
   assertThrows,
+  type Check,
   declareSuite,
   forEachSeed,
   range,
+  type Suite,
+  type TestFramework,
   withFlippedBit,
 } from "../harness.ts";
-import type { Check, Suite, TestFramework } from "../harness.ts";
+import { assertRoundTrip, damagedInput, decodeOrRefuse } from "./fuzz.ts";
+import { appendRequest, randomEnvelope, sampleEnvelopes } from "./sample-envelopes.ts";
 
 export type CodecConformance = {
   /** Shown in the titles of the tests. */
@@ -22,9 +25,9 @@ export type CodecConformance = {
   readonly makeCodec: () => Codec;
   /** Creates a codec that accepts messages of at most `maxBytes`, which is 4096 or more. */
   readonly makeLimited: (maxBytes: number) => Codec;
-  /** First seed of the random tests. Default 1. */
+  /** The first seed of the random tests. Default 1. */
   readonly seed?: number;
-  /** Random envelopes per random test. Default 300. */
+  /** The number of envelopes in each random test. Default 300. */
   readonly runs?: number;
 };
 
@@ -67,8 +70,9 @@ function declareRoundTrips({ law }: Suite<CodecConformance, Codec>, seeds: Seeds
   });
 
   law("accepts its own samples as well-formed", () => {
-    for (const envelope of sampleEnvelopes())
+    for (const envelope of sampleEnvelopes()) {
       assertEqual(findMalformed(envelope), undefined, envelope.message.type);
+    }
   });
 
   law("does not write again to bytes that it returned", (codec) => {
@@ -76,15 +80,17 @@ function declareRoundTrips({ law }: Suite<CodecConformance, Codec>, seeds: Seeds
       const bytes = codec.encode(envelope);
       return { bytes, copy: bytes.slice() };
     });
-    for (let round = 0; round < 50; round += 1)
+    for (let round = 0; round < 50; round += 1) {
       sampleEnvelopes().forEach((one) => codec.encode(one));
+    }
     for (const { bytes, copy } of results) assertEqual(bytes, copy, "bytes returned earlier");
   });
 
   law("encodes the same list of entries correctly for every peer", (codec) => {
     const envelope = withData(64);
-    for (const to of ["n2", "n3", "n4"])
+    for (const to of ["n2", "n3", "n4"]) {
       assertRoundTrip(codec, { ...envelope, message: { ...envelope.message, to } });
+    }
   });
 
   law("is not changed by a caller that overwrites the bytes it got", (codec) => {
@@ -123,7 +129,7 @@ function declareRoundTrips({ law }: Suite<CodecConformance, Codec>, seeds: Seeds
 }
 
 function declareRefusals({ law, options }: Suite<CodecConformance, Codec>, seeds: Seeds): void {
-  /** Declares a test of the bytes of every sample. */
+  /** Declares a test that runs `check` on the encoding of every sample. */
   const sampleLaw = (
     title: string,
     check: (codec: Codec, bytes: Uint8Array, type: string) => void,
@@ -170,7 +176,7 @@ function declareRefusals({ law, options }: Suite<CodecConformance, Codec>, seeds
       decodeOrRefuse(codec, random.bytes(random.integer(0, 200)), "random bytes");
       decodeOrRefuse(
         codec,
-        hostileInput(random, [codec.encode(randomEnvelope(random))]),
+        damagedInput(random, [codec.encode(randomEnvelope(random))]),
         "a mutated message",
       );
     });

@@ -1,14 +1,20 @@
 // Crashes a durable state machine before each of its disk operations, and between any two calls.
 
 import { messageOf } from "../../errors.ts";
-import { type Disk, type DurableSession, LAST_STAGE, positionOf } from "./session.ts";
-import { storeOf, type Transfer } from "./session.ts";
 import { assertThat, inFlight } from "../harness.ts";
+import {
+  type Disk,
+  type DurableSession,
+  LAST_STAGE,
+  positionOf,
+  storeOf,
+  type Transfer,
+} from "./session.ts";
 
 /** The stage of the snapshot that the machine receives. */
 const RECEIVED_STAGE = 4;
 
-/** A process that dies after a number of steps, and the stages that may be on its disk. */
+/** A process that crashes after a given number of steps. It records which stages may be on disk. */
 class Life {
   /** The last stage that was reported as durable. */
   durableStage = 0;
@@ -38,7 +44,9 @@ class Life {
   }
 }
 
-/** Repeats one life of a member with a crash at each step, and checks the start after it. */
+/**
+ * Runs the same scenario once for each of its steps, crashes at that step, and checks the restart.
+ */
 export async function crashAtEveryStep(session: DurableSession): Promise<void> {
   const transfer = await session.transferOf(RECEIVED_STAGE);
   for (let steps = 0; ; steps += 1) {
@@ -57,7 +65,10 @@ export async function crashAtEveryStep(session: DurableSession): Promise<void> {
   }
 }
 
-/** Applies, persists while it applies, restarts, receives, installs, and persists again. */
+/**
+ * The scenario: apply, persist during further applies, restart, receive and install a snapshot, and
+ * persist again.
+ */
 async function live(
   session: DurableSession,
   { disk, life, transfer }: { disk: Disk; life: Life; transfer: Transfer },
@@ -84,7 +95,9 @@ async function live(
   life.step();
 }
 
-/** The machine starts at a durable position, and can continue, persist and start again. */
+/**
+ * Fails unless the machine starts at a durable position, and can then apply, persist and restart.
+ */
 async function checkRecovery(session: DurableSession, disk: Disk, life: Life): Promise<void> {
   const { machine, stage } = await session.start(disk);
   assertThat(

@@ -1,22 +1,28 @@
-// The setup of the suite for durable state machines, and the steps that a node performs with one.
+// The setup of the suite for durable state machines, and the steps through which a node drives such
+// a machine.
 
 import { crc32 } from "../../adapter-kit/crc32.ts";
 import type { DurableStateMachine } from "../../durable-state-machine.ts";
-import { concatBytes } from "../../internal/snapshot-content.ts";
-import type { SnapshotPosition, SnapshotReader, SnapshotStore } from "../../snapshot-store.ts";
-import type { StoredSnapshot } from "../../snapshot-store.ts";
+import { concatBytes } from "../../internal/bytes.ts";
+import type {
+  SnapshotPosition,
+  SnapshotReader,
+  SnapshotStore,
+  StoredSnapshot,
+} from "../../snapshot-store.ts";
 import type { CommittedCommand } from "../../state-machine.ts";
 import { assertEqual, assertThat, range, type SeededRandom } from "../harness.ts";
 
 /** The place where one member's machine keeps its state, such as a directory. */
 export type MachineDisk<Query, Answer, Result> = {
   /**
-   * Returns a machine on this disk whose `snapshots` are not loaded yet. Call `step` before each
-   * operation that changes or syncs the disk, and omit the operation if `step` throws. It throws
-   * from the moment of a simulated crash on.
+   * Returns a machine on this disk, whose `snapshots` are not loaded yet.
+   *
+   * The machine must call `step` before each operation that changes or syncs the disk, and omit the
+   * operation if `step` throws. `step` throws from the moment of a simulated crash.
    */
   open(step: () => void): DurableStateMachine<Query, Answer, Result>;
-  /** Loses data that was not synced, and releases the locks of the crashed machine. */
+  /** Discards data that was not synced, and releases the locks of the crashed machine. */
   crash(): void | Promise<void>;
   /** Deletes the disk. */
   dispose?(): void | Promise<void>;
@@ -25,15 +31,18 @@ export type MachineDisk<Query, Answer, Result> = {
 export type DurableStateMachineConformance<Query, Answer, Result> = {
   /** Shown in the titles of the tests. */
   readonly name: string;
-  /** An empty disk. */
+  /** Creates an empty disk. */
   newDisk(): MachineDisk<Query, Answer, Result>;
-  /** Creates a random command. Use no randomness but `random`: numbers from 0 to 1, exclusive. */
+  /**
+   * Creates a random command. Its only source of randomness must be `random`, which works like
+   * `Math.random`.
+   */
   command(random: () => number): Uint8Array;
   /** Queries that together cover the whole state. At least one. */
   readonly queries: readonly Query[];
-  /** First seed of the random logs. Default 1. */
+  /** The first seed of the random logs. Default 1. */
   readonly seed?: number;
-  /** Number of random logs, one per seed. Default 10. */
+  /** The number of random logs, one for each seed. Default 10. */
   readonly runs?: number;
 };
 
@@ -42,15 +51,18 @@ export type Disk = MachineDisk<unknown, unknown, unknown>;
 export type Machine = DurableStateMachine<unknown, unknown, unknown>;
 type Batch = readonly CommittedCommand[];
 
-/** A snapshot on its way to another member. */
+/** A snapshot that is sent to another member. */
 export type Transfer = { readonly position: SnapshotPosition; readonly content: Uint8Array };
 
-/** The log has this many batches. "Stage n" is the state after n of them. */
+/** The number of batches in the log. "Stage n" is the state after n batches. */
 export const LAST_STAGE = 6;
-/** The indexes that each batch may use. */
+/** The number of log indexes that are reserved for each batch. */
 const STAGE_INDEXES = 20;
 
-/** Returns the position at the end of a stage. As in a real log, that entry is no command. */
+/**
+ * Returns the position at the end of a stage. As can happen in a real log, the entry at that
+ * position is not a command.
+ */
 export function positionOf(stage: number): SnapshotPosition {
   const configuration = { voters: ["a"], learners: [] };
   return { clusterId: "cluster", index: stage * STAGE_INDEXES, term: stage, configuration };
@@ -65,12 +77,15 @@ export function storeOf({ snapshots }: Machine): SnapshotStore {
   return snapshots;
 }
 
-/** One random log, what a correct machine makes of it, and the disks of one test. */
+/** The state of one test: a random log, the expected results, and the disks and machines in use. */
 export class DurableSession {
   readonly #setup: Setup;
   readonly #random: SeededRandom;
   readonly #batches: readonly Batch[];
-  /** Of a machine that applies single commands and never stops, for each stage. */
+  /**
+   * For each stage, the results and answers of a machine that applies one command at a time and
+   * never restarts.
+   */
   readonly #expected: { readonly results: unknown[]; readonly answers: unknown[] }[] = [];
   readonly #disks: Disk[] = [];
   readonly #machines: Machine[] = [];
@@ -87,7 +102,7 @@ export class DurableSession {
     );
   }
 
-  /** Finds the expected results and answers. */
+  /** Records the expected results and answers of every stage. */
   async prepare(): Promise<void> {
     assertThat(this.#setup.queries.length > 0, "the setup has at least one query");
     const { machine } = await this.start(this.newDisk());
@@ -127,7 +142,7 @@ export class DurableSession {
     return machine;
   }
 
-  /** Takes a machine from one stage to another, and checks the results. */
+  /** Applies the batches between two stages, and checks their results. */
   async apply(machine: Machine, { from, to }: { from: number; to: number }): Promise<void> {
     for (const stage of range(from + 1, to)) {
       const results = await machine.apply(this.#batches[stage - 1] ?? []);
@@ -172,7 +187,7 @@ export class DurableSession {
   }
 
   async close(): Promise<void> {
-    // The store of a crashed machine cannot reach its disk.
+    // Ignore failures, because the store of a crashed machine cannot reach its disk.
     await Promise.allSettled(this.#machines.map(async ({ snapshots }) => snapshots?.close()));
     for (const disk of this.#disks) await disk.dispose?.();
   }

@@ -1,16 +1,32 @@
 // The conformance suite for state machines that keep their own state. It calls them as a node does.
 
 import { crc32 } from "../../adapter-kit/crc32.ts";
+import {
+  assertCode,
+  assertEqual,
+  assertRejects,
+  type Check,
+  declareSuite,
+  failureOf,
+  forEachSeed,
+  inFlight,
+  type Suite,
+  type TestFramework,
+} from "../harness.ts";
 import { crashAtEveryStep } from "./crashes.ts";
-import { DurableSession, type DurableStateMachineConformance } from "./session.ts";
-import { LAST_STAGE, positionOf, type Setup, stageOf, storeOf } from "./session.ts";
-import { assertCode, assertEqual, assertRejects, declareSuite } from "../harness.ts";
-import { type Check, failureOf, forEachSeed, inFlight } from "../harness.ts";
-import type { Suite, TestFramework } from "../harness.ts";
+import {
+  DurableSession,
+  type DurableStateMachineConformance,
+  LAST_STAGE,
+  positionOf,
+  type Setup,
+  stageOf,
+  storeOf,
+} from "./session.ts";
 
 /**
- * Declares the tests that every `DurableStateMachine` with `snapshots` must pass. Every start of a
- * machine in them also checks that its state is exactly that of the loaded position.
+ * Declares the tests that every `DurableStateMachine` with `snapshots` must pass. Whenever a test
+ * starts a machine, it also checks that the state is exactly the state at the loaded position.
  *
  * @example
  * durableStateMachineConformance({ describe, test }, {

@@ -1,8 +1,9 @@
-// The vocabulary of the log storage suite: calls as data, and short functions that create calls and entries.
+// The calls of a log storage as data, with short constructors. Tests can then make the same call on
+// a store and on the model, and print it after a failure.
 
 import type { Entry, EntryId, EntryKind } from "@quorate/core";
-import type { LogStorage, LogWrite, StoreIdentity } from "../../log-storage.ts";
 import { checkArgument, object, port, text } from "../../internal/shape.ts";
+import type { LogStorage, LogWrite, StoreIdentity } from "../../log-storage.ts";
 import { range } from "../harness.ts";
 
 /** A call that changes the stored data. */
@@ -11,34 +12,39 @@ export type StorageCall =
   | { readonly type: "compact"; readonly base: EntryId }
   | { readonly type: "initialise"; readonly identity: StoreIdentity };
 
-/** Makes the call. */
+/** Calls the method of the store that `call` describes. */
 export function callStorage(store: LogStorage, call: StorageCall): Promise<void> {
   checkArgument(port("a log storage", "write"), "store", store);
   checkArgument(object({ type: text }), "call", call);
   if (call.type === "write") return store.write(call.write);
-  return call.type === "compact" ? store.compact(call.base) : store.initialise(call.identity);
+  if (call.type === "compact") return store.compact(call.base);
+  return store.initialise(call.identity);
 }
 
 /** Describes the call briefly, for failure messages. */
 export function describeCall(call: StorageCall): string {
   if (call.type === "initialise") return "initialise";
-  if (call.type === "compact")
+  if (call.type === "compact") {
     return `compact to index ${call.base.index} of term ${call.base.term}`;
+  }
   const { hardState, truncateFrom, entries: appended } = call.write;
-  const first = appended[0];
-  const parts = [
-    hardState &&
-      `term ${hardState.term} with ${hardState.votedFor === undefined ? "no vote" : "a vote"}`,
-    truncateFrom === undefined ? undefined : `truncation from ${truncateFrom}`,
-    first && `entries ${first.index} to ${appended.at(-1)?.index} of term ${first.term}`,
-  ].filter((part) => part !== undefined);
+  const [first] = appended;
+  const parts: string[] = [];
+  if (hardState !== undefined) {
+    const voted = hardState.votedFor === undefined ? "no vote" : "a vote";
+    parts.push(`term ${hardState.term} with ${voted}`);
+  }
+  if (truncateFrom !== undefined) parts.push(`truncation from ${truncateFrom}`);
+  if (first !== undefined) {
+    parts.push(`entries ${first.index} to ${appended.at(-1)?.index} of term ${first.term}`);
+  }
   return `write ${parts.join(", ") || "nothing"}`;
 }
 
 /** The first and the last index, both inclusive. */
 export type Span = readonly [number, number];
 
-/** Creates an entry whose data is this text; without text, an entry of kind `empty`. */
+/** Creates an entry whose data is `content`. Without content, its kind defaults to `empty`. */
 export function entry(index: number, term: number, content = "", kind?: EntryKind): Entry {
   return {
     index,
@@ -53,7 +59,7 @@ export function entries(span: Span, term: number): readonly Entry[] {
   return range(...span).map((index) => entry(index, term, `t${term}-i${index}`));
 }
 
-/** A write that appends these entries, with the other parts of a write if they are given. */
+/** Creates a write that appends entries, and optionally truncates or sets the hard state. */
 export function append(
   appended: readonly Entry[],
   parts: Omit<LogWrite, "entries"> = {},
@@ -61,12 +67,12 @@ export function append(
   return { type: "write", write: { ...parts, entries: appended } };
 }
 
-/** A write that truncates the log, and appends entries if they are given. */
+/** Creates a write that truncates the log, and optionally appends entries. */
 export function truncate(truncateFrom: number, appended: readonly Entry[] = []): StorageCall {
   return append(appended, { truncateFrom });
 }
 
-/** A write of term and vote that appends entries if they are given. */
+/** Creates a write of a term and a vote, which optionally appends entries. */
 export function vote(
   term: number,
   votedFor: string | undefined,

@@ -1,17 +1,28 @@
-// Random histories: after any sequence of calls, the store equals an array that took the same calls. A failing history is
-// shrunk and printed step by step.
+// Tests a log storage with random histories of calls. After each history, the store must equal the
+// model. A failing history is shrunk, and then printed step by step.
 
 import type { Entry } from "@quorate/core";
 import { messageOf } from "../../errors.ts";
 import { assertEqual, failureOf, range, SeededRandom } from "../harness.ts";
 import { append, compact, describeCall, scriptedWrites, type StorageCall } from "./calls.ts";
-import { begin, declareScripts, read, restart, withLog } from "./model.ts";
-import type { LogModel, LogSession, LogSuite } from "./model.ts";
+import {
+  begin,
+  declareScripts,
+  type LogModel,
+  type LogSession,
+  type LogSuite,
+  read,
+  restart,
+  withLog,
+} from "./model.ts";
 
-/** Maximum number of runs that shrink a history, so that this ends soon with slow adapters. */
+/** The maximum number of runs for shrinking a history. It bounds the time with slow adapters. */
 const maxShrinkRuns = 150;
 
-/** A history that failed. Each step is a seed, so that it does not change when shrinking removes steps before it. */
+/**
+ * A history that failed. Each step has its own seed, so that removing a step does not change the
+ * random numbers of later steps.
+ */
 type Failure = {
   readonly steps: readonly number[];
   readonly trace: readonly string[];
@@ -44,13 +55,17 @@ export function declareHistoryLaws(suite: LogSuite): void {
       if (failure === undefined) continue;
       const { trace, reason } = await shrink(failure, attempt);
       const history = trace.map((line, position) => `\n  ${position + 1}. ${line}`).join("");
-      const message = `Failed with seed ${seed}. ${messageOf(reason)}\nThe shortest history found that fails:${history}`;
+      const message =
+        `Failed with seed ${seed}. ${messageOf(reason)}\n` +
+        `The shortest history found that fails:${history}`;
       throw new Error(message, { cause: reason });
     }
   });
 }
 
-/** Removes smaller and smaller parts while the remaining steps still fail. */
+/**
+ * Removes ever smaller groups of steps, and keeps each removal after which the history still fails.
+ */
 async function shrink(
   failure: Failure,
   attempt: (steps: number[]) => Promise<Failure | undefined>,
@@ -118,7 +133,10 @@ async function randomRead(
   assertEqual(await read(store, [first, last], maxBytes), expected, `entries ${first} to ${last}`);
 }
 
-/** The base is mostly an entry of the log; sometimes it has another term, or is before the base or after the end. */
+/**
+ * Returns a compaction whose base is usually an entry of the log. Sometimes the base has another
+ * term, or lies before the current base or after the last entry.
+ */
 function randomCompaction(model: LogModel, random: SeededRandom): StorageCall {
   const index = random.integer(
     Math.max(0, model.base.index - 1),

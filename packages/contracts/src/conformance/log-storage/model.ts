@@ -1,30 +1,32 @@
-// The model of the log storage suite, an array. A test makes each call on the store and on the model, and then compares the two.
+// The model of the log storage suite: a log in an array. A test makes each call on the store and on
+// the model, and then compares the two.
 
 import type { Entry, EntryId, HardState } from "@quorate/core";
 import type { LogStorage, LogStorageSupports, StoreIdentity } from "../../log-storage.ts";
 import { assertEqual, assertRejects, type Check, inFlight, type Suite } from "../harness.ts";
+import { type StorageCrash, type StoreSetup, type StoreSession, withStore } from "../stores.ts";
 import { callStorage, type Span, type StorageCall } from "./calls.ts";
-import { type StorageCrash, type StoreHazards, type StoreSession, withStore } from "../stores.ts";
 
 /** The setup for the log storage suite. */
-export type StorageConformance<Location> = StoreHazards<Location, LogStorage> & {
+export type LogStorageConformance<Location> = StoreSetup<Location, LogStorage> & {
   /** The expected guarantees, compared with the adapter's `supports`. */
   readonly supports: LogStorageSupports;
-  /** First seed of the random histories. Default 1. */
+  /** The first seed of the random histories. Default 1. */
   readonly seed?: number;
-  /** Number of random histories, one per seed. Default 40. */
+  /** The number of random histories, one for each seed. Default 40. */
   readonly runs?: number;
   /**
-   * Makes the calls on a new store, each after the previous one has resolved. Yields the location as it may be after a crash
-   * between any two operations on the disk, with data that was not yet durable present, missing or torn.
+   * Simulates crashes. Makes the calls on a new store, each after the previous call has resolved.
+   * Between any two disk operations, yields the location as a crash could leave it. Data that was
+   * not yet durable may be present, missing or torn.
    */
   crashes?(calls: readonly StorageCall[]): AsyncIterable<StorageCrash<Location>>;
 };
 
 /** An open store, and the model of its content. */
 export type LogSession = StoreSession<LogStorage> & { readonly model: LogModel };
-export type LogSuite = Suite<StorageConformance<unknown>, LogSession>;
-export type Opener = Pick<StorageConformance<unknown>, "open">;
+export type LogSuite = Suite<LogStorageConformance<unknown>, LogSession>;
+export type Opener = Pick<LogStorageConformance<unknown>, "open">;
 
 /** Runs the check with the store at this location and an empty model. */
 export function withLog(setup: Opener, location: unknown, check: Check<LogSession>): Promise<void> {
@@ -33,7 +35,10 @@ export function withLog(setup: Opener, location: unknown, check: Check<LogSessio
   );
 }
 
-/** The expected content of a store. It shares no code with the adapter kit, because the suite tests that too. */
+/**
+ * The expected content of a store. The model shares no code with the adapter kit, because the suite
+ * must find mistakes in the kit too.
+ */
 export class LogModel {
   identity: StoreIdentity | undefined;
   hardState: HardState = { term: 0, votedFor: undefined };
@@ -75,16 +80,17 @@ export function begin({ store, model }: LogSession, call: StorageCall): Promise<
   return inFlight(callStorage(store, call));
 }
 
-/** A call, or a check such as `compare` and `restart`. */
+/** A call, or a check such as `compare` or `restart`. */
 export type Step = StorageCall | ((session: LogSession) => Promise<unknown>);
 
 /** Runs each step after the previous one has resolved. */
 export async function run(session: LogSession, ...steps: readonly Step[]): Promise<void> {
-  for (const step of steps)
+  for (const step of steps) {
     await (typeof step === "function" ? step(session) : begin(session, step));
+  }
 }
 
-/** Declares a test for each title. It runs the steps, and then `restart`. */
+/** Declares a test for each script. The test runs the steps, and then `restart`. */
 export function declareScripts(
   { law }: LogSuite,
   scripts: Readonly<Record<string, readonly Step[]>>,
@@ -94,15 +100,16 @@ export function declareScripts(
   }
 }
 
-/** Fails unless the store returns the entries of the model, and none before them. */
+/** Fails unless the store returns the entries of the model, and no entry before them. */
 export async function compare({ store, model }: LogSession): Promise<void> {
   const { base, lastIndex, entries: expected } = model;
   if (base.index > 0) await assertOutOfRange(store, [base.index, base.index]);
-  if (expected.length > 0)
+  if (expected.length > 0) {
     assertEqual(await read(store, [base.index + 1, lastIndex]), expected, "entries of the log");
+  }
 }
 
-/** Fails unless the store, which was just loaded, equals the model in everything. */
+/** Fails unless both the result of `load` and the entries of the store equal the model. */
 export async function compareLoaded(session: LogSession): Promise<void> {
   const { model, loaded } = session;
   const { base, lastIndex, entries: log } = model;
@@ -117,7 +124,7 @@ export async function compareLoaded(session: LogSession): Promise<void> {
   await compare(session);
 }
 
-/** Closes the store and opens it again. Fails unless it then equals the model in everything. */
+/** Closes the store and opens it again. Fails unless the store then equals the model. */
 export async function restart(session: LogSession): Promise<void> {
   await session.reopen();
   await compareLoaded(session);

@@ -1,5 +1,6 @@
-// The conformance suite for log storages: the guarantees that Raft's safety depends on. This file has the tests of the
-// lifetime and of reads; `storage-calls.ts` and `storage-model.ts` define the words that all tests use.
+// The conformance suite for log storages, which checks the guarantees that Raft's safety needs.
+// This file has the tests of the lifetime and of reads. All tests of the suite are written with the
+// helpers in `calls.ts` and `model.ts`.
 
 import {
   assertEqual,
@@ -11,38 +12,48 @@ import {
   type TestFramework,
 } from "../harness.ts";
 import { trackStores } from "../open-stores.ts";
-import { declareHazardLaws } from "./hazards.ts";
-import { declareHistoryLaws } from "./history.ts";
+import { declareCloseLaws, inTime } from "../stores.ts";
 import {
   append,
   entries,
   entry,
   initialise,
   someIdentity,
+  type Span,
   truncate,
   vote,
-  type Span,
 } from "./calls.ts";
-import { assertOutOfRange, begin, compare, read, restart, run, withLog } from "./model.ts";
-import type { LogSession, LogSuite, StorageConformance } from "./model.ts";
+import { declareFaultLaws } from "./faults.ts";
+import { declareHistoryLaws } from "./history.ts";
+import {
+  assertOutOfRange,
+  begin,
+  compare,
+  type LogSession,
+  type LogSuite,
+  read,
+  restart,
+  run,
+  type LogStorageConformance,
+  withLog,
+} from "./model.ts";
 import { declareCompactLaws, declareWriteLaws } from "./writes.ts";
-import { declareCloseLaws, inTime } from "../stores.ts";
 
 /**
- * Declares the tests that every `LogStorage` must pass. If the setup provides faults, they include crashes, damaged files and
- * full disks.
+ * Declares the tests that every `LogStorage` must pass. If the setup can inject faults, the tests
+ * include crashes, damaged files and full disks.
  *
  * @example
- * storageConformance({ describe, test }, {
+ * logStorageConformance({ describe, test }, {
  *   name: "my storage",
  *   newLocation: () => mkdtemp(join(tmpdir(), "my-storage-")),
  *   open: (directory) => myLogStorage({ directory }),
  *   supports: { durable: true },
  * });
  */
-export function storageConformance<Location>(
+export function logStorageConformance<Location>(
   framework: TestFramework,
-  setup: StorageConformance<Location>,
+  setup: LogStorageConformance<Location>,
 ): void {
   const { options, cleanUp } = trackStores(setup);
   const inSession = async (check: Check<LogSession>, title: string) =>
@@ -53,7 +64,7 @@ export function storageConformance<Location>(
     framework.describe("writes", () => declareWriteLaws(suite));
     framework.describe("reads", () => declareReadLaws(suite));
     framework.describe("compaction", () => declareCompactLaws(suite));
-    framework.describe("hazards", () => declareHazardLaws(suite));
+    framework.describe("faults", () => declareFaultLaws(suite));
     framework.describe("histories", () => declareHistoryLaws(suite));
   });
 }
@@ -109,7 +120,7 @@ function declareLifetimeLaws(suite: LogSuite): void {
   });
 
   law(
-    "notes are found again, the latest alone, and leave log, term and vote as they are",
+    "only the latest notes are kept, and they leave log, term and vote unchanged",
     async (session) => {
       await run(session, vote(3, "n2", [entry(1, 3)]));
       await session.store.writeNotes("an older note");
@@ -147,21 +158,24 @@ function declareLifetimeLaws(suite: LogSuite): void {
 
   law("close waits for the writes that were called before it", async (session) => {
     let settled = 0;
-    const writes = entries([1, 20], 1).map((one) =>
-      begin(session, append([one])).then(() => (settled += 1)),
-    );
+    const writes = entries([1, 20], 1).map(async (one) => {
+      await begin(session, append([one]));
+      settled += 1;
+    });
     const closed = session.store.close().then(() => settled);
     await Promise.all(writes);
     assertEqual(await closed, 20, "writes that were settled when close was");
     await restart(session);
   });
 
-  // A node that stops on an older copy of its store notes that, and closes the store at once.
+  // A node that detects an outdated copy of its store records this in the notes, and closes the
+  // store without waiting for them.
   law("close waits for the notes that were written before it", async (session) => {
-    let isSettled = false;
-    void inFlight(session.store.writeNotes("the last note").then(() => (isSettled = true)));
+    const settled = new Set<string>();
+    const written = session.store.writeNotes("the last note").then(() => settled.add("notes"));
+    void inFlight(written);
     assertEqual(
-      await session.store.close().then(() => isSettled),
+      await session.store.close().then(() => settled.has("notes")),
       true,
       "whether the notes were settled when close was",
     );
@@ -243,8 +257,8 @@ function declareReadLaws({ law }: LogSuite): void {
   );
 
   const outside: Record<string, Span> = {
-    "behind the last entry": [13, 13],
-    "that ends behind the last entry": [10, 13],
+    "after the last entry": [13, 13],
+    "that ends after the last entry": [10, 13],
     "that begins before the first entry": [0, 2],
     "that ends before it begins": [5, 4],
   };
@@ -271,8 +285,9 @@ function declareReadLaws({ law }: LogSuite): void {
       begin(session, truncate(1, entries([1, 12], 9))),
       readAll(),
     ]);
-    for (const term of range(10, 19))
+    for (const term of range(10, 19)) {
       await run(session, truncate(1, entries([1, 12], term)), readAll);
+    }
     assertEqual(readFirst, log, "entries that were read first");
     assertEqual(readInFlight, entries([1, 12], 9), "entries that were read in flight");
   });

@@ -1,5 +1,6 @@
-// Tests of the calls that change a log. Writes are atomic and ordered, and invalid ones are rejected; thesis 3.8 lists the
-// state that must be durable. A compaction changes only the beginning of the log; thesis 5.1.
+// Tests of the calls that change a log. Writes must be atomic and ordered, and invalid writes must
+// be rejected. Thesis 3.8 lists the state that must be durable. A compaction must change only the
+// beginning of the log (thesis 5.1).
 
 import type { LogWrite } from "../../log-storage.ts";
 import { assertEqual, assertRejects, range } from "../harness.ts";
@@ -10,12 +11,23 @@ import {
   entries,
   entry,
   initialise,
+  type Span,
+  type StorageCall,
   truncate,
   vote,
 } from "./calls.ts";
-import type { Span, StorageCall } from "./calls.ts";
-import { assertOutOfRange, begin, compare, declareScripts, read, restart, run } from "./model.ts";
-import type { LogSession, LogSuite, Step } from "./model.ts";
+import {
+  assertOutOfRange,
+  begin,
+  compare,
+  declareScripts,
+  type LogSession,
+  type LogSuite,
+  read,
+  restart,
+  run,
+  type Step,
+} from "./model.ts";
 
 const large = Uint8Array.from({ length: 300_000 }, (_, position) => (position * 31) % 251);
 
@@ -121,7 +133,7 @@ export function declareWriteLaws(suite: LogSuite): void {
     "entries that overlap what a truncation keeps": { truncateFrom: 3, entries: [entry(2, 2)] },
     "an entry whose term is lower than the log's last": { entries: [entry(4, 1)] },
     "entries whose terms descend": { entries: [entry(4, 5), entry(5, 4)] },
-    "a truncation behind the end of the log": { truncateFrom: 5, entries: [] },
+    "a truncation after the end of the log": { truncateFrom: 5, entries: [] },
     "a truncation before the first entry": { truncateFrom: 0, entries: [] },
   };
   for (const [what, write] of Object.entries(refusals)) {
@@ -194,7 +206,7 @@ export function declareCompactLaws(suite: LogSuite): void {
   declareScripts(suite, compactScripts);
 
   const resets = {
-    "behind the end of the log": { index: 15, term: 6 },
+    "after the end of the log": { index: 15, term: 6 },
     "directly after the end of the log": { index: 11, term: 5 },
     "with a lower term than the log's entry": { index: 6, term: 2 },
     "with a higher term than the log's entry": { index: 6, term: 4 },
@@ -229,7 +241,7 @@ export function declareCompactLaws(suite: LogSuite): void {
     "that ends at the base": [5, 6],
     "that begins at the base": [6, 8],
     "that begins before the base": [1, 10],
-    "behind the end of a compacted log": [10, 11],
+    "after the end of a compacted log": [10, 11],
   };
   for (const [what, span] of Object.entries(outside)) {
     law(`a range ${what} is out of range at once`, async (session) => {
@@ -242,7 +254,7 @@ export function declareCompactLaws(suite: LogSuite): void {
   const refusals: Record<string, LogWrite> = {
     "a truncation at the base": { truncateFrom: 6, entries: [] },
     "a truncation before the base": { truncateFrom: 2, entries: [entry(2, 9)] },
-    "a truncation behind the end of the compacted log": { truncateFrom: 12, entries: [] },
+    "a truncation after the end of the compacted log": { truncateFrom: 12, entries: [] },
     "entries that leave a gap after the compacted log": { entries: [entry(12, 9)] },
     "entries that begin at index 1 again": { entries: [entry(1, 9)] },
     "an entry whose term is lower than the base's": { truncateFrom: 7, entries: [entry(7, 2)] },
@@ -276,7 +288,9 @@ export function declareCompactLaws(suite: LogSuite): void {
   law("close waits for a compaction that was called before it", async (session) => {
     await run(session, append(log));
     let isDurable = false;
-    const compaction = begin(session, compact(9, 5)).then(() => (isDurable = true));
+    const compaction = begin(session, compact(9, 5)).finally(() => {
+      isDurable = true;
+    });
     await session.store.close();
     assertEqual(isDurable, true, "the compaction was settled when close was");
     await compaction;
@@ -300,7 +314,7 @@ async function assertResolvedInOrder(
   assertEqual(resolved, [...calls.keys()], "order of resolution");
 }
 
-/** Makes a write that the store must reject. The model does not take it. */
+/** Makes a write that the store must reject. The model is left unchanged. */
 function assertRefused({ store }: LogSession, write: LogWrite): Promise<unknown> {
   return assertRejects(
     store.write(write),

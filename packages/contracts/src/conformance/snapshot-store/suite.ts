@@ -2,29 +2,34 @@
 
 import { crc32 } from "../../adapter-kit/crc32.ts";
 import type { SnapshotStore, SnapshotWriter } from "../../snapshot-store.ts";
-import { assertEqual, assertRejects, declareSuite, inFlight, range } from "../harness.ts";
+import {
+  assertEqual,
+  assertRejects,
+  type Check,
+  declareSuite,
+  inFlight,
+  range,
+  type TestFramework,
+} from "../harness.ts";
 import { trackStores } from "../open-stores.ts";
-import type { Check, TestFramework } from "../harness.ts";
+import { declareCloseLaws, inTime, withStore } from "../stores.ts";
+import { declareFaultLaws } from "./faults.ts";
 import {
   assertDescribes,
   assertKept,
   assertLatest,
-  declareHazardLaws,
   openedLatest,
   snapshotAt,
+  type SnapshotSession,
+  type SnapshotStoreConformance,
+  type SnapshotSuite,
+  type SnapshotToWrite,
   writeSnapshot,
-} from "./hazards.ts";
-import type {
-  SnapshotSession,
-  SnapshotStoreConformance,
-  SnapshotSuite,
-  SnapshotToWrite,
-} from "./hazards.ts";
-import { declareCloseLaws, inTime, withStore } from "../stores.ts";
+} from "./session.ts";
 
 /**
- * Declares the tests that every `SnapshotStore` must pass. If the setup provides faults, they include crashes, damaged files
- * and full disks.
+ * Declares the tests that every `SnapshotStore` must pass. If the setup can inject faults, the
+ * tests include crashes, damaged files and full disks.
  *
  * @example
  * snapshotStoreConformance({ describe, test }, {
@@ -47,7 +52,7 @@ export function snapshotStoreConformance<Location>(
       framework.describe("a snapshot", () => declareContentLaws(suite));
       framework.describe("commit", () => declareCommitLaws(suite));
       framework.describe("readers", () => declareReaderLaws(suite));
-      framework.describe("hazards", () => declareHazardLaws(suite));
+      framework.describe("faults", () => declareFaultLaws(suite));
       framework.describe("lifetime", () => declareLifetimeLaws(suite));
     },
   );
@@ -80,7 +85,7 @@ function declareContentLaws({ law }: SnapshotSuite): void {
     });
   }
 
-  law("keeps the id of its cluster, also if the previous snapshot had another", async (session) => {
+  law("keeps the id of its cluster, even if the previous snapshot had another", async (session) => {
     await writeSnapshot(session.store, first);
     const snapshot = { ...second, position: { ...second.position, clusterId: "é".repeat(256) } };
     await writeSnapshot(session.store, snapshot);
@@ -100,7 +105,7 @@ function declareContentLaws({ law }: SnapshotSuite): void {
   });
 
   law(
-    "continues at the writer's size, also with chunks that are views of a larger buffer",
+    "continues at the writer's size, even with chunks that are views of a larger buffer",
     async ({ store }) => {
       const writer = await store.create(first.position);
       assertEqual(writer.sizeBytes, 0, "bytes before the first chunk");
@@ -134,12 +139,12 @@ function declareCommitLaws({ law }: SnapshotSuite): void {
     await assertLatest(store, first);
   });
 
-  const misfits = {
+  const mismatches = {
     "another checksum": { sizeBytes: 170_000, checksum: crc32(second.content) ^ 1 },
     "fewer bytes": { sizeBytes: 169_999, checksum: crc32(second.content) },
     "more bytes": { sizeBytes: 170_001, checksum: crc32(second.content) },
   };
-  for (const [what, expected] of Object.entries(misfits)) {
+  for (const [what, expected] of Object.entries(mismatches)) {
     law(`rejects ${what} than expected, and keeps the previous snapshot`, async (session) => {
       await writeSnapshot(session.store, first);
       const writer = await uncommitted(session.store, second);
@@ -192,10 +197,8 @@ function declareCommitLaws({ law }: SnapshotSuite): void {
   law(
     "of two snapshots that are written concurrently, the one with the higher index is kept",
     async (session) => {
-      const [lower, higher] = [
-        await session.store.create(first.position),
-        await session.store.create(second.position),
-      ];
+      const lower = await session.store.create(first.position);
+      const higher = await session.store.create(second.position);
       await Promise.all([lower.write(first.content), higher.write(second.content)]);
       await higher.commit();
       await assertRejects(
@@ -208,7 +211,8 @@ function declareCommitLaws({ law }: SnapshotSuite): void {
   );
 
   law("two snapshots at the same index are written independently", async ({ store }) => {
-    const [one, other] = [await store.create(first.position), await store.create(first.position)];
+    const one = await store.create(first.position);
+    const other = await store.create(first.position);
     await Promise.all([one.write(first.content), other.write(second.content)]);
     await one.commit();
     await assertRejects(other.commit(), "QUORATE_SNAPSHOT_STALE", "commit of the second one");
@@ -284,7 +288,7 @@ function declareLifetimeLaws(suite: SnapshotSuite): void {
   declareCloseLaws(suite);
 
   suite.law(
-    "every call after close is rejected, also on writers and readers",
+    "every call after close is rejected, even on writers and readers",
     async ({ store }) => {
       await writeSnapshot(store, first);
       const writer = await uncommitted(store, second);

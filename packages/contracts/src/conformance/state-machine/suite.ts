@@ -1,25 +1,36 @@
-// The conformance suite for state machines. Applies random logs in several ways and compares results, answers and snapshots.
+// The conformance suite for state machines. It applies the same random log in several ways, and
+// compares the results, the answers to queries, and the snapshots.
 
 import { snapshotBytes, snapshotPieces } from "../../internal/snapshot-content.ts";
 import type { CommittedCommand, StateMachine } from "../../state-machine.ts";
-import { assertEqual, declareSuite, forEachSeed } from "../harness.ts";
-import type { Check, SeededRandom, Suite, TestFramework } from "../harness.ts";
+import {
+  assertEqual,
+  type Check,
+  declareSuite,
+  forEachSeed,
+  type SeededRandom,
+  type Suite,
+  type TestFramework,
+} from "../harness.ts";
 
 export type StateMachineConformance<Query, Answer, Result> = {
   /** Shown in the titles of the tests. */
   readonly name: string;
-  /** An empty state machine. */
+  /** Creates an empty state machine. */
   newMachine(): StateMachine<Query, Answer, Result>;
   /**
-   * Creates a random command, including ones that the machine rejects. Use no randomness but `random`, which returns numbers
-   * from 0 to 1, exclusive.
+   * Creates a random command. Include commands that the machine rejects. The only source of
+   * randomness must be `random`, which works like `Math.random`.
    */
   command(random: () => number): Uint8Array;
-  /** Queries that together cover the whole state. By default only results and snapshots are compared. */
+  /**
+   * Queries that together cover the whole state. By default only results and snapshots are
+   * compared.
+   */
   readonly queries?: readonly Query[];
-  /** First seed of the random logs. Default 1. */
+  /** The first seed of the random logs. Default 1. */
   readonly seed?: number;
-  /** Number of random logs, one per seed. Default 50. */
+  /** The number of random logs, one for each seed. Default 50. */
   readonly runs?: number;
 };
 
@@ -33,7 +44,7 @@ const MAX_ENTRIES = 60;
  * stateMachineConformance({ describe, test }, {
  *   name: "my machine",
  *   newMachine: () => new MyMachine(),
- *   command: (random) => encode({ type: random() < 0.5 ? "add" : "remove", key: Math.floor(random() * 5) }),
+ *   command: (random) => encode({ key: Math.floor(random() * 2) }),
  *   queries: [{ key: 0 }, { key: 1 }],
  * });
  */
@@ -52,7 +63,7 @@ type Machine = StateMachine<unknown, unknown, unknown>;
 type Setup = StateMachineConformance<unknown, unknown, unknown>;
 type Log = readonly CommittedCommand[];
 
-/** Each test runs with a random log for each seed. */
+/** The input of one run of a test. Each test runs once for each seed. */
 type Sample = { readonly log: Log; readonly random: SeededRandom };
 
 function declareLaws({ law, options }: Suite<Setup, Sample>): void {
@@ -66,22 +77,22 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
     for (const [at, query] of queries.entries()) {
       assertEqual(actual.query(query), expected.query(query), `the answer to query ${at}`);
     }
-    const [bytes, expectedBytes] = [
-      snapshotBytes(actual.snapshot()),
-      snapshotBytes(expected.snapshot()),
-    ];
+    const bytes = snapshotBytes(actual.snapshot());
+    const expectedBytes = snapshotBytes(expected.snapshot());
     assertEqual(bytes.byteLength, expectedBytes.byteLength, "the bytes of the snapshot");
     assertEqual(bytes, expectedBytes, "the snapshot");
   };
 
   law("the same log gives the same results and the same bytes", ({ log }) => {
-    const [one, other] = [options.newMachine(), options.newMachine()];
+    const one = options.newMachine();
+    const other = options.newMachine();
     assertEqual(applyEach(other, log), applyEach(one, log), "the results of a second machine");
     assertSameState(other, one);
   });
 
   law("results and state do not depend on how the log is cut into batches", ({ log, random }) => {
-    const [one, other] = [options.newMachine(), options.newMachine()];
+    const one = options.newMachine();
+    const other = options.newMachine();
     const rest = [...log];
     const results: unknown[] = [];
     while (rest.length > 0) results.push(...other.apply(rest.splice(0, random.integer(1, 9))));
@@ -96,7 +107,8 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   });
 
   law("queries and snapshots change nothing", ({ log }) => {
-    const [asked, other] = [options.newMachine(), options.newMachine()];
+    const asked = options.newMachine();
+    const other = options.newMachine();
     const results = log.map((command) => {
       for (const query of queries) asked.query(query);
       snapshotBytes(asked.snapshot());
@@ -114,7 +126,8 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
     "a snapshot and the rest of the log give the same state as the whole log",
     ({ log, random }) => {
       const cut = random.integer(0, log.length);
-      const [whole, restored] = [options.newMachine(), options.newMachine()];
+      const whole = options.newMachine();
+      const restored = options.newMachine();
       const expected = applyEach(whole, log).slice(cut);
       restored.restore(snapshotBytes(machineAfter(log.slice(0, cut)).snapshot()));
       assertEqual(applyEach(restored, log.slice(cut)), expected, "the results after the snapshot");
@@ -123,7 +136,8 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   );
 
   law("restore replaces the whole previous state", ({ log, random }) => {
-    const [machine, other] = [machineAfter(log), machineAfter(randomLog(options, random))];
+    const machine = machineAfter(log);
+    const other = machineAfter(randomLog(options, random));
     machine.restore(snapshotBytes(other.snapshot()));
     assertSameState(machine, other);
   });

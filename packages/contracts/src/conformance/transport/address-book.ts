@@ -2,8 +2,12 @@
 // from which servers it receives.
 
 import { assertEqual, assertThat, eventually, range, type Suite } from "../harness.ts";
-import { assertOnlyMarkers } from "./session.ts";
-import type { TestServer, TransportConformance, TransportSession } from "./session.ts";
+import {
+  assertOnlyMarkers,
+  type TestServer,
+  type TransportConformance,
+  type TransportSession,
+} from "./session.ts";
 
 type TransportSuite = Suite<TransportConformance, TransportSession>;
 
@@ -35,7 +39,7 @@ function declareSending({ law }: TransportSuite): void {
 
   law("delivers a message that is sent directly after its peer was added", async ({ start }) => {
     const n1 = await start("n1");
-    // This attempt fails. A pause before the next attempt must not affect the answer below.
+    // This connection attempt fails. The backoff after it must not delay the response below.
     n1.sendHeartbeats("n2", 1);
     n1.setPeers([]);
     n1.onMessage = () => {
@@ -109,7 +113,10 @@ function declareLinks({ lawUnless, options }: TransportSuite): void {
   });
 }
 
-/** Fails if one of 20 messages arrives. After each, `detour` waits for a message on another way. */
+/**
+ * Sends 20 messages, and fails if any arrives. After each message, `detour` waits for a delivery to
+ * another server, which gives the message time to arrive.
+ */
 async function assertBlocked(
   from: TestServer,
   to: TestServer,

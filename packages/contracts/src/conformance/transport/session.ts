@@ -1,4 +1,5 @@
-// Starts servers with transports on one network, records the messages that they receive, and sends until a message arrives.
+// The fixture of the transport suite: servers on one network, which record the messages and events
+// that they receive.
 
 import type { Message } from "../../message.ts";
 import type { Transport, TransportEvent, TransportIdentity } from "../../transport.ts";
@@ -19,13 +20,25 @@ export type TransportNetwork = {
 export type TransportConformance = {
   /** Shown in the titles of the tests. */
   readonly name: string;
-  /** Creates a network for one test. The suite uses the node ids n1 to n3, and n9, which never starts. */
+  /**
+   * Creates a network for one test. The suite uses the node ids n1 to n3, and n9, which never
+   * starts.
+   */
   newNetwork(): TransportNetwork | Promise<TransportNetwork>;
-  /** Bytes of entry data that always fit into one message. Default: `maxMessageBytes` less 4 KiB, at most 8 MiB. */
+  /**
+   * The size of entry data that always fits into one message. Default: `maxMessageBytes` minus 4
+   * KiB, at most 8 MiB.
+   */
   readonly largestDataBytes?: number;
-  /** Set, with the reason, if the size of messages is not limited. The tests of the limit are then skipped. */
+  /**
+   * The reason why the size of messages is unlimited. If it is set, the tests of limits are
+   * skipped.
+   */
   readonly hasNoSizeLimit?: string;
-  /** Set, with the reason, if there are no connections to peers, and so no `peerConnected`. */
+  /**
+   * The reason why the transport has no connections to peers. If it is set, the test of
+   * `peerConnected` is skipped.
+   */
   readonly hasNoPeerLinks?: string;
   /** Sends arbitrary bytes to the address at which a started server listens. */
   readonly sendNoise?: (server: TestServer, bytes: Uint8Array) => Promise<void>;
@@ -35,7 +48,10 @@ export type TransportConformance = {
   readonly openHandles?: () => number;
 };
 
-/** Heartbeats from this round on are markers: they only show that a connection works. Tests use the rounds below it. */
+/**
+ * Heartbeats from this round on are markers, which only show that a connection works. Tests use
+ * lower rounds for their own messages.
+ */
 const firstMarker = 1_000_000;
 let nextMarker = firstMarker;
 
@@ -73,14 +89,14 @@ export class TestServer {
     return this;
   }
 
-  /** Rounds of the heartbeats received, in order of arrival. */
+  /** Returns the rounds of the received heartbeats, in order of arrival. */
   rounds(): readonly number[] {
     return this.messages.flatMap((message) =>
       message.type === "heartbeatRequest" ? [message.round] : [],
     );
   }
 
-  /** The received messages without the markers. */
+  /** Returns the received messages without the markers. */
   payload(): readonly Message[] {
     return this.messages.filter(
       (message) => message.type !== "heartbeatRequest" || message.round < firstMarker,
@@ -96,11 +112,15 @@ export class TestServer {
     for (const round of rounds) this.transport.send(heartbeat({ from: this.nodeId, to, round }));
   }
 
-  /** Sends markers until one arrives. The connection is then open, and messages sent earlier have arrived or are lost. */
+  /**
+   * Sends markers until one arrives. The connection is then open, and earlier messages have either
+   * arrived or been lost.
+   */
   async reach(peer: TestServer): Promise<void> {
     const first = nextMarker;
     await eventually(() => {
-      this.sendHeartbeats(peer.nodeId, nextMarker++);
+      this.sendHeartbeats(peer.nodeId, nextMarker);
+      nextMarker += 1;
       return peer.rounds().some((round) => round >= first);
     }, `a message from ${this.nodeId} to ${peer.nodeId}`);
   }
@@ -129,7 +149,8 @@ export async function withNetwork(
   };
   const start: TransportSession["start"] = (nodeId, identity) => add(nodeId).start(identity);
   const connect: TransportSession["connect"] = async () => {
-    const [n1, n2] = [await start("n1"), await start("n2")];
+    const n1 = await start("n1");
+    const n2 = await start("n2");
     await n1.reach(n2);
     return [n1, n2];
   };

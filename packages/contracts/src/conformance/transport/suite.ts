@@ -1,5 +1,5 @@
-// The conformance suite for transports. A transport may lose and reorder messages; these tests check that it delivers all
-// messages while there are no failures, and never alters or misdelivers one.
+// The conformance suite for transports. A transport may lose and reorder messages, but it must
+// deliver every message while nothing fails. It must never alter or misdirect a message.
 
 import type { Message } from "../../message.ts";
 import type { DropReason } from "../../transport.ts";
@@ -7,16 +7,24 @@ import { appendRequest } from "../codec/sample-envelopes.ts";
 import {
   assertEqual,
   assertThat,
+  type Check,
   declareSuite,
   eventually,
   range,
+  type Suite,
+  type TestFramework,
   withDeadline,
 } from "../harness.ts";
-import type { Check, Suite, TestFramework } from "../harness.ts";
 import { declareAddressBook } from "./address-book.ts";
 import { declareDiscovery } from "./discovery.ts";
-import { assertOnlyMarkers, heartbeat, withNetwork } from "./session.ts";
-import type { TestServer, TransportConformance, TransportSession } from "./session.ts";
+import {
+  assertOnlyMarkers,
+  heartbeat,
+  type TestServer,
+  type TransportConformance,
+  type TransportSession,
+  withNetwork,
+} from "./session.ts";
 
 type TransportSuite = Suite<TransportConformance, TransportSession>;
 
@@ -72,7 +80,7 @@ function declareDelivery({ law }: TransportSuite): void {
   law("delivers messages of all lanes unchanged", async ({ connect }) => {
     const [n1, n2] = await connect();
     await openAppendLane(n1, n2);
-    // The connection of the snapshot lane may not be open yet, and earlier messages are lost: send again.
+    // The snapshot lane may not be connected yet, and may lose messages until it is.
     await eventually(() => {
       n1.transport.send(snapshotChunk);
       return n2.messages.some((message) => message.type === "snapshotRequest");
@@ -86,7 +94,8 @@ function declareDelivery({ law }: TransportSuite): void {
   });
 
   law("reports the sender's incarnation with every message", async ({ start }) => {
-    const [n1, n2] = [await start("n1", { incarnation: "first store" }), await start("n2")];
+    const n1 = await start("n1", { incarnation: "first store" });
+    const n2 = await start("n2");
     await n1.reach(n2);
     assertEqual(
       [...new Set(n2.incarnations)],
@@ -118,7 +127,8 @@ function declareDelivery({ law }: TransportSuite): void {
   });
 
   law("can be answered from inside a delivery", async ({ start }) => {
-    const [n1, n2] = [await start("n1"), await start("n2")];
+    const n1 = await start("n1");
+    const n2 = await start("n2");
     n2.onMessage = () => n2.sendHeartbeats("n1", 1);
     await eventually(() => {
       n1.sendHeartbeats("n2", 1);
@@ -164,7 +174,8 @@ function declareSize({ law, lawUnless, options }: TransportSuite): void {
 
 function declareLifetime({ law }: TransportSuite): void {
   law("ignores messages sent before start", async ({ add, start }) => {
-    const [n2, n1] = [await start("n2"), add("n1")];
+    const n2 = await start("n2");
+    const n1 = add("n1");
     n1.sendHeartbeats("n2", 1);
     await n1.start();
     await n1.reach(n2);
@@ -188,14 +199,15 @@ function declareLifetime({ law }: TransportSuite): void {
   law(
     "can be closed twice, at the same time, and without having been started",
     async ({ add, start }) => {
-      const [n1, n2] = [await start("n1"), add("n2")];
+      const n1 = await start("n1");
+      const n2 = add("n2");
       const closing = [n1, n1, n2, n2].map(({ transport }) => transport.close());
       await withDeadline(Promise.all(closing), "all four calls of close resolve");
       await withDeadline(n1.transport.close(), "close resolves once more");
     },
   );
 
-  law("can be closed while messages are under way", async ({ connect }) => {
+  law("can be closed while messages are in flight", async ({ connect }) => {
     const [n1, n2] = await connect();
     for (const round of range(1, 100)) {
       n1.transport.send(appendRequest(50_000));
@@ -220,14 +232,16 @@ function declarePeers({ law }: TransportSuite): void {
   });
 
   law("ignores a message to an unknown server", async ({ start }) => {
-    const [n1, n2] = [await start("n1"), await start("n2")];
+    const n1 = await start("n1");
+    const n2 = await start("n2");
     n1.sendHeartbeats("n9", ...range(1, 100));
     await n1.reach(n2);
     assertOnlyMarkers(n2, "a message for another server does not arrive here");
   });
 
   law("does not deliver a message to its sender", async ({ start }) => {
-    const [n1, n2] = [await start("n1"), await start("n2")];
+    const n1 = await start("n1");
+    const n2 = await start("n2");
     n1.sendHeartbeats("n1", 1);
     await reachEachOther(n1, n2);
     assertOnlyMarkers(n1, "a message to oneself is not delivered");
@@ -248,11 +262,9 @@ function declarePeers({ law }: TransportSuite): void {
   });
 
   law("keeps two clusters apart", async ({ start }) => {
-    const [n1, n2, n3] = [
-      await start("n1"),
-      await start("n2", { clusterName: "c-2" }),
-      await start("n3"),
-    ];
+    const n1 = await start("n1");
+    const n2 = await start("n2", { clusterName: "c-2" });
+    const n3 = await start("n3");
     for (const round of range(1, 20)) {
       n1.sendHeartbeats("n2", round);
       n2.sendHeartbeats("n1", round);
@@ -272,7 +284,8 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
       const dataBytes = Math.floor(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
       const large = appendRequest(dataBytes);
       const sent = Math.ceil(2 ** 27 / dataBytes);
-      // Send all messages in one turn of the event loop, so that none can leave the queue meanwhile.
+      // Send all messages in one turn of the event loop, so that none can leave the queue
+      // meanwhile.
       for (let count = 0; count < sent; count += 1) n1.transport.send(large);
       await untilDropped(n1, "queueFull");
       await n1.reach(n2);
@@ -306,14 +319,14 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
 
   const handlesLaw = lawWith(options.openHandles, "this transport has no handles to count");
   handlesLaw("leaves nothing open when it is closed", async (openHandles) => {
-    // Handles of previous tests may take a few turns to close.
+    // The handles of earlier tests may need a few turns of the event loop to close.
     const counts: number[] = [];
     await eventually(() => counts.push(openHandles()) >= 10, "ten counts of the open handles");
     const before = Math.min(...counts);
     await withNetwork(options, async ({ connect }) => {
       const [n1, n2] = await connect();
       await n2.reach(n1);
-      // A peer that never starts: connection attempts to it must end too.
+      // n9 never starts. Closing must also end the attempts to connect to it.
       n1.sendHeartbeats("n9", 1);
       assertThat(openHandles() > before, "openHandles counts the handles of running transports");
     });
@@ -329,7 +342,7 @@ async function reachEachOther(one: TestServer, other: TestServer): Promise<void>
   await other.reach(one);
 }
 
-/** Sends entries of one byte from n1 to n2 until one more has arrived. */
+/** Sends one-byte entries from n1 to n2 until a new entry arrives. */
 async function openAppendLane(n1: TestServer, n2: TestServer): Promise<void> {
   const countSmall = () => n2.messages.filter((message) => entryBytes(message) === 1).length;
   const known = countSmall();
@@ -345,14 +358,17 @@ function untilDropped({ events }: TestServer, reason: DropReason): Promise<void>
   return eventually(isReported, `an event messagesDropped with the reason ${reason}`);
 }
 
-/** Finds a received message by its type and size: the small entries that opened a lane may still arrive. */
+/**
+ * Finds a received message by its type and size. The size excludes the one-byte entries of
+ * `openAppendLane`, which may still arrive.
+ */
 function findLike(server: TestServer, sent: Message): Message | undefined {
   return server
     .payload()
     .find((message) => message.type === sent.type && entryBytes(message) === entryBytes(sent));
 }
 
-/** Counts the received entries, without the small ones that opened the lane. */
+/** Counts the received append requests, except those of `openAppendLane`. */
 function countLarge({ messages }: TestServer): number {
   return messages.filter((message) => message.type === "appendRequest" && entryBytes(message) !== 1)
     .length;

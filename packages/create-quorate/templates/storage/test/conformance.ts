@@ -5,7 +5,7 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
-import { snapshotStoreConformance, storageConformance } from "@quorate/contracts/conformance";
+import { snapshotStoreConformance, logStorageConformance } from "@quorate/contracts/conformance";
 import { journal } from "../src/index.ts";
 
 const root = await mkdtemp(join(tmpdir(), "journal-"));
@@ -13,7 +13,7 @@ after(() => rm(root, { recursive: true }));
 const newLocation = () => mkdtemp(join(root, "server-"));
 const cannotLock = "it is short: give each node a directory of its own";
 
-storageConformance(
+logStorageConformance(
   { describe, test },
   {
     name: "journalLogStorage",

@@ -1,4 +1,5 @@
-// Tests the fault tests of snapshot stores: a correct store passes, and each defect fails the test that forbids it.
+// Tests the fault tests of snapshot stores: a correct store passes, and each defect fails the test
+// that forbids it.
 
 import { describe, expect, test } from "vitest";
 import {
@@ -33,7 +34,7 @@ const lawsOf = (mistake: SnapshotMistake) =>
     }),
   );
 
-/** The file before and after every call. */
+/** Yields the file as it is before and after every call. */
 async function* crashesOf(
   snapshots: readonly SnapshotToWrite[],
   mistake: SnapshotMistake,
@@ -62,7 +63,8 @@ async function* crashesOf(
 }
 
 const crash =
-  "after a crash at any time, the store has the latest committed snapshot or the one being written, complete";
+  "after a crash at any time, " +
+  "the store has the latest committed snapshot or the one being written, complete";
 const bits = "a flipped bit in a closed store is rejected or harmless";
 const full =
   "on a full disk a snapshot fails, alone or with the store, and the previous one is kept";

@@ -1,4 +1,5 @@
-// Tests of a log storage against external faults: crashes, damaged files, full and read-only disks, a second process.
+// Tests of a log storage against external faults: crashes, damaged files, full and read-only disks,
+// a second process.
 
 import type { Entry } from "@quorate/core";
 import { messageOf } from "../../errors.ts";
@@ -14,6 +15,14 @@ import {
   withDeadline,
 } from "../harness.ts";
 import {
+  assertRemedy,
+  declareAccessLaws,
+  declareFileLaws,
+  noCrashes,
+  noSmallDisk,
+  type StorageCrash,
+} from "../stores.ts";
+import {
   append,
   callStorage,
   compact,
@@ -22,27 +31,19 @@ import {
   entry,
   initialise,
   scriptedWrites,
+  type StorageCall,
   vote,
 } from "./calls.ts";
-import type { StorageCall } from "./calls.ts";
 import {
   compareLoaded,
   LogModel,
+  type LogSuite,
+  type Opener,
   read,
   restart,
   run,
   withLog,
-  type LogSuite,
-  type Opener,
 } from "./model.ts";
-import {
-  assertRemedy,
-  declareAccessLaws,
-  declareFileLaws,
-  noCrashes,
-  noSmallDisk,
-} from "../stores.ts";
-import type { StorageCrash } from "../stores.ts";
 
 /** Writes of every kind, an identity, both kinds of compaction and a large entry. */
 const script: readonly StorageCall[] = [
@@ -56,19 +57,19 @@ const script: readonly StorageCall[] = [
   append(entries([22, 24], 9)),
 ];
 
-/** An upper bound: a small disk is full long before. */
+/** A bound on the writes that fill a small disk. The disk is full much earlier. */
 const mostWrites = 1000;
 /** More than the free space of a small disk, including reserved space. */
 const largeBytes = 16 * 1024 * 1024;
 
-export function declareHazardLaws(suite: LogSuite): void {
+export function declareFaultLaws(suite: LogSuite): void {
   const { options } = suite;
   declareCrashLaw(suite);
   declareFileLaws(suite, {
     corrupt: "QUORATE_LOG_CORRUPT",
     seed: options.seed ?? 1,
     fill: (location) => withLog(options, location, (session) => run(session, ...script)),
-    look: (location) => look(options, location, script),
+    verify: (location) => verify(options, location, script),
   });
   if (options.supports.reservesSpace === true) declareSpaceLaw(suite);
   else declareFullDiskLaw(suite);
@@ -89,7 +90,7 @@ function declareCrashLaw({ lawWith, options }: LogSuite): void {
         await assertRecovered(options, script, crash);
         moments.add(crash.acknowledged);
       }
-      assertThat(moments.size > script.length / 2, "there are crashes all along the calls");
+      assertThat(moments.size > script.length / 2, "the crashes are spread over all calls");
     },
   );
 }
@@ -120,7 +121,7 @@ function declareFullDiskLaw({ lawWith, options }: LogSuite): void {
           "a read after a failed write",
         );
       });
-      // The write that failed was not acknowledged, so it need not be there.
+      // The failed write was not acknowledged, so it may be present or missing.
       const progress = { acknowledged: calls.length - 1, begun: calls.length };
       await assertRecovered(options, calls, { location, ...progress, moment: "the disk was full" });
     },
@@ -130,7 +131,8 @@ function declareFullDiskLaw({ lawWith, options }: LogSuite): void {
 function declareSpaceLaw({ lawWith, options }: LogSuite): void {
   const law = lawWith(options.openOnSmallDisk?.bind(options), noSmallDisk);
   const title =
-    "a disk that fills up is reported early: a vote still fits, larger writes wait, and opening needs no space";
+    "a disk that fills up is reported early: " +
+    "a vote still fits, larger writes wait, and opening needs no space";
   law(title, async (open) => {
     const location = await options.newLocation();
     const calls: StorageCall[] = [];
@@ -144,10 +146,11 @@ function declareSpaceLaw({ lawWith, options }: LogSuite): void {
       await callStorage(store, vote(2, "n2"));
       const lastIndex = calls.length;
       let isSettled = false;
+      const large = store.write({ entries: [filled(lastIndex + 1, 2, largeBytes)] });
       const waiting = inFlight(
-        store
-          .write({ entries: [filled(lastIndex + 1, 2, largeBytes)] })
-          .finally(() => (isSettled = true)),
+        large.finally(() => {
+          isSettled = true;
+        }),
       );
       const found = await read(store, [lastIndex, lastIndex], 1);
       assertEqual(found.length, 1, "entries that are read while a write waits for space");
@@ -156,7 +159,7 @@ function declareSpaceLaw({ lawWith, options }: LogSuite): void {
       const end = "a write that waited for space when the store was closed";
       assertRemedy(await withDeadline(assertRejects(waiting, "QUORATE_STORAGE_FAILED", end), end));
     });
-    await look({ open }, location, [...calls, vote(2, "n2")]);
+    await verify({ open }, location, [...calls, vote(2, "n2")]);
   });
 }
 
@@ -165,7 +168,10 @@ function filled(index: number, term: number, sizeBytes: number): Entry {
   return { index, term, kind: "command", data: new Uint8Array(sizeBytes).fill(index % 251) };
 }
 
-/** Writes until a write fails, or a store that reserves space is short of it. Adds each write to `calls` when it begins. */
+/**
+ * Writes until a write fails, or until a store that reserves space is short of space. Appends each
+ * write to `calls` before it begins.
+ */
 async function fillUp(store: LogStorage, calls: StorageCall[]): Promise<void> {
   const reserves = store.supports.reservesSpace === true;
   for (const index of range(1, mostWrites)) {
@@ -173,13 +179,15 @@ async function fillUp(store: LogStorage, calls: StorageCall[]): Promise<void> {
     const call = append([filled(index, 1, 60_000)]);
     calls.push(call);
     const write = callStorage(store, call);
-    await (reserves
-      ? withDeadline(write, "a write to a store that does not report that space runs short")
-      : write);
+    if (reserves) await withDeadline(write, "a write while isShortOfSpace is false");
+    else await write;
   }
 }
 
-/** Fails unless the store equals the model after some number of calls, between those acknowledged and those begun. */
+/**
+ * Fails unless the store equals the model after the first n calls, for some n from the number of
+ * acknowledged calls to the number of begun calls.
+ */
 async function assertRecovered(
   setup: Opener,
   calls: readonly StorageCall[],
@@ -188,7 +196,7 @@ async function assertRecovered(
   const { location, acknowledged, begun, moment } = crash;
   let reasons = "";
   for (const count of range(acknowledged, begun)) {
-    const failure = await failureOf(look(setup, location, calls.slice(0, count)));
+    const failure = await failureOf(verify(setup, location, calls.slice(0, count)));
     if (failure === undefined) return;
     reasons += `\n  compared with the log after ${count} calls: ${messageOf(failure.reason)}`;
   }
@@ -198,8 +206,11 @@ async function assertRecovered(
   throw new Error(`A crash ${after} (${moment}) left an unexpected state.${reasons}`);
 }
 
-/** Opens the location and compares it with the result of the calls. Rejects with the store's error or the difference. */
-function look(setup: Opener, location: unknown, calls: readonly StorageCall[]): Promise<void> {
+/**
+ * Opens the location and compares its content with the result of the calls. Rejects with the
+ * store's error, or with the difference.
+ */
+function verify(setup: Opener, location: unknown, calls: readonly StorageCall[]): Promise<void> {
   return withLog(setup, location, (session) =>
     compareLoaded({ ...session, model: new LogModel(calls) }),
   );

@@ -1,10 +1,10 @@
-// Tests the fault tests of log storages: a correct store passes, and each defect fails the test that forbids it. Also checks
-// that a failing random history is shrunk.
+// Tests the fault tests of log storages: a correct store passes, and each defect fails the test
+// that forbids it. Also checks that a failing random history is shrunk.
 
 import { describe, expect, test } from "vitest";
 import {
   callStorage,
-  storageConformance,
+  logStorageConformance,
   type StorageCall,
   type StorageCrash,
 } from "../../src/conformance/index.ts";
@@ -16,7 +16,7 @@ const copyOf = (place: Place): Place => ({ ...newPlace(), files: new Map(place.f
 
 const lawsOf = (mistake: Mistake) =>
   collectLaws((framework) =>
-    storageConformance<Place>(framework, {
+    logStorageConformance<Place>(framework, {
       name: "checked",
       newLocation: newPlace,
       open: (place) => new CheckedStorage(place, mistake),
@@ -38,7 +38,7 @@ const lawsOf = (mistake: Mistake) =>
     }),
   );
 
-/** The file after every change of it. */
+/** Yields the file as it is after every change. */
 async function* crashesOf(
   calls: readonly StorageCall[],
   mistake: Mistake,
@@ -125,7 +125,7 @@ describe("the fault tests of log storages", () => {
 
   test("are skipped with the reason if the test setup provides no faults", () => {
     const { skipped } = collectLaws((framework) =>
-      storageConformance(framework, {
+      logStorageConformance(framework, {
         name: "bare",
         newLocation: newPlace,
         open: (place) => new CheckedStorage(place, "none"),
@@ -136,21 +136,26 @@ describe("the fault tests of log storages", () => {
     expect(skipped).toEqual([
       `${crash} (skipped: the test setup cannot simulate crashes (crashes))`,
       `${bits} (skipped: the test setup has no access to the files (files))`,
-      "a truncated or replaced file is rejected or harmless (skipped: the test setup has no access to the files (files))",
-      "unrelated files are not modified (skipped: the test setup has no access to the files (files))",
+      "a truncated or replaced file is rejected or harmless " +
+        "(skipped: the test setup has no access to the files (files))",
+      "unrelated files are not modified " +
+        "(skipped: the test setup has no access to the files (files))",
       `${full} (skipped: the test setup has no small disk (openOnSmallDisk))`,
-      "a read-only location is rejected, with a remedy (skipped: the test setup has no such location (readOnlyLocation))",
-      "a second process cannot open the store until the first has closed it (skipped: its disk has no locks)",
+      "a read-only location is rejected, with a remedy " +
+        "(skipped: the test setup has no such location (readOnlyLocation))",
+      "a second process cannot open the store until the first has closed it " +
+        "(skipped: its disk has no locks)",
     ]);
   });
 });
 
 describe("the test of stores that reserve space", () => {
   const law =
-    "a disk that fills up is reported early: a vote still fits, larger writes wait, and opening needs no space";
+    "a disk that fills up is reported early: " +
+    "a vote still fits, larger writes wait, and opening needs no space";
   const failureWith = (mistake: ReservingMistake): Promise<string | undefined> => {
     const laws = collectLaws((framework) =>
-      storageConformance<Place>(framework, {
+      logStorageConformance<Place>(framework, {
         name: "reserving",
         newLocation: newPlace,
         open: (place) => new ReservingStorage(place, mistake),
@@ -169,7 +174,7 @@ describe("the test of stores that reserve space", () => {
   });
 
   test.each<{ mistake: ReservingMistake; reports: string }>([
-    { mistake: "never reports a lack of space", reports: "does not report that space runs short" },
+    { mistake: "never reports a lack of space", reports: "while isShortOfSpace is false" },
     {
       mistake: "always reports a lack of space",
       reports: "isShortOfSpace of a store that has space",
@@ -193,7 +198,7 @@ test("a random history that fails is shrunk before it is reported", async () => 
     /^Failed with seed \d+\. entries \d+ to \d+: got \d+ elements, expected \d+/,
   );
   expect(failure).toMatch(
-    /The shortest history found that fails:(\n {2}[1-3]\. write [^\n]*){1,3}\n {2}[2-4]\. read entries [^\n]*$/,
+    /found that fails:(\n {2}[1-3]\. write [^\n]*){1,3}\n {2}[2-4]\. read entries [^\n]*$/,
   );
 });
 
