@@ -1,40 +1,20 @@
-// The interface of the core: every input is a method, and `ready()` returns all outputs. This file only dispatches. The rules
-// of Raft are in the files named after them: election, follower, leader, replication, commit, membership, snapshot …
+// The interface of the core. Every input is a method, and `ready()` returns all outputs. This file
+// passes each input to its rule in rules/; the messages are dispatched at its end.
 
-import { advanceCommit, onEntriesForApply, outcomeOf, takeCommitted } from "./rules/commit.ts";
-import type { PlacedConfiguration } from "./data/configuration.ts";
-import { dispatch } from "./rules/dispatch.ts";
-import {
-  campaignEarly,
-  onCandidateDurable,
-  onElectionTimer,
-  onVoteStored,
-} from "./rules/election.ts";
-import { onLeaderDisconnected } from "./additions/election-timer.ts";
+import { checkResponse } from "./additions/incarnations.ts";
+import { checkPause } from "./additions/leader-pace.ts";
 import { invalid } from "./data/errors.ts";
-import { expectPause } from "./additions/expected-pause.ts";
-import { allowForming, setFounders, shortLists } from "./additions/forming.ts";
-import { wake } from "./additions/leader-pace.ts";
-import { checkState, checkStep, observe } from "./rules/invariants.ts";
+import type { ChangeRequest } from "./data/membership-change.ts";
+import type { FollowerResponse, Message } from "./data/message.ts";
 import {
-  leaderDeadline,
-  onLeaderTick,
-  onPeerDisconnected,
-  serveWaitingReads,
-} from "./rules/heartbeats.ts";
-import { promiseMsOf } from "./state/lease.ts";
-import { areInLog, forgetBacklog, forgetEntries } from "./rules/log-reads.ts";
-import {
-  type ChangeRequest,
-  concludeChange,
-  maintainMembership,
-  proposeChange,
-} from "./rules/membership.ts";
-import type { Message } from "./data/message.ts";
-import { completeOptions, type CompleteOptions, type RaftOptions } from "./data/options.ts";
-import { forwardReads, leaseReadIndex, requestRead } from "./rules/reads.ts";
+  checkConfiguration,
+  completeOptions,
+  type CompleteOptions,
+  type RaftOptions,
+} from "./data/options.ts";
 import type {
   ChangeResult,
+  IgnoredReason,
   ProposalOutcome,
   ProposeResult,
   ReadIndexResult,
@@ -42,38 +22,94 @@ import type {
   StepResult,
   TransferResult,
 } from "./data/ready.ts";
+import type {
+  Configuration,
+  Entry,
+  EntryId,
+  NodeId,
+  PlacedConfiguration,
+  RestoredState,
+  SnapshotPosition,
+} from "./data/types.ts";
+import { isWellFormed } from "./data/well-formed.ts";
 import {
+  advanceCommit,
   announceCommit,
+  onEntriesForApply,
+  outcomeOf,
+  takeCommitted,
+} from "./rules/commit.ts";
+import {
+  campaignEarly,
+  countOwnVote,
+  onElectionTimeout,
+  onPreVoteRequest,
+  onPreVoteResponse,
+  onVoteRequest,
+  onVoteResponse,
+} from "./rules/election.ts";
+import {
+  leaderDeadline,
+  onHeartbeatRequest,
+  onHeartbeatResponse,
+  onLeaderTick,
+  onPeerContact,
+  onPeerDisconnected,
+  serveWaitingReads,
+} from "./rules/heartbeats.ts";
+import { checkState, checkStep, observe } from "./rules/invariants.ts";
+import { areInLog, evictApplied, evictBacklog } from "./rules/log-reads.ts";
+import { concludeChange, maintainMembership, proposeChange } from "./rules/membership.ts";
+import {
+  forwardReads,
+  leaseReadIndex,
+  onReadIndexRequest,
+  onReadIndexResponse,
+  requestRead,
+} from "./rules/reads.ts";
+import {
+  onAppendRequest,
+  onAppendResponse,
   onEntriesForPeer,
   proposeCommand,
   replicate,
 } from "./rules/replication.ts";
-import { checkRestoredState } from "./state/restored-state.ts";
-import { emptyState, type RestoredState, Server } from "./state/server.ts";
-import { compactTo, onSnapshotInstalled, type SnapshotPosition } from "./rules/snapshot.ts";
-import { explain, type RaftStatus, statusOf } from "./status.ts";
+import {
+  compactTo,
+  onSnapshotInstalled,
+  onSnapshotRequest,
+  onSnapshotResponse,
+} from "./rules/snapshot.ts";
 import {
   beginTransfer,
   continueTransfer,
   offerLeadership,
+  onTimeoutNow,
   onTransferTick,
 } from "./rules/transfer.ts";
-import type { Configuration, Entry, EntryId, NodeId } from "./data/types.ts";
+import { promiseMsOf } from "./state/lease.ts";
+import { checkRestoredState, emptyState } from "./state/restored-state.ts";
+import type { Leader } from "./state/roles.ts";
+import { Server } from "./state/server.ts";
+import { explain, type RaftStatus, statusOf } from "./status.ts";
 
 /**
  * One server of a Raft cluster, as a deterministic function of its inputs.
  *
- * The caller passes in time, messages, proposals and completions, then calls {@link Raft.ready} and performs its outputs.
- * No method blocks. Messages from peers never cause an exception. A violated invariant throws an `InvariantViolation`; the
- * server must not be used after that.
+ * The caller passes in time, messages, proposals and completed writes. It then calls
+ * {@link Raft.ready} and performs the outputs. Every `now` is in monotonic milliseconds. An
+ * optional `now` defaults to the time of the latest input.
+ *
+ * No method blocks, and messages from peers never cause an exception. A violated invariant throws
+ * an `InvariantViolation`, and the server must not be used after that.
  */
 export class Raft {
   readonly #server: Server;
   #lastReadId = 0;
 
   /**
-   * `restored` is the persistent state; default: that of a new server. Throws a `RaftOptionsError`
-   * on invalid options, and with the code `QUORATE_LOG_CORRUPT` if `restored` is impossible.
+   * Starts a server from its persistent state, or as a new server. Throws a `RaftOptionsError` if
+   * an option is invalid. Its code is `QUORATE_LOG_CORRUPT` if `restored` is impossible.
    */
   constructor(options: RaftOptions, restored: RestoredState = emptyState) {
     const complete = completeOptions(options);
@@ -82,31 +118,20 @@ export class Raft {
   }
 
   /**
-   * Returns the milliseconds for which a server with these options promises its leader not to vote;
-   * 0 without lease reads. A driver that restarts a server with a smaller value must first wait for
-   * the difference. Throws a `RaftOptionsError` on invalid options.
+   * Returns the milliseconds for which a server with these options promises its leader not to vote,
+   * or 0 without lease reads. A driver that restarts a server with a smaller value must first wait
+   * for the difference. Throws a `RaftOptionsError` if an option is invalid.
    */
   static promiseMs(options: RaftOptions): number {
     return promiseMsOf(completeOptions(options));
   }
 
-  /**
-   * Advances the time and handles expired timeouts. `now` is monotonic milliseconds; earlier values than the last are
-   * ignored.
-   */
+  /** Advances the time and handles expired timeouts. Time never moves back, even if `now` does. */
   tick(now: number): void {
-    this.#input(now, (server) => {
-      const electionDeadline = server.electionDeadline ?? server.restartElectionTimer();
-      if (server.role.name === "leader") {
-        server.pace.observe(server.now - server.role.heartbeatDue, server.now);
-        onTransferTick(server, server.role);
-        onLeaderTick(server, server.role);
-      } else if (server.now >= electionDeadline)
-        onElectionTimer(server, server.now - electionDeadline);
-    });
+    this.#input(now, onTick);
   }
 
-  /** Returns when `tick` must be called next, in the same milliseconds. */
+  /** Returns when `tick` must be called next. */
   nextDeadline(): number {
     const server = this.#server;
     if (server.role.name === "leader") return leaderDeadline(server, server.role);
@@ -114,8 +139,9 @@ export class Raft {
   }
 
   /**
-   * Handles a message that arrived at `now`. After a pause of the process, pass in the received messages before calling `tick`,
-   * so that the pause does not cause an election. Never throws on bad messages.
+   * Handles a message that arrived at `now`. An invalid message is ignored with a reason. After a
+   * pause of the process, pass in the received messages before calling `tick`, so that the pause
+   * causes no election.
    */
   step(message: Message, now: number): StepResult {
     const reason = this.#input(now, (server) => dispatch(server, message));
@@ -129,197 +155,41 @@ export class Raft {
     return { handled: false, reason };
   }
 
-  /** Appends a command to the log if this server leads. It is committed when `Ready.committed` contains it. */
+  /** Appends a command to the log if this server leads. `Ready.committed` reports its commit. */
   propose(data: Uint8Array): ProposeResult {
-    if (!ArrayBuffer.isView(data))
+    if (!ArrayBuffer.isView(data)) {
       throw invalid(`a command is ${typeof data}`, "encode it as a Uint8Array");
+    }
     return this.#input(undefined, (server) => proposeCommand(server, data));
   }
 
-  /**
-   * Changes the members of the cluster. The new configuration is used from this call on. The change is complete when the
-   * configuration in use is committed and not joint. Thesis chapter 4.
-   */
-  proposeConfiguration(request: ChangeRequest): ChangeResult {
-    return this.#input(undefined, (server) => proposeChange(server, request));
+  /** Returns all pending outputs. It may be called again before earlier outputs are performed. */
+  ready(now?: number): Ready {
+    return this.#input(now, takeReady);
   }
 
-  /**
-   * Requests the index up to which the state machine must have applied to answer a linearizable read. With `forward`, a
-   * follower requests it from its leader. Thesis 6.4.
-   */
-  readIndex({ forward = false }: { readonly forward?: boolean } = {}): ReadIndexResult {
-    return this.#input(undefined, (server) => {
-      this.#lastReadId += 1;
-      return requestRead(server, { readId: this.#lastReadId, forward });
-    });
-  }
-
-  /**
-   * Transfers leadership to `to`, or to the most up-to-date voter. Proposals are refused until
-   * another server leads, or until an election timeout and the measured delays of the target have
-   * passed since `now` (`transferAborted`). Thesis 3.10.
-   */
-  transferLeadership(to?: NodeId, now?: number): TransferResult {
-    return this.#input(now, (server) => beginTransfer(server, to));
-  }
-
-  /**
-   * Returns the index up to which the state machine must have applied to answer a lease read at `now`. Returns undefined without
-   * a valid lease: use a linearizable read then. After computing the answer, call this again with the current time, and discard
-   * the answer if the lease has expired. Thesis 6.4.1.
-   */
-  leaseReadIndex(now: number): number | undefined {
-    return leaseReadIndex(this.#server, now);
-  }
-
-  /**
-   * Starts an election without waiting for the election timeout, but not before the last leader's lease has expired. Does
-   * nothing on a leader or a server without a vote. `now` defaults to the time of the latest input.
-   */
-  campaign(now?: number): void {
-    this.#input(now, (server) => {
-      if (server.role.name !== "leader" && server.mayCampaign) campaignEarly(server);
-    });
-  }
-
-  /**
-   * Allows or forbids the first election of a cluster. While it is forbidden, this server does not
-   * campaign with an empty log. It still votes and follows a leader. Default: allowed.
-   */
-  allowForming(isAllowed: boolean): void {
-    this.#input(undefined, (server) => allowForming(server, isAllowed));
-  }
-
-  /**
-   * Replaces `options.configuration` while the log is empty, for servers that find their founders
-   * after the start. The caller must keep the founders of a server that has voted, or that vote
-   * could form two clusters. Throws a `RaftOptionsError` if the log has an entry.
-   */
-  setFounders(configuration: Configuration): void {
-    this.#input(undefined, (server) => setFounders(server, configuration));
-  }
-
-  /**
-   * Reports with which founders each server, this one included, would form a cluster if it lost its
-   * disk. Omit servers that would form none. A leader refuses a change of voters after which the
-   * founders of a member would be less than a majority (`listsTooFew`).
-   */
-  reportFounders(foundersByMember: ReadonlyMap<NodeId, readonly NodeId[]>): void {
-    this.#server.foundersByMember = foundersByMember;
-  }
-
-  /**
-   * The members whose reported founders are less than a majority of the voters. Learners that wait
-   * for a promotion count as voters here: such a member prevents their promotion.
-   */
-  get membersThatListTooFew(): readonly NodeId[] {
-    return shortLists(this.#server);
-  }
-
-  /**
-   * Reports that the committed configuration of a peer, as of `index`, does not contain this
-   * server. If no leader contacts this server either, its status says that it was removed. It still
-   * campaigns: elections do not depend on such reports.
-   */
-  reportRemoval(index: number): void {
-    this.#input(undefined, (server) => {
-      server.reportedRemovalIndex = Math.max(server.reportedRemovalIndex, index);
-    });
-  }
-
-  /**
-   * Reports that the connection to `peer` has closed. Pass in its last messages first. With adaptive timing, a follower then waits
-   * no longer for that leader than it has promised. A false report is safe.
-   */
-  reportDisconnect(peer: NodeId, now: number): void {
-    this.#input(now, (server) => {
-      if (server.role.name === "leader") onPeerDisconnected(server, server.role, peer);
-      else if (peer === server.leaderId) onLeaderDisconnected(server);
-    });
-  }
-
-  /**
-   * Announces that this leader may not send anything for `ms` milliseconds, so that its followers
-   * wait that much longer. It applies until the next call, or the end of the leadership. 0 ends it.
-   */
-  expectPause(ms: number, now: number): void {
-    this.#input(now, (server) => expectPause(server, ms));
-  }
-
-  /**
-   * Makes the next heartbeat of a leader due now, even if it is idle. `lastContactMs` in the status
-   * then shows which peers still run. Does nothing on other servers.
-   */
-  checkPeers(now: number): void {
-    this.#input(now, (server) => {
-      if (server.role.name !== "leader") return;
-      wake(server, server.role);
-      server.role.heartbeatDue = server.now;
-    });
-  }
-
-  /**
-   * Reports that the write with this sequence number and all earlier ones are durable at `now`;
-   * default: the time of the latest input.
-   */
+  /** Reports that the write with this sequence number and all earlier writes are durable. */
   persisted(sequence: number, now?: number): void {
-    this.#input(now, (server) => {
-      const { durability } = server;
-      if (durability.isDurable(sequence)) return;
-      const { waitingSince = server.now, isStoringVote: wasStoringVote } = durability;
-      server.disk.onWritten(waitingSince, server.now);
-      durability.completed(sequence, server.now);
-      for (const message of durability.takeReleased()) server.send(message);
-      if (wasStoringVote && !durability.isStoringVote) onVoteStored(server);
-      onCandidateDurable(server);
-      // The leader's own entries count only once they are durable.
-      if (server.role.name === "leader") advanceCommit(server, server.role);
-      forgetBacklog(server);
-    });
+    this.#input(now, (server) => onPersisted(server, sequence));
   }
 
   /** Reports that the state machine has applied all entries up to `index`. */
   applied(index: number): void {
     this.#input(undefined, (server) => {
       server.lastApplied = Math.max(server.lastApplied, Math.min(index, server.handedOver));
-      forgetEntries(server);
+      evictApplied(server);
     });
   }
 
-  /**
-   * Replaces the log with a durable snapshot from the leader. Call it before restoring the state machine. Returns false if the
-   * snapshot is outdated: the state machine must not be restored then.
-   */
-  snapshotInstalled(position: SnapshotPosition): boolean {
-    return this.#input(undefined, (server) => onSnapshotInstalled(server, position));
-  }
-
-  /** Compacts the log up to `index`, which a durable snapshot must contain. Returns the new base of the log. */
-  compact(index: number): EntryId {
-    return this.#input(undefined, (server) => compactTo(server, index));
-  }
-
-  /** Returns the configuration as of `index`, for a snapshot that ends there. */
-  configurationAt(index: number): Configuration {
-    return this.#server.configurations.asOf(index).configuration;
-  }
-
-  /** The configuration that this server uses: the latest in its log, committed or not. */
-  get latestConfiguration(): PlacedConfiguration {
-    return this.#server.configurations.current;
+  /** Returns the outcome of a proposal that this server accepted. */
+  outcomeOf(proposal: EntryId): ProposalOutcome {
+    return outcomeOf(this.#server, proposal);
   }
 
   /**
-   * The configurations that servers may use now, oldest first: the latest committed one and those after it. Messages from all
-   * of their members must be accepted, because a leader continues until its own removal is committed. Thesis 4.2.2.
+   * Passes in the entries that a `LogRead` requested: at least one, consecutive from its first
+   * index.
    */
-  get configurationsInUse(): readonly PlacedConfiguration[] {
-    const { configurations, commitIndex } = this.#server;
-    return configurations.since(commitIndex);
-  }
-
-  /** Passes in the entries that a `LogRead` requested: consecutive from its first index, at least one. */
   logRead(logReadId: number, entries: readonly Entry[]): void {
     this.#input(undefined, (server) => {
       const purpose = server.logReadPurposes.get(logReadId);
@@ -330,49 +200,211 @@ export class Raft {
     });
   }
 
-  /** Returns all pending outputs, as of `now` or the latest input. May be called again before earlier outputs are performed. */
-  ready(now?: number): Ready {
-    return this.#input(now, (server) => {
-      if (server.role.name === "leader") concludeChange(server, server.role);
-      forwardReads(server);
-      if (server.role.name === "leader") {
-        maintainMembership(server, server.role);
-        offerLeadership(server, server.role);
-        if (server.lastApplied < server.log.lastIndex || server.role.reads.size > 0)
-          wake(server, server.role);
-        serveWaitingReads(server, server.role);
-        replicate(server, server.role);
-        announceCommit(server, server.role);
-        continueTransfer(server, server.role);
-      }
-      server.output.committed = takeCommitted(server);
-      server.output.write = server.durability.takeWrite(server.log, server.now);
-      return server.takeOutput();
+  // Reads
+
+  /**
+   * Requests the index that the state machine must have applied to answer a linearizable read. With
+   * `forward`, a follower requests that index from its leader. Thesis 6.4.
+   */
+  readIndex({ forward = false }: { readonly forward?: boolean } = {}): ReadIndexResult {
+    return this.#input(undefined, (server) => {
+      this.#lastReadId += 1;
+      return requestRead(server, { readId: this.#lastReadId, forward });
     });
   }
 
-  /** Returns the outcome of a proposal that this server accepted. */
-  outcomeOf(proposal: EntryId): ProposalOutcome {
-    return outcomeOf(this.#server, proposal);
+  /**
+   * Returns the index that the state machine must have applied to answer a lease read at `now`.
+   * Returns undefined without a valid lease: use a linearizable read then. Thesis 6.4.1.
+   *
+   * After computing the result, call this again with the current time. Discard the result if the
+   * lease has expired.
+   */
+  leaseReadIndex(now: number): number | undefined {
+    return leaseReadIndex(this.#server, now);
   }
+
+  // Leadership
+
+  /**
+   * Starts an election without waiting for the election timeout, but not before the last leader's
+   * lease has expired. Does nothing on a leader or on a server without a vote.
+   */
+  campaign(now?: number): void {
+    this.#input(now, (server) => {
+      if (server.role.name !== "leader" && server.mayCampaign) campaignEarly(server);
+    });
+  }
+
+  /**
+   * Transfers leadership to `to`, or to the most up-to-date voter. Proposals are refused until
+   * another server leads or the event `transferAborted` occurs. That takes at most an election
+   * timeout plus the measured delays of the target. Thesis 3.10.
+   */
+  transferLeadership(to?: NodeId, now?: number): TransferResult {
+    return this.#input(now, (server) => beginTransfer(server, to));
+  }
+
+  /**
+   * Reports that the connection to `peer` has closed. Pass in its last messages first. With
+   * adaptive timing, a follower then waits for that leader only as long as it has promised. A false
+   * report is safe.
+   */
+  reportDisconnect(peer: NodeId, now: number): void {
+    this.#input(now, (server) => {
+      if (server.role.name === "leader") onPeerDisconnected(server, server.role, peer);
+      else if (peer === server.leaderId) server.adaptive.onLeaderDisconnected(server);
+    });
+  }
+
+  /**
+   * Announces that this leader may send nothing for `ms` milliseconds, so that its followers wait
+   * that much longer. The announcement lasts until the next call or the end of the term. Pass 0 to
+   * end it.
+   */
+  expectPause(ms: number, now: number): void {
+    this.#input(now, (server) => {
+      checkPause(ms);
+      if (server.role.name === "leader") server.role.pace.expectPause(server, server.role, ms);
+    });
+  }
+
+  /**
+   * Makes a leader's next heartbeat due now, even if the leader is idle. `lastContactMs` in the
+   * status then shows which peers still run. Does nothing on other servers.
+   */
+  checkPeers(now: number): void {
+    this.#input(now, (server) => {
+      if (server.role.name !== "leader") return;
+      server.role.pace.wake(server, server.role);
+      server.role.heartbeatDue = server.now;
+    });
+  }
+
+  // Membership
+
+  /**
+   * Changes the members of the cluster. The new configuration is used from this call on. The change
+   * is complete when the configuration in use is committed and not joint. Thesis chapter 4.
+   */
+  proposeConfiguration(request: ChangeRequest): ChangeResult {
+    return this.#input(undefined, (server) => proposeChange(server, request));
+  }
+
+  /** The configuration that this server uses: the latest in its log, committed or not. */
+  get latestConfiguration(): PlacedConfiguration {
+    return this.#server.configurations.current;
+  }
+
+  /**
+   * The configurations that servers may use now: the latest committed one and all later ones,
+   * oldest first. Accept messages from all their members, because a leader continues until its own
+   * removal is committed. Thesis 4.2.2.
+   */
+  get configurationsInUse(): readonly PlacedConfiguration[] {
+    const { configurations, commitIndex } = this.#server;
+    return configurations.since(commitIndex);
+  }
+
+  /**
+   * Reports that a peer's committed configuration, as of `index`, does not contain this server. If
+   * no leader contacts this server, its status then says that it was removed. It still campaigns,
+   * because elections do not depend on such reports.
+   */
+  reportRemoval(index: number): void {
+    this.#input(undefined, (server) => server.removal.report(index));
+  }
+
+  // Forming a cluster
+
+  /**
+   * Allows or forbids the first election of a cluster; it is allowed by default. While it is
+   * forbidden, this server does not campaign with an empty log. It still votes and follows a
+   * leader.
+   */
+  allowForming(isAllowed: boolean): void {
+    this.#input(undefined, (server) => {
+      server.forming.allow(isAllowed);
+      if (server.forming.forbidsCampaign(server)) server.endCampaign();
+    });
+  }
+
+  /**
+   * Replaces `options.configuration` while the log is empty, for a server that discovers its
+   * founders after the start. Keep the founders of a server that has voted, or that vote could form
+   * two clusters. Throws a `RaftOptionsError` if the log has an entry.
+   */
+  setFounders(configuration: Configuration): void {
+    this.#input(undefined, (server) => {
+      checkConfiguration(configuration);
+      if (server.log.lastIndex > 0) {
+        throw invalid("the log is not empty", "change the members with proposeConfiguration");
+      }
+      // Votes that were granted for other founders must not count.
+      server.endCampaign();
+      server.configurations.rebase({ index: 0, configuration }, { keepsTail: false });
+      server.reportConfiguration();
+    });
+  }
+
+  /**
+   * Reports the founders with which each server, including this server, would form a cluster if it
+   * lost its disk. Omit servers that would form no cluster. A leader refuses a change with
+   * `listsTooFew` if the founders of a member would be less than a majority of the new voters.
+   */
+  reportFounders(foundersByMember: ReadonlyMap<NodeId, readonly NodeId[]>): void {
+    this.#server.forming.reportFounders(foundersByMember);
+  }
+
+  /**
+   * The members whose reported founders are less than a majority of the voters. Learners that wait
+   * for a promotion count as voters here, because such a member prevents their promotion.
+   */
+  get membersThatListTooFew(): readonly NodeId[] {
+    return this.#server.forming.shortLists(this.#server);
+  }
+
+  // Snapshots
+
+  /**
+   * Replaces the log with a durable snapshot from the leader. Call it before restoring the state
+   * machine. Returns false if the snapshot is outdated: do not restore the state machine then.
+   */
+  snapshotInstalled(position: SnapshotPosition): boolean {
+    return this.#input(undefined, (server) => onSnapshotInstalled(server, position));
+  }
+
+  /**
+   * Compacts the log up to `index`, which a durable snapshot must contain. Returns the new base.
+   */
+  compact(index: number): EntryId {
+    return this.#input(undefined, (server) => compactTo(server, index));
+  }
+
+  /** Returns the configuration as of `index`, for a snapshot that ends there. */
+  configurationAt(index: number): Configuration {
+    return this.#server.configurations.asOf(index).configuration;
+  }
+
+  // Status
 
   /** The options with all defaults filled in. */
   get options(): CompleteOptions {
     return this.#server.options;
   }
 
-  /** True while this server is the leader of its term. A later term may already have another one. */
+  /** True while this server is the leader of its term. A later term may have another leader. */
   get isLeader(): boolean {
     return this.#server.role.name === "leader";
   }
 
-  /** Returns the status as of `now`; default: the latest input. */
+  /** Returns the status as of `now`. */
   status(now?: number): RaftStatus {
     this.#advance(now);
     return statusOf(this.#server);
   }
 
-  /** Explains in words why there is no leader, or why the commit index does not advance, as of `now` or the latest input. */
+  /** Explains in words why there is no leader, or why the commit index does not advance. */
   explain(now?: number): string {
     this.#advance(now);
     return explain(this.#server);
@@ -381,10 +413,12 @@ export class Raft {
   #advance(now: number | undefined): void {
     const server = this.#server;
     if (now === undefined) return;
-    // No deadline would ever expire after such a time.
-    if (!Number.isFinite(now))
-      throw invalid(`now is ${String(now)}`, "give monotonic milliseconds");
+    // After NaN or Infinity, no deadline would work again.
+    if (!Number.isFinite(now)) {
+      throw invalid(`now is ${String(now)}`, "pass monotonic milliseconds");
+    }
     server.now = Math.max(server.now, now);
+    // The server may have promised a leader not to vote just before it restarted.
     if (server.options.reads.lease) server.leaderContactAt ??= server.now;
   }
 
@@ -397,5 +431,119 @@ export class Raft {
     checkState(server);
     checkStep(before, observe(server), server.log);
     return result;
+  }
+}
+
+function onTick(server: Server): void {
+  const electionDeadline = server.electionDeadline ?? server.restartElectionTimer();
+  const { role, now } = server;
+  if (role.name === "leader") {
+    server.adaptive.onDelay(server, now - role.heartbeatDue);
+    onTransferTick(server, role);
+    onLeaderTick(server, role);
+  } else if (now >= electionDeadline) {
+    if (server.adaptive.grantSecondWait(server, now - electionDeadline)) {
+      server.restartElectionTimer();
+    } else onElectionTimeout(server);
+  }
+}
+
+function onPersisted(server: Server, sequence: number): void {
+  const { durability, disk } = server;
+  if (durability.isDurable(sequence)) return;
+  const wasStoringVote = durability.isStoringVote;
+  disk.onWritten(server);
+  durability.completed(sequence, server.now);
+  for (const message of durability.takeReleased()) server.send(message);
+  if (wasStoringVote && !durability.isStoringVote) disk.onVoteStored(server);
+  // A server's own vote and a leader's own entries count only once they are durable.
+  countOwnVote(server);
+  if (server.role.name === "leader") advanceCommit(server, server.role);
+  evictBacklog(server);
+}
+
+/** Ends a turn: does the work that is batched over all inputs since the last call of `ready()`. */
+function takeReady(server: Server): Ready {
+  // A leader may step down here, so the role is checked again below.
+  if (server.role.name === "leader") concludeChange(server, server.role);
+  forwardReads(server);
+  if (server.role.name === "leader") lead(server, server.role);
+  server.output.committed = takeCommitted(server);
+  server.output.write = server.durability.takeWrite(server.log, server.now);
+  return server.takeOutput();
+}
+
+function lead(server: Server, leader: Leader): void {
+  maintainMembership(server, leader);
+  offerLeadership(server, leader);
+  const hasWork = server.lastApplied < server.log.lastIndex || leader.reads.size > 0;
+  if (hasWork) leader.pace.wake(server, leader);
+  serveWaitingReads(server, leader);
+  replicate(server, leader);
+  announceCommit(server, leader);
+  continueTransfer(server, leader);
+}
+
+/** Passes a message to its rule. Returns why the message was ignored, or undefined. */
+function dispatch(server: Server, message: Message): IgnoredReason | undefined {
+  if (!isWellFormed(message)) return "malformed";
+  if (message.to !== server.id || message.from === server.id) return "notForMe";
+  switch (message.type) {
+    case "preVoteRequest":
+      return onPreVoteRequest(server, message);
+    case "preVoteResponse":
+      return onPreVoteResponse(server, message);
+    case "voteRequest":
+      return onVoteRequest(server, message);
+    case "voteResponse":
+      return onVoteResponse(server, message);
+    case "heartbeatRequest":
+      return onHeartbeatRequest(server, message);
+    case "appendRequest":
+      return onAppendRequest(server, message);
+    case "timeoutNow":
+      return onTimeoutNow(server, message);
+    case "snapshotRequest":
+      return onSnapshotRequest(server, message);
+    case "heartbeatResponse":
+    case "appendResponse":
+    case "snapshotResponse":
+      return onFollowerResponse(server, message);
+    case "readIndexRequest":
+      return onReadIndexRequest(server, message);
+    case "readIndexResponse":
+      return onReadIndexResponse(server, message);
+  }
+}
+
+/**
+ * Passes a response to the leader's rule for it. Only responses of the leader's term count. Thesis
+ * 3.3.
+ */
+function onFollowerResponse(server: Server, message: FollowerResponse): IgnoredReason | undefined {
+  if (message.term > server.term) {
+    server.adoptTerm(message.term);
+    return undefined;
+  }
+  const leader = server.role;
+  if (message.term < server.term || leader.name !== "leader") return "staleResponse";
+  let progress = leader.peers.get(message.from);
+  if (progress === undefined) return "unknownSender";
+  const verdict = checkResponse(server, leader, progress, message);
+  if (verdict === "newStore") {
+    progress = progress.restarted(server);
+    leader.peers.set(message.from, progress);
+  } else if (verdict !== "counts") {
+    return verdict;
+  }
+  progress.store.onResponse(message);
+  onPeerContact(server, leader, progress);
+  switch (message.type) {
+    case "appendResponse":
+      return onAppendResponse(server, leader, progress, message);
+    case "heartbeatResponse":
+      return onHeartbeatResponse(server, leader, progress, message);
+    case "snapshotResponse":
+      return onSnapshotResponse(server, progress, message);
   }
 }

@@ -1,12 +1,13 @@
 // The status of a server as data, and an explanation in words of what it waits for.
 
-import { electionTally } from "./rules/election.ts";
+import { hasLostStore, isReplaced } from "./additions/incarnations.ts";
 import { required } from "./data/errors.ts";
+import { majorityOf } from "./data/quorum.ts";
+import type { Configuration, NodeId, Role } from "./data/types.ts";
 import { quorumContact } from "./rules/heartbeats.ts";
 import type { ReplicationMode } from "./state/progress.ts";
-import { majorityOf } from "./data/quorum.ts";
-import type { Leader, Server } from "./state/server.ts";
-import type { Configuration, NodeId, Role } from "./data/types.ts";
+import type { Leader } from "./state/roles.ts";
+import type { Server } from "./state/server.ts";
 
 /** A leader's view of one peer. */
 export type PeerStatus = {
@@ -19,11 +20,14 @@ export type PeerStatus = {
   readonly inflightBytes: number;
   /** Milliseconds since the peer's last response. */
   readonly lastContactMs: number;
-  /** Milliseconds for which a response is missing, without the pauses of an idle leader. */
+  /** Milliseconds for which the leader has waited for a response. Idle time does not count. */
   readonly silentMs: number;
   /** The duration of the peer's latest writes in milliseconds; undefined unless they are slow. */
   readonly slowWriteMs: number | undefined;
-  /** The unexpected incarnation from which the peer responds. Its responses do not count until it is readmitted. */
+  /**
+   * The unexpected incarnation from which the peer responds. Its responses do not count until it is
+   * readmitted.
+   */
   readonly mismatchedIncarnation: string | undefined;
 };
 
@@ -36,7 +40,9 @@ export type RaftStatus = {
   readonly leaderId: NodeId | undefined;
   /** The configuration in use: the newest in the log, committed or not. */
   readonly configuration: Configuration;
-  /** Log index of the configuration; it is committed once `commitIndex` has reached this. */
+  /**
+   * The log index of the configuration. It is committed once `commitIndex` has reached this index.
+   */
   readonly configurationIndex: number;
   /** True if this server was removed from the cluster and not added again. */
   readonly isRemoved: boolean;
@@ -48,14 +54,20 @@ export type RaftStatus = {
   readonly firstIndex: number;
   /** Last index that is durable on this server. */
   readonly durableIndex: number;
-  /** Milliseconds since the last message from the leader; undefined unless this server follows one. */
+  /**
+   * Milliseconds since the last message from the leader. Undefined unless this server follows a
+   * leader.
+   */
   readonly leaderHeardMsAgo: number | undefined;
   /**
-   * Upper bound of the staleness of this server's state in milliseconds: the time since a follower had contact with its leader,
-   * or a leader with a majority. Undefined without a leader.
+   * How stale this server's state may be, in milliseconds. This is the time since a follower had
+   * contact with its leader, or a leader with a majority. Undefined without a leader.
    */
   readonly stateAgeMs: number | undefined;
-  /** Milliseconds without contact after which a leader or a peer counts as silent: the maximum election timeout as extended now. */
+  /**
+   * Milliseconds without contact after which a leader or a peer counts as silent. This is the
+   * maximum election timeout with its current extension.
+   */
   readonly contactTimeoutMs: number;
   /**
    * Milliseconds that a candidate adds to its timeout because votes were slow; 0 after a commit.
@@ -65,9 +77,9 @@ export type RaftStatus = {
    * The duration of this server's latest writes in milliseconds; undefined unless they are slow.
    */
   readonly slowWriteMs: number | undefined;
-  /** Only while leading: the target of a leadership transfer. */
+  /** The target of this leader's transfer, if a transfer is in progress. */
   readonly transferringTo: NodeId | undefined;
-  /** Only while leading: every other member. */
+  /** Every other member. Empty unless this server leads. */
   readonly peers: readonly PeerStatus[];
 };
 
@@ -82,7 +94,7 @@ export function statusOf(server: Server): RaftStatus {
     leaderId: server.leaderId,
     configuration: server.configuration,
     configurationIndex: server.configurations.current.index,
-    isRemoved: server.isRemoved,
+    isRemoved: server.removal.isRemoved,
     commitIndex: server.commitIndex,
     lastApplied: server.lastApplied,
     lastIndex: log.lastIndex,
@@ -100,10 +112,11 @@ export function statusOf(server: Server): RaftStatus {
   };
 }
 
-function contactTimeoutOf({ role, now, maxTimeoutMs, extensionMs }: Server): number {
-  const timeoutMs = Math.ceil(maxTimeoutMs + extensionMs);
-  const wasIdle = role.name === "leader" && now < role.idleAt + role.restMs + timeoutMs;
-  return wasIdle ? timeoutMs + role.restMs : timeoutMs;
+function contactTimeoutOf(server: Server): number {
+  const timeoutMs = Math.ceil(server.maxTimeoutMs + server.extensionMs);
+  return server.role.name === "leader"
+    ? server.role.pace.includeRest(server, timeoutMs)
+    : timeoutMs;
 }
 
 function leaderHeardMsAgo({ role, now, leaderContactAt = now }: Server): number | undefined {
@@ -118,19 +131,22 @@ function peersOf(server: Server, leader: Leader): readonly PeerStatus[] {
     mode: progress.mode,
     matchIndex: progress.matchIndex,
     nextIndex: progress.nextIndex,
-    slowWriteMs: progress.slowWriteMs,
+    slowWriteMs: progress.speed.slowWriteMs,
     inflightMessages: progress.inflightMessages,
     inflightBytes: progress.inflightBytes,
     lastContactMs: server.now - progress.lastContact,
-    silentMs: server.now - server.silentSince(progress),
-    mismatchedIncarnation: progress.mismatchedIncarnation,
+    silentMs: server.now - progress.silentSince(server),
+    mismatchedIncarnation: progress.store.mismatched,
   }));
 }
 
-/** Explains why there is no leader, or why the commit index does not advance; one sentence per line. */
+/**
+ * Explains why there is no leader, or why the commit index does not advance; one sentence per line.
+ */
 export function explain(server: Server): string {
-  if (server.isRemoved)
+  if (server.removal.isRemoved) {
     return `${server.id} was removed from the cluster. Stop it, or add it again.`;
+  }
   switch (server.role.name) {
     case "leader":
       return explainLeader(server, server.role).join("\n");
@@ -145,22 +161,21 @@ export function explain(server: Server): string {
 function explainLeader(server: Server, leader: Leader): readonly string[] {
   const { id, term, commitIndex, log, durability, configuration } = server;
   const lines = [`${id} leads term ${term}. Committed up to ${commitIndex} of ${log.lastIndex}.`];
-  for (const [peer, { replacedForMs }] of leader.peers) {
-    if (replacedForMs > 0)
+  for (const [peer, progress] of leader.peers) {
+    if (isReplaced(progress)) {
       lines.push(`${peer} restarted with another store and does not count until it is readmitted.`);
+    }
   }
   if (commitIndex === log.lastIndex) return lines;
-  const needed = majorityOf(configuration.voters);
-  lines.push(
-    `Entry ${commitIndex + 1} must be durable on ${needed} of ${configuration.voters.length} voters.`,
-  );
+  const { voters } = configuration;
+  const needed = majorityOf(voters);
+  lines.push(`Entry ${commitIndex + 1} must be durable on ${needed} of ${voters.length} voters.`);
   if (durability.durableIndex <= commitIndex) lines.push(`${id} waits for its own disk.`);
   for (const [peer, progress] of leader.peers) {
     if (progress.matchIndex > commitIndex) continue;
     const silent = Math.round(server.now - progress.lastContact);
-    lines.push(
-      `${peer} has entries up to ${progress.matchIndex} (${progress.mode}), last response ${silent} ms ago.`,
-    );
+    const stored = `${peer} has entries up to ${progress.matchIndex} (${progress.mode})`;
+    lines.push(`${stored}, last response ${silent} ms ago.`);
   }
   return lines;
 }
@@ -171,13 +186,17 @@ function explainFollower(server: Server): string {
     const silent = Math.round(required(leaderHeardMsAgo(server), "the time of the last contact"));
     return `${id} follows ${leaderId} in term ${term}, last message ${silent} ms ago.`;
   }
-  if (!server.hasCurrentIncarnation) {
-    return `${id} restarted with another store than the one it voted with, and waits for a leader to readmit it.`;
+  if (hasLostStore(server)) {
+    return (
+      `${id} restarted with another store than the one it voted with, ` +
+      "and waits for a leader to readmit it."
+    );
   }
-  if (!server.mayCampaign)
+  if (!server.mayCampaign) {
     return `${id} has no vote and waits for a leader of term ${term} or later.`;
-  const patience = Math.max(0, Math.round((server.electionDeadline ?? now) - now));
-  return `${id} knows no leader in term ${term} and starts an election in ${patience} ms.`;
+  }
+  const remainingMs = Math.max(0, Math.round((server.electionDeadline ?? now) - now));
+  return `${id} knows no leader in term ${term} and starts an election in ${remainingMs} ms.`;
 }
 
 function explainCandidate(
@@ -189,14 +208,15 @@ function explainCandidate(
   const { voters } = server.configuration;
   const request =
     role === "candidate" ? `votes for term ${term}` : `pre-votes for term ${term + 1}`;
-  const needed = server.isForming
+  const needed = server.forming.isInProgress(server)
     ? `forming a cluster requires all ${voters.length} voters`
     : `needs ${majorityOf(voters)} of ${voters.length} votes`;
   const granted = list(voters.filter((voter) => votes.get(voter) === true));
   const refused = list(voters.filter((voter) => votes.get(voter) === false));
   const silent = list(voters.filter((voter) => !votes.has(voter) && voter !== id));
-  const verdict = electionTally(server, votes) === "lost" ? " It can no longer win." : "";
-  return `${id} requests ${request}: ${needed}.\nGranted: ${granted}. Refused: ${refused}. No answer: ${silent}.${verdict}`;
+  const verdict = server.forming.tally(server, votes) === "lost" ? " It can no longer win." : "";
+  const responses = `Granted: ${granted}. Refused: ${refused}. No answer: ${silent}.`;
+  return `${id} requests ${request}: ${needed}.\n${responses}${verdict}`;
 }
 
 function list(ids: readonly string[]): string {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, InvariantViolation, Raft } from "../src/index.ts";
 import { checkState, checkStep, observe } from "../src/rules/invariants.ts";
-import { becomeLeader } from "../src/rules/heartbeats.ts";
+import { becomeLeader } from "../src/rules/election.ts";
 import { RaftLog } from "../src/state/log.ts";
 import { completeOptions } from "../src/data/options.ts";
 import { Server } from "../src/state/server.ts";
@@ -25,7 +25,7 @@ function server(): Server {
 function leader(): Server {
   const leading = server();
   leading.voteFor("n1");
-  becomeLeader(leading, { voters: ["n1", "n2"], incarnations: new Map() });
+  becomeLeader(leading);
   return leading;
 }
 
@@ -73,9 +73,7 @@ const brokenStates: readonly [string, (broken: Server) => void, RegExp][] = [
       broken.role = {
         name: "candidate",
         votes: new Map(),
-        incarnations: new Map(),
         voteSequence: 0,
-        hasYielded: false,
       };
     },
     /candidate n1 has voted for n2/,

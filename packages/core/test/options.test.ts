@@ -65,6 +65,12 @@ test.each<[string, Partial<RaftOptions>, RegExp]>([
     /Infinity\]/,
   ],
   ["a negative clock drift", { reads: { maxClockDrift: -0.1 } }, /maxClockDrift is -0.1/],
+  ["a flag that is a string", { protection: { preVote: untyped("no") } }, /preVote is no/],
+  [
+    "an unknown readmission",
+    { membership: { readmission: untyped("auto") } },
+    /readmission is auto/,
+  ],
   ["a limit of zero", { limits: { maxAppendBytes: 0 } }, /maxAppendBytes is 0/],
   [
     "half a message in flight",
@@ -115,10 +121,12 @@ test("a server without a vote explains what it waits for", () => {
 test("a candidate that has lost explains that it cannot win", () => {
   const server = new LoneServer({ protection: { preVote: false } });
   server.wait(225);
-  for (const from of ["n2", "n3"])
+  for (const from of ["n2", "n3"]) {
     server.tell({ type: "voteResponse", from, term: 1, granted: false });
+  }
   expect(server.raft.explain()).toBe(
-    "n1 requests votes for term 1: needs 2 of 3 votes.\nGranted: n1. Refused: n2, n3. No answer: none. It can no longer win.",
+    "n1 requests votes for term 1: needs 2 of 3 votes.\n" +
+      "Granted: n1. Refused: n2, n3. No answer: none. It can no longer win.",
   );
 });
 

@@ -1,108 +1,179 @@
-// The first election of a cluster, which is not in the thesis. Servers that lost their disks look
-// like new ones, so the founders of a cluster can form a second cluster beside the first one. Three
-// rules prevent that:
+// The first election of a cluster. Not in the thesis.
+//
+// Servers that lost their disks look like new servers, so the founders of a cluster could form a
+// second cluster beside the first. Three rules prevent that:
 //
 // 1. The first election needs the votes of all founders. One founder with a log stops it.
 // 2. The caller can forbid the first election, for example because another server has a log.
 // 3. The founders that a member lists are a majority of the voters. If they all lose their disks
-//    and form a new cluster, the old cluster has no majority left, so only one of the two accepts
-//    writes.
+//    and form a new cluster, the old cluster has no majority left. So only one of the two clusters
+//    accepts writes.
 
-import { encodeConfiguration, membersOf, recordOf, withRecord } from "../data/configuration.ts";
-import { invalid } from "../data/errors.ts";
-import { checkConfiguration } from "../data/options.ts";
-import { majorityOf } from "../data/quorum.ts";
-import type { Server } from "../state/server.ts";
-import type { Configuration, NodeId } from "../data/types.ts";
+import {
+  encodeConfiguration,
+  isFormed,
+  membersOf,
+  recordOf,
+  withRecord,
+} from "../data/configuration.ts";
+import type { ChangeRequest } from "../data/membership-change.ts";
+import type { VoteRequest, VoteResponse } from "../data/message.ts";
+import { majorityOf, tally, type Tally, tallyOfAll } from "../data/quorum.ts";
+import type { Configuration, Entry, NodeId } from "../data/types.ts";
+import type { ServerView } from "./server-view.ts";
 
-/** Allows or forbids a server with an empty log to campaign. A campaign in progress ends. */
-export function allowForming(server: Server, isAllowed: boolean): void {
-  server.mayForm = isAllowed;
-  if (isAllowed || server.log.lastIndex > 0 || server.role.name === "follower") return;
-  server.becomeFollower(undefined);
-}
+/** The state with which one server forms a cluster, and prevents a second cluster. */
+export class Forming {
+  #isAllowed = true;
+  /** The founders with which each member would form a cluster if it lost its disk. */
+  #foundersByMember: ReadonlyMap<NodeId, readonly NodeId[]> = new Map();
+  /** The incarnation of the candidate that received this server's vote. It is not persisted. */
+  #votedForIncarnation: string | undefined;
+  /** The incarnation of each server that has responded to this candidate. */
+  readonly #voterIncarnations = new Map<NodeId, string>();
 
-/** Replaces the initial configuration while the log is empty. A campaign in progress ends. */
-export function setFounders(server: Server, configuration: Configuration): void {
-  checkConfiguration(configuration);
-  if (server.log.lastIndex > 0) {
-    throw invalid("the log is not empty", "change the members with proposeConfiguration");
+  /** Returns true while the log is empty and no incarnations are recorded. */
+  isInProgress({ options, log, configuration }: ServerView): boolean {
+    return options.incarnation !== undefined && log.lastIndex === 0 && !isFormed(configuration);
   }
-  // Votes that were granted for other founders must not count.
-  if (server.role.name !== "follower") server.becomeFollower(undefined);
-  server.configurations.rebase({ index: 0, configuration }, { keepsTail: false });
-  server.emit({ type: "configurationChanged", ...server.configurations.current });
-}
 
-/** Returns the data of the first entry: the founders, with the incarnations that voted. */
-export function formedConfiguration(
-  configuration: Configuration,
-  incarnations: ReadonlyMap<NodeId, string>,
-): Uint8Array {
-  let formed = configuration;
-  for (const [id, incarnation] of incarnations) formed = withRecord(formed, { id, incarnation });
-  return encodeConfiguration(formed);
-}
+  /**
+   * Counts votes. Forming requires all voters (rule 1): two of three empty stores may belong to
+   * servers that lost their disks, while the third server has the log.
+   */
+  tally(server: ServerView, votes: ReadonlyMap<NodeId, boolean>): Tally {
+    const { configuration } = server;
+    return this.isInProgress(server)
+      ? tallyOfAll(configuration, votes)
+      : tally(configuration, votes);
+  }
 
-/**
- * Returns the members that could form a second cluster beside `target`, if a change to `target`
- * changes the voters.
- *
- * Example: a starts alone and lists only itself. Then b and c become voters. If a loses its disk,
- * it forms a new cluster alone, while b and c continue the old one. Both grant the same lock.
- */
-export function findShortLists(server: Server, target: Configuration): readonly NodeId[] {
-  const { voters } = server.configuration;
-  const keepsVoters =
-    target.voters.length === voters.length && target.voters.every((id) => voters.includes(id));
-  if (keepsVoters) return [];
-  // Voters that are readmitted are learners for a moment. They count here, because their promotions
-  // could otherwise wait for each other. Even then, the other voters must be no majority.
-  const eventualVoters = withPromisedVoters(target);
-  const isTooShort = (id: NodeId) =>
-    listsTooFew(server, id, target.voters) && listsTooFew(server, id, eventualVoters);
-  return membersOf(target).filter(
-    (id) => isTooShort(id) || omitsMajority(server, id, target.voters),
-  );
-}
+  allow(isAllowed: boolean): void {
+    this.#isAllowed = isAllowed;
+  }
 
-/**
- * Returns the members that could form a second cluster after a readmission, but not before it.
- *
- * Example: a, b and c list each other, and d and e were added. If a and b were both learners, d and
- * e would be a majority without any founder. So b is readmitted only when a votes again.
- */
-export function findShortListsAfterReadmission(
-  server: Server,
-  target: Configuration,
-): readonly NodeId[] {
-  const { voters } = server.configuration;
-  return membersOf(target).filter(
-    (id) => omitsMajority(server, id, target.voters) && !omitsMajority(server, id, voters),
-  );
-}
+  /** Returns true if the log is empty and the caller has forbidden the first election (rule 2). */
+  forbidsCampaign(server: ServerView): boolean {
+    return server.log.lastIndex === 0 && !this.#isAllowed;
+  }
 
-/** Returns the members that list too few of the present voters and of those who wait for a vote. */
-export function shortLists(server: Server): readonly NodeId[] {
-  const eventualVoters = withPromisedVoters(server.configuration);
-  return membersOf(server.configuration).filter((id) => listsTooFew(server, id, eventualVoters));
+  /**
+   * Returns true if this server's vote went to an earlier store of the same candidate.
+   *
+   * If the first leader loses its store, it must not win the same term again, because it would
+   * write a different first entry. No incarnations are in the log yet, so the voter compares them.
+   */
+  hasVotedForOtherStore(server: ServerView, request: VoteRequest): boolean {
+    if (server.votedFor === undefined || !this.isInProgress(server)) return false;
+    return this.#votedForIncarnation !== request.incarnation;
+  }
+
+  onTermChanged(): void {
+    this.#votedForIncarnation = undefined;
+    this.#voterIncarnations.clear();
+  }
+
+  onVoteGranted(request: VoteRequest): void {
+    this.#votedForIncarnation = request.incarnation;
+  }
+
+  onOwnVoteDurable({ id, options }: ServerView): void {
+    if (options.incarnation !== undefined) this.#voterIncarnations.set(id, options.incarnation);
+  }
+
+  onVoteResponse({ from, incarnation }: VoteResponse): void {
+    if (incarnation !== undefined) this.#voterIncarnations.set(from, incarnation);
+  }
+
+  /**
+   * Returns the first entry of a new cluster, or undefined if the cluster exists already. The entry
+   * records the incarnations that voted, so nothing is committed before they are known.
+   */
+  firstEntry(server: ServerView): Entry | undefined {
+    if (!this.isInProgress(server)) return undefined;
+    let formed = server.configuration;
+    for (const [id, incarnation] of this.#voterIncarnations) {
+      formed = withRecord(formed, { id, incarnation });
+    }
+    return {
+      index: 1,
+      term: server.term,
+      kind: "configuration",
+      data: encodeConfiguration(formed),
+    };
+  }
+
+  reportFounders(foundersByMember: ReadonlyMap<NodeId, readonly NodeId[]>): void {
+    this.#foundersByMember = foundersByMember;
+  }
+
+  /**
+   * Returns the members that list too few of the voters, including learners that wait for a vote.
+   */
+  shortLists({ configuration }: ServerView): readonly NodeId[] {
+    const eventualVoters = withPromisedVoters(configuration);
+    return membersOf(configuration).filter((id) => this.#listsTooFew(id, eventualVoters));
+  }
+
+  /**
+   * Returns the members that could form a second cluster after a change to `target` (rule 3).
+   *
+   * Example: S1 starts alone and lists only itself. Then S2 and S3 become voters. If S1 loses its
+   * disk, it forms a new cluster alone, while S2 and S3 continue the old one. Both grant the same
+   * lock.
+   */
+  shortListsAfter(
+    server: ServerView,
+    { changes }: ChangeRequest,
+    target: Configuration,
+  ): readonly NodeId[] {
+    const { voters } = server.configuration;
+    if (changes.every(({ type }) => type === "readmit")) {
+      return this.#shortListsAfterReadmission(voters, target);
+    }
+    const keepsVoters =
+      target.voters.length === voters.length && target.voters.every((id) => voters.includes(id));
+    if (keepsVoters) return [];
+    // A readmitted voter is a learner for a moment. It counts here, because the promotions of two
+    // such learners could otherwise wait for each other. The unlisted voters must still be a
+    // minority.
+    const eventualVoters = withPromisedVoters(target);
+    const isTooShort = (id: NodeId) =>
+      this.#listsTooFew(id, target.voters) && this.#listsTooFew(id, eventualVoters);
+    return membersOf(target).filter(
+      (id) => isTooShort(id) || this.#omitsMajority(id, target.voters),
+    );
+  }
+
+  /**
+   * Returns the members that could form a second cluster after a readmission, but not before it.
+   *
+   * Example: S1, S2 and S3 list each other, and S4 and S5 were added. If S1 and S2 were both
+   * learners, S4 and S5 would be a majority without any founder. So S2 is readmitted only when S1
+   * votes again.
+   */
+  #shortListsAfterReadmission(voters: readonly NodeId[], target: Configuration): readonly NodeId[] {
+    return membersOf(target).filter(
+      (id) => this.#omitsMajority(id, target.voters) && !this.#omitsMajority(id, voters),
+    );
+  }
+
+  #listsTooFew(member: NodeId, voters: readonly NodeId[]): boolean {
+    const founders = this.#foundersByMember.get(member);
+    if (founders === undefined) return false;
+    const listed = voters.filter((voter) => founders.includes(voter));
+    return listed.length < majorityOf(voters);
+  }
+
+  #omitsMajority(member: NodeId, voters: readonly NodeId[]): boolean {
+    const founders = this.#foundersByMember.get(member);
+    if (founders === undefined) return false;
+    const omitted = voters.filter((voter) => !founders.includes(voter));
+    return omitted.length >= majorityOf(voters);
+  }
 }
 
 function withPromisedVoters(configuration: Configuration): readonly NodeId[] {
   const isPromised = (id: NodeId) => recordOf(configuration, id)?.promotes === true;
   return [...configuration.voters, ...configuration.learners.filter(isPromised)];
-}
-
-function listsTooFew(server: Server, member: NodeId, voters: readonly NodeId[]): boolean {
-  const founders = server.foundersByMember.get(member);
-  if (founders === undefined) return false;
-  const listed = voters.filter((voter) => founders.includes(voter));
-  return listed.length < majorityOf(voters);
-}
-
-function omitsMajority(server: Server, member: NodeId, voters: readonly NodeId[]): boolean {
-  const founders = server.foundersByMember.get(member);
-  if (founders === undefined) return false;
-  const omitted = voters.filter((voter) => !founders.includes(voter));
-  return omitted.length >= majorityOf(voters);
 }

@@ -1,83 +1,184 @@
-// Raft assumes that a server never loses its persistent state. A server that does gets a new
-// incarnation, and its responses must not be combined with earlier ones. The first entry of a
-// cluster records the incarnations of all initial members.
+// Servers that lose their disk. Not in the thesis, which assumes that persistent state survives
+// (3.8).
+//
+// Example: S1 and S2 store an entry, so it is committed. S2 loses its disk and restarts under the
+// same id. It now votes for S3, which lacks the entry, and S3 overwrites the entry on S1.
+//
+// So every store has a random identity, its incarnation, and the configuration records the
+// incarnation of each voter. Votes and acknowledgements from another incarnation do not count. The
+// leader readmits such a member as a learner, and promotes it when it has caught up.
 
-import { incarnationOf, isCurrentIncarnation } from "../data/configuration.ts";
-import type { AppendResponse, HeartbeatResponse, SnapshotResponse } from "../data/message.ts";
-import { Progress } from "../state/progress.ts";
-import type { IgnoredReason } from "../data/ready.ts";
-import type { Leader, Server } from "../state/server.ts";
-
-export type FollowerResponse = HeartbeatResponse | AppendResponse | SnapshotResponse;
+import { incarnationOf, isJoint } from "../data/configuration.ts";
+import type { MembershipChange } from "../data/membership-change.ts";
+import type { FollowerResponse, HeartbeatRequest, Message } from "../data/message.ts";
+import type { Configuration, NodeId } from "../data/types.ts";
+import type { ServerView } from "./server-view.ts";
 
 /**
- * Returns the progress that a response updates, or the reason to ignore it. A peer that was removed and added again may have
- * lost its disk in between, so responses to its earlier membership are ignored.
+ * Returns true if a message comes from another store than the configuration records for its sender.
  */
-export function progressFor(
-  server: Server,
-  leader: Leader,
+export function isFromOtherStore(server: ServerView, message: Message): boolean {
+  return !isRecorded(server.configuration, message.from, message.incarnation);
+}
+
+/**
+ * Returns true if the configuration records another store for this server. The votes and entries of
+ * that store are lost.
+ */
+export function hasLostStore({ configuration, id, options }: ServerView): boolean {
+  return !isRecorded(configuration, id, options.incarnation);
+}
+
+/**
+ * Returns true if this store has lost entries that it had acknowledged. The commit index in a
+ * heartbeat never exceeds what the recorded store has acknowledged.
+ */
+export function hasLostEntries(server: ServerView, heartbeat: HeartbeatRequest): boolean {
+  const { incarnation } = server.options;
+  if (incarnation === undefined || heartbeat.commitIndex <= server.log.lastIndex) return false;
+  return incarnationOf(server.configuration, server.id) === incarnation;
+}
+
+/**
+ * Returns a voter that would have a different store in each half of the joint configuration `next`.
+ * That voter must be readmitted in a separate change.
+ */
+export function findVoterWithTwoStores(
+  current: Configuration,
+  next: Configuration,
+): NodeId | undefined {
+  if (!isJoint(next)) return undefined;
+  return current.voters.find((id) => incarnationOf(current, id) !== incarnationOf(next, id));
+}
+
+/** The part of a leader's state that this addition uses. */
+type LeaderView = {
+  readonly peers: ReadonlyMap<NodeId, PeerView>;
+  readonly reads: { readonly lastRound: number };
+};
+
+type PeerView = {
+  readonly store: PeerStore;
+  readonly lastContact: number;
+  readonly sinceRound: number;
+  readonly confirmedRound: number;
+  isResponsive(server: ServerView): boolean;
+};
+
+/**
+ * Returns the incarnation with which a server last responded, or undefined before its first
+ * response.
+ */
+export function lastKnownStore(
+  server: ServerView,
+  leader: LeaderView,
+  id: NodeId,
+): string | undefined {
+  return id === server.id ? server.options.incarnation : leader.peers.get(id)?.store.current;
+}
+
+/** Returns true if the latest response of a peer came from an unexpected store. */
+export function isReplaced(peer: PeerView): boolean {
+  return peer.store.mismatchSeenAt > peer.lastContact;
+}
+
+/** Returns the readmission that a leader should propose now, if there is one. */
+export function dueReadmission(
+  server: ServerView,
+  leader: LeaderView,
+): MembershipChange | undefined {
+  if (server.options.membership.readmission === "manual") return undefined;
+  for (const [id, peer] of leader.peers) {
+    const { mismatched, mismatchSeenAt } = peer.store;
+    // Wait until the old store has been silent for a while. If it still responds, two servers use
+    // the same id. A single delayed message from an earlier store must not replace it either.
+    if (mismatched === undefined || mismatchSeenAt - peer.lastContact < server.maxTimeoutMs) {
+      continue;
+    }
+    if (!peer.isResponsive(server)) return { type: "readmit", id, incarnation: mismatched };
+  }
+  return undefined;
+}
+
+/**
+ * Decides whether a response may update the leader's progress of a peer. `newStore` means that the
+ * peer is a learner with a new store, so its progress must start again.
+ */
+export function checkResponse(
+  server: ServerView,
+  leader: LeaderView,
+  peer: PeerView,
   message: FollowerResponse,
-): Progress | IgnoredReason {
-  const { from: peer, incarnation } = message;
-  const progress = leader.peers.get(peer);
-  if (progress === undefined) return "unknownSender";
-  if (!isCurrentIncarnation(server.configuration, peer, incarnation)) {
-    recordMismatch(server, progress, message);
+): "counts" | "newStore" | "incarnationMismatch" | "staleResponse" {
+  if (isFromOtherStore(server, message)) {
+    peer.store.onMismatch(server, message);
     return "incarnationMismatch";
   }
-  if (message.type === "heartbeatResponse" && message.round <= progress.sinceRound)
-    return "staleResponse";
-  const isKnown =
-    progress.incarnation === incarnation || incarnationOf(server.configuration, peer) !== undefined;
-  const current = isKnown
-    ? progress
-    : progressOfNewIncarnation(server, leader, { message, progress });
-  if (current === undefined) return "staleResponse";
-  current.incarnation = incarnation;
-  // The new incarnation was readmitted: clear the mismatch.
-  if (current.mismatchedIncarnation === incarnation) current.mismatchedIncarnation = undefined;
-  leader.peers.set(peer, current);
-  return current;
+  const isHeartbeat = message.type === "heartbeatResponse";
+  // A peer that was removed and added again may have lost its disk in between.
+  if (isHeartbeat && message.round <= peer.sinceRound) return "staleResponse";
+  if (peer.store.current === message.incarnation) return "counts";
+  if (incarnationOf(server.configuration, message.from) !== undefined) return "counts";
+  // A learner may change its store, because it does not vote. Only a response to a new heartbeat
+  // round proves which store is current. Any other response may be a delayed message of an old
+  // store.
+  const isNewRound =
+    isHeartbeat && message.round > peer.confirmedRound && message.round <= leader.reads.lastRound;
+  if (!isNewRound) return "staleResponse";
+  return peer.store.current === undefined ? "counts" : "newStore";
 }
 
-/**
- * Returns new progress for a learner that changed its incarnation. It may do so because it does not vote. Only the response to a
- * heartbeat that is newer than all answered ones proves the current incarnation: others may be delayed ones of an earlier incarnation.
- */
-function progressOfNewIncarnation(
-  server: Server,
-  leader: Leader,
-  { message, progress }: { readonly message: FollowerResponse; readonly progress: Progress },
-): Progress | undefined {
-  if (message.type !== "heartbeatResponse" || message.round <= progress.confirmedRound)
-    return undefined;
-  if (message.round > leader.reads.lastRound) return undefined;
-  if (progress.incarnation === undefined) return progress;
-  return new Progress({
-    nextIndex: server.log.lastIndex + 1,
-    now: server.now,
-    sinceRound: progress.confirmedRound,
-  });
+/** The stores from which one peer has responded to its leader. */
+export class PeerStore {
+  #current: string | undefined;
+  #mismatched: string | undefined;
+  #mismatchSeenAt = Number.NEGATIVE_INFINITY;
+
+  /** The incarnation in the latest response that counted. */
+  get current(): string | undefined {
+    return this.#current;
+  }
+
+  /** The latest unexpected incarnation, until it is readmitted. */
+  get mismatched(): string | undefined {
+    return this.#mismatched;
+  }
+
+  get mismatchSeenAt(): number {
+    return this.#mismatchSeenAt;
+  }
+
+  /** Returns true if the configuration now records the unexpected store for the peer `id`. */
+  isReadmitted(configuration: Configuration, id: NodeId): boolean {
+    return this.#mismatched !== undefined && incarnationOf(configuration, id) === this.#mismatched;
+  }
+
+  /** Records a response that counts. */
+  onResponse({ incarnation }: FollowerResponse): void {
+    this.#current = incarnation;
+    if (this.#mismatched === incarnation) this.#mismatched = undefined;
+  }
+
+  /**
+   * Records a response from an unexpected store. It may be a delayed message of an old store, so
+   * the leader keeps the peer's progress until the readmission.
+   */
+  onMismatch(server: ServerView, { from: peer, incarnation }: FollowerResponse): void {
+    if (incarnation === undefined) return;
+    this.#mismatchSeenAt = server.now;
+    if (this.#mismatched === incarnation) return;
+    this.#mismatched = incarnation;
+    const expected = incarnationOf(server.configuration, peer);
+    server.emit({ type: "incarnationChanged", peer, incarnation, expected });
+  }
 }
 
-/**
- * Records a response with another incarnation than expected. It comes from the peer's new incarnation or is a delayed one from an
- * earlier incarnation, so the progress of the expected incarnation is kept until the new one is readmitted.
- */
-function recordMismatch(
-  server: Server,
-  progress: Progress,
-  { from: peer, incarnation }: FollowerResponse,
-): void {
-  if (incarnation === undefined) return;
-  progress.mismatchSeenAt = server.now;
-  if (progress.mismatchedIncarnation === incarnation) return;
-  progress.mismatchedIncarnation = incarnation;
-  server.emit({
-    type: "incarnationChanged",
-    peer,
-    incarnation,
-    expected: incarnationOf(server.configuration, peer),
-  });
+/** A member without a recorded incarnation may use any store. */
+function isRecorded(
+  configuration: Configuration,
+  id: NodeId,
+  incarnation: string | undefined,
+): boolean {
+  const expected = incarnationOf(configuration, id);
+  return expected === undefined || expected === incarnation;
 }

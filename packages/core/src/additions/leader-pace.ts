@@ -1,75 +1,132 @@
-// An idle leader sends fewer heartbeats, which is not in the thesis. Each heartbeat announces when
-// the next one follows, and the followers wait that much longer. Most of them request no response:
-// followers must notice a failed leader quickly, but an idle leader needs nothing from them.
+// A leader that varies the time between its heartbeats. Not in the thesis, where that time is
+// fixed.
+//
+// Each heartbeat announces when the next one follows, and the followers wait that much longer. A
+// leader uses this in two cases:
+//
+// - It is idle. It sends fewer heartbeats, and most of them request no response. Followers must
+//   notice a failed leader quickly, but an idle leader needs nothing from them.
+// - It is about to block its event loop. Without the announcement, its followers would elect
+//   another leader, and work that always takes longer than an election timeout would never commit.
 
-import type { Leader, Server } from "../state/server.ts";
+import { invalid } from "../data/errors.ts";
+import type { NodeId } from "../data/types.ts";
+import type { ServerView } from "./server-view.ts";
 
 /** A leader is idle after this many heartbeats without entries or reads. */
 const HEARTBEATS_UNTIL_IDLE = 10;
 /** An idle leader sends one heartbeat in place of this many. */
 const IDLE_SLOWDOWN = 5;
-/** An idle leader requests a response to one of this many heartbeats. */
+/** An idle leader requests a response to one in this many heartbeats. */
 const HEARTBEATS_PER_ROUND = 4;
 
-/** Records that a leader has work to do. An idle leader returns to the usual heartbeats at once. */
-export function wake(server: Server, leader: Leader): void {
-  if (!server.options.timing.adaptive) return;
-  if (isIdle(server, leader)) leader.heartbeatDue = Math.min(leader.heartbeatDue, server.now);
-  leader.activeAt = server.now;
-}
+/** The part of a leader's state that the pace uses. */
+type LeaderView = {
+  readonly peers: ReadonlyMap<NodeId, { readonly confirmedRound: number }>;
+  readonly reads: { readonly lastRound: number };
+  heartbeatDue: number;
+};
 
-/** Records the start of a heartbeat round. Returns the longest time until the next heartbeat. */
-export function planNextHeartbeat(server: Server, leader: Leader): number {
-  const { heartbeatMs } = server.options.timing;
-  // An idle leader also repeats its round at the usual rate, until all peers have responded.
-  leader.heartbeatDue = server.now + heartbeatMs;
-  if (!isIdle(server, leader)) return heartbeatMs;
-  leader.idleAt = server.now;
-  return idleIntervalMs(server);
-}
+/** The pace of one leader in one term. */
+export class LeaderPace {
+  /** When the leader last had work to do. */
+  #activeAt: number;
+  /** When the leader last started a round that announced slower heartbeats. */
+  #idleAt = Number.NEGATIVE_INFINITY;
+  /** For how long after `#idleAt` the leader requested no responses. */
+  #restMs = 0;
+  #expectedPauseMs = 0;
 
-/** Postpones the next heartbeat of an idle leader when the last peer has responded to its round. */
-export function restIfConfirmed(server: Server, leader: Leader): void {
-  if (!isResting(server, leader)) return;
-  restUntil(leader, Math.max(leader.heartbeatDue, leader.idleAt + idleIntervalMs(server)));
-}
-
-/** Sends heartbeats that request no response. Returns false if a round is due instead. */
-export function sendIdleHeartbeats(server: Server, leader: Leader): boolean {
-  const intervalMs = idleIntervalMs(server);
-  const isRoundDue = server.now - leader.idleAt > (HEARTBEATS_PER_ROUND - 0.5) * intervalMs;
-  // A leader that was paused may have been replaced, and must find that out.
-  const wasPaused = server.now - leader.heartbeatDue > server.options.timing.heartbeatMs;
-  if (isRoundDue || wasPaused || !isResting(server, leader)) return false;
-  restUntil(leader, server.now + intervalMs);
-  const nextWithinMs = Math.ceil(intervalMs + server.extensionMs);
-  for (const to of leader.peers.keys()) {
-    // The last round has carried the commit index.
-    const header = server.headerTo(to);
-    server.send({ type: "heartbeatRequest", ...header, commitIndex: 0, round: 0, nextWithinMs });
+  constructor(now: number) {
+    this.#activeAt = now;
   }
-  return true;
+
+  /** The time that the leader adds to its own timeouts and to those of its followers. */
+  get expectedPauseMs(): number {
+    return this.#expectedPauseMs;
+  }
+
+  /** Announces that the leader may send nothing for `ms` milliseconds. */
+  expectPause(server: ServerView, leader: LeaderView, ms: number): void {
+    if (ms === this.#expectedPauseMs) return;
+    this.#expectedPauseMs = ms;
+    // The announcement reaches the followers only with a heartbeat.
+    leader.heartbeatDue = server.now;
+  }
+
+  /** Records that the leader has work to do. An idle leader returns to its usual pace at once. */
+  wake(server: ServerView, leader: LeaderView): void {
+    if (!server.options.timing.adaptive) return;
+    if (this.#isIdle(server)) leader.heartbeatDue = Math.min(leader.heartbeatDue, server.now);
+    this.#activeAt = server.now;
+  }
+
+  /**
+   * Records the start of a heartbeat round, and returns its `nextWithinMs`. An idle leader repeats
+   * the round at the usual pace until all peers have responded.
+   */
+  announceNextHeartbeat(server: ServerView): number {
+    if (!this.#isIdle(server)) {
+      return Math.ceil(server.options.timing.heartbeatMs + server.extensionMs);
+    }
+    this.#idleAt = server.now;
+    return Math.ceil(idleIntervalMs(server) + server.extensionMs);
+  }
+
+  /** Postpones the next heartbeat of an idle leader once all peers have responded to its round. */
+  restIfConfirmed(server: ServerView, leader: LeaderView): void {
+    if (!this.#isResting(server, leader)) return;
+    this.#restUntil(leader, Math.max(leader.heartbeatDue, this.#idleAt + idleIntervalMs(server)));
+  }
+
+  /**
+   * Returns the `nextWithinMs` of a heartbeat that requests no response, and schedules the next
+   * heartbeat. Returns undefined if the leader must start a round instead.
+   */
+  continueResting(server: ServerView, leader: LeaderView): number | undefined {
+    const intervalMs = idleIntervalMs(server);
+    const isRoundDue = server.now - this.#idleAt > (HEARTBEATS_PER_ROUND - 0.5) * intervalMs;
+    // A leader that was paused may have been replaced. Only responses can show that.
+    const wasPaused = server.now - leader.heartbeatDue > server.options.timing.heartbeatMs;
+    if (isRoundDue || wasPaused || !this.#isResting(server, leader)) return undefined;
+    this.#restUntil(leader, server.now + intervalMs);
+    return Math.ceil(intervalMs + server.extensionMs);
+  }
+
+  /**
+   * Returns `timeoutMs` plus the time in which an idle leader has recently requested no responses.
+   */
+  includeRest(server: ServerView, timeoutMs: number): number {
+    const wasResting = server.now < this.#idleAt + this.#restMs + timeoutMs;
+    return wasResting ? timeoutMs + this.#restMs : timeoutMs;
+  }
+
+  #restUntil(leader: LeaderView, dueAt: number): void {
+    leader.heartbeatDue = dueAt;
+    this.#restMs = Math.ceil(dueAt - this.#idleAt);
+  }
+
+  /** Heartbeats renew the lease, so a leader that answers lease reads is never idle. */
+  #isIdle({ options, now }: ServerView): boolean {
+    const { adaptive, heartbeatMs } = options.timing;
+    if (!adaptive || options.reads.lease) return false;
+    return now - this.#activeAt >= HEARTBEATS_UNTIL_IDLE * heartbeatMs;
+  }
+
+  /** True if every peer has responded to the round that announced the slower heartbeats. */
+  #isResting(server: ServerView, leader: LeaderView): boolean {
+    if (!this.#isIdle(server) || this.#idleAt < this.#activeAt) return false;
+    const { lastRound } = leader.reads;
+    return [...leader.peers.values()].every(({ confirmedRound }) => confirmedRound === lastRound);
+  }
 }
 
-function restUntil(leader: Leader, dueAt: number): void {
-  leader.heartbeatDue = dueAt;
-  leader.restMs = Math.ceil(dueAt - leader.idleAt);
+/** Throws a `RaftOptionsError` unless `ms` is a valid length of a pause. */
+export function checkPause(ms: number): void {
+  if (Number.isFinite(ms) && ms >= 0) return;
+  throw invalid(`the expected pause is ${ms}`, "pass a number of milliseconds, 0 or more");
 }
 
-function idleIntervalMs({ options }: Server): number {
+function idleIntervalMs({ options }: ServerView): number {
   return IDLE_SLOWDOWN * options.timing.heartbeatMs;
-}
-
-/** A lease is renewed by heartbeats, so a leader that answers lease reads is never idle. */
-function isIdle({ options, now }: Server, leader: Leader): boolean {
-  const { adaptive, heartbeatMs } = options.timing;
-  if (!adaptive || options.reads.lease) return false;
-  return now - leader.activeAt >= HEARTBEATS_UNTIL_IDLE * heartbeatMs;
-}
-
-/** True if every peer has responded to the round that announced the slower heartbeats. */
-function isResting(server: Server, leader: Leader): boolean {
-  if (!isIdle(server, leader) || leader.idleAt < leader.activeAt) return false;
-  const { lastRound } = leader.reads;
-  return [...leader.peers.values()].every(({ confirmedRound }) => confirmedRound === lastRound);
 }

@@ -1,7 +1,7 @@
-// Configurations: their members, the facts about each member, their encoding as entries, and their history in the log. A server
-// uses the newest configuration, committed or not; truncating the log restores an older one. Thesis 4.1.
+// Configurations as values: their members, the record of each member, their validation, and their
+// encoding as log entries. Thesis 4.1.
 
-import { assert, invalid, required } from "./errors.ts";
+import { invalid } from "./errors.ts";
 import { isId, maxNameLength } from "./message-fields.ts";
 import type { Configuration, Entry, NodeId, ServerRecord } from "./types.ts";
 
@@ -15,7 +15,7 @@ export function membersOf({ voters, learners, outgoing = [] }: Configuration): r
   return [...new Set([...voters, ...outgoing, ...learners])];
 }
 
-/** Returns all voters, in a joint configuration of both sides. */
+/** Returns all voters, including the outgoing voters of a joint configuration. */
 export function votersOf({ voters, outgoing = [] }: Configuration): readonly NodeId[] {
   return [...new Set([...voters, ...outgoing])];
 }
@@ -32,29 +32,31 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
   return Uint8Array.from(ascii, (character) => character.charCodeAt(0));
 }
 
-/** Decodes the configuration in an entry. Returns undefined if the data is not a valid configuration. */
+/**
+ * Decodes the configuration in an entry. Returns undefined if the data is not a valid
+ * configuration.
+ */
 export function decodeConfiguration(entry: Pick<Entry, "data">): Configuration | undefined {
-  if (!ArrayBuffer.isView(entry?.data))
+  if (!ArrayBuffer.isView(entry?.data)) {
     throw invalid("the argument is not an entry", "pass { data: Uint8Array }");
+  }
   try {
-    const parsed: unknown = JSON.parse(textOf(entry.data));
+    const parsed: unknown = JSON.parse(decodeAscii(entry.data));
     return isConfiguration(parsed) ? parsed : undefined;
   } catch {
     return undefined;
   }
 }
 
-/** Bytes converted per call: the number of arguments of a call is limited. */
-const TEXT_BYTES = 4096;
+/** The bytes that one call converts, because the number of arguments of a call is limited. */
+const CHUNK_BYTES = 4096;
 
-function textOf(ascii: Uint8Array): string {
+/** The core depends on nothing but ECMAScript, which has no `TextDecoder`. */
+function decodeAscii(bytes: Uint8Array): string {
   let text = "";
-  for (let from = 0; from < ascii.byteLength; from += TEXT_BYTES) {
-    const piece: string = Reflect.apply(
-      String.fromCharCode,
-      undefined,
-      ascii.subarray(from, from + TEXT_BYTES),
-    );
+  for (let from = 0; from < bytes.byteLength; from += CHUNK_BYTES) {
+    const chunk = bytes.subarray(from, from + CHUNK_BYTES);
+    const piece: string = Reflect.apply(String.fromCharCode, undefined, chunk);
     text += piece;
   }
   return text;
@@ -85,17 +87,17 @@ const MAX_PRIORITY = 100;
 /** Longest address of a member, in UTF-16 units. */
 export const MAX_ADDRESS_LENGTH = 1024;
 
-/** Returns the record of a member; undefined if there is none. */
+/** Returns the record of a member, if it has a record. */
 export function recordOf({ records = [] }: Configuration, id: NodeId): ServerRecord | undefined {
   return records.find((record) => record.id === id);
 }
 
-/** Returns the incarnation of a member; undefined if any is accepted. */
+/** Returns the recorded incarnation of a member. Undefined means that any store is accepted. */
 export function incarnationOf(configuration: Configuration, id: NodeId): string | undefined {
   return recordOf(configuration, id)?.incarnation;
 }
 
-/** Returns the address of a member; undefined if the configuration has none. */
+/** Returns the recorded address of a member. */
 export function addressOf(configuration: Configuration, id: NodeId): string | undefined {
   return recordOf(configuration, id)?.address;
 }
@@ -105,17 +107,7 @@ export function priorityOf(configuration: Configuration, id: NodeId): number {
   return recordOf(configuration, id)?.priority ?? 0;
 }
 
-/** True if responses from this incarnation count for the member. */
-export function isCurrentIncarnation(
-  configuration: Configuration,
-  id: NodeId,
-  incarnation: string | undefined,
-): boolean {
-  const expected = incarnationOf(configuration, id);
-  return expected === undefined || expected === incarnation;
-}
-
-/** True once the configuration contains incarnations. The first leader records them in its first entry. */
+/** True once the configuration contains incarnations. The first leader records them. */
 export function isFormed({ records = [] }: Configuration): boolean {
   return records.some(({ incarnation }) => incarnation !== undefined);
 }
@@ -124,7 +116,10 @@ type Facts = { readonly [Fact in keyof ServerRecord]: ServerRecord[Fact] | undef
   readonly id: NodeId;
 };
 
-/** Returns the configuration with these facts about one member replaced; undefined removes a fact. */
+/**
+ * Returns the configuration with these fields of one member's record replaced. An undefined value
+ * removes a field.
+ */
 export function withRecord(configuration: Configuration, { id, ...facts }: Facts): Configuration {
   const merged = { ...recordOf(configuration, id), ...facts };
   const known = Object.fromEntries(
@@ -144,7 +139,7 @@ export function withoutStaleRecords({ records = [], ...rest }: Configuration): C
   return kept.length === 0 ? rest : { ...rest, records: kept };
 }
 
-/** True for a valid list of records. */
+/** True for a list of valid records with at most one record for each member. */
 function areRecords(value: unknown, members: readonly NodeId[]): value is readonly ServerRecord[] {
   if (!Array.isArray(value)) return false;
   const ids = value.map((record: unknown) => (isRecord(record) ? record.id : undefined));
@@ -153,7 +148,7 @@ function areRecords(value: unknown, members: readonly NodeId[]): value is readon
   );
 }
 
-/** True if a configuration can store these facts about a member. */
+/** True if a value has the form of a member's record. */
 export function isRecord(value: unknown): value is ServerRecord {
   const { id, incarnation, address, promotes, priority } = fieldsOf(value);
   return (
@@ -172,87 +167,4 @@ export function isPriority(value: unknown): boolean {
 
 function isTextUpTo(value: unknown, length: number): boolean {
   return value === undefined || (typeof value === "string" && value.length <= length);
-}
-
-/** A configuration and its index in the log. */
-export type PlacedConfiguration = {
-  /** For the initial configuration: 0, or the base index of a compacted log. */
-  readonly index: number;
-  readonly configuration: Configuration;
-};
-
-/** The configurations of one log, oldest first. */
-export class ConfigurationHistory {
-  #placed: readonly PlacedConfiguration[];
-
-  constructor(first: PlacedConfiguration, entries: readonly Entry[]) {
-    this.#placed = [first, ...entries.map(placed)];
-  }
-
-  /** The configuration in use. */
-  get current(): PlacedConfiguration {
-    return required(this.#placed.at(-1), "the configuration of the log");
-  }
-
-  /** Returns the configuration in use as of `index`. */
-  asOf(index: number): PlacedConfiguration {
-    return this.#placed.findLast((each) => each.index <= index) ?? this.current;
-  }
-
-  /** Returns all configurations that any server may still use: the newest committed one and those after it. */
-  since(commitIndex: number): readonly PlacedConfiguration[] {
-    const committed = this.asOf(commitIndex);
-    return this.#ofCluster.filter(({ index }) => index >= committed.index);
-  }
-
-  /** True if the configurations up to `commitIndex` contain a member, but the latest of them does not. */
-  hasRemoved(id: NodeId, commitIndex: number): boolean {
-    const committed = this.#ofCluster.filter(({ index }) => index <= commitIndex);
-    const last = committed.findLastIndex(({ configuration }) =>
-      membersOf(configuration).includes(id),
-    );
-    return last !== -1 && last < committed.length - 1;
-  }
-
-  /** Returns the index of the latest configuration with this member; undefined if there is none. */
-  lastIndexWith(id: NodeId): number | undefined {
-    return this.#ofCluster.findLast(({ configuration }) => membersOf(configuration).includes(id))
-      ?.index;
-  }
-
-  /** Adds a configuration, which is in use from now on. */
-  append(entry: Entry): void {
-    this.#placed = [...this.#placed, placed(entry)];
-  }
-
-  /** Makes `first` the initial configuration. Keeps later ones only if their entries were kept. */
-  rebase(first: PlacedConfiguration, { keepsTail }: { readonly keepsTail: boolean }): void {
-    this.#placed = [
-      first,
-      ...(keepsTail ? this.#placed.filter(({ index }) => index > first.index) : []),
-    ];
-  }
-
-  /** Removes the configurations from `index` on. */
-  truncateFrom(index: number): void {
-    this.#placed = this.#placed.filter((each) => each.index < index);
-  }
-
-  /**
-   * The configurations that the cluster has had. If the first entry names the founders, the initial
-   * configuration of this server is not among them. A server that was added later may list itself
-   * there, and would then take itself for a voter, or for a removed founder.
-   */
-  get #ofCluster(): readonly PlacedConfiguration[] {
-    return this.#placed[1]?.index === 1 ? this.#placed.slice(1) : this.#placed;
-  }
-}
-
-function placed(entry: Entry): PlacedConfiguration {
-  const configuration = decodeConfiguration(entry);
-  assert(
-    configuration !== undefined,
-    () => `entry ${entry.index} of kind configuration does not contain one`,
-  );
-  return { index: entry.index, configuration };
 }

@@ -20,7 +20,10 @@ export function invalid(message: string, hint: string): RaftOptionsError {
   return new RaftOptionsError("QUORATE_OPTIONS_INVALID", message, hint);
 }
 
-/** An invariant of Raft is violated on this server. The node must stop, because continuing could lose committed data. */
+/**
+ * An invariant of Raft is violated on this server. The node must stop, because continuing could
+ * lose committed data.
+ */
 export class InvariantViolation extends Error {
   readonly code = "QUORATE_INVARIANT_VIOLATED";
 
@@ -30,12 +33,15 @@ export class InvariantViolation extends Error {
   }
 }
 
-/** Throws an {@link InvariantViolation} with the text of `facts` unless `condition` holds. */
+/** Throws an {@link InvariantViolation} with the message `facts()` unless `condition` holds. */
 export function assert(condition: boolean, facts: () => string): asserts condition {
   if (!condition) throw new InvariantViolation(facts());
 }
 
-/** Returns a value that cannot be missing. Throws an {@link InvariantViolation} that names `what` if it is. */
+/**
+ * Returns a value that cannot be missing. Throws an {@link InvariantViolation} that names `what` if
+ * it is.
+ */
 export function required<T>(value: T | undefined, what: string): T {
   if (value === undefined) throw new InvariantViolation(`${what} is missing`);
   return value;

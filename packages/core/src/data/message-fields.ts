@@ -1,12 +1,13 @@
-// The fields of every message, declared once. Codecs, checks and tests derive from this table how to write, read, validate and
-// create messages. The order of types, fields and words is part of binary formats: add new ones at the end.
+// The fields of every message, declared once. Codecs, checks and tests use this table to write,
+// read, validate and create messages. The order of types, fields and values is part of the binary
+// formats, so add new items at the end.
 
 import type { AppendRequest, Message, VoteRefusal } from "./message.ts";
 import type { Entry, EntryKind } from "./types.ts";
 
 /** The values of each kind of field. Fields whose kind ends with a question mark may be absent. */
 type Values = {
-  /** The id of a server, cluster or incarnation: well-formed text of 1 to 256 UTF-16 units. */
+  /** The id of a server, cluster or incarnation: a well-formed string of 1 to 256 UTF-16 units. */
   name: string;
   /** A term, index, round, size or number of a request: a whole number from 0 to 2^53 - 1. */
   count: number;
@@ -20,11 +21,17 @@ type Values = {
 
 export type FieldKind = keyof Values;
 
-/** The kind of each field, in the order of the binary format. A flag may decide which fields follow it. */
+/**
+ * The kind of each field, in the order of the binary format. A flag may decide which fields follow
+ * it.
+ */
 export type Fields = { readonly [name: string]: FieldKind | Choice };
 export type Choice = { readonly true: Fields; readonly false: Fields };
 
-/** The fields of each type in a union of messages. The compiler requires an entry for every type and field. */
+/**
+ * The fields of each type in a union of messages. The compiler requires an entry for every type and
+ * field.
+ */
 export type FieldsByType<Any extends { readonly type: string }> = {
   readonly [Type in Any["type"]]: FieldsOf<
     Extract<Any, { readonly type: Type }>,
@@ -56,7 +63,9 @@ type FlagOf<Variant, Field extends keyof Variant, Known> = [
 /** The fields of every message besides `type`. */
 export const headerFields = { from: "name", to: "name", term: "count" } as const;
 
-/** The fields of every message of Raft. The number of a type in binary formats is its position here. */
+/**
+ * The fields of every message of Raft. The number of a type in binary formats is its position here.
+ */
 export const raftMessageFields: FieldsByType<Message> = {
   preVoteRequest: { campaignTerm: "count", lastLogIndex: "count", lastLogTerm: "count" },
   preVoteResponse: { campaignTerm: "count", granted: "flag", reason: "refusal?" },
@@ -108,8 +117,8 @@ export const voteRefusals: readonly VoteRefusal[] = [
 export const entryKinds: readonly EntryKind[] = ["empty", "command", "configuration"];
 
 /**
- * Calls `visit` for each field, in the order of the binary format. `visit` reads or writes the field and returns its value,
- * because a flag may decide which fields follow.
+ * Calls `visit` for each field, in the order of the binary format. `visit` reads or writes the
+ * field and returns its value, because a flag may decide which fields follow.
  */
 export function visitFields(
   fields: Fields,
@@ -122,7 +131,10 @@ export function visitFields(
   }
 }
 
-/** The first invalid field of a message, for example `{ field: "entries[2].term", problem: "is 5 after term 6" }`. */
+/**
+ * The first invalid field of a message, for example
+ * `{ field: "entries[2].term", problem: "is 5 after term 6" }`.
+ */
 export type Malformed = { readonly field: string; readonly problem: string };
 
 /** Longest id, in UTF-16 units. */
@@ -138,9 +150,8 @@ const expectations: Readonly<Record<FieldKind, string>> = {
 };
 
 /**
- * Returns the first field of a message that no correct server sends, or undefined if there is none. Never throws, whatever the
- * message contains. `table` has the known types of messages, `header` the fields that all of them
- * have.
+ * Returns the first field that no correct server sends, or undefined. Never throws, whatever the
+ * message contains. `table` lists the known types of messages, and `header` their common fields.
  */
 export function findMalformedField(
   message: object,
@@ -154,7 +165,7 @@ export function findMalformedField(
   if (fields === undefined) return { field: "type", problem: "is not a known type of message" };
   const wrong = findMismatch(values, header) ?? findMismatch(values, fields);
   if (wrong !== undefined) return wrong;
-  // The fields have just been found to be those of these types.
+  // The check above has proved that the message has the fields of its type.
   if (type === "appendRequest") return findMalformedEntry(message as AppendRequest);
   const isContradiction = values["granted"] === true && values["reason"] !== undefined;
   return isContradiction
@@ -220,16 +231,14 @@ function isCount(value: unknown): value is number {
   );
 }
 
-function findMalformedEntry({
-  prevLogIndex,
-  prevLogTerm,
-  entries,
-}: AppendRequest): Malformed | undefined {
+function findMalformedEntry(request: AppendRequest): Malformed | undefined {
+  const { prevLogIndex, prevLogTerm, entries } = request;
   let previousTerm = prevLogTerm;
   for (let position = 0; position < entries.length; position += 1) {
     const entry: Partial<Entry> | null | undefined = entries[position];
-    if (typeof entry !== "object" || entry === null)
+    if (typeof entry !== "object" || entry === null) {
       return malformedEntry(position, "", "is not an entry");
+    }
     const { index, term, kind, data } = entry;
     const expected = prevLogIndex + 1 + position;
     if (index !== expected || !isCount(index)) {
@@ -240,13 +249,15 @@ function findMalformedEntry({
       );
     }
     if (!isCount(term)) return malformedEntry(position, ".term", `is not ${expectations.count}`);
-    if (term < previousTerm)
+    if (term < previousTerm) {
       return malformedEntry(position, ".term", `is ${term} after term ${previousTerm}`);
+    }
     if (kind === undefined || !entryKinds.includes(kind)) {
       return malformedEntry(position, ".kind", `is not one of ${entryKinds.join(", ")}`);
     }
-    if (!(data instanceof Uint8Array))
+    if (!(data instanceof Uint8Array)) {
       return malformedEntry(position, ".data", `is not ${expectations.bytes}`);
+    }
     if (kind === "empty" && data.length > 0) {
       return malformedEntry(position, ".data", `has ${data.length} bytes in an empty entry`);
     }

@@ -1,5 +1,5 @@
-// The messages between servers. They are one-way, and a response is a separate message, so any transport that delivers bytes
-// is sufficient. `term` is always the sender's current term; log positions are (index, term) pairs.
+// The messages between servers. Unlike the RPCs of the thesis, they are one-way: a response is a
+// separate message. So any transport that delivers bytes is sufficient.
 
 import type { Entry, NodeId } from "./types.ts";
 
@@ -8,11 +8,17 @@ type Header = {
   readonly to: NodeId;
   /** The sender's current term. */
   readonly term: number;
-  /** The sender's option `incarnation`. The caller sets it on received messages: transports carry it in their envelope. */
+  /**
+   * The sender's option `incarnation`. The caller sets it on received messages: transports carry it
+   * in their envelope.
+   */
   readonly incarnation?: string | undefined;
 };
 
-/** Asks whether the receiver would vote for the sender in `campaignTerm`. Changes no state on either side. Thesis 9.6. */
+/**
+ * Asks whether the receiver would vote for the sender in `campaignTerm`. Changes no state on either
+ * side. Thesis 9.6.
+ */
 export type PreVoteRequest = Header & {
   readonly type: "preVoteRequest";
   /** The term of the intended election: the sender's current term + 1. */
@@ -21,12 +27,15 @@ export type PreVoteRequest = Header & {
   readonly lastLogTerm: number;
 };
 
-/** The response to a pre-vote request. Echoes `campaignTerm`, so that responses to older requests are not counted. */
+/**
+ * The response to a pre-vote request. Echoes `campaignTerm`, so that responses to older requests
+ * are not counted.
+ */
 export type PreVoteResponse = Header & {
   readonly type: "preVoteResponse";
   readonly campaignTerm: number;
   readonly granted: boolean;
-  /** Why not; absent when granted. */
+  /** The reason of a refusal. Absent if the pre-vote is granted. */
   readonly reason?: VoteRefusal;
 };
 
@@ -35,7 +44,10 @@ export type VoteRequest = Header & {
   readonly type: "voteRequest";
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
-  /** True if the leader requested this election to transfer leadership. The leader lease does not apply then. Thesis 3.10. */
+  /**
+   * True if the leader requested this election to transfer leadership. The leader lease does not
+   * apply then. Thesis 3.10.
+   */
   readonly isTransfer: boolean;
   /** Milliseconds that the candidate adds to its timeout because votes are slow. Absent for 0. */
   readonly backoffMs?: number;
@@ -45,7 +57,7 @@ export type VoteRequest = Header & {
 export type VoteResponse = Header & {
   readonly type: "voteResponse";
   readonly granted: boolean;
-  /** Why not; absent when granted. */
+  /** The reason of a refusal. Absent if the vote is granted. */
   readonly reason?: VoteRefusal;
 };
 
@@ -60,12 +72,15 @@ export type VoteRefusal =
   /** The voter had contact with a leader within the minimum election timeout. Thesis 4.2.3. */
   | "hearsLeader";
 
-/** Replicates entries after (`prevLogIndex`, `prevLogTerm`). With no entries, only checks that position. Thesis 3.5. */
+/**
+ * Replicates entries after (`prevLogIndex`, `prevLogTerm`). With no entries, only checks that
+ * position. Thesis 3.5.
+ */
 export type AppendRequest = Header & {
   readonly type: "appendRequest";
   readonly prevLogIndex: number;
   readonly prevLogTerm: number;
-  /** Consecutive from `prevLogIndex + 1`, terms not decreasing. */
+  /** Consecutive entries from `prevLogIndex + 1`. Their terms never decrease. */
   readonly entries: readonly Entry[];
   readonly leaderCommit: number;
 };
@@ -78,30 +93,37 @@ export type AppendAccepted = Header & {
 };
 
 /**
- * The log does not contain the previous position, or the leader's term is old. Thesis 3.5; the hint is from its last
- * paragraph.
+ * The sender's log does not contain the previous entry, or the leader's term is old. Thesis 3.5.
  */
 export type AppendRejected = Header & {
   readonly type: "appendResponse";
   readonly accepted: false;
   /** The rejected `prevLogIndex`, which identifies the request. */
   readonly prevLogIndex: number;
-  /** The last position that may match: the largest index ≤ `prevLogIndex` whose term is ≤ the refused `prevLogTerm`. */
+  /**
+   * The last position that may match: the largest index ≤ `prevLogIndex` whose term is ≤ the
+   * refused `prevLogTerm`.
+   */
   readonly hintIndex: number;
   readonly hintTerm: number;
 };
 
-/** The response to an append request. Sent only when the log is durable up to the reported index. */
+/**
+ * The response to an append request. Sent only when the log is durable up to the reported index.
+ */
 export type AppendResponse = AppendAccepted | AppendRejected;
 
-/** Announces the leader of `term`. A message without entries, so that large ones do not delay it. Thesis 3.4. */
+/**
+ * Announces the leader of `term`. It has no entries, so large entries do not delay it. Thesis 3.4.
+ */
 export type HeartbeatRequest = Header & {
   readonly type: "heartbeatRequest";
   /** The leader's commit index, limited to the receiver's known `matchIndex`. */
   readonly commitIndex: number;
   /**
-   * Numbers the leader's heartbeats within its term; confirms reads that arrived before it was sent. Thesis 6.4.
-   * 0 requires no response: the message only announces a commit or the next heartbeat.
+   * Numbers the leader's heartbeats within its term. The responses to a round confirm the reads
+   * that arrived before it (thesis 6.4). Round 0 requests no response: it only announces a commit
+   * or the next heartbeat.
    */
   readonly round: number;
   /**
@@ -153,7 +175,10 @@ export type SnapshotRequest = Header & {
   readonly sequence: number;
 };
 
-/** Reports how much of a snapshot was received. After the last chunk, an accepted append response is sent instead. */
+/**
+ * Reports how much of a snapshot was received. After the last chunk, an accepted append response is
+ * sent instead.
+ */
 export type SnapshotResponse = Header & {
   readonly type: "snapshotResponse";
   readonly lastIncludedIndex: number;
@@ -178,7 +203,10 @@ export type ReadIndexResponse = Header & {
   readonly index?: number;
 };
 
-/** Everything a server can receive from another one. */
+/** A follower's response to its leader. */
+export type FollowerResponse = HeartbeatResponse | AppendResponse | SnapshotResponse;
+
+/** Any message that one server can receive from another. */
 export type Message =
   | PreVoteRequest
   | PreVoteResponse

@@ -1,13 +1,28 @@
-// All options of the core with units, defaults and bounds, and their validation.
+// The options of the core. Each group has a type, and below it a table with the default and the
+// bounds of each option. To add an option, add a field and a row: the compiler requires both.
 
 import { isConfiguration, MAX_ADDRESS_LENGTH } from "./configuration.ts";
 import { invalid, RaftOptionsError } from "./errors.ts";
 import { isId } from "./message-fields.ts";
 import type { Configuration, NodeId } from "./types.ts";
 
+const KiB = 1024;
+const MiB = 1024 * KiB;
+
+/** The default of one option, its check, and the hint in the error if the check fails. */
+type Rule<Value> = {
+  readonly default: Value;
+  readonly isValid: (value: unknown) => boolean;
+  readonly hint: string;
+};
+
+type Rules<Group> = { readonly [Name in keyof Group]: Rule<Group[Name]> };
 /** Timeouts and intervals, in milliseconds of the caller's monotonic time. */
 export type TimingOptions = {
-  /** Minimum and maximum of the election timeout, which is chosen at random each time. Default [150, 300]. Thesis 3.4. */
+  /**
+   * Minimum and maximum of the election timeout, which is chosen at random each time. Default [150,
+   * 300]. Thesis 3.4.
+   */
   readonly electionTimeoutMs: readonly [number, number];
   /** Interval between heartbeats. Default 50; at most a third of the minimum election timeout. */
   readonly heartbeatMs: number;
@@ -18,51 +33,100 @@ export type TimingOptions = {
    */
   readonly diskStallMs: number;
   /**
-   * Extends the timeouts while timers or messages are repeatedly late, by up to 2 s for the
-   * leader's delays and 2 s for this server's. An idle leader sends a fifth of its heartbeats,
-   * unless lease reads are on. Default false in the core; in a node, true unless
-   * `electionTimeoutMs` or `heartbeatMs` is given. Slow votes extend the timeouts in any case.
+   * Extends the timeouts while timers or messages are repeatedly late: by up to 2 s for the
+   * leader's delays, and 2 s for this server's. An idle leader sends a fifth of its heartbeats,
+   * unless lease reads are on. Slow votes extend the timeouts even without this option.
+   *
+   * Default false in the core. In a node it is true unless `electionTimeoutMs` or `heartbeatMs` is
+   * given.
    */
   readonly adaptive: boolean;
 };
 
-/** Protections against disruptive elections and isolated leaders. Every combination is safe; see `leaderLease` for one that can stall. */
+const timingRules: Rules<TimingOptions> = {
+  electionTimeoutMs: {
+    default: [150, 300],
+    isValid: isRange,
+    hint:
+      "use [minimum, maximum] with 0 < minimum < maximum, for example [150, 300]: " +
+      "equal bounds would split every vote",
+  },
+  heartbeatMs: {
+    default: 50,
+    isValid: (value) => isPositive(value) && Number.isFinite(value),
+    hint: "use a positive number of milliseconds, for example 50",
+  },
+  diskStallMs: {
+    default: 1_000,
+    isValid: isPositive,
+    hint: "use a positive number of milliseconds",
+  },
+  adaptive: flag(false),
+};
+
+/** Protections against disruptive elections and isolated leaders. Every combination is safe. */
 export type ProtectionOptions = {
   /** Start an election only after a majority has granted a pre-vote. Default true. Thesis 9.6. */
   readonly preVote: boolean;
   /**
-   * After a message from a leader, a server refuses votes for the minimum election timeout, even if its role or term changes.
-   * The target of a leadership transfer is exempt. Default true. Thesis 4.2.3.
-   * Without `checkQuorum`, a leader that can send to its followers but cannot commit is never replaced.
+   * After a message from a leader, a server refuses votes for the minimum election timeout, even if
+   * its role or term changes. The target of a leadership transfer is exempt. Default true. Thesis
+   * 4.2.3. Without `checkQuorum`, a leader that can send to its followers but cannot commit is
+   * never replaced.
    */
   readonly leaderLease: boolean;
-  /** A leader that has no contact with a majority for the maximum election timeout steps down. Default true. Thesis 6.2. */
+  /**
+   * A leader that has no contact with a majority for the maximum election timeout steps down.
+   * Default true. Thesis 6.2.
+   */
   readonly checkQuorum: boolean;
 };
 
+const protectionRules: Rules<ProtectionOptions> = {
+  preVote: flag(true),
+  leaderLease: flag(true),
+  checkQuorum: flag(true),
+};
 /** Options of lease reads. */
 export type ReadOptions = {
   /**
-   * Allow lease reads, which rely on the leader's clock. Default false: the caller must use a
-   * linearizable read instead. Requires `leaderLease`. A leader has a lease only if a majority has
-   * this option: only such a voter keeps its promise not to vote across a restart. Thesis 6.4.1.
+   * Allows lease reads, which rely on the leader's clock. Default false. Requires `leaderLease`. A
+   * leader has a lease only if a majority has this option, because only such voters keep their
+   * promise not to vote across a restart. Thesis 6.4.1.
    */
   readonly lease: boolean;
-  /** Maximum drift between two clocks, as a fraction of elapsed time. Default 0.1; from 0 to below 1. */
+  /**
+   * Maximum drift between two clocks, as a fraction of elapsed time. Default 0.1; from 0 to
+   * below 1.
+   */
   readonly maxClockDrift: number;
 };
 
+const readRules: Rules<ReadOptions> = {
+  lease: flag(false),
+  maxClockDrift: {
+    default: 0.1,
+    isValid: (value) => typeof value === "number" && value >= 0 && value < 1,
+    hint: "use a fraction of elapsed time from 0 to below 1, such as 0.1",
+  },
+};
 /** Limits of messages, queues and memory. */
 export type LimitOptions = {
-  /** Largest command in bytes; larger ones are refused. Default 1 MiB + 64 KiB. */
+  /** The largest command in bytes. Larger commands are refused. Default 1 MiB + 64 KiB. */
   readonly maxCommandBytes: number;
-  /** Bytes of own proposals that are not committed yet; beyond it proposals are refused as busy. Default 64 MiB. */
+  /**
+   * Bytes of a leader's uncommitted proposals. Further proposals are refused as `busy`. Default 64
+   * MiB.
+   */
   readonly maxUncommittedBytes: number;
-  /** Reads that wait for confirmation; beyond it reads are refused as busy. Default 10 000. */
+  /** Reads that wait for confirmation. Further reads are refused as `busy`. Default 10,000. */
   readonly maxPendingReads: number;
   /** A learner that lacks more entries than this is not promoted. Default 1000. Thesis 4.2.1. */
   readonly maxPromotionLag: number;
-  /** Bytes of entries in one append message; a larger entry is sent in a message of its own. Default 512 KiB. */
+  /**
+   * Bytes of entries in one append message; a larger entry is sent in a message of its own. Default
+   * 512 KiB.
+   */
   readonly maxAppendBytes: number;
   /** Unacknowledged append messages to one peer. Default 64. */
   readonly maxInflightMessages: number;
@@ -77,23 +141,49 @@ export type LimitOptions = {
   readonly maxCachedBytes: number;
 };
 
+const limitRules: Rules<LimitOptions> = {
+  maxCommandBytes: limit(MiB + 64 * KiB),
+  maxUncommittedBytes: limit(64 * MiB),
+  maxPendingReads: limit(10_000),
+  maxPromotionLag: limit(1_000),
+  maxAppendBytes: limit(512 * KiB),
+  maxInflightMessages: limit(64),
+  maxInflightBytes: limit(8 * MiB),
+  maxApplyBytes: limit(MiB),
+  maxCachedBytes: limit(16 * MiB),
+};
+
+/** The limits of a server whose option `limits` is not given. */
+export const defaultLimits: LimitOptions = completeGroup(limitRules, {});
 /** Options of automatic membership changes. */
 export type MembershipOptions = {
   /**
-   * Readmission of a member that restarts with another incarnation. `automatic` (the default): when the old incarnation has not responded
-   * for a maximum election timeout, the leader readmits the member as a learner and promotes it when it has caught up.
-   * `manual`: the member does not count until its readmission is proposed.
+   * How a member that restarts with another incarnation is readmitted.
+   *
+   * - `automatic` (default): the leader waits until the old incarnation has been silent for a
+   *   maximum election timeout. It then readmits the member as a learner, and promotes it when it
+   *   has caught up.
+   * - `manual`: the member does not count until the caller proposes its readmission.
    */
   readonly readmission: "automatic" | "manual";
 };
 
+const membershipRules: Rules<MembershipOptions> = {
+  readmission: {
+    default: "automatic",
+    isValid: (value) => value === "automatic" || value === "manual",
+    hint: 'use "automatic" or "manual"',
+  },
+};
 /** The options of one server. */
 export type RaftOptions = {
   readonly id: NodeId;
   /**
-   * Identifies the server's store; a new store needs a new value. The first leader is elected by **all** voters and records
-   * their incarnations. From then on, votes and acknowledgements from another incarnation do not count. Without it, a server that lost
-   * its disk must never restart with its old id.
+   * Identifies the server's store; a new store needs a new value. The first leader is elected by
+   * all voters and records their incarnations. From then on, votes and acknowledgements from
+   * another incarnation do not count.
+   *
+   * Without this option, a server that lost its disk must never restart with its old id.
    */
   readonly incarnation?: string;
   /** The members of the cluster at its first start. */
@@ -105,7 +195,7 @@ export type RaftOptions = {
   readonly reads?: Partial<ReadOptions>;
   readonly membership?: Partial<MembershipOptions>;
   readonly limits?: Partial<LimitOptions>;
-  /** Check the invariants after every input and throw if one is violated. Default false; takes some time per input. */
+  /** Checks the invariants after every input, which is slower. Default false. */
   readonly checkInvariants?: boolean;
 };
 
@@ -120,134 +210,78 @@ export type CompleteOptions = Pick<RaftOptions, "id" | "configuration" | "random
   readonly checkInvariants: boolean;
 };
 
-const KiB = 1024;
-const MiB = 1024 * KiB;
-
-/** The default limits. */
-export const defaultLimits: LimitOptions = {
-  maxCommandBytes: MiB + 64 * KiB,
-  maxUncommittedBytes: 64 * MiB,
-  maxPendingReads: 10_000,
-  maxPromotionLag: 1_000,
-  maxAppendBytes: 512 * KiB,
-  maxInflightMessages: 64,
-  maxInflightBytes: 8 * MiB,
-  maxApplyBytes: MiB,
-  maxCachedBytes: 16 * MiB,
-};
-
-/** Fills in defaults. Throws a {@link RaftOptionsError} if an option is invalid. */
+/** Fills in the defaults. Throws a {@link RaftOptionsError} if an option is invalid. */
 export function completeOptions(options: RaftOptions): CompleteOptions {
   checkRequired(options);
-  const { id, incarnation, configuration, random, checkInvariants = false } = options;
-  const timing = withDefaults(options.timing, {
-    electionTimeoutMs: [150, 300],
-    heartbeatMs: 50,
-    diskStallMs: 1_000,
-    adaptive: false,
-  });
-  const protection = withDefaults(options.protection, {
-    preVote: true,
-    leaderLease: true,
-    checkQuorum: true,
-  });
-  const reads = withDefaults(options.reads, { lease: false, maxClockDrift: 0.1 });
-  const membership = withDefaults(options.membership, { readmission: "automatic" });
-  const limits = withDefaults(options.limits, defaultLimits);
-  checkTiming(timing);
-  checkReads(reads, protection);
-  checkLimits(limits);
-  checkConfiguration(configuration);
-  return {
-    id,
-    incarnation,
-    configuration,
-    random,
-    timing,
-    protection,
-    reads,
-    membership,
-    limits,
-    checkInvariants,
+  const complete = {
+    id: options.id,
+    incarnation: options.incarnation,
+    configuration: options.configuration,
+    random: options.random,
+    timing: completeGroup(timingRules, options.timing),
+    protection: completeGroup(protectionRules, options.protection),
+    reads: completeGroup(readRules, options.reads),
+    membership: completeGroup(membershipRules, options.membership),
+    limits: completeGroup(limitRules, options.limits),
+    checkInvariants: options.checkInvariants ?? false,
   };
+  checkCombinations(complete);
+  checkConfiguration(complete.configuration);
+  return complete;
 }
 
-/** Returns each option of a group with its given value, or its default if that is undefined. Ignores other properties. */
-function withDefaults<Group extends object>(
-  given: Partial<Group> | undefined,
-  defaults: NoInfer<Group>,
+/** Checks the given options of a group, and fills in the rest. Ignores unknown properties. */
+function completeGroup<Group>(
+  rules: Rules<Group>,
+  given: Partial<NoInfer<Group>> | undefined,
 ): Group {
-  const group = { ...defaults };
-  for (const name in group) if (given?.[name] !== undefined) group[name] = given[name];
-  return group;
+  const group: Partial<Group> = {};
+  for (const name in rules) {
+    const rule = rules[name];
+    const value = given?.[name];
+    if (value !== undefined && !rule.isValid(value)) {
+      const shown = Array.isArray(value) ? `[${value.join(", ")}]` : String(value);
+      throw invalid(`${name} is ${shown}`, rule.hint);
+    }
+    group[name] = value ?? rule.default;
+  }
+  // The table has a rule for every option, so the loop has set them all.
+  return group as Group;
 }
 
-function checkTiming({ electionTimeoutMs, heartbeatMs, diskStallMs }: TimingOptions): void {
-  if (!Array.isArray(electionTimeoutMs)) {
-    throw invalid(
-      `electionTimeoutMs is ${String(electionTimeoutMs)}`,
-      "use [minimum, maximum], such as [150, 300]",
-    );
-  }
-  const [min, max] = electionTimeoutMs;
-  if (!(diskStallMs > 0))
-    throw invalid(`diskStallMs is ${diskStallMs}`, "use a positive number of milliseconds");
-  if (!(heartbeatMs > 0 && Number.isFinite(heartbeatMs))) {
-    throw invalid(
-      `heartbeatMs is ${heartbeatMs}`,
-      "use a positive number of milliseconds, for example 50",
-    );
-  }
-  if (!(min > 0 && min < max && Number.isFinite(max))) {
-    throw invalid(
-      `electionTimeoutMs is [${min}, ${max}]`,
-      "use [minimum, maximum] with 0 < minimum < maximum, for example [150, 300]: equal bounds would split every vote",
-    );
-  }
+function checkCombinations({ timing, reads, protection }: CompleteOptions): void {
+  const { heartbeatMs } = timing;
+  const [min] = timing.electionTimeoutMs;
   if (min < 3 * heartbeatMs) {
     throw new RaftOptionsError(
       "QUORATE_TIMEOUTS_UNSAFE",
-      `minimum election timeout ${min} ms is less than 3 heartbeats of ${heartbeatMs} ms: one lost heartbeat could cause an election`,
-      `use heartbeatMs ${Math.floor(min / 3)} or less, or electionTimeoutMs [${3 * heartbeatMs}, ${6 * heartbeatMs}] or more`,
+      `minimum election timeout ${min} ms is less than 3 heartbeats of ${heartbeatMs} ms: ` +
+        "one lost heartbeat could cause an election",
+      `use heartbeatMs ${Math.floor(min / 3)} or less, ` +
+        `or electionTimeoutMs [${3 * heartbeatMs}, ${6 * heartbeatMs}] or more`,
     );
   }
-}
-
-function checkReads(
-  { lease, maxClockDrift }: ReadOptions,
-  { leaderLease }: ProtectionOptions,
-): void {
-  if (!(maxClockDrift >= 0 && maxClockDrift < 1)) {
+  if (reads.lease && !protection.leaderLease) {
     throw invalid(
-      `maxClockDrift is ${maxClockDrift}`,
-      "use a share of elapsed time from 0 to below 1, such as 0.1",
+      "lease reads are on, but the leader lease is off: " +
+        "voters could elect another leader at any time",
+      "switch leaderLease on for every server, or switch lease reads off",
     );
-  }
-  if (lease && !leaderLease) {
-    throw invalid(
-      "lease reads are on, but the leader lease is off: voters could elect another leader at any time",
-      "switch leaderLease on, on every server, or do without lease reads",
-    );
-  }
-}
-
-function checkLimits(limits: LimitOptions): void {
-  for (const [name, value] of Object.entries(limits)) {
-    if (!(Number.isSafeInteger(value) && value > 0)) {
-      throw invalid(`${name} is ${value}`, "limits are positive integers");
-    }
   }
 }
 
 function checkRequired(options: Partial<RaftOptions> | undefined): void {
   const { id, incarnation = id, configuration, random } = options ?? {};
-  if (!isId(id) || !isId(incarnation))
+  if (!isId(id) || !isId(incarnation)) {
     throw invalid("the id or incarnation is invalid", "use 1 to 256 characters");
+  }
   if (typeof random !== "function") throw invalid("random is not a function", "pass Math.random");
-  if (!configuration)
+  if (!configuration) {
     throw invalid("the configuration is missing", 'use { voters: ["n1"], learners: [] }');
+  }
 }
 
+/** Throws a {@link RaftOptionsError} unless a cluster can start with this configuration. */
 export function checkConfiguration(configuration: Configuration): void {
   const { voters, learners, outgoing, records = [] } = configuration ?? {};
   if (!Array.isArray(voters) || !Array.isArray(learners)) {
@@ -256,20 +290,45 @@ export function checkConfiguration(configuration: Configuration): void {
       'use { voters: ["n1"], learners: [] }',
     );
   }
-  if (outgoing !== undefined)
+  if (outgoing !== undefined) {
     throw invalid("the configuration is a joint one", "form a cluster with voters and learners");
-  if (voters.length === 0)
+  }
+  if (voters.length === 0) {
     throw invalid("the configuration has no voters", "name at least one voter");
+  }
   const all = [...voters, ...learners];
   const twice = all.find((id, position) => all.indexOf(id) !== position);
-  if (twice !== undefined)
+  if (twice !== undefined) {
     throw invalid(`"${twice}" is named twice in the configuration`, "name each server once");
-  if (all.includes(""))
+  }
+  if (all.includes("")) {
     throw invalid("the configuration has a server with an empty id", "give each server a name");
+  }
   // It becomes the first entry of the log, which every server must be able to read.
   if (isConfiguration({ voters, learners, records })) return;
   throw invalid(
-    `the configuration has an invalid id or record, or an address of more than ${MAX_ADDRESS_LENGTH} characters`,
+    "the configuration has an invalid id or record, " +
+      `or an address of more than ${MAX_ADDRESS_LENGTH} characters`,
     "use ids of at most 256 characters, and at most one record for each member",
   );
+}
+
+function flag(byDefault: boolean): Rule<boolean> {
+  const isValid = (value: unknown) => typeof value === "boolean";
+  return { default: byDefault, isValid, hint: "use true or false" };
+}
+
+function limit(byDefault: number): Rule<number> {
+  const isValid = (value: unknown) => Number.isSafeInteger(value) && isPositive(value);
+  return { default: byDefault, isValid, hint: "limits are positive integers" };
+}
+
+function isPositive(value: unknown): value is number {
+  return typeof value === "number" && value > 0;
+}
+
+function isRange(value: unknown): boolean {
+  if (!Array.isArray(value) || value.length !== 2) return false;
+  const [min, max]: readonly unknown[] = value;
+  return isPositive(min) && isPositive(max) && min < max && Number.isFinite(max);
 }

@@ -1,14 +1,20 @@
-// Majorities. They are computed from scratch each time, which is cheap. Incremental versions in other implementations had
-// defects that committed entries without a majority.
+// Majorities. Any two majorities share a server, so a later decision cannot miss an earlier one.
+// Thesis 3.2.
+//
+// They are computed from scratch each time, which is cheap. Incremental computations in other
+// implementations have committed entries without a majority (P21 in docs/pitfalls.md).
 
 import type { Configuration, NodeId } from "./types.ts";
 
-/** Returns the size of a majority of `voters`. Any two majorities share a server. Thesis 3.2. */
+/** Returns the size of a majority of `voters`. */
 export function majorityOf(voters: readonly NodeId[]): number {
   return Math.floor(voters.length / 2) + 1;
 }
 
-/** Returns the largest value that a majority has reached; in a joint configuration, both majorities. Thesis 4.3. */
+/**
+ * Returns the largest value that a majority has reached; in a joint configuration, both majorities.
+ * Thesis 4.3.
+ */
 export function reachedByMajority(
   { voters, outgoing }: Configuration,
   valueOf: (voter: NodeId) => number,
@@ -17,7 +23,7 @@ export function reachedByMajority(
   return outgoing === undefined ? reached : Math.min(reached, reachedBy(outgoing, valueOf));
 }
 
-/** The largest value that a majority has reached. Values are indexes, rounds and times: never below 0. */
+/** The values are indexes, rounds and times, so they are never below 0. */
 function reachedBy(voters: readonly NodeId[], valueOf: (voter: NodeId) => number): number {
   // Counting is faster than sorting: there are few voters, and this runs at every turn.
   const values = voters.map(valueOf);
@@ -33,7 +39,9 @@ function reachedBy(voters: readonly NodeId[], valueOf: (voter: NodeId) => number
 /** The state of an election. `lost` means that a majority can no longer be reached. */
 export type Tally = "won" | "open" | "lost";
 
-/** Counts the votes of voters only. A joint configuration requires both majorities. Thesis 3.4, 4.3. */
+/**
+ * Counts the votes of voters only. A joint configuration requires both majorities. Thesis 3.4, 4.3.
+ */
 export function tally(
   { voters, outgoing }: Configuration,
   votes: ReadonlyMap<NodeId, boolean>,

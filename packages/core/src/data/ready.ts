@@ -1,6 +1,6 @@
-// The outputs of the core: the work that the driver has to perform, the results of methods, and events for logs and metrics.
+// The outputs of the core: the work that the driver has to perform, the results of methods, and
+// events for logs and metrics.
 
-import type { LogWrite } from "../state/durability.ts";
 import type {
   Message,
   MessageType,
@@ -8,8 +8,18 @@ import type {
   SnapshotResponse,
   VoteRefusal,
 } from "./message.ts";
-import type { Configuration, Entry, EntryId, NodeId, Role } from "./types.ts";
+import type { Configuration, Entry, EntryId, HardState, NodeId, Role } from "./types.ts";
 
+/** One atomic write for the storage. Call `raft.persisted(sequence)` when it is durable. */
+export type LogWrite = {
+  /** Numbers the writes, starting at 1. */
+  readonly sequence: number;
+  /** Present if the term or the vote has changed. */
+  readonly hardState: HardState | undefined;
+  /** Delete the entries from this index on before appending. */
+  readonly truncateFrom: number | undefined;
+  readonly entries: readonly Entry[];
+};
 /** A read that may be answered once the state machine has applied `index`. Thesis 6.4. */
 export type ConfirmedRead = {
   readonly readId: number;
@@ -27,7 +37,9 @@ export type RejectedRead = {
     | "unanswered";
 };
 
-/** Old entries that the core needs from storage. Pass them to `raft.logRead(logReadId, entries)`. */
+/**
+ * Old entries that the core needs from storage. Pass them to `raft.logRead(logReadId, entries)`.
+ */
 export type LogRead = {
   readonly logReadId: number;
   readonly firstIndex: number;
@@ -38,8 +50,8 @@ export type LogRead = {
 };
 
 /**
- * The pending outputs. Independent parts may run in parallel. `messages` need not wait for `write`, because the core holds back
- * messages that depend on it.
+ * The pending outputs. Independent parts may run in parallel. `messages` need not wait for `write`,
+ * because the core holds back messages that depend on it.
  */
 export type Ready = {
   /** Write to storage in order; report each completion with `raft.persisted(sequence)`. */
@@ -53,7 +65,10 @@ export type Ready = {
   readonly logReads: readonly LogRead[];
   /** Compact the stored log to this base, before `write`. */
   readonly compactTo: EntryId | undefined;
-  /** Peers that need a snapshot: send the latest one in chunks. Each peer is listed once per term of the leader. */
+  /**
+   * Peers that need a snapshot: send the latest one in chunks. Each peer is listed once per term of
+   * the leader.
+   */
   readonly snapshotNeeded: readonly NodeId[];
   /**
    * Chunks of a snapshot from the leader: store them, respond with the received size and the
@@ -65,25 +80,34 @@ export type Ready = {
   readonly events: readonly RaftEvent[];
 };
 
-/** A request that had no effect, with the leader as far as this server knows it. */
+/** A request that had no effect. `leaderId` is the leader, if it is known. */
 type Refused<Reason> = {
   readonly accepted: false;
   readonly reason: Reason;
   readonly leaderId: NodeId | undefined;
 };
 
-/** The result of a proposal. An accepted command is committed once an entry with this index and term is applied. */
+/**
+ * The result of a proposal. An accepted command is committed once an entry with this index and term
+ * is applied.
+ */
 export type ProposeResult =
   | { readonly accepted: true; readonly index: number; readonly term: number }
-  /** `busy`: too many uncommitted bytes. `transferring`: leadership is being transferred to `leaderId`. */
+  /**
+   * `busy`: too many uncommitted bytes. `transferring`: leadership is being transferred to
+   * `leaderId`.
+   */
   | Refused<"notLeader" | "tooLarge" | "busy" | "transferring">;
 
-/** The result of a read request. A later {@link Ready} confirms or rejects an accepted one. */
+/** The result of a read request. A later {@link Ready} confirms or rejects an accepted read. */
 export type ReadIndexResult =
   | { readonly accepted: true; readonly readId: number }
   | Refused<"notLeader" | "busy">;
 
-/** The result of a membership change. An accepted one is complete when the configuration in use is committed and not joint. */
+/**
+ * The result of a membership change. An accepted change is complete when the configuration in use
+ * is committed and not joint.
+ */
 export type ChangeResult =
   | { readonly accepted: true; readonly index: number; readonly term: number }
   /** `id` is the server that the reason refers to. */
@@ -99,7 +123,7 @@ type ChangeRefusal =
   | "configurationChanged"
   /** A promoted learner lags; `id` names it. */
   | "notCaughtUp"
-  /** The responding voters would be no majority afterwards. */
+  /** The voters that respond would not be a majority after the change. */
   | "wouldLoseQuorum"
   /** `id` would have two incarnations in a joint configuration; readmit it in a separate change. */
   | "readmitAlone"
@@ -107,7 +131,10 @@ type ChangeRefusal =
   | "listsTooFew"
   | InvalidChangeReason;
 
-/** The result of a leadership transfer request. An accepted one ends with a new leader or `transferAborted`. */
+/**
+ * The result of a transfer request. An accepted transfer ends with a new leader or with the event
+ * `transferAborted`.
+ */
 export type TransferResult =
   | { readonly accepted: true; readonly to: NodeId }
   | Refused<"notLeader" | "inProgress" | "alreadyLeader" | "notAVoter" | "noOtherVoter">;
@@ -117,7 +144,10 @@ export type StepResult =
   | { readonly handled: true }
   | { readonly handled: false; readonly reason: IgnoredReason };
 
-/** The outcome of a proposal. `indeterminate`: removed from this log, but another server may still commit it. */
+/**
+ * The outcome of a proposal. An `indeterminate` entry is no longer in this log, but another server
+ * may commit it or have committed it.
+ */
 export type ProposalOutcome = "pending" | "committed" | "lost" | "indeterminate";
 
 /** Why a change is invalid for a configuration. */
@@ -131,7 +161,10 @@ export type InvalidChangeReason =
   | "noVotersLeft"
   /** The server has not contacted the leader yet, so the leader does not know its incarnation. */
   | "noContactYet"
-  /** A field has the wrong type, the id does not fit in a message, or the incarnation or address is too long. */
+  /**
+   * A field has the wrong type, the id does not fit in a message, or the incarnation or address is
+   * too long.
+   */
   | "malformed"
   | "addressTooLong"
   | "notAPriority";
@@ -142,7 +175,7 @@ export type StepDownReason =
   | "higherTerm"
   /** No contact with a majority for an election timeout (CheckQuorum). Thesis 6.2. */
   | "quorumLost"
-  /** The disk has not completed a write for `diskStallMs`. Heartbeats alone must not keep such a leader in its role. */
+  /** The disk has not completed a write for `diskStallMs`. */
   | "diskStalled"
   /** A committed configuration no longer contains this server. Thesis 4.2.2. */
   | "removed";
@@ -159,16 +192,25 @@ export type IgnoredReason =
   | "staleResponse"
   /** A field has a value that no correct server sends. */
   | "malformed"
-  /** The message conflicts with a committed entry: one of the two servers has lost data or violates Raft. */
+  /**
+   * The message conflicts with a committed entry: one of the two servers has lost data or violates
+   * Raft.
+   */
   | "contradictsCommitted"
-  /** The sender's incarnation is not the one in the configuration: it lost its votes and acknowledged entries. */
+  /** The sender's incarnation differs from the configuration. It has lost its votes and entries. */
   | "incarnationMismatch"
-  /** This server's log is shorter than what it has acknowledged to the leader: entries were lost here. */
+  /**
+   * This server's log is shorter than it has acknowledged to the leader, so it has lost entries.
+   */
   | "lostEntries"
-  /** The leader lease protects a live leader: the vote request was refused without looking at its term. Thesis 4.2.3. */
+  /**
+   * This server has contact with a leader, so it refused a vote and kept its term. Thesis 4.2.3.
+   */
   | "hearsLeader";
 
-/** Everything the core reports besides its outputs. */
+/**
+ * A change of state with its reason, for logs, metrics and dashboards. Events require no action.
+ */
 export type RaftEvent =
   | {
       readonly type: "roleChanged";
@@ -218,7 +260,10 @@ export type RaftEvent =
       readonly reason: StepDownReason;
       readonly detail: string;
     }
-  /** A member responds with another incarnation than `expected`. Its responses do not count until it is readmitted. */
+  /**
+   * A member responds with another incarnation than `expected`. Its responses do not count until it
+   * is readmitted.
+   */
   | {
       readonly type: "incarnationChanged";
       readonly peer: NodeId;

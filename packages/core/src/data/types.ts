@@ -3,10 +3,13 @@
 /** Identifies a server, for example `"n1"`. Unique within a cluster and stable across restarts. */
 export type NodeId = string;
 
-/** The content of an entry: nothing (a new leader's first entry), a command for the state machine, or a configuration. */
+/**
+ * The content of an entry: a command for the state machine, a configuration, or nothing. A new
+ * leader's first entry is empty.
+ */
 export type EntryKind = "empty" | "command" | "configuration";
 
-/** One slot of the replicated log. Indexes start at 1; `data` is never changed after hand-over. Thesis 3.5. */
+/** One entry of the replicated log. Indexes start at 1. Never modify `data`. Thesis 3.5. */
 export type Entry = {
   readonly index: number;
   /** Term of the leader that created the entry. */
@@ -16,7 +19,10 @@ export type Entry = {
   readonly data: Uint8Array;
 };
 
-/** Identifies an entry. Two logs that contain the same `EntryId` are identical up to it (Log Matching). Thesis 3.5. */
+/**
+ * Identifies an entry. Two logs that contain the same `EntryId` are identical up to it (Log
+ * Matching). Thesis 3.5.
+ */
 export type EntryId = {
   /** 0 is the position before the first entry. */
   readonly index: number;
@@ -38,11 +44,11 @@ export type Configuration = {
   /** Servers that receive the log but do not vote or count towards a majority. */
   readonly learners: readonly NodeId[];
   /**
-   * Only in a joint configuration: the voters of the old configuration. Elections and commits then need a majority of `voters`
-   * **and** a majority of these. Thesis 4.3.
+   * The voters of the old configuration; present only in a joint configuration. Elections and
+   * commits then need a majority of `voters` and a majority of `outgoing`. Thesis 4.3.
    */
   readonly outgoing?: readonly NodeId[];
-  /** Facts about single members; members without any are not listed. */
+  /** Further facts about members. A member without such facts has no record. */
   readonly records?: readonly ServerRecord[];
 };
 
@@ -50,19 +56,45 @@ export type Configuration = {
 export type ServerRecord = {
   readonly id: NodeId;
   /**
-   * Identifies the member's store. A member that restarts with another one has lost its votes and acknowledged entries: its
-   * responses do not count until it is readmitted.
+   * Identifies the member's store. A member that restarts with another store has lost its votes and
+   * acknowledged entries. Its responses do not count until it is readmitted.
    */
   readonly incarnation?: string;
   /** Network address. Opaque to the core; at most 1024 characters. */
   readonly address?: string;
   /** The leader promotes this learner as soon as it has caught up. Thesis 4.2.1. */
   readonly promotes?: boolean;
-  /** A leader transfers leadership to an up-to-date voter of higher priority. Whole number from 0 to 100; default 0. */
+  /**
+   * A leader transfers leadership to an up-to-date voter of higher priority. Whole number from 0 to
+   * 100; default 0.
+   */
   readonly priority?: number;
 };
 
-/** A maximal run of consecutive entries of one term: `term` holds from `firstIndex` until the next run begins. */
+/** A configuration and its index in the log. */
+export type PlacedConfiguration = {
+  /** The initial configuration has the index 0, or the base index of a compacted log. */
+  readonly index: number;
+  readonly configuration: Configuration;
+};
+
+/** The last entry that a snapshot includes, with the configuration as of that entry. */
+export type SnapshotPosition = EntryId & { readonly configuration: Configuration };
+
+/** The persistent state of a server at startup. Use `emptyState` for a new server. */
+export type RestoredState = {
+  readonly hardState: HardState;
+  readonly log: LogSummary;
+  /** The configuration of the snapshot that the log begins with, if there is a snapshot. */
+  readonly configuration?: Configuration;
+  /** All entries of kind `configuration` in the log, oldest first. */
+  readonly configurations: readonly Entry[];
+  /**
+   * The last index that the state machine has applied: from `log.base.index` to `log.lastIndex`.
+   */
+  readonly applied: number;
+};
+/** Consecutive entries of one term, from `firstIndex` until the next run begins. */
 export type TermRun = {
   readonly firstIndex: number;
   readonly term: number;
@@ -70,13 +102,19 @@ export type TermRun = {
 
 /** Describes a stored log without its entries. */
 export type LogSummary = {
-  /** The entry just before the first one that is stored; `{ index: 0, term: 0 }` for a log that was never compacted. */
+  /**
+   * The entry before the first stored entry. `{ index: 0, term: 0 }` if the log was never
+   * compacted.
+   */
   readonly base: EntryId;
   /** Index of the last stored entry; equal to `base.index` if there is none. */
   readonly lastIndex: number;
-  /** Terms of the stored entries: ascending, first run begins at `base.index + 1`; empty if there are no entries. */
+  /** The terms of the stored entries, ascending from `base.index + 1`. Empty without entries. */
   readonly termRuns: readonly TermRun[];
 };
 
-/** The role of a server. A pre-candidate checks whether it could win before it starts an election. Thesis 3.3, 9.6. */
+/**
+ * The role of a server. A pre-candidate checks whether it could win before it starts an election.
+ * Thesis 3.3, 9.6.
+ */
 export type Role = "follower" | "preCandidate" | "candidate" | "leader";

@@ -1,33 +1,47 @@
-// When an entry is committed, and how commitment reaches the state machine. Thesis 3.5, 3.6.2.
+// The commit rule, and how committed entries reach the state machine. Thesis 3.5, 3.6.2.
+//
+// An entry is committed when it is durable on a majority AND belongs to the leader's own term. All
+// entries before it are then committed too. A majority alone is not enough (figure 3.7):
+//
+// 1. S1 leads term 2, copies entry 2 to S2, and crashes.
+// 2. S5 leads term 3, appends a different entry 2 to its own log, and crashes.
+// 3. S1 leads term 4 and copies its entry 2 to S3. Three of five servers now have that entry.
+// 4. S1 crashes. S5 can still win, because its last term, 3, is later than that of S2, S3 and S4.
+//    It overwrites entry 2 on all of them.
+//
+// So S1 must not commit entry 2 in step 3. Once an entry of term 4 is on a majority, S5 cannot win.
 
-import { membersOf } from "../data/configuration.ts";
+import { isReplaced } from "../additions/incarnations.ts";
 import { assert, required } from "../data/errors.ts";
-import { sizeOf } from "../state/log.ts";
-import { isReadingForApply, requestLogRead } from "./log-reads.ts";
 import { reachedByMajority } from "../data/quorum.ts";
 import type { ProposalOutcome } from "../data/ready.ts";
-import { type Leader, progressOf, type Server } from "../state/server.ts";
 import type { Entry, EntryId } from "../data/types.ts";
+import { sizeOf } from "../state/log.ts";
+import { type Leader, progressOf } from "../state/roles.ts";
+import type { Server } from "../state/server.ts";
+import { isReadingForApply, requestLogRead } from "./log-reads.ts";
 
-/** The leader's rule: durable on a majority **and** of the leader's own term. Thesis 3.6.2, figure 3.7. */
+/** Commits the last entry that a majority has stored, if it belongs to the leader's term. */
 export function advanceCommit(server: Server, leader: Leader): void {
   const stored = storedByMajority(server, leader);
-  // An old entry on a majority can still be overwritten; it is committed by committing one of the own term after it.
   if (stored <= server.commitIndex || server.log.termAt(stored) !== server.term) return;
   const sizeBytes = ownCommandBytes(server, leader, stored);
   leader.uncommittedBytes -= sizeBytes;
   commitUpTo(server, stored);
-  server.pace.onCommit(server.now, sizeBytes);
+  server.commitNotices.onCommit(server, sizeBytes);
 }
 
-/** Returns the last index that is durable on a majority. */
+/**
+ * Returns the last index that is durable on a majority. The leader writes in parallel with its
+ * followers, so its own log counts only as far as it is on disk. Thesis 10.2.1.
+ */
 export function storedByMajority(server: Server, leader: Leader): number {
   return reachedByMajority(server.configuration, (voter) =>
     voter === server.id ? server.durability.durableIndex : progressOf(leader, voter).matchIndex,
   );
 }
 
-/** Raises the commit index; it never falls and never passes the end of the log. */
+/** Raises the commit index. It never decreases, and never passes the end of the log. */
 export function commitUpTo(server: Server, index: number): void {
   if (index <= server.commitIndex) return;
   assert(
@@ -38,7 +52,61 @@ export function commitUpTo(server: Server, index: number): void {
   server.commitIndex = index;
   if (server.log.termAt(index) === server.term) server.backoff.reset();
   server.emit({ type: "commitAdvanced", commitIndex: index });
-  if (server.configurations.asOf(index).index > previous) noteMembership(server);
+  if (server.configurations.asOf(index).index > previous) {
+    server.removal.onConfigurationCommitted(server);
+  }
+}
+
+/** Sends a new commit index to the peers that have the whole log. Called once per turn. */
+export function announceCommit(server: Server, leader: Leader): void {
+  const { id: from, term, commitIndex } = server;
+  if (commitIndex < server.log.lastIndex || !server.commitNotices.isDue(server.now)) return;
+  for (const [to, progress] of leader.peers) {
+    const lacksOnlyCommit = progress.sentCommit < commitIndex && progress.matchIndex >= commitIndex;
+    if (!lacksOnlyCommit || isReplaced(progress)) continue;
+    progress.sentCommit = commitIndex;
+    server.send({ type: "heartbeatRequest", from, to, term, commitIndex, round: 0 });
+  }
+}
+
+/**
+ * Returns the next entries to apply. They are committed and durable here. The next batch follows
+ * when the driver has reported this batch as applied. Thesis figure 3.1 (lastApplied).
+ */
+export function takeCommitted(server: Server): readonly Entry[] {
+  if (server.lastApplied < server.handedOver) return [];
+  const firstIndex = server.handedOver + 1;
+  const lastIndex = Math.min(server.commitIndex, server.durability.durableIndex);
+  if (firstIndex > lastIndex) return [];
+  const { maxApplyBytes: maxBytes } = server.options.limits;
+  const fetched = server.fetchedForApply;
+  const entries = fetched.length > 0 ? fetched : server.log.slice(firstIndex, lastIndex, maxBytes);
+  if (entries === undefined) {
+    if (!isReadingForApply(server)) {
+      requestLogRead(server, { for: "apply" }, { firstIndex, lastIndex, maxBytes });
+    }
+    return [];
+  }
+  server.fetchedForApply = [];
+  server.handedOver = required(entries.at(-1), "a committed entry").index;
+  return entries;
+}
+
+/** Keeps old entries from storage for the next batch, if they are still the next to apply. */
+export function onEntriesForApply(server: Server, entries: readonly Entry[]): void {
+  if (entries[0]?.index === server.handedOver + 1) server.fetchedForApply = entries;
+}
+
+/**
+ * Returns the outcome of a proposal. An entry that was removed from this log is not lost yet,
+ * because another server may have it and win an election. It is lost once another entry is
+ * committed at its index.
+ */
+export function outcomeOf(server: Server, proposal: EntryId): ProposalOutcome {
+  const term = server.log.termAt(proposal.index);
+  const isSettled = proposal.index <= server.commitIndex;
+  if (term === proposal.term) return isSettled ? "committed" : "pending";
+  return isSettled && term !== undefined ? "lost" : "indeterminate";
 }
 
 /** Returns the size of this leader's uncommitted commands up to the index `upTo`. */
@@ -50,54 +118,4 @@ function ownCommandBytes(server: Server, leader: Leader, upTo: number): number {
     sizeBytes += entry.kind === "command" ? sizeOf(entry) : 0;
   }
   return sizeBytes;
-}
-
-/**
- * Returns the next entries to apply: committed, durable here, and not handed over yet. The next batch follows when the
- * driver has reported this one as applied. Thesis figure 3.1 (lastApplied).
- */
-export function takeCommitted(server: Server): readonly Entry[] {
-  if (server.lastApplied < server.handedOver) return [];
-  const firstIndex = server.handedOver + 1;
-  const lastIndex = Math.min(server.commitIndex, server.durability.durableIndex);
-  if (firstIndex > lastIndex) return [];
-  const { maxApplyBytes: maxBytes } = server.options.limits;
-  const fetched = server.fetchedForApply;
-  const entries = fetched.length > 0 ? fetched : server.log.slice(firstIndex, lastIndex, maxBytes);
-  if (entries === undefined) {
-    if (!isReadingForApply(server))
-      requestLogRead(server, { for: "apply" }, { firstIndex, lastIndex, maxBytes });
-    return [];
-  }
-  server.fetchedForApply = [];
-  server.handedOver = required(entries.at(-1), "a committed entry").index;
-  return entries;
-}
-
-/** Receives old entries from storage. Keeps them for the next batch if they are still the next ones to apply. */
-export function onEntriesForApply(server: Server, entries: readonly Entry[]): void {
-  if (entries[0]?.index === server.handedOver + 1) server.fetchedForApply = entries;
-}
-
-/**
- * Returns the outcome of a proposal. An entry that was removed from this log is not lost yet: another server may hold it
- * and win an election. It is lost once another entry is committed at its index.
- */
-export function outcomeOf(server: Server, proposal: EntryId): ProposalOutcome {
-  const term = server.log.termAt(proposal.index);
-  const isSettled = proposal.index <= server.commitIndex;
-  if (term === proposal.term) return isSettled ? "committed" : "pending";
-  return isSettled && term !== undefined ? "lost" : "indeterminate";
-}
-
-/** Checks the membership of this server after a configuration was committed. */
-function noteMembership(server: Server): void {
-  const { id, configurations, commitIndex, isRemoved } = server;
-  const { index, configuration } = configurations.asOf(commitIndex);
-  // Compaction may have dropped the configurations that contained this server.
-  const hasLeft =
-    !membersOf(configuration).includes(id) &&
-    (isRemoved || configurations.hasRemoved(id, commitIndex));
-  server.removal = hasLeft ? "committed" : undefined;
-  if (hasLeft && !isRemoved) server.emit({ type: "removed", index });
 }

@@ -1,152 +1,37 @@
-// The leader's own tasks: start a term, send heartbeats (thesis 3.4), step down without a majority (CheckQuorum, thesis 6.2).
+// Heartbeats. Thesis 3.4.
+//
+// A leader sends heartbeats so that its followers start no election. In the thesis, a heartbeat is
+// an AppendEntries request without entries. Here it is a message of its own, so that it waits
+// neither behind large entries nor for a follower's disk.
+//
+// The responses show that the leader still reaches a majority. They confirm reads (reads.ts), and a
+// leader steps down without them (CheckQuorum, at the end of this file).
 
-import { formedConfiguration } from "../additions/forming.ts";
-import {
-  planNextHeartbeat,
-  restIfConfirmed,
-  sendIdleHeartbeats,
-  wake,
-} from "../additions/leader-pace.ts";
-import { ReadLease } from "../state/lease.ts";
-import type { HeartbeatResponse } from "../data/message.ts";
-import { Progress } from "../state/progress.ts";
+import { hasLostEntries, isReplaced } from "../additions/incarnations.ts";
+import type { HeartbeatRequest, HeartbeatResponse } from "../data/message.ts";
 import { reachedByMajority } from "../data/quorum.ts";
-import { ReadQueue } from "../state/read-queues.ts";
-import { confirmReads, readIndex } from "./reads.ts";
 import type { IgnoredReason } from "../data/ready.ts";
-import { sendEmptyAppend } from "./replication.ts";
-import { type Leader, progressOf, type Server } from "../state/server.ts";
 import type { NodeId } from "../data/types.ts";
+import { promiseMsOf } from "../state/lease.ts";
+import type { Progress } from "../state/progress.ts";
+import { type Leader, progressOf } from "../state/roles.ts";
+import type { Server } from "../state/server.ts";
+import { commitUpTo } from "./commit.ts";
+import { confirmReads, readIndex, repeatReadRequest } from "./reads.ts";
+import { recognizeLeader, sendEmptyAppend } from "./replication.ts";
 
-const NO_DATA = new Uint8Array(0);
-
-/** The votes that won an election. */
-type WonElection = {
-  /** The servers that voted for this one. */
-  readonly voters: readonly NodeId[];
-  /** Their incarnations, as far as known. */
-  readonly incarnations: ReadonlyMap<NodeId, string>;
-};
-
-/** Becomes leader: appends an entry of the new term and sends heartbeats at once. Thesis 3.4, 6.4 (the empty entry). */
-export function becomeLeader(server: Server, { voters, incarnations }: WonElection): void {
-  const isForming = server.isForming;
-  const nextIndex = server.log.lastIndex + 1;
-  const leader: Leader = {
-    name: "leader",
-    peers: new Map(
-      server.peers.map((peer) => [
-        peer,
-        new Progress({ nextIndex, now: server.now, sinceRound: 0 }),
-      ]),
-    ),
-    leaving: new Map(),
-    firstOwnIndex: nextIndex,
-    reads: new ReadQueue(),
-    lease: new ReadLease(server.options),
-    heartbeatDue: server.now,
-    activeAt: server.now,
-    idleAt: Number.NEGATIVE_INFINITY,
-    restMs: 0,
-    expectedPauseMs: 0,
-    offeredAt: server.now,
-    behindFollowersSince: undefined,
-    transfer: undefined,
-    uncommittedBytes: 0,
-  };
-  server.emit({ type: "electionWon", term: server.term, votes: voters });
-  server.becomeRole(leader);
-  // The first entry records the incarnations of all members, so that nothing is committed before they are known.
-  const data = isForming ? formedConfiguration(server.configuration, incarnations) : NO_DATA;
-  server.append([
-    { index: nextIndex, term: server.term, kind: isForming ? "configuration" : "empty", data },
-  ]);
-  sendHeartbeats(server, leader);
-}
-
-/** Steps down without contact with a majority or when the disk stalls; sends heartbeats when they are due. */
-export function onLeaderTick(server: Server, leader: Leader): void {
-  if (server.now >= quorumDeadline(server, leader)) {
-    const silentMs = server.now - quorumContact(server, leader);
-    server.stepDown(
-      leader,
-      "quorumLost",
-      `no contact with a majority for ${Math.round(silentMs)} ms`,
-    );
-    return;
-  }
-  if (server.now >= server.diskDeadline) {
-    server.stepDown(
-      leader,
-      "diskStalled",
-      `no write completed for ${Math.round(server.disk.stallMs)} ms`,
-    );
-    return;
-  }
-  if (server.now < leader.heartbeatDue) return;
-  if (!sendIdleHeartbeats(server, leader)) sendHeartbeats(server, leader);
-}
-
-/** Records a closed connection. The peer has probably ended, long before its silence would show it. */
-export function onPeerDisconnected(server: Server, leader: Leader, peer: NodeId): void {
-  const progress = leader.peers.get(peer);
-  if (progress !== undefined) progress.isDisconnected = true;
-  wake(server, leader);
-}
-
-/** Records a response, and measures how long a majority took to respond. A slow minority delays nothing. */
-export function onPeerContact(server: Server, leader: Leader, progress: Progress): void {
-  if (progress.awaitedSince !== undefined)
-    server.pace.observe(server.now - quorumSilentSince(server, leader), server.now);
-  progress.lastContact = server.now;
-  progress.isDisconnected = false;
-  progress.awaitedSince = undefined;
-}
-
-/** Returns the next time at which a leader has something to do. */
-export function leaderDeadline(server: Server, leader: Leader): number {
-  const transferDeadline = leader.transfer?.deadline ?? Number.POSITIVE_INFINITY;
-  const { announceAt } = server.pace;
-  const sendAt =
-    announceAt > server.now ? Math.min(announceAt, leader.heartbeatDue) : leader.heartbeatDue;
-  return Math.min(sendAt, quorumDeadline(server, leader), server.diskDeadline, transferDeadline);
-}
-
-/** Returns the latest time at which the leader is known to have had contact with a majority, itself included. */
-export function quorumContact(server: Server, leader: Leader): number {
-  return reachedByMajority(server.configuration, (voter) =>
-    voter === server.id ? server.now : progressOf(leader, voter).lastContact,
-  );
-}
-
-/** Returns since when the leader waits for the responses of a majority. */
-export function quorumSilentSince(server: Server, leader: Leader): number {
-  return reachedByMajority(server.configuration, (voter) =>
-    voter === server.id ? server.now : server.silentSince(progressOf(leader, voter)),
-  );
-}
-
-/** A leader without contact with a majority steps down, so that clients try other servers. Thesis 6.2. */
-function quorumDeadline(server: Server, leader: Leader): number {
-  if (!server.options.protection.checkQuorum) return Number.POSITIVE_INFINITY;
-  const contact = quorumSilentSince(server, leader);
-  // This server's own contact is always now, so a single voter never loses its majority.
-  return contact === server.now
-    ? Number.POSITIVE_INFINITY
-    : contact + server.maxTimeoutMs + server.extensionMs;
-}
-
-/** Sends a heartbeat with the commit index to every peer. Peers echo the number of the round. */
-function sendHeartbeats(server: Server, leader: Leader): void {
+/** Starts a round: sends a heartbeat to every peer. The peers echo the number of the round. */
+export function sendHeartbeats(server: Server, leader: Leader): void {
   const round = leader.reads.startRound(readIndex(server, leader));
   leader.lease.sent(round, server.now);
-  const nextWithinMs = Math.ceil(planNextHeartbeat(server, leader) + server.extensionMs);
+  leader.heartbeatDue = server.now + server.options.timing.heartbeatMs;
+  const nextWithinMs = leader.pace.announceNextHeartbeat(server);
   for (const [to, progress] of leader.peers) {
-    if (server.options.timing.adaptive) progress.awaitedSince ??= server.now;
-    progress.onRoundSent(round, server.now);
-    // A peer must not commit entries beyond its known match: it may lack them or have conflicting ones.
-    const commitIndex =
-      progress.replacedForMs > 0 ? 0 : Math.min(server.commitIndex, progress.matchIndex);
+    progress.onHeartbeatSent(server, round);
+    // A peer must not commit entries beyond its known match, because its entries there may differ.
+    const commitIndex = isReplaced(progress)
+      ? 0
+      : Math.min(server.commitIndex, progress.matchIndex);
     progress.sentCommit = Math.max(progress.sentCommit, commitIndex);
     server.send({
       type: "heartbeatRequest",
@@ -161,7 +46,39 @@ function sendHeartbeats(server: Server, leader: Leader): void {
   confirmReads(server, leader);
 }
 
-/** Handles the response to a heartbeat. */
+/** Follows the sender, responds, and advances the commit index. */
+export function onHeartbeatRequest(
+  server: Server,
+  message: HeartbeatRequest,
+): IgnoredReason | undefined {
+  const refusal = recognizeLeader(server, message);
+  // The response carries this server's term, so the old leader steps down. It must not echo the
+  // round: the sender may lead again in this term, and count its rounds from 1.
+  if (refusal === "olderTerm") sendHeartbeatResponse(server, message.from, 0);
+  if (refusal !== undefined) return refusal;
+  if (message.round !== 0) sendHeartbeatResponse(server, message.from, message.round);
+  repeatReadRequest(server);
+  if (hasLostEntries(server, message)) return "lostEntries";
+  // The leader limits the index to the known match, but this log may have lost its tail since.
+  commitUpTo(server, Math.min(message.commitIndex, server.log.lastIndex));
+  return undefined;
+}
+
+function sendHeartbeatResponse(server: Server, to: NodeId, round: number): void {
+  const promiseMs = promiseMsOf(server.options);
+  const slowWriteMs = server.disk.slowWriteMs(server.now);
+  server.send({
+    type: "heartbeatResponse",
+    from: server.id,
+    to,
+    term: server.term,
+    round,
+    ...(promiseMs > 0 && { promiseMs }),
+    ...(slowWriteMs !== undefined && { slowWriteMs }),
+  });
+}
+
+/** Records that a peer has confirmed a round, and resumes replication if the peer lacks entries. */
 export function onHeartbeatResponse(
   server: Server,
   leader: Leader,
@@ -169,23 +86,104 @@ export function onHeartbeatResponse(
   message: HeartbeatResponse,
 ): IgnoredReason | undefined {
   if (message.round > leader.reads.lastRound) return "malformed";
-  progress.confirmedRound = Math.max(progress.confirmedRound, message.round);
-  progress.onRoundConfirmed(message.round, server.now);
-  progress.slowWriteMs = message.slowWriteMs;
-  progress.onHeartbeatAnswered();
+  progress.onHeartbeatResponse(message, server.now);
   leader.lease.promised(message);
-  // Earlier messages may have been lost: probe again, even if the window is full.
+  // Earlier messages may have been lost, so probe again even if the window is full.
   if (progress.matchIndex < server.log.lastIndex) {
-    wake(server, leader);
+    leader.pace.wake(server, leader);
     sendEmptyAppend(server, message.from, progress);
   }
   confirmReads(server, leader);
-  restIfConfirmed(server, leader);
+  leader.pace.restIfConfirmed(server, leader);
   return undefined;
 }
 
-/** Starts a heartbeat round for all reads that have arrived since the last one; called once per turn. */
-export function serveWaitingReads(server: Server, leader: Leader): void {
-  if (leader.reads.needsRound && readIndex(server, leader) !== undefined)
+/** Steps down if the leader cannot do its work. Otherwise sends heartbeats when they are due. */
+export function onLeaderTick(server: Server, leader: Leader): void {
+  if (server.now >= quorumDeadline(server, leader)) {
+    const silentMs = Math.round(server.now - quorumContact(server, leader));
+    server.stepDown(leader, "quorumLost", `no contact with a majority for ${silentMs} ms`);
+  } else if (server.disk.hasStalled(server)) {
+    const stallMs = Math.round(server.disk.stallMs(server));
+    server.stepDown(leader, "diskStalled", `no write completed for ${stallMs} ms`);
+  } else if (server.now >= leader.heartbeatDue) {
+    sendDueHeartbeats(server, leader);
+  }
+}
+
+/** Returns the next time at which a leader has something to do. */
+export function leaderDeadline(server: Server, leader: Leader): number {
+  return Math.min(
+    leader.heartbeatDue,
+    quorumDeadline(server, leader),
+    leader.transfer?.deadline ?? Number.POSITIVE_INFINITY,
+    server.commitNotices.deadline(server.now),
+    server.disk.stallDeadline(server),
+  );
+}
+
+function sendDueHeartbeats(server: Server, leader: Leader): void {
+  const nextWithinMs = leader.pace.continueResting(server, leader);
+  if (nextWithinMs === undefined) {
     sendHeartbeats(server, leader);
+    return;
+  }
+  // The leader is idle, and its last round has carried the commit index.
+  for (const to of leader.peers.keys()) {
+    const header = server.headerTo(to);
+    server.send({ type: "heartbeatRequest", ...header, commitIndex: 0, round: 0, nextWithinMs });
+  }
+}
+
+/** Starts one round for all reads that have arrived since the last round. Called once per turn. */
+export function serveWaitingReads(server: Server, leader: Leader): void {
+  if (leader.reads.needsRound && readIndex(server, leader) !== undefined) {
+    sendHeartbeats(server, leader);
+  }
+}
+
+// CheckQuorum. Thesis 6.2.
+//
+// S1 leads, and can send but not receive. It commits nothing, yet its heartbeats keep S2 and S3
+// from electing another leader. So a leader steps down after an election timeout without responses
+// from a majority.
+
+function quorumDeadline(server: Server, leader: Leader): number {
+  if (!server.options.protection.checkQuorum) return Number.POSITIVE_INFINITY;
+  const silentSince = quorumSilentSince(server, leader);
+  // The leader's contact with itself is always now, so a single voter never loses its majority.
+  if (silentSince === server.now) return Number.POSITIVE_INFINITY;
+  return silentSince + server.maxTimeoutMs + server.extensionMs;
+}
+
+/** Records any response of a peer, and measures how long a majority took to respond. */
+export function onPeerContact(server: Server, leader: Leader, progress: Progress): void {
+  if (progress.silence.isAwaited) {
+    server.adaptive.onDelay(server, server.now - quorumSilentSince(server, leader));
+  }
+  progress.onContact(server.now);
+}
+
+/**
+ * Records a closed connection. The peer's process has probably ended, although no timeout shows it
+ * yet.
+ */
+export function onPeerDisconnected(server: Server, leader: Leader, peer: NodeId): void {
+  const progress = leader.peers.get(peer);
+  if (progress !== undefined) progress.isDisconnected = true;
+  leader.pace.wake(server, leader);
+}
+
+/** Returns the latest time at which the leader had contact with a majority, itself included. */
+export function quorumContact(server: Server, leader: Leader): number {
+  return reachedByMajority(server.configuration, (voter) =>
+    voter === server.id ? server.now : progressOf(leader, voter).lastContact,
+  );
+}
+
+/** Returns since when the leader has waited for the responses of a majority. */
+export function quorumSilentSince(server: Server, leader: Leader): number {
+  return reachedByMajority(server.configuration, (voter) =>
+    voter === server.id ? server.now : progressOf(leader, voter).silentSince(server),
+  );
 }

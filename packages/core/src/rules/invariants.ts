@@ -1,10 +1,11 @@
-// Invariants of a single server: of each state, and of each transition. The simulator checks the invariants that span servers
-// (Election Safety, Log Matching, Leader Completeness).
+// Invariants of a single server: of each state, and of each transition. The simulator checks the
+// invariants that span servers (Election Safety, Log Matching, Leader Completeness).
 
 import { storedByMajority } from "./commit.ts";
 import { assert } from "../data/errors.ts";
 import type { RaftLog } from "../state/log.ts";
-import type { Leader, Server } from "../state/server.ts";
+import type { Leader } from "../state/roles.ts";
+import type { Server } from "../state/server.ts";
 import type { Role } from "../data/types.ts";
 
 /** The part of a server's state that is compared before and after an input. */
@@ -17,18 +18,19 @@ type Observation = Pick<
   readonly lastIndex: number;
 };
 
-/** Returns the current observation. */
-export function observe({
-  term,
-  votedFor,
-  leaderId,
-  commitIndex,
-  lastApplied,
-  role,
-  log,
-}: Server): Observation {
-  const ofLog = { commitTerm: log.termAt(commitIndex), lastIndex: log.lastIndex };
-  return { term, votedFor, leaderId, commitIndex, lastApplied, role: role.name, ...ofLog };
+/** Copies the values that {@link checkStep} compares. */
+export function observe(server: Server): Observation {
+  const { term, votedFor, leaderId, commitIndex, lastApplied, role, log } = server;
+  return {
+    term,
+    votedFor,
+    leaderId,
+    commitIndex,
+    lastApplied,
+    role: role.name,
+    commitTerm: log.termAt(commitIndex),
+    lastIndex: log.lastIndex,
+  };
 }
 
 /** Checks the invariants of the current state. */
@@ -43,7 +45,7 @@ export function checkState(server: Server): void {
   if (server.role.name === "leader") checkCommit(server, server.role);
 }
 
-/** The configuration in use is the last one in the log. Entries that are no longer in memory were checked earlier. */
+/** The configuration in use is the last in the log. Evicted entries were checked earlier. */
 function checkConfiguration({ configurations, log }: Server): void {
   const { index } = configurations.current;
   const last = log.cached.findLast(({ kind }) => kind === "configuration")?.index;
@@ -51,7 +53,8 @@ function checkConfiguration({ configurations, log }: Server): void {
   assert(
     isLast,
     () =>
-      `the configuration of index ${index} is in use, the last one in the log is ${last ?? "older"}`,
+      `the configuration of index ${index} is in use, ` +
+      `the last one in the log is ${last ?? "older"}`,
   );
 }
 
@@ -129,10 +132,10 @@ export function checkStep(before: Observation, after: Observation, log: RaftLog)
   );
   // A committed entry never changes. State Machine Safety depends on it.
   if (before.commitIndex >= log.base.index) {
-    const now = log.termAt(before.commitIndex);
+    const commitTerm = log.termAt(before.commitIndex);
     assert(
-      now === before.commitTerm,
-      () => `committed entry ${before.commitIndex} changed its term to ${now}`,
+      commitTerm === before.commitTerm,
+      () => `committed entry ${before.commitIndex} changed its term to ${commitTerm}`,
     );
   }
   // Leader Append-Only. Thesis figure 3.2.

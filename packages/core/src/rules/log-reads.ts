@@ -1,24 +1,26 @@
-// Reads of entries that are no longer in memory. The core does not wait for the disk: it requests them from the driver and
-// receives them later as an input.
+// Old entries: when they leave memory, and how they are read back. The core never waits for the
+// disk. It requests entries from the driver, and receives them later as an input.
 
 import type { LogRead } from "../data/ready.ts";
 import type { LogReadPurpose, Server } from "../state/server.ts";
 import type { Entry } from "../data/types.ts";
 
-/** Bytes of entries that stay in memory after all peers have them, because the next leader's peers may lag slightly. */
+/**
+ * Bytes of entries that stay in memory after all peers have them, because the next leader's peers
+ * may lag slightly.
+ */
 const SPARE_BYTES = 64 * 1024;
 
 /**
- * Evicts entries from memory that are durable and applied here. Entries that all peers have are evicted early, because
- * short-lived memory is cheap to collect. Entries that a peer lacks stay up to `maxCachedBytes`.
+ * Evicts entries that are durable and applied here. Entries that all peers have are evicted early,
+ * because short-lived objects are cheap to collect. Entries that a peer lacks stay up to
+ * `maxCachedBytes`.
  */
-export function forgetEntries(server: Server): void {
+export function evictApplied(server: Server): void {
   const { maxCachedBytes } = server.options.limits;
   const unneededHere = Math.min(server.lastApplied, server.durability.durableIndex);
-  server.log.evict(
-    Math.min(unneededHere, lowestMatchIndex(server)),
-    Math.min(SPARE_BYTES, maxCachedBytes),
-  );
+  const unneededAnywhere = Math.min(unneededHere, lowestMatchIndex(server));
+  server.log.evict(unneededAnywhere, Math.min(SPARE_BYTES, maxCachedBytes));
   server.log.evict(unneededHere, maxCachedBytes);
 }
 
@@ -26,13 +28,16 @@ export function forgetEntries(server: Server): void {
  * Evicts committed entries that wait for a slow state machine, beyond `maxCachedBytes`. Otherwise
  * they would fill the memory during a long `apply` or install. They are read again from storage.
  */
-export function forgetBacklog(server: Server): void {
+export function evictBacklog(server: Server): void {
   if (server.lastApplied >= server.handedOver) return;
   const upTo = Math.min(server.commitIndex, server.durability.durableIndex);
   server.log.evict(upTo, server.options.limits.maxCachedBytes);
 }
 
-/** Returns the last index that all peers have; Infinity for other roles, because only a leader sends entries. */
+/**
+ * Returns the last index that all peers have. Returns Infinity unless this server leads, because
+ * only a leader sends entries.
+ */
 function lowestMatchIndex({ role }: Server): number {
   if (role.name !== "leader") return Number.POSITIVE_INFINITY;
   let least = Number.POSITIVE_INFINITY;
@@ -57,8 +62,8 @@ export function isReadingForApply(server: Server): boolean {
 }
 
 /**
- * True if entries from storage are consecutive and still in the log. Entries with a gap must reach neither a peer nor the state
- * machine, even if the storage is faulty.
+ * True if entries from storage are consecutive and still in the log. Entries with a gap must reach
+ * neither a peer nor the state machine, even if the storage is faulty.
  */
 export function areInLog(server: Server, entries: readonly Entry[]): boolean {
   return entries.every(

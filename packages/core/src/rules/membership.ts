@@ -1,186 +1,132 @@
-// Membership changes, one at a time, so that the majorities of the old and the new configuration always overlap.
-// Thesis chapter 4; the rule about the leader's own term comes from the correction to 4.1 (raft-dev, 2015).
-// The leader makes two changes automatically: it promotes learners that have caught up, and readmits members that lost their disk.
+// Membership changes. Thesis chapter 4.
+//
+// Servers cannot all switch to a new configuration at the same instant. If S1, S2 and S3 added S4
+// and S5 in one step, S1 and S2 could elect a leader as a majority of three, while S3, S4 and S5
+// elect another as a majority of five.
+//
+// So one step adds or removes at most one voter. Every majority of the old configuration then
+// overlaps every majority of the new one (4.1). A larger change passes through a joint
+// configuration, in which decisions need both majorities (4.3). The next step begins only when the
+// previous step is committed.
 
-import { advanceCommit } from "./commit.ts";
+import {
+  dueReadmission,
+  findVoterWithTwoStores,
+  isReplaced,
+  lastKnownStore,
+} from "../additions/incarnations.ts";
 import {
   encodeConfiguration,
-  incarnationOf,
-  isFormed,
   isJoint,
-  isPriority,
-  isRecord,
-  MAX_ADDRESS_LENGTH,
   recordOf,
   withoutStaleRecords,
-  withRecord,
 } from "../data/configuration.ts";
-import { findShortLists, findShortListsAfterReadmission } from "../additions/forming.ts";
-import { Progress } from "../state/progress.ts";
+import {
+  applyChanges,
+  type ChangeRequest,
+  type MembershipChange,
+} from "../data/membership-change.ts";
 import { majorityOf } from "../data/quorum.ts";
-import type { ChangeResult, InvalidChangeReason } from "../data/ready.ts";
-import { dismissLeaving } from "./replication.ts";
-import type { Leader, Server } from "../state/server.ts";
-import { mostUpToDateVoter } from "./transfer.ts";
+import type { ChangeResult } from "../data/ready.ts";
 import type { Configuration, NodeId } from "../data/types.ts";
+import { Progress } from "../state/progress.ts";
+import type { Leader } from "../state/roles.ts";
+import type { Server } from "../state/server.ts";
+import { advanceCommit } from "./commit.ts";
+import { sendAppend } from "./replication.ts";
+import { mostUpToDateVoter } from "./transfer.ts";
 
-/** One membership change; several can be made in one step. Thesis 4.1. */
-export type MembershipChange =
-  /**
-   * Sends the log to a new server, without giving it a vote. `promotes`: it gets one as soon as it has caught up. Thesis
-   * 4.2.1.
-   */
-  | {
-      readonly type: "addLearner";
-      readonly id: NodeId;
-      readonly address?: string;
-      readonly promotes?: boolean;
-    }
-  /** Gives a learner that has caught up a vote. */
-  | { readonly type: "promote"; readonly id: NodeId }
-  /** Turns a voter into a learner, which still receives the log. */
-  | { readonly type: "demote"; readonly id: NodeId }
-  /** Removes a server from the cluster. */
-  | { readonly type: "remove"; readonly id: NodeId }
-  /** Readmits a member that lost its store as a learner. A former voter is promoted when it has caught up. */
-  | { readonly type: "readmit"; readonly id: NodeId; readonly incarnation: string }
-  /** Sets the address of a member. */
-  | { readonly type: "move"; readonly id: NodeId; readonly address: string }
-  /** Sets the leadership priority of a member, from 0 to 100. Leadership is never offered to a member with priority 0. */
-  | { readonly type: "prioritize"; readonly id: NodeId; readonly priority: number };
+type Refusal = Extract<ChangeResult, { accepted: false }>;
 
-/** Membership changes and their conditions. */
-export type ChangeRequest = {
-  /** Applied together as one step; their order does not matter. */
-  readonly changes: readonly MembershipChange[];
-  /** Refuse the change unless this is the log index of the configuration in use. */
-  readonly expectedIndex?: number;
-  /** Apply the change even if the responding voters would be no majority afterwards, or a promoted learner lags. */
-  readonly force?: boolean;
-};
-
-/** Appends the changed configuration to the log, or returns why the change is refused. Thesis 4.1, 4.3. */
+/**
+ * Appends the changed configuration to the log, or returns why the change is refused.
+ *
+ * A new leader must first commit an entry of its own term (the correction to 4.1, raft-dev, 2015).
+ * Example: of S1 to S4, S1 appends "add S5" only to its own log. S2 is elected, and commits "remove
+ * S1" with S3. Then S1 is elected by S4 and S5, and overwrites that commit. If S2 must first commit
+ * an entry on three of the four servers, S1 can no longer win.
+ */
 export function proposeChange(server: Server, request: ChangeRequest): ChangeResult {
   const leader = server.role;
-  if (leader.name !== "leader")
-    return { accepted: false, reason: "notLeader", leaderId: server.leaderId };
-  const refuse = (
-    reason: Extract<ChangeResult, { accepted: false }>["reason"],
-    id?: NodeId,
-  ): ChangeResult => ({
-    accepted: false,
-    reason,
-    leaderId: server.id,
-    ...(id !== undefined && { id }),
-  });
+  if (leader.name !== "leader") return refuse(server, "notLeader");
+  if (leader.transfer !== undefined) return refuse(server, "transferring");
+  if (server.commitIndex < leader.firstOwnIndex) return refuse(server, "notYetCommitted");
   const { index, configuration } = server.configurations.current;
-  if (leader.transfer !== undefined) return refuse("transferring");
-  // Until then, this leader does not know whether its predecessor's last change is committed.
-  if (server.commitIndex < leader.firstOwnIndex) return refuse("notYetCommitted");
-  if (index > server.commitIndex || isJoint(configuration)) return refuse("changeInProgress");
-  if (request.expectedIndex !== undefined && request.expectedIndex !== index)
-    return refuse("configurationChanged");
-  const target = changed(configuration, request.changes, (id) =>
-    lastIncarnationOf(server, leader, id),
+  if (index > server.commitIndex || isJoint(configuration)) {
+    return refuse(server, "changeInProgress");
+  }
+  if (request.expectedIndex !== undefined && request.expectedIndex !== index) {
+    return refuse(server, "configurationChanged");
+  }
+
+  const target = applyChanges(configuration, request.changes, (id) =>
+    lastKnownStore(server, leader, id),
   );
-  if ("invalid" in target) return refuse(target.invalid, target.id);
-  const isReadmission = request.changes.every(({ type }) => type === "readmit");
-  const ids = (isReadmission ? findShortListsAfterReadmission : findShortLists)(server, target);
-  if (ids.length > 0) return { accepted: false, reason: "listsTooFew", leaderId: server.id, ids };
+  if ("invalid" in target) return refuse(server, target.invalid, target.id);
+  const ids = server.forming.shortListsAfter(server, request, target);
+  if (ids.length > 0) return { ...refuse(server, "listsTooFew"), ids };
   if (request.force !== true) {
     const lagging = target.voters.find((voter) => isLagging(server, leader, voter));
-    if (lagging !== undefined) return refuse("notCaughtUp", lagging);
-    if (!hasLiveMajority(server, leader, target)) return refuse("wouldLoseQuorum");
+    if (lagging !== undefined) return refuse(server, "notCaughtUp", lagging);
+    if (!hasLiveMajority(server, leader, target)) return refuse(server, "wouldLoseQuorum");
   }
+
   const next = firstStep(configuration, target);
-  const twice = countedTwice(configuration, next);
-  if (twice !== undefined) return refuse("readmitAlone", twice);
-  const entry = appendConfiguration(server, leader, next);
-  return { accepted: true, index: entry, term: server.term };
-}
-
-function lastIncarnationOf(server: Server, leader: Leader, id: NodeId): string | undefined {
-  return id === server.id ? server.options.incarnation : leader.peers.get(id)?.incarnation;
-}
-
-/** True for a new voter that lacks many entries and would delay every commit. Thesis 4.2.1. */
-function isLagging(server: Server, leader: Leader, voter: NodeId): boolean {
-  const progress = leader.peers.get(voter);
-  const isNew = !server.configuration.voters.includes(voter);
-  // A server that is added and promoted in one request has no entries yet.
-  return (
-    isNew &&
-    (progress?.matchIndex ?? 0) + server.options.limits.maxPromotionLag < server.log.lastIndex
-  );
-}
-
-function hasLiveMajority(server: Server, leader: Leader, { voters }: Configuration): boolean {
-  const isConnected = (peer: NodeId) =>
-    isLive(server, leader, peer) && leader.peers.get(peer)?.isDisconnected !== true;
-  return (
-    voters.filter((voter) => voter === server.id || isConnected(voter)).length >= majorityOf(voters)
-  );
-}
-
-/** Appends a configuration and uses it at once. Thesis 4.1. */
-function appendConfiguration(server: Server, leader: Leader, configuration: Configuration): number {
-  const index = server.log.lastIndex + 1;
-  const data = encodeConfiguration(configuration);
-  server.append([{ index, term: server.term, kind: "configuration", data }]);
-  followConfiguration(server, leader);
-  // The new majority may have stored more than the old one.
-  advanceCommit(server, leader);
-  return index;
-}
-
-/** Updates the leader's peers to the members of the configuration in use. Remaining members keep their progress. */
-function followConfiguration(server: Server, leader: Leader): void {
-  leader.lease.restart();
-  const members = server.peers;
-  for (const [peer, progress] of leader.peers) {
-    const { mismatchedIncarnation } = progress;
-    const isReadmitted =
-      mismatchedIncarnation !== undefined &&
-      incarnationOf(server.configuration, peer) === mismatchedIncarnation;
-    if (isReadmitted || !members.includes(peer)) leader.peers.delete(peer);
-    if (!members.includes(peer)) leader.leaving.set(peer, progress);
-  }
-  const beginning = {
-    nextIndex: server.log.lastIndex,
-    now: server.now,
-    sinceRound: leader.reads.lastRound,
-  };
-  for (const peer of members) {
-    if (!leader.peers.has(peer)) leader.peers.set(peer, new Progress(beginning));
-    leader.leaving.delete(peer);
-  }
+  const ambiguous = findVoterWithTwoStores(configuration, next);
+  if (ambiguous !== undefined) return refuse(server, "readmitAlone", ambiguous);
+  const appendedIndex = appendConfiguration(server, leader, next);
+  return { accepted: true, index: appendedIndex, term: server.term };
 }
 
 /**
- * Completes a committed change; called once per turn. Leaves a committed joint configuration, and steps down if the committed
- * configuration does not contain this leader as a voter. Thesis 4.2.2, 4.3.
+ * Returns the first step from one configuration to another: `to` itself if at most one voter is
+ * added or removed (thesis 4.1), and otherwise a joint configuration (thesis 4.3).
+ */
+export function firstStep(from: Configuration, to: Configuration): Configuration {
+  const added = to.voters.filter((voter) => !from.voters.includes(voter));
+  const removed = from.voters.filter((voter) => !to.voters.includes(voter));
+  if (added.length + removed.length <= 1) return to;
+  // Outgoing voters still count, so the joint configuration keeps their records.
+  const leaving = (from.records ?? []).filter(
+    ({ id }) => removed.includes(id) && recordOf(to, id) === undefined,
+  );
+  const records = [...(to.records ?? []), ...leaving];
+  const joint = { ...to, outgoing: from.voters };
+  return records.length === 0 ? joint : { ...joint, records };
+}
+
+/** Returns the configuration that follows a joint configuration. Thesis 4.3. */
+export function withoutOutgoing(joint: Configuration): Configuration {
+  const { outgoing: _outgoing, ...configuration } = joint;
+  return withoutStaleRecords(configuration);
+}
+
+/**
+ * Continues a change whose latest step is committed. Leaves a joint configuration, and steps down
+ * if this leader is no longer a voter. Called once per turn. Thesis 4.2.2, 4.3.
  */
 export function concludeChange(server: Server, leader: Leader): void {
   const { index, configuration } = server.configurations.current;
   if (index > server.commitIndex) return;
   if (isJoint(configuration)) {
-    // A predecessor's joint configuration counts as committed only after an entry of this leader's own term.
-    if (server.commitIndex >= leader.firstOwnIndex)
+    // Leaving it is a change too, so it waits for a commit in this leader's term.
+    if (server.commitIndex >= leader.firstOwnIndex) {
       appendConfiguration(server, leader, withoutOutgoing(configuration));
+    }
     return;
   }
-  dismissLeaving(server, leader);
+  informRemovedMembers(server, leader);
   if (configuration.voters.includes(server.id)) return;
   const successor = mostUpToDateVoter(server, leader);
   if (successor !== undefined) server.send({ type: "timeoutNow", ...server.headerTo(successor) });
-  server.stepDown(
-    leader,
-    "removed",
-    `${server.id} is not a voter of the configuration at index ${index}`,
-  );
+  const detail = `${server.id} is not a voter of the configuration at index ${index}`;
+  server.stepDown(leader, "removed", detail);
 }
 
-/** Proposes the next change that is due; called once per turn. A refused change is proposed again later. */
+/**
+ * Readmits a member that lost its disk, or promotes a learner that has caught up. Called once per
+ * turn, so a refused change is proposed again later.
+ */
 export function maintainMembership(server: Server, leader: Leader): void {
   const { records = [] } = server.configuration;
   if (records.length === 0) return;
@@ -190,192 +136,90 @@ export function maintainMembership(server: Server, leader: Leader): void {
   }
 }
 
-function dueReadmission(server: Server, leader: Leader): MembershipChange | undefined {
-  if (server.options.membership.readmission === "manual") return undefined;
-  for (const [id, progress] of leader.peers) {
-    const { mismatchedIncarnation: incarnation, replacedForMs } = progress;
-    // Wait until the old incarnation has been silent for a while. If it still responds, two servers use the same id. If not, a
-    // single delayed message from an earlier incarnation must not replace it.
-    if (incarnation === undefined || replacedForMs < server.maxTimeoutMs) continue;
-    if (!server.isResponsive(progress)) return { type: "readmit", id, incarnation };
-  }
-  return undefined;
+/** Appends a configuration, uses it at once, and returns its index. Thesis 4.1. */
+function appendConfiguration(server: Server, leader: Leader, configuration: Configuration): number {
+  const index = server.log.lastIndex + 1;
+  const data = encodeConfiguration(configuration);
+  server.append([{ index, term: server.term, kind: "configuration", data }]);
+  leader.lease.restart();
+  updatePeers(server, leader);
+  // The new majority may have stored more than the old majority.
+  advanceCommit(server, leader);
+  return index;
 }
 
+/**
+ * Makes the leader's peers match the configuration in use. Remaining members keep their progress.
+ */
+function updatePeers(server: Server, leader: Leader): void {
+  const members = server.peers;
+  for (const [peer, progress] of leader.peers) {
+    if (!members.includes(peer)) {
+      leader.peers.delete(peer);
+      leader.leaving.set(peer, progress);
+    } else if (progress.store.isReadmitted(server.configuration, peer)) {
+      leader.peers.delete(peer);
+    }
+  }
+  const initial = {
+    nextIndex: server.log.lastIndex,
+    now: server.now,
+    sinceRound: leader.reads.lastRound,
+  };
+  for (const peer of members) {
+    if (!leader.peers.has(peer)) leader.peers.set(peer, new Progress(initial));
+    leader.leaving.delete(peer);
+  }
+}
+
+/**
+ * Sends each removed member the committed entry that removed it, in one message that may be lost.
+ * Not in the thesis; see additions/removal.ts.
+ */
+function informRemovedMembers(server: Server, leader: Leader): void {
+  if (leader.leaving.size === 0) return;
+  const { maxAppendBytes } = server.options.limits;
+  for (const [peer, progress] of leader.leaving) {
+    const entries = server.log.slice(progress.nextIndex, server.commitIndex, maxAppendBytes);
+    if (progress.mode === "replicate" && entries !== undefined) {
+      sendAppend(server, peer, progress, entries);
+    }
+  }
+  leader.leaving.clear();
+}
+
+/** Returns the promotion of a learner that receives entries. `proposeChange` checks its lag. */
 function duePromotion(server: Server, leader: Leader): MembershipChange | undefined {
   const { records = [], learners } = server.configuration;
   const promised = records.filter(({ id, promotes }) => promotes === true && learners.includes(id));
-  // `proposeChange` checks the lag.
   const live = promised.find(
     ({ id }) => leader.peers.get(id)?.mode === "replicate" && isLive(server, leader, id),
   );
-  return live && { type: "promote", id: live.id };
+  return live === undefined ? undefined : { type: "promote", id: live.id };
 }
 
-/** True if the peer has responded with its current incarnation within the maximum election timeout. */
+/** True for a new voter that lacks many entries and would delay every commit. Thesis 4.2.1. */
+function isLagging(server: Server, leader: Leader, voter: NodeId): boolean {
+  if (server.configuration.voters.includes(voter)) return false;
+  // A server that is added and promoted in one request has no progress yet.
+  const matchIndex = leader.peers.get(voter)?.matchIndex ?? 0;
+  return matchIndex + server.options.limits.maxPromotionLag < server.log.lastIndex;
+}
+
+function hasLiveMajority(server: Server, leader: Leader, { voters }: Configuration): boolean {
+  const isConnected = (peer: NodeId) =>
+    isLive(server, leader, peer) && leader.peers.get(peer)?.isDisconnected !== true;
+  const live = voters.filter((voter) => voter === server.id || isConnected(voter));
+  return live.length >= majorityOf(voters);
+}
+
+/** True if the peer has responded from its expected store within the maximum election timeout. */
 function isLive(server: Server, leader: Leader, id: NodeId): boolean {
   const progress = leader.peers.get(id);
-  return progress !== undefined && progress.replacedForMs === 0 && server.isResponsive(progress);
+  return progress !== undefined && !isReplaced(progress) && progress.isResponsive(server);
 }
 
-type InvalidChange = { readonly invalid: InvalidChangeReason; readonly id: NodeId };
-
-/**
- * The facts about a server that each change sets. Two changes of one request must not set the same one. Changes are applied in
- * the order of this table, so that the order in which they are listed does not matter.
- */
-const factsOf: Readonly<Record<MembershipChange["type"], readonly string[]>> = {
-  addLearner: ["presence", "address"],
-  readmit: ["vote", "incarnation"],
-  promote: ["vote"],
-  demote: ["vote"],
-  move: ["address"],
-  prioritize: ["priority"],
-  remove: ["presence", "vote", "incarnation", "address", "priority"],
-};
-const steps = Object.keys(factsOf);
-
-/**
- * Returns the configuration after all of these changes, or the first invalid change and the reason. `lastIncarnation` returns the
- * incarnation with which a server last responded to the leader; undefined before its first response.
- */
-export function changed(
-  configuration: Configuration,
-  changes: readonly MembershipChange[],
-  lastIncarnation: (id: NodeId) => string | undefined = () => undefined,
-): Configuration | InvalidChange {
-  const sorted = changes.toSorted(
-    (a, b) => steps.indexOf(a.type) - steps.indexOf(b.type) || (a.id < b.id ? -1 : 1),
-  );
-  const contradicted = sorted.find((change, position) =>
-    sorted.some((other, place) => place !== position && contradicts(change, other)),
-  );
-  if (contradicted !== undefined) return { invalid: "contradictory", id: contradicted.id };
-  let result = configuration;
-  for (const change of sorted) {
-    const incarnation = incarnationOf(result, change.id) ?? lastIncarnation(change.id);
-    const next = whyUnreadable(change) ?? applied(result, change, incarnation);
-    if (typeof next === "string") return { invalid: next, id: change.id };
-    result = next;
-  }
-  const last = sorted.at(-1);
-  return result.voters.length === 0 && last !== undefined
-    ? { invalid: "noVotersLeft", id: last.id }
-    : result;
-}
-
-function contradicts(one: MembershipChange, other: MembershipChange): boolean {
-  return (
-    one.id === other.id && factsOf[one.type].some((fact) => factsOf[other.type].includes(fact))
-  );
-}
-
-/** Returns why no server could read a configuration with the values of this change. */
-function whyUnreadable(change: MembershipChange): InvalidChangeReason | undefined {
-  const address = "address" in change ? change.address : undefined;
-  if (typeof address === "string" && address.length > MAX_ADDRESS_LENGTH) return "addressTooLong";
-  if (change.type === "prioritize" && !isPriority(change.priority)) return "notAPriority";
-  return isRecord(change) ? undefined : "malformed";
-}
-
-/** Returns the configuration after a change, or why it is invalid. `incarnation` is the one that is known for its server so far. */
-function applied(
-  configuration: Configuration,
-  change: MembershipChange,
-  incarnation: string | undefined,
-): Configuration | InvalidChangeReason {
-  const { id } = change;
-  const isVoter = configuration.voters.includes(id);
-  const isLearner = configuration.learners.includes(id);
-  const isMember = isVoter || isLearner;
-  switch (change.type) {
-    case "addLearner": {
-      if (isMember) return "alreadyMember";
-      const promotes = change.promotes === true || undefined;
-      return withRecord(moved(configuration, id, "learners"), {
-        id,
-        address: change.address,
-        promotes,
-      });
-    }
-    case "promote":
-      if (!isLearner) return "notALearner";
-      // Without a known incarnation, votes from any incarnation would count for this voter, even after it lost its disk.
-      if (isFormed(configuration) && incarnation === undefined) return "noContactYet";
-      return withRecord(moved(configuration, id, "voters"), {
-        id,
-        incarnation,
-        promotes: undefined,
-      });
-    case "demote":
-      return isVoter ? moved(configuration, id, "learners") : "notAVoter";
-    case "remove":
-      return isMember ? withoutStaleRecords(moved(configuration, id, undefined)) : "unknownServer";
-    case "readmit": {
-      if (!isMember) return "unknownServer";
-      if (incarnationOf(configuration, id) === change.incarnation) return "alreadyMember";
-      const promotes = isVoter || recordOf(configuration, id)?.promotes;
-      return withRecord(moved(configuration, id, "learners"), {
-        id,
-        incarnation: change.incarnation,
-        promotes,
-      });
-    }
-    case "move":
-      return isMember
-        ? withRecord(configuration, { id, address: change.address })
-        : "unknownServer";
-    case "prioritize":
-      if (!isMember) return "unknownServer";
-      return withRecord(configuration, {
-        id,
-        priority: change.priority === 0 ? undefined : change.priority,
-      });
-  }
-}
-
-/** Returns the configuration with `id` only in the list `to`, or in neither list if `to` is undefined. */
-function moved(
-  configuration: Configuration,
-  id: NodeId,
-  to: "voters" | "learners" | undefined,
-): Configuration {
-  const voters = configuration.voters.filter((voter) => voter !== id);
-  const learners = configuration.learners.filter((learner) => learner !== id);
-  if (to === "voters") voters.push(id);
-  if (to === "learners") learners.push(id);
-  return { ...configuration, voters, learners };
-}
-
-/**
- * Returns the first step from one configuration to another. If at most one voter is added or removed, old and new majorities
- * overlap, so the new configuration is used at once (thesis 4.1). Otherwise a joint configuration comes first (thesis 4.3).
- */
-export function firstStep(from: Configuration, to: Configuration): Configuration {
-  const added = to.voters.filter((voter) => !from.voters.includes(voter));
-  const removed = from.voters.filter((voter) => !to.voters.includes(voter));
-  if (added.length + removed.length <= 1) return to;
-  // Outgoing voters still count, so the joint configuration keeps their incarnations.
-  const leaving = (from.records ?? []).filter(
-    ({ id }) => removed.includes(id) && recordOf(to, id) === undefined,
-  );
-  const records = [...(to.records ?? []), ...leaving];
-  return { ...to, outgoing: from.voters, ...(records.length > 0 && { records }) };
-}
-
-/**
- * Returns a voter whose incarnation would differ between the two halves of a joint configuration. Its change must be made
- * separately.
- */
-function countedTwice(from: Configuration, step: Configuration): NodeId | undefined {
-  if (!isJoint(step)) return undefined;
-  return from.voters.find((id) => incarnationOf(from, id) !== incarnationOf(step, id));
-}
-
-/** Returns the configuration that follows a joint one. Thesis 4.3. */
-export function withoutOutgoing({
-  outgoing: _left,
-  ...configuration
-}: Configuration): Configuration {
-  return withoutStaleRecords(configuration);
+function refuse({ leaderId }: Server, reason: Refusal["reason"], id?: NodeId): Refusal {
+  const refusal = { accepted: false, reason, leaderId } as const;
+  return id === undefined ? refusal : { ...refusal, id };
 }

@@ -1,19 +1,27 @@
-// Linearizable reads without writing to the log (ReadIndex). The leader records its commit index when a read arrives. The read is
-// answered after a majority has confirmed the leadership and the state machine has applied that index. A follower requests the index
-// from its leader and answers from its own state machine. Thesis 6.4.
+// Linearizable reads without writing to the log (ReadIndex). Thesis 6.4.
+//
+// S1 leads and is cut off. S2 is elected and commits x = 2. If S1 answered from its own state, it
+// would return x = 1 after that write has completed. So a leader takes three steps for a read:
+//
+// 1. It notes its commit index, the read index.
+// 2. It sends heartbeats. Responses from a majority prove that it still led when the read arrived.
+// 3. It answers once the state machine has applied the read index.
+//
+// A follower requests the read index from its leader, and takes step 3 itself.
 
 import type { ReadIndexRequest, ReadIndexResponse } from "../data/message.ts";
 import { reachedByMajority } from "../data/quorum.ts";
 import type { IgnoredReason, ReadIndexResult, RejectedRead } from "../data/ready.ts";
-import { type Leader, progressOf, type Server } from "../state/server.ts";
 import type { NodeId } from "../data/types.ts";
+import { type Leader, progressOf } from "../state/roles.ts";
+import type { Server } from "../state/server.ts";
 
 /** A follower doubles its wait for a read index after each slow request, up to this time. */
 const MAX_WAIT_MS = 10_000;
 
 /**
- * Queues a read, to be confirmed by a heartbeat round that starts after this call. A follower accepts it only with `forward`
- * and requests the read index from its leader. Thesis 6.4.
+ * Queues a read. Only a heartbeat round that starts after this call can confirm it. A follower
+ * accepts the read only with `forward`.
  */
 export function requestRead(
   server: Server,
@@ -22,8 +30,9 @@ export function requestRead(
   const { maxPendingReads } = server.options.limits;
   const leader = server.role;
   if (leader.name === "leader") {
-    if (leader.reads.size >= maxPendingReads)
+    if (leader.reads.size >= maxPendingReads) {
       return { accepted: false, reason: "busy", leaderId: server.id };
+    }
     leader.reads.add({ readId });
     return { accepted: true, readId };
   }
@@ -36,24 +45,16 @@ export function requestRead(
 }
 
 /**
- * Returns the read index for a lease read at `now`; undefined if the lease does not cover that time. The caller must check
- * again after it has computed the answer, because the process may have been paused in between. Thesis 6.4.1.
- */
-export function leaseReadIndex(server: Server, now: number): number | undefined {
-  const leader = server.role;
-  if (!server.options.reads.lease || leader.name !== "leader" || !leader.lease.isValid(now))
-    return undefined;
-  return readIndex(server, leader);
-}
-
-/**
- * Returns the read index for a read that arrives now. Undefined until an entry of this term is committed: before that, this
- * leader does not know the commit index of its predecessors. Thesis 6.4, step 1.
+ * Returns the read index for a read that arrives now. Returns undefined until an entry of this term
+ * is committed, because until then the leader's commit index may be behind that of its predecessor.
  */
 export function readIndex(server: Server, leader: Leader): number | undefined {
   return server.commitIndex >= leader.firstOwnIndex ? server.commitIndex : undefined;
 }
 
+/**
+ * Releases the reads of all heartbeat rounds that a majority has confirmed, and renews the lease.
+ */
 export function confirmReads(server: Server, leader: Leader): void {
   const confirmed = reachedByMajority(server.configuration, (voter) =>
     voter === server.id ? leader.reads.lastRound : progressOf(leader, voter).confirmedRound,
@@ -65,12 +66,28 @@ export function confirmReads(server: Server, leader: Leader): void {
   }
 }
 
-/** Requests a read index for new reads, and rejects reads after a timeout or a change of leader; called once per turn. */
+/**
+ * Returns the read index for a lease read at `now`, or undefined if the lease does not cover that
+ * time. A valid lease replaces the heartbeat round (see state/lease.ts). Thesis 6.4.1.
+ */
+export function leaseReadIndex(server: Server, now: number): number | undefined {
+  const leader = server.role;
+  if (!server.options.reads.lease || leader.name !== "leader") return undefined;
+  return leader.lease.isValid(now) ? readIndex(server, leader) : undefined;
+}
+
+// Reads at a follower.
+
+/**
+ * Requests a read index for new reads. Rejects reads after a timeout or a change of leader. Called
+ * once per turn.
+ */
 export function forwardReads(server: Server): void {
   const { forwardedReads: reads, leaderId, now } = server;
   if (reads.size === 0) return;
   if (leaderId === undefined || leaderId !== reads.leaderId) {
-    return reject(server, [...reads.closeRequest(), ...reads.waiting.splice(0)], "leaderChanged");
+    reject(server, [...reads.closeRequest(), ...reads.waiting.splice(0)], "leaderChanged");
+    return;
   }
   if (reads.request !== undefined) {
     const waitedMs = now - reads.request.askedAt;
@@ -80,23 +97,27 @@ export function forwardReads(server: Server): void {
     reject(server, reads.closeRequest(), "unanswered");
   }
   if (reads.waiting.length === 0) return;
-  reads.lastRequestId = (reads.lastRequestId ?? Math.floor(server.options.random() * 2 ** 48)) + 1;
+  reads.lastRequestId ??= Math.floor(server.options.random() * 2 ** 48);
+  reads.lastRequestId += 1;
   reads.request = {
     requestId: reads.lastRequestId,
     readIds: reads.waiting.splice(0),
     askedAt: now,
     sentAt: now,
   };
-  send(server, leaderId, reads.lastRequestId);
+  sendRequest(server, leaderId, reads.lastRequestId);
 }
 
-/** Repeats the pending request after a heartbeat from the leader, in case the request or its response was lost. */
+/**
+ * Repeats the pending request after a heartbeat from the leader, in case the request or its
+ * response was lost.
+ */
 export function repeatReadRequest(server: Server): void {
   const { request, leaderId } = server.forwardedReads;
   if (request === undefined || leaderId !== server.leaderId || leaderId === undefined) return;
   if (server.now - request.sentAt < server.options.timing.heartbeatMs) return;
   request.sentAt = server.now;
-  send(server, leaderId, request.requestId);
+  sendRequest(server, leaderId, request.requestId);
 }
 
 /** Queues a follower's request for a read index. */
@@ -106,9 +127,7 @@ export function onReadIndexRequest(
 ): IgnoredReason | undefined {
   const { from, requestId } = message;
   const leader = server.role;
-  const isFull =
-    leader.name !== "leader" || leader.reads.size >= server.options.limits.maxPendingReads;
-  if (isFull) {
+  if (leader.name !== "leader" || leader.reads.size >= server.options.limits.maxPendingReads) {
     respond(server, from, { requestId });
     return leader.name === "leader" ? undefined : "staleResponse";
   }
@@ -118,7 +137,8 @@ export function onReadIndexRequest(
 }
 
 /**
- * Confirms the reads of a request. The response is valid in any term: the sender was the leader after the request was sent.
+ * Confirms the reads of a request. The response is valid in any term, because the sender was the
+ * leader after the request was sent.
  */
 export function onReadIndexResponse(
   server: Server,
@@ -138,7 +158,7 @@ function reject(server: Server, readIds: readonly number[], reason: RejectedRead
   for (const readId of readIds) server.output.rejectedReads.push({ readId, reason });
 }
 
-function send(server: Server, to: NodeId, requestId: number): void {
+function sendRequest(server: Server, to: NodeId, requestId: number): void {
   server.send({ type: "readIndexRequest", from: server.id, to, term: server.term, requestId });
 }
 

@@ -1,24 +1,38 @@
-// Log replication by the leader: appends proposals, probes for the last matching position, streams entries. Thesis 3.5, 10.2.1.
+// Log replication. Thesis 3.5, with the batching and pipelining of 10.2.
+//
+// The leader appends a command to its log and sends it to its peers, together with the index and
+// term of the entry before it. A follower accepts entries only if its log contains that previous
+// entry. By induction, two logs that share an entry are identical up to it (Log Matching).
+//
+// Example: S1 led term 1 and has [a, b]. S2 leads term 2 with [a, c, d]. If S1 compared only the
+// index, it would append d and apply b where S2 applies c. But the terms of b and c differ, so S1
+// rejects d. S2 goes back one entry, and S1 replaces b.
+//
+// The file follows an entry from the proposal to the follower's log, and the response back.
 
-import { advanceCommit } from "./commit.ts";
-import { sizeOf } from "../state/log.ts";
-import { requestLogRead } from "./log-reads.ts";
-import type { AppendResponse } from "../data/message.ts";
-import type { Progress } from "../state/progress.ts";
+import type { AppendRequest, AppendResponse, HeartbeatRequest } from "../data/message.ts";
 import type { IgnoredReason, ProposeResult } from "../data/ready.ts";
-import type { Leader, Server } from "../state/server.ts";
 import type { Entry, NodeId } from "../data/types.ts";
+import { sizeOf } from "../state/log.ts";
+import type { Progress } from "../state/progress.ts";
+import type { Leader } from "../state/roles.ts";
+import type { Server } from "../state/server.ts";
+import { advanceCommit, commitUpTo } from "./commit.ts";
+import { requestLogRead } from "./log-reads.ts";
 
 /** Appends a command to the leader's log. A refused command is never applied. */
 export function proposeCommand(server: Server, data: Uint8Array): ProposeResult {
   const leader = server.role;
-  if (leader.name !== "leader")
+  if (leader.name !== "leader") {
     return { accepted: false, reason: "notLeader", leaderId: server.leaderId };
+  }
   const { maxCommandBytes, maxUncommittedBytes } = server.options.limits;
-  if (data.byteLength > maxCommandBytes)
+  if (data.byteLength > maxCommandBytes) {
     return { accepted: false, reason: "tooLarge", leaderId: server.id };
-  if (leader.transfer !== undefined)
+  }
+  if (leader.transfer !== undefined) {
     return { accepted: false, reason: "transferring", leaderId: leader.transfer.to };
+  }
   const entry: Entry = {
     index: server.log.lastIndex + 1,
     term: server.term,
@@ -33,84 +47,29 @@ export function proposeCommand(server: Server, data: Uint8Array): ProposeResult 
   return { accepted: true, index: entry.index, term: entry.term };
 }
 
-/** Sends missing entries to every peer, as far as its window allows. Called once per turn, which batches proposals. */
+/**
+ * Sends each peer the entries that it lacks, as far as its window allows. Called once per turn, so
+ * one message carries all proposals of that turn.
+ */
 export function replicate(server: Server, leader: Leader): void {
+  const { log, options } = server;
   for (const [peer, progress] of leader.peers) {
-    while (
-      progress.nextIndex <= server.log.lastIndex &&
-      !progress.isPaused(server.options.limits)
-    ) {
+    while (progress.nextIndex <= log.lastIndex && !progress.isPaused(options.limits)) {
       sendEntries(server, peer, progress);
     }
   }
 }
 
-/**
- * Sends a new commit index to peers that have the whole log, so that they need not wait for the next entries or heartbeat.
- * Called once per turn.
- */
-export function announceCommit(server: Server, leader: Leader): void {
-  const { commitIndex } = server;
-  if (commitIndex < server.log.lastIndex || server.now < server.pace.announceAt) return;
-  for (const [to, progress] of leader.peers) {
-    if (
-      progress.sentCommit >= commitIndex ||
-      progress.matchIndex < commitIndex ||
-      progress.replacedForMs > 0
-    )
-      continue;
-    progress.sentCommit = commitIndex;
-    server.send({
-      type: "heartbeatRequest",
-      from: server.id,
-      to,
-      term: server.term,
-      commitIndex,
-      round: 0,
-    });
-  }
-}
-
-/**
- * Sends removed members the committed entry that removed them. Each gets one message, which may be lost. Members that miss it
- * learn of their removal when others refuse them. Not in the thesis, where removed members are not informed.
- */
-export function dismissLeaving(server: Server, leader: Leader): void {
-  if (leader.leaving.size === 0) return;
-  for (const [peer, progress] of leader.leaving) {
-    const { maxAppendBytes } = server.options.limits;
-    const entries = server.log.slice(progress.nextIndex, server.commitIndex, maxAppendBytes);
-    if (progress.mode === "replicate" && entries !== undefined)
-      sendAppend(server, peer, progress, entries);
-  }
-  leader.leaving.clear();
-}
-
 function sendEntries(server: Server, peer: NodeId, progress: Progress): void {
-  if (needsSnapshot(server, peer, progress)) return;
+  if (requestSnapshotIfBehind(server, peer, progress)) return;
   const { maxAppendBytes } = server.options.limits;
   const entries = server.log.slice(progress.nextIndex, server.log.lastIndex, maxAppendBytes);
   if (entries === undefined) requestFromStorage(server, peer, progress);
   else sendAppend(server, peer, progress, entries);
 }
 
-/** Probes whether the position before nextIndex matches, without sending entries. */
-export function sendEmptyAppend(server: Server, peer: NodeId, progress: Progress): void {
-  if (progress.mode !== "snapshot" && !needsSnapshot(server, peer, progress))
-    sendAppend(server, peer, progress, []);
-}
-
-/** Returns true if the peer needs compacted entries, and requests a snapshot for it. Thesis 5.3. */
-function needsSnapshot(server: Server, peer: NodeId, progress: Progress): boolean {
-  const { firstIndex } = server.log;
-  if (progress.nextIndex >= firstIndex) return false;
-  server.emit({ type: "peerBehindLog", peer, nextIndex: progress.nextIndex, firstIndex });
-  server.output.snapshotNeeded.push(peer);
-  progress.needsSnapshot();
-  return true;
-}
-
-function sendAppend(
+/** Sends `entries`, which begin at the peer's nextIndex. */
+export function sendAppend(
   server: Server,
   peer: NodeId,
   progress: Progress,
@@ -129,39 +88,114 @@ function sendAppend(
     entries,
     leaderCommit: server.commitIndex,
   });
+  const lastIndex = prevLogIndex + entries.length;
   const bytes = entries.reduce((sum, entry) => sum + sizeOf(entry), 0);
-  progress.sentCommit = Math.max(
-    progress.sentCommit,
-    Math.min(server.commitIndex, prevLogIndex + entries.length),
-  );
-  progress.onSent(prevLogIndex + entries.length, bytes);
+  progress.sentCommit = Math.max(progress.sentCommit, Math.min(server.commitIndex, lastIndex));
+  progress.onSent(lastIndex, bytes);
 }
 
-/** Requests entries that are no longer in memory. They arrive later as an input. */
-function requestFromStorage(server: Server, peer: NodeId, progress: Progress): void {
-  progress.logReadPending = true;
-  const range = { firstIndex: progress.nextIndex, lastIndex: server.log.lastIndex };
-  const { maxAppendBytes: maxBytes } = server.options.limits;
-  requestLogRead(server, { for: "peer", peer, term: server.term }, { ...range, maxBytes });
+/**
+ * Appends entries if the log contains the entry before them. Thesis figure 3.1 (AppendEntries RPC).
+ */
+export function onAppendRequest(server: Server, message: AppendRequest): IgnoredReason | undefined {
+  // Step 1: reject a leader of an older term.
+  const refusal = recognizeLeader(server, message);
+  if (refusal === "olderTerm") reject(server, message);
+  if (refusal !== undefined) return refusal;
+
+  // Step 2: the consistency check. Compacted entries were committed, so they always match.
+  const prev = { index: message.prevLogIndex, term: message.prevLogTerm };
+  if (prev.index >= server.log.base.index && !server.log.contains(prev)) {
+    reportMismatch(server, message);
+    reject(server, message);
+    return undefined;
+  }
+
+  // Steps 3 and 4: delete conflicting entries, and append the new entries.
+  const newEntries = entriesToStore(server, message.entries);
+  const first = newEntries[0];
+  if (first !== undefined) {
+    if (first.index <= server.commitIndex) return "contradictsCommitted";
+    if (first.index <= server.log.lastIndex) truncate(server, first.index, message.from);
+  }
+  server.append(newEntries);
+
+  // Step 5: commit only what this message has verified. Later entries may be from an old leader.
+  const verifiedIndex = prev.index + message.entries.length;
+  commitUpTo(server, Math.min(message.leaderCommit, verifiedIndex));
+  acknowledge(server, message.from, verifiedIndex);
+  return undefined;
 }
 
-/** Sends entries that were read from storage, if the peer still needs them. */
-export function onEntriesForPeer(
+/**
+ * Follows the sender if its term is current. Otherwise returns why it is not the leader. Thesis
+ * 3.4.
+ */
+export function recognizeLeader(
   server: Server,
-  peer: NodeId,
-  term: number,
-  entries: readonly Entry[],
-): void {
-  if (server.role.name !== "leader" || server.term !== term) return;
-  const progress = server.role.peers.get(peer);
-  if (progress === undefined) return;
-  progress.logReadPending = false;
-  const isNext = entries[0]?.index === progress.nextIndex;
-  if (isNext && !progress.isPaused(server.options.limits))
-    sendAppend(server, peer, progress, entries);
+  message: Pick<HeartbeatRequest, "from" | "term" | "nextWithinMs">,
+): IgnoredReason | undefined {
+  const { from, term } = message;
+  if (term < server.term) return "olderTerm";
+  if (term > server.term) server.adoptTerm(term);
+  // Election Safety: a term has at most one leader.
+  if (server.leaderId !== undefined && server.leaderId !== from) return "malformed";
+  server.becomeFollower(from);
+  server.failedOffers.forget(from);
+  server.adaptive.onLeaderContact(server, message);
+  server.leaderContactAt = server.now;
+  server.restartElectionTimer();
+  return undefined;
 }
 
-/** Handles the response to an append request. Thesis 3.5. */
+/**
+ * Returns the entries from the first entry that is missing here or has another term. A delayed
+ * message whose entries are all in the log must not truncate the entries after them.
+ */
+function entriesToStore(server: Server, entries: readonly Entry[]): readonly Entry[] {
+  const firstNew = entries.findIndex(
+    (entry) =>
+      entry.index >= server.log.base.index && server.log.termAt(entry.index) !== entry.term,
+  );
+  return firstNew === -1 ? [] : entries.slice(firstNew);
+}
+
+function truncate(server: Server, fromIndex: number, leaderId: NodeId): void {
+  server.emit({ type: "entriesTruncated", fromIndex, lastIndex: server.log.lastIndex, leaderId });
+  server.truncateFrom(fromIndex);
+}
+
+/** Acknowledges the leader's log up to `matchIndex` as soon as that part is durable here. */
+export function acknowledge(server: Server, leaderId: NodeId, matchIndex: number): void {
+  server.sendWhenDurable({
+    type: "appendResponse",
+    from: server.id,
+    to: leaderId,
+    term: server.term,
+    accepted: true,
+    matchIndex,
+  });
+}
+
+/** Rejects a request, and names the last position that may match. Thesis 3.5, last paragraph. */
+function reject(server: Server, { from, prevLogIndex, prevLogTerm }: AppendRequest): void {
+  const hint = server.log.lastPositionAtMost({ index: prevLogIndex, term: prevLogTerm });
+  server.sendWhenDurable({
+    type: "appendResponse",
+    ...server.headerTo(from),
+    accepted: false,
+    prevLogIndex,
+    hintIndex: hint.index,
+    hintTerm: hint.term,
+  });
+}
+
+function reportMismatch(server: Server, { from, prevLogIndex, prevLogTerm }: AppendRequest): void {
+  const ownTerm = server.log.termAt(prevLogIndex);
+  server.emit({ type: "appendRefused", leaderId: from, prevLogIndex, prevLogTerm, ownTerm });
+}
+
+/** Advances the peer's matchIndex, or moves its nextIndex back after a rejection. Thesis 3.5. */
 export function onAppendResponse(
   server: Server,
   leader: Leader,
@@ -173,9 +207,56 @@ export function onAppendResponse(
     if (progress.onAccepted(message.matchIndex)) advanceCommit(server, leader);
     return undefined;
   }
-  // Both sides skip whole terms, so the number of probes is bounded by the number of terms, not of entries.
+  // Both sides skip whole terms, so the number of probes grows with the terms, not with the
+  // entries.
   const { hintIndex: index, hintTerm: term } = message;
   const isBehindLog = index < server.log.base.index;
   const resumeAfter = isBehindLog ? index : server.log.lastPositionAtMost({ index, term }).index;
   return progress.onRejected(message.prevLogIndex, resumeAfter) ? undefined : "staleResponse";
+}
+
+// Peers that are behind.
+
+/** Probes whether the position before nextIndex matches, without sending entries. */
+export function sendEmptyAppend(server: Server, peer: NodeId, progress: Progress): void {
+  if (progress.mode === "snapshot" || requestSnapshotIfBehind(server, peer, progress)) return;
+  sendAppend(server, peer, progress, []);
+}
+
+/**
+ * Asks the driver to send a snapshot if the peer needs compacted entries. Returns true if so.
+ * Thesis 5.1.
+ */
+function requestSnapshotIfBehind(server: Server, peer: NodeId, progress: Progress): boolean {
+  const { firstIndex } = server.log;
+  if (progress.nextIndex >= firstIndex) return false;
+  server.emit({ type: "peerBehindLog", peer, nextIndex: progress.nextIndex, firstIndex });
+  server.output.snapshotNeeded.push(peer);
+  progress.awaitSnapshot();
+  return true;
+}
+
+/** Requests entries that are no longer in memory. They arrive later in {@link onEntriesForPeer}. */
+function requestFromStorage(server: Server, peer: NodeId, progress: Progress): void {
+  progress.logReadPending = true;
+  const range = { firstIndex: progress.nextIndex, lastIndex: server.log.lastIndex };
+  const { maxAppendBytes: maxBytes } = server.options.limits;
+  requestLogRead(server, { for: "peer", peer, term: server.term }, { ...range, maxBytes });
+}
+
+/** Sends entries that were read from storage in `term`, if the peer still needs them. */
+export function onEntriesForPeer(
+  server: Server,
+  peer: NodeId,
+  term: number,
+  entries: readonly Entry[],
+): void {
+  if (server.role.name !== "leader" || server.term !== term) return;
+  const progress = server.role.peers.get(peer);
+  if (progress === undefined) return;
+  progress.logReadPending = false;
+  const isNext = entries[0]?.index === progress.nextIndex;
+  if (isNext && !progress.isPaused(server.options.limits)) {
+    sendAppend(server, peer, progress, entries);
+  }
 }

@@ -1,17 +1,30 @@
-// Snapshots and log compaction. The core decides when a snapshot is sent and what a received one replaces. The driver reads,
-// sends, receives and stores the data. Thesis chapter 5.
+// Log compaction and snapshots. Thesis chapter 5.
+//
+// A server discards the entries that a snapshot of its state machine covers, or its log would grow
+// without limit. If a peer needs discarded entries, the leader sends it the snapshot instead. The
+// core decides when to send a snapshot, and what a received snapshot replaces. The driver moves and
+// stores the data.
 
-import { accept, recognizeLeader } from "./follower.ts";
 import type { SnapshotRequest, SnapshotResponse } from "../data/message.ts";
-import type { Progress } from "../state/progress.ts";
 import type { IgnoredReason } from "../data/ready.ts";
+import type { EntryId, SnapshotPosition } from "../data/types.ts";
+import type { Progress } from "../state/progress.ts";
 import type { Server } from "../state/server.ts";
-import type { Configuration, EntryId } from "../data/types.ts";
+import { acknowledge, recognizeLeader } from "./replication.ts";
 
-/** The last entry that a snapshot includes, with the configuration as of that entry. */
-export type SnapshotPosition = EntryId & { readonly configuration: Configuration };
+/** Compacts the log up to `index`, which a durable snapshot must contain. Returns the new base. */
+export function compactTo(server: Server, index: number): EntryId {
+  const upTo = Math.min(index, server.lastApplied, server.durability.durableIndex);
+  const term = server.log.termAt(upTo);
+  if (term === undefined || upTo <= server.log.base.index) return server.log.base;
+  const { configuration } = server.configurations.asOf(upTo);
+  server.log.rebase({ index: upTo, term });
+  server.configurations.rebase({ index: upTo, configuration }, { keepsTail: true });
+  server.output.compactTo = server.log.base;
+  return server.log.base;
+}
 
-/** Handles a snapshot chunk: follows the leader, and passes a useful chunk on to the driver. */
+/** Follows the sender, and passes a chunk to the driver unless the snapshot is outdated. */
 export function onSnapshotRequest(
   server: Server,
   message: SnapshotRequest,
@@ -30,7 +43,7 @@ export function onSnapshotRequest(
   if (refusal !== undefined) return refusal;
   if (message.lastIncludedIndex <= server.commitIndex) {
     // This server already has all entries of the snapshot, so the leader can continue with the log.
-    accept(server, message, server.commitIndex);
+    acknowledge(server, from, server.commitIndex);
     return "staleResponse";
   }
   server.output.snapshotChunks.push(message);
@@ -49,8 +62,9 @@ export function onSnapshotResponse(
 }
 
 /**
- * Adopts a received snapshot. Keeps the entries after it if the log contains its last entry, else discards the whole log.
- * Returns false if the snapshot is outdated. Thesis figure 5.3, steps 6 to 8.
+ * Adopts a received snapshot. Keeps the entries after it if the log contains its last entry, and
+ * otherwise discards the whole log. Returns false for an outdated snapshot, which would roll the
+ * state machine back. Thesis figure 5.3, steps 6 to 8.
  */
 export function onSnapshotInstalled(server: Server, position: SnapshotPosition): boolean {
   if (position.index <= server.commitIndex) return false;
@@ -66,23 +80,10 @@ export function onSnapshotInstalled(server: Server, position: SnapshotPosition):
   server.lastApplied = position.index;
   server.handedOver = position.index;
   server.fetchedForApply = [];
-  // A campaign counts votes by the configuration that was just replaced. In the new one, even its own may not count.
-  const { name } = server.role;
-  if (name === "candidate" || name === "preCandidate") server.becomeFollower(undefined);
+  // A campaign counts votes by the replaced configuration. This server may no longer be a voter.
+  server.endCampaign();
   server.emit({ type: "snapshotInstalled", index: position.index, term: position.term });
   const { leaderId } = server;
-  if (leaderId !== undefined) accept(server, { from: leaderId }, position.index);
+  if (leaderId !== undefined) acknowledge(server, leaderId, position.index);
   return true;
-}
-
-/** Compacts the log up to `index`, which a durable snapshot must contain. Returns the new base of the log. */
-export function compactTo(server: Server, index: number): EntryId {
-  const upTo = Math.min(index, server.lastApplied, server.durability.durableIndex);
-  const term = server.log.termAt(upTo);
-  if (term === undefined || upTo <= server.log.base.index) return server.log.base;
-  const { configuration } = server.configurations.asOf(upTo);
-  server.log.rebase({ index: upTo, term });
-  server.configurations.rebase({ index: upTo, configuration }, { keepsTail: true });
-  server.output.compactTo = server.log.base;
-  return server.log.base;
 }

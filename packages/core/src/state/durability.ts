@@ -1,41 +1,38 @@
-// Tracks writes to the disk and the messages that depend on them. A vote or an acknowledgement must be durable before it is
-// sent. The core holds such messages back itself, so a driver cannot send them too early.
+// A server sends a vote or an acknowledgement only when it is durable. Thesis 3.8.
 //
-// Writes are numbered, and the storage performs them in that order. When a write is complete, all earlier ones are durable
-// too, even if their completions are reported later.
+// S3 votes for S1 and crashes before the vote is on disk. After the restart it votes for S2 in the
+// same term, and the term has two leaders. In the same way, an entry that is acknowledged too early
+// can be committed and then lost. The core holds such messages back itself, so a driver cannot send
+// them too early.
+//
+// Writes are numbered, and the storage performs them in that order. When a write is complete, all
+// earlier writes are durable too, even if their completions are reported later.
 
 import { required } from "../data/errors.ts";
-import type { RaftLog } from "./log.ts";
 import type { Message } from "../data/message.ts";
-import type { Entry, HardState } from "../data/types.ts";
-
-/** One atomic step for the storage: truncate, append, hard state. Answer with `raft.persisted(sequence)` when durable. */
-export type LogWrite = {
-  /** Numbers the writes: 1, 2, 3 … */
-  readonly sequence: number;
-  /** Present when term or vote changed. */
-  readonly hardState: HardState | undefined;
-  /** Delete this index and all after it before appending. */
-  readonly truncateFrom: number | undefined;
-  readonly entries: readonly Entry[];
-};
+import type { LogWrite } from "../data/ready.ts";
+import type { HardState } from "../data/types.ts";
+import type { RaftLog } from "./log.ts";
 
 type InFlight = {
   readonly sequence: number;
-  /** When the write was handed out or the preceding one completed, in the caller's milliseconds. */
+  /**
+   * When the disk could begin this write: when it was handed out, or when the previous write
+   * completed.
+   */
   startedAt: number;
   readonly hasVote: boolean;
-  /** Last index of the log that this write makes durable; lowered when a truncation overtakes it. */
+  /** The last index that this write makes durable. A later truncation lowers it. */
   lastIndex: number;
 };
 
-/** Tracks which part of the log in memory is durable. */
+/** The pending writes of one server, and the messages that wait for them. */
 export class Durability {
   #lastSequence = 0;
   #durableSequence = 0;
   #inFlight: InFlight[] = [];
   #durableIndex: number;
-  /** First index that no write has carried yet. */
+  /** The first index that no write has carried yet. */
   #unwrittenFrom: number;
   #truncateFrom: number | undefined;
   #hardState: HardState | undefined;
@@ -46,12 +43,12 @@ export class Durability {
     this.#unwrittenFrom = durableIndex + 1;
   }
 
-  /** Last index up to which the log on disk equals the log in memory. */
+  /** The log on disk equals the log in memory up to this index. */
   get durableIndex(): number {
     return this.#durableIndex;
   }
 
-  /** Since when the disk works on the oldest pending write; undefined if no write is pending. */
+  /** When the disk began the oldest pending write. Undefined if no write is pending. */
   get waitingSince(): number | undefined {
     return this.#inFlight[0]?.startedAt;
   }
@@ -67,8 +64,8 @@ export class Durability {
   }
 
   /**
-   * Records that the log was truncated. Pending writes may contain removed entries from `index` on; when they complete, those
-   * must not count as durable.
+   * Records that the log was truncated from `index` on. Pending writes may contain the removed
+   * entries. Their completion must not make the new entries at the same indexes count as durable.
    */
   truncated(index: number): void {
     this.#durableIndex = Math.min(this.#durableIndex, index - 1);
@@ -79,27 +76,23 @@ export class Durability {
   }
 
   /**
-   * Records that the log begins after `index`; a durable snapshot contains everything before. Storage replaces its whole log
-   * if it does not contain that entry, so a pending truncation at or before it is no longer needed.
+   * Records that the log now begins after `index`, because a durable snapshot covers the rest. The
+   * storage replaces its whole log if it lacks that entry, so a pending truncation up to `index` is
+   * no longer needed.
    */
   rebased(index: number, { keepsTail }: { readonly keepsTail: boolean }): void {
-    for (const write of this.#inFlight)
+    for (const write of this.#inFlight) {
       write.lastIndex = keepsTail ? Math.max(write.lastIndex, index) : index;
+    }
     this.#durableIndex = keepsTail ? Math.max(this.#durableIndex, index) : index;
     this.#unwrittenFrom = keepsTail ? Math.max(this.#unwrittenFrom, index + 1) : index + 1;
     if (!keepsTail || (this.#truncateFrom ?? index + 1) <= index) this.#truncateFrom = undefined;
   }
 
-  /** Returns all changes since the last call as one write; undefined if there are none. */
+  /** Returns all changes since the last call as one write, or undefined if there are none. */
   takeWrite(log: RaftLog, now: number): LogWrite | undefined {
     if (!this.#isDirty(log)) return undefined;
-    const entries =
-      this.#unwrittenFrom > log.lastIndex
-        ? []
-        : required(
-            log.slice(this.#unwrittenFrom, log.lastIndex, Number.POSITIVE_INFINITY),
-            "an unwritten entry",
-          );
+    const entries = this.#unwrittenEntries(log);
     this.#lastSequence += 1;
     const write = {
       sequence: this.#lastSequence,
@@ -124,7 +117,7 @@ export class Durability {
     return this.#isDirty(log) ? this.#lastSequence + 1 : this.#lastSequence;
   }
 
-  /** True once the write with this number, and so all before it, is durable. */
+  /** True once the write with this number and all earlier writes are durable. */
   isDurable(sequence: number): boolean {
     return sequence <= this.#durableSequence;
   }
@@ -150,6 +143,12 @@ export class Durability {
   takeReleased(): readonly Message[] {
     const count = this.#held.findLastIndex(({ sequence }) => this.isDurable(sequence)) + 1;
     return this.#held.splice(0, count).map((held) => held.message);
+  }
+
+  #unwrittenEntries(log: RaftLog): LogWrite["entries"] {
+    if (this.#unwrittenFrom > log.lastIndex) return [];
+    const entries = log.slice(this.#unwrittenFrom, log.lastIndex, Number.POSITIVE_INFINITY);
+    return required(entries, "an unwritten entry");
   }
 
   #isDirty(log: RaftLog): boolean {

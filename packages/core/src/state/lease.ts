@@ -1,8 +1,15 @@
-// The lease for reads that trust the clock. Thesis 6.4.1.
+// The lease that lets a leader answer reads without a heartbeat round. Thesis 6.4.1.
+//
+// S2 receives a heartbeat from S1, and then refuses to vote for a while. Once a majority has made
+// that promise, no other leader can be elected until it ends. So S1 may answer reads from its own
+// state.
+//
+// S1 counts from when it *sent* the heartbeat, and subtracts the maximum clock drift. If it counted
+// from the response, a delayed response would extend the lease beyond the promise. S2 could then
+// help to elect S3 while S1 still returns old values.
 //
 // The thesis assumes that all servers have the same election timeout. They differ during every
-// change of that setting, so each voter states in its response for how long it refuses to vote. The
-// leader counts only on these promises.
+// change of that setting, so each voter states the length of its promise in its response.
 
 import type { HeartbeatResponse } from "../data/message.ts";
 import type { CompleteOptions } from "../data/options.ts";
@@ -20,11 +27,7 @@ export function promiseMsOf({ reads, timing }: CompleteOptions): number {
   return reads.lease ? Math.floor(timing.electionTimeoutMs[0]) : 0;
 }
 
-/**
- * The lease of one leader in one term. No other leader can be elected while the promises of a
- * majority last. A promise counts from when the heartbeat was *sent*, and is shortened by the
- * maximum clock drift.
- */
+/** The lease of one leader in one term. */
 export class ReadLease {
   readonly options: CompleteOptions;
   #sent: { readonly round: number; readonly sentAt: number }[] = [];

@@ -1,10 +1,10 @@
-// The replicated log of one server: the terms of all entries, and the recent entries themselves. Older entries are only in
-// storage.
+// The replicated log of one server: the terms of all entries, and the recent entries themselves.
+// Older entries are only in storage.
 
 import { assert } from "../data/errors.ts";
 import type { Entry, EntryId, LogSummary, TermRun } from "../data/types.ts";
 
-/** Memory of an entry besides its data. Without it, the byte limits would not bound the number of empty entries. */
+/** The memory of an entry besides its data. Without it, no byte limit would bound empty entries. */
 const ENTRY_OVERHEAD_BYTES = 64;
 
 /** Returns the size of an entry as counted by all byte limits. */
@@ -12,16 +12,21 @@ export function sizeOf(entry: Entry): number {
   return entry.data.byteLength + ENTRY_OVERHEAD_BYTES;
 }
 
-/** The log of one server. Positions before `firstIndex` were compacted; `base` is the last of them. */
+/**
+ * The log of one server. Entries before `firstIndex` were compacted; `base` is the last of them.
+ */
 export class RaftLog {
   #base: EntryId;
-  /** Ascending; covers base.index + 1 to lastIndex. A log has few terms, so this stays small. */
+  /**
+   * The terms from `firstIndex` to `lastIndex`, ascending. A log has few terms, so this stays
+   * small.
+   */
   #runs: TermRun[];
   #lastIndex: number;
-  /** The newest entries, consecutive, ending at lastIndex. Those before #cacheStart were evicted. */
+  /** The newest entries, consecutive up to `lastIndex`. Earlier entries were evicted. */
   #cache: Entry[] = [];
   #cacheBytes = 0;
-  /** The latest slice, so that peers at the same position share one array (and one encoding of it). */
+  /** The latest slice. Peers at the same position share this array, so it is encoded only once. */
   #sharedSlice: readonly Entry[] = [];
 
   constructor(summary: LogSummary) {
@@ -42,7 +47,7 @@ export class RaftLog {
     return this.#lastIndex;
   }
 
-  /** The newest entries, as far as they are in memory. */
+  /** The entries that are in memory. */
   get cached(): readonly Entry[] {
     return this.#cache;
   }
@@ -51,7 +56,7 @@ export class RaftLog {
     return this.#runs.at(-1)?.term ?? this.#base.term;
   }
 
-  /** The term of the entry at `index`, also for the base; undefined outside the log. */
+  /** Returns the term of the entry at `index`, which may be the base. Undefined outside the log. */
   termAt(index: number): number | undefined {
     if (index < this.#base.index || index > this.#lastIndex) return undefined;
     for (let position = this.#runs.length - 1; position >= 0; position--) {
@@ -61,20 +66,25 @@ export class RaftLog {
     return this.#base.term;
   }
 
-  /** True if this log has exactly this entry, and so (Log Matching) everything before it. Thesis 3.5. */
+  /**
+   * True if this log has this entry, and therefore all entries before it (Log Matching). Thesis
+   * 3.5.
+   */
   contains(position: EntryId): boolean {
     return this.termAt(position.index) === position.term;
   }
 
-  /** True if a log that ends with `candidate` is at least as up-to-date as this one. Thesis 3.6.1. */
+  /**
+   * True if a log that ends with `candidate` is at least as up-to-date as this one. Thesis 3.6.1.
+   */
   isAtMostAsUpToDateAs(candidate: EntryId): boolean {
     if (candidate.term !== this.lastTerm) return candidate.term > this.lastTerm;
     return candidate.index >= this.#lastIndex;
   }
 
   /**
-   * The last position that may match a log which has `position`: the largest index ≤ `position.index` whose term is
-   * ≤ `position.term`. Skips a whole term at a time. Thesis 3.5, last paragraph.
+   * Returns the last position that may match a log that contains `position`. That is the largest
+   * index ≤ `position.index` whose term is ≤ `position.term`. Thesis 3.5, last paragraph.
    */
   lastPositionAtMost(position: EntryId): EntryId {
     let index = Math.min(position.index, this.#lastIndex);
@@ -87,7 +97,7 @@ export class RaftLog {
     return this.#base;
   }
 
-  /** Adds entries right after the last one. */
+  /** Adds entries at the end of the log. */
   append(entries: readonly Entry[]): void {
     for (const entry of entries) {
       assert(
@@ -98,8 +108,9 @@ export class RaftLog {
         entry.term >= this.lastTerm,
         () => `append of term ${entry.term} after term ${this.lastTerm}`,
       );
-      if (entry.term !== this.#runs.at(-1)?.term)
+      if (entry.term !== this.#runs.at(-1)?.term) {
         this.#runs.push({ firstIndex: entry.index, term: entry.term });
+      }
       this.#cache.push(entry);
       this.#cacheBytes += sizeOf(entry);
       this.#lastIndex = entry.index;
@@ -119,7 +130,9 @@ export class RaftLog {
     this.#sharedSlice = [];
   }
 
-  /** Removes all entries up to `base`, and the entries after it too if `base` is not in this log. */
+  /**
+   * Removes all entries up to `base`, and the entries after it too if `base` is not in this log.
+   */
   rebase(base: EntryId): void {
     const hasBase = this.contains(base);
     const firstKept = this.#runs.findLastIndex(({ firstIndex }) => firstIndex <= base.index + 1);
@@ -136,8 +149,8 @@ export class RaftLog {
   }
 
   /**
-   * Entries from `firstIndex` to `lastIndex` (both inclusive), as many as fit into `maxBytes` but at least one;
-   * undefined if the first of them is not in memory.
+   * Returns the entries from `firstIndex` to `lastIndex` (inclusive): as many as fit in `maxBytes`,
+   * but at least one. Returns undefined if the first entry is not in memory.
    */
   slice(firstIndex: number, lastIndex: number, maxBytes: number): readonly Entry[] | undefined {
     const start = firstIndex - this.#cacheStart;

@@ -1,76 +1,102 @@
-// A leader's view of one peer's log, and flow control. Thesis 3.5 (nextIndex, matchIndex), 10.2.1 (pipelining).
+// A leader's view of one peer's log: nextIndex and matchIndex (thesis 3.5), and the window of
+// entries in flight (thesis 10.2.2).
 
+import { PeerSilence } from "../additions/adaptive-timeouts.ts";
+import { PeerStore } from "../additions/incarnations.ts";
+import type { ServerView } from "../additions/server-view.ts";
+import { PeerSpeed } from "../additions/slow-hardware.ts";
 import { assert } from "../data/errors.ts";
+import type { HeartbeatResponse } from "../data/message.ts";
 import type { LimitOptions } from "../data/options.ts";
+
+/** How a leader sends to a peer. */
+export type ReplicationMode =
+  /** Searches for the last matching entry, with one message at a time. */
+  | "probe"
+  /** Streams entries without waiting for each response. */
+  | "replicate"
+  /** Sends no entries until the peer has installed a snapshot. */
+  | "snapshot";
 
 type Inflight = { readonly lastIndex: number; readonly bytes: number };
 
-/** The initial values of a {@link Progress}. */
-type Beginning = { readonly nextIndex: number; readonly now: number; readonly sinceRound: number };
+type InitialProgress = {
+  readonly nextIndex: number;
+  readonly now: number;
+  readonly sinceRound: number;
+};
 
 /** A leader's view of one peer, for one term of the leader and one membership of the peer. */
 export class Progress {
   mode: ReplicationMode = "probe";
-  /** Highest index up to which the peer's log is known to match and to be durable. Never decreases. */
+  /** The peer's log is known to match and to be durable up to this index. It never decreases. */
   matchIndex = 0;
-  /** The next entry to send. Always above matchIndex. */
+  /** The index of the next entry to send. Always above matchIndex. */
   nextIndex: number;
   /** The highest commit index that was sent to the peer. */
   sentCommit = 0;
-  /** Time of the peer's last response, in the caller's milliseconds. */
+  /** The time of the peer's last response. */
   lastContact: number;
-  /** With adaptive timing: when the first heartbeat after the peer's last response was sent. */
-  awaitedSince: number | undefined;
   /** True if the connection to the peer has closed since its last response. */
   isDisconnected = false;
-  /** The latest heartbeat round at creation. Responses to it or to earlier rounds belong to an earlier membership. */
+  /**
+   * Responses to heartbeat rounds up to this number belong to an earlier membership of the peer.
+   */
   readonly sinceRound: number;
-  /** Highest heartbeat round that the peer has echoed. */
+  /** The highest heartbeat round that the peer has echoed. */
   confirmedRound = 0;
-  /** The duration of the peer's writes, if it reports a slow disk. */
-  slowWriteMs: number | undefined;
-  /** The latest measured time from a heartbeat to its response, in milliseconds. */
-  roundTripMs = 0;
-  /** The incarnation of the peer; undefined before its first response, and for a server without one. */
-  incarnation: string | undefined;
-  /** The unexpected incarnation in the peer's latest mismatched response. */
-  mismatchedIncarnation: string | undefined;
-  /** Time of the last response with an unexpected incarnation, in the caller's milliseconds. */
-  mismatchSeenAt: number = Number.NEGATIVE_INFINITY;
   /** True while the driver reads old entries for this peer. */
   logReadPending = false;
   /** Unacknowledged messages with entries, oldest first. */
   #inflight: Inflight[] = [];
   #inflightBytes = 0;
-  /** In probe mode: true while a message is unacknowledged. The response to a heartbeat resets it. */
+  /** True while a probe is unacknowledged. */
   #probeOutstanding = false;
-  /** The heartbeat whose round trip is being measured. */
-  #timed: { readonly round: number; readonly sentAt: number } | undefined;
 
-  constructor({ nextIndex, now, sinceRound }: Beginning) {
+  // Additions to the thesis.
+  readonly silence: PeerSilence = new PeerSilence();
+  readonly speed: PeerSpeed = new PeerSpeed();
+  readonly store: PeerStore = new PeerStore();
+
+  constructor({ nextIndex, now, sinceRound }: InitialProgress) {
     this.nextIndex = nextIndex;
     this.sinceRound = sinceRound;
     // CheckQuorum must not depose the leader before a new peer could respond.
     this.lastContact = now;
   }
 
-  /** Time from the peer's last valid response to the last one with an unexpected incarnation; 0 if a valid one came later. */
-  get replacedForMs(): number {
-    return Math.max(0, this.mismatchSeenAt - this.lastContact);
+  /** Returns a new progress for the same peer, which has lost its log. */
+  restarted({ log, now }: ServerView): Progress {
+    return new Progress({ nextIndex: log.lastIndex + 1, now, sinceRound: this.confirmedRound });
   }
 
-  /** Starts to measure a round trip, unless a measurement is in progress. */
-  onRoundSent(round: number, now: number): void {
-    this.#timed ??= { round, sentAt: now };
+  /** Returns since when the leader has waited for a response of this peer. */
+  silentSince(server: ServerView): number {
+    return this.silence.since(server, this.lastContact);
   }
 
-  /** Ends the measurement. A later round shows that the heartbeat was lost, which is no delay. */
-  onRoundConfirmed(round: number, now: number): void {
-    if (this.#timed === undefined || round < this.#timed.round) return;
-    if (round === this.#timed.round) {
-      this.roundTripMs = now - this.#timed.sentAt;
-    }
-    this.#timed = undefined;
+  /** True if the peer has been silent for less than the maximum election timeout. */
+  isResponsive(server: ServerView): boolean {
+    return server.now - this.silentSince(server) < server.maxTimeoutMs + server.extensionMs;
+  }
+
+  /** Records a response of any type. */
+  onContact(now: number): void {
+    this.lastContact = now;
+    this.isDisconnected = false;
+    this.silence.onResponse();
+  }
+
+  onHeartbeatSent(server: ServerView, round: number): void {
+    this.silence.onHeartbeatSent(server);
+    this.speed.onHeartbeatSent(round, server.now);
+  }
+
+  onHeartbeatResponse(message: HeartbeatResponse, now: number): void {
+    this.confirmedRound = Math.max(this.confirmedRound, message.round);
+    // The last probe may have been lost, so another probe is allowed.
+    this.#probeOutstanding = false;
+    this.speed.onHeartbeatResponse(message, now);
   }
 
   get inflightMessages(): number {
@@ -81,7 +107,10 @@ export class Progress {
     return this.#inflightBytes;
   }
 
-  /** True while no entries may be sent: a probe, a read from storage or a snapshot is pending, or the window is full. */
+  /**
+   * True while no entries may be sent. The window is full, or the leader waits for a probe, a read
+   * from storage or a snapshot.
+   */
   isPaused(limits: LimitOptions): boolean {
     if (this.logReadPending || this.mode === "snapshot") return true;
     if (this.mode === "probe") return this.#probeOutstanding;
@@ -91,7 +120,10 @@ export class Progress {
     );
   }
 
-  /** Records that entries up to `lastIndex` were sent (`bytes` 0 and `lastIndex` = nextIndex - 1 for an empty append). */
+  /**
+   * Records that entries up to `lastIndex` were sent. For a probe without entries, that is
+   * nextIndex - 1.
+   */
   onSent(lastIndex: number, bytes: number): void {
     if (this.mode === "probe") {
       this.#probeOutstanding = true;
@@ -103,21 +135,25 @@ export class Progress {
     this.nextIndex = lastIndex + 1;
   }
 
-  /** Records an acknowledged index. Delayed and repeated responses have no effect. Returns true if matchIndex increased. */
+  /**
+   * Records an acknowledged index, and returns true if matchIndex has increased. Delayed and
+   * repeated responses have no effect.
+   */
   onAccepted(matchIndex: number): boolean {
-    const rose = matchIndex > this.matchIndex;
+    const hasIncreased = matchIndex > this.matchIndex;
     this.matchIndex = Math.max(this.matchIndex, matchIndex);
     this.nextIndex = Math.max(this.nextIndex, this.matchIndex + 1);
     this.#freeUpTo(this.matchIndex);
-    // A response below matchIndex is a delayed one, not the response to the current probe.
-    if (this.mode !== "replicate" && matchIndex >= this.matchIndex)
+    // A response below matchIndex is delayed, and does not answer the current probe.
+    if (this.mode !== "replicate" && matchIndex >= this.matchIndex) {
       this.#enter("replicate", this.matchIndex + 1);
-    return rose;
+    }
+    return hasIncreased;
   }
 
   /**
-   * Moves nextIndex back after the peer rejected the position `refusedIndex`. `resumeAfter` is the last position that may match.
-   * Returns false if the rejection is outdated.
+   * Moves nextIndex back after the peer rejected the position `refusedIndex`. `resumeAfter` is the
+   * last position that may match. Returns false if the rejection is outdated.
    */
   onRejected(refusedIndex: number, resumeAfter: number): boolean {
     if (refusedIndex <= this.matchIndex) return false;
@@ -127,17 +163,12 @@ export class Progress {
     return true;
   }
 
-  /** Allows another probe after the response to a heartbeat, because the last one may have been lost. */
-  onHeartbeatAnswered(): void {
-    this.#probeOutstanding = false;
-  }
-
   /** Stops sending entries until the peer has installed a snapshot. */
-  needsSnapshot(): void {
+  awaitSnapshot(): void {
     this.#enter("snapshot", this.nextIndex);
   }
 
-  /** Changes the mode, and forgets the messages that are under way. */
+  /** Changes the mode, and forgets the messages in flight. */
   #enter(mode: ReplicationMode, nextIndex: number): void {
     assert(
       nextIndex > this.matchIndex,
@@ -157,6 +188,3 @@ export class Progress {
     }
   }
 }
-
-/** How a leader sends to a peer: searching for the match point, streaming, or waiting for a snapshot. */
-export type ReplicationMode = "probe" | "replicate" | "snapshot";

@@ -1,8 +1,8 @@
-// The state behind the rules of reads.ts: the reads that wait at a leader or at a follower.
+// The reads that wait at a leader or at a follower. Their rules are in rules/reads.ts.
 
 import type { NodeId } from "../data/types.ts";
 
-/** A read that waits at a leader: a local one, or the request of the follower `from`. */
+/** A read that waits at a leader. `from` is set if it is the request of a follower. */
 type QueuedRead = { readonly readId: number; readonly from?: NodeId };
 
 /** A read that requires the state machine to have applied `index`. */
@@ -12,7 +12,7 @@ type IndexedRead = QueuedRead & { readonly index: number };
 export class ReadQueue {
   /** Reads that no heartbeat round covers yet. */
   #waiting: QueuedRead[] = [];
-  /** Reads that a pending round will confirm; ascending by round. */
+  /** Reads that a pending round will confirm, ascending by round. */
   readonly #asked: (IndexedRead & { readonly round: number })[] = [];
   #lastRound = 0;
 
@@ -35,20 +35,21 @@ export class ReadQueue {
   }
 
   /**
-   * Starts a heartbeat round and returns its number. The round confirms all waiting reads at `readIndex`. If that is undefined
-   * (nothing of this term is committed yet), they continue to wait.
+   * Starts a heartbeat round and returns its number. The round covers all waiting reads at
+   * `readIndex`. Without a read index, the reads continue to wait.
    */
   startRound(readIndex: number | undefined): number {
     this.#lastRound += 1;
     if (readIndex !== undefined) {
-      for (const read of this.#waiting)
+      for (const read of this.#waiting) {
         this.#asked.push({ ...read, round: this.#lastRound, index: readIndex });
+      }
       this.#waiting = [];
     }
     return this.#lastRound;
   }
 
-  /** Removes and returns, in order of arrival, all reads of rounds up to `round`, which a majority has confirmed. */
+  /** Removes and returns the reads of all rounds up to `round`, in order of arrival. */
   confirmUpTo(round: number): readonly IndexedRead[] {
     const pending = this.#asked.findIndex((read) => read.round > round);
     return this.#asked.splice(0, pending === -1 ? this.#asked.length : pending);
@@ -64,20 +65,28 @@ type PendingRequest = {
   readonly requestId: number;
   readonly readIds: readonly number[];
   readonly askedAt: number;
-  /** When the request was last sent. It is repeated with every heartbeat, in case a message was lost. */
+  /**
+   * When the request was last sent. It is repeated with every heartbeat, in case a message was
+   * lost.
+   */
   sentAt: number;
 };
 
-/** The reads of one follower that wait for its leader. One request at a time covers all reads that have arrived. */
+/**
+ * The reads of one follower that wait for its leader. One request at a time covers all reads that
+ * have arrived.
+ */
 export class ForwardedReads {
   /** The leader that the reads wait for. */
   leaderId: NodeId | undefined;
   /** Reads that no request covers yet. */
   readonly waiting: number[] = [];
   request: PendingRequest | undefined;
-  /** Starts at a random number, so that responses to requests from before a restart do not match. */
+  /**
+   * Starts at a random number, so that responses to requests from before a restart do not match.
+   */
   lastRequestId: number | undefined;
-  /** How long the previous request was pending. On a slow link, the next one takes as long. */
+  /** How long the previous request was pending. On a slow link, the next request takes as long. */
   lastWaitMs = 0;
 
   get size(): number {

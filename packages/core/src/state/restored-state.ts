@@ -1,12 +1,20 @@
-// Refuses a restored state that no correct server can have stored. The safety of Raft depends on
-// the persistent state (Figure 3.1), so a server must not vote or acknowledge with a damaged one.
+// Rejects a restored state that no correct server can have stored. The safety of Raft depends on
+// the persistent state (thesis figure 3.1), so a server must not vote or acknowledge with a damaged
+// store.
 
 import { decodeConfiguration, isConfiguration } from "../data/configuration.ts";
 import { RaftOptionsError } from "../data/errors.ts";
 import { RaftLog } from "./log.ts";
 import { isId } from "../data/message-fields.ts";
-import type { RestoredState } from "./server.ts";
-import type { LogSummary } from "../data/types.ts";
+import type { LogSummary, RestoredState } from "../data/types.ts";
+
+/** The state of a server that has never run. */
+export const emptyState: RestoredState = {
+  hardState: { term: 0, votedFor: undefined },
+  log: { base: { index: 0, term: 0 }, lastIndex: 0, termRuns: [] },
+  configurations: [],
+  applied: 0,
+};
 
 /** Throws a `RaftOptionsError` with the code `QUORATE_LOG_CORRUPT` if the state is impossible. */
 export function checkRestoredState(restored: RestoredState): void {
@@ -35,7 +43,10 @@ function checkApplied({ applied }: RestoredState, { base, lastIndex }: RaftLog):
   if (applied < base.index) throw corrupt(`${fact}, but the log begins after index ${base.index}`);
 }
 
-/** Every entry has exactly one term, and terms never decrease. Elections compare logs by that. */
+/**
+ * Every entry has exactly one term, and terms never decrease. The election restriction relies on
+ * that.
+ */
 function checkLog({ base, lastIndex, termRuns }: LogSummary): void {
   if ((base.index === 0) !== (base.term === 0)) {
     throw corrupt(`the log is not valid: its base has index ${base.index} and term ${base.term}`);

@@ -37,8 +37,7 @@ export const defects: readonly Defect[] = [
     name: "secondVote",
     says: "votes for everybody who asks",
     file: "rules/election.ts",
-    correct:
-      '  if (server.votedFor !== undefined && server.votedFor !== message.from) return "alreadyVoted";\n',
+    correct: '  if (hasVotedForOther(server, message.from)) return "alreadyVoted";\n',
     wrong: "",
     scope: "elections",
     breaks: "One vote per term",
@@ -64,9 +63,9 @@ export const defects: readonly Defect[] = [
   {
     name: "ackBeforeDurable",
     says: "acknowledges entries before they are on disk",
-    file: "rules/follower.ts",
-    correct: "matchIndex: number,\n): void {\n  server.sendWhenDurable({",
-    wrong: "matchIndex: number,\n): void {\n  server.send({",
+    file: "rules/replication.ts",
+    correct: "matchIndex: number): void {\n  server.sendWhenDurable({",
+    wrong: "matchIndex: number): void {\n  server.send({",
     scope: "a follower crashes",
     breaks: "Committed is durable",
   },
@@ -91,7 +90,7 @@ export const defects: readonly Defect[] = [
   {
     name: "prevTermIgnored",
     says: "compares only the length of the log before an append",
-    file: "rules/follower.ts",
+    file: "rules/replication.ts",
     correct: "!server.log.contains(prev)",
     wrong: "prev.index > server.log.lastIndex",
     scope: "figure 8",
@@ -100,7 +99,7 @@ export const defects: readonly Defect[] = [
   {
     name: "alwaysTruncates",
     says: "cuts its log at every append, also a late one",
-    file: "rules/follower.ts",
+    file: "rules/replication.ts",
     correct: "server.log.termAt(entry.index) !== entry.term,",
     wrong: "true,",
     scope: "entries in one term",
@@ -109,7 +108,7 @@ export const defects: readonly Defect[] = [
   {
     name: "commitUnverified",
     says: "commits beyond what an append has verified",
-    file: "rules/follower.ts",
+    file: "rules/replication.ts",
     correct: "Math.min(message.leaderCommit, verifiedIndex)",
     wrong: "Math.min(message.leaderCommit, server.log.lastIndex)",
     scope: "a follower with another tail",
@@ -137,7 +136,7 @@ export const defects: readonly Defect[] = [
   {
     name: "configurationStays",
     says: "goes on using a configuration that was cut from its log",
-    file: "data/configuration.ts",
+    file: "state/configuration-history.ts",
     correct: "this.#placed = this.#placed.filter((each) => each.index < index);",
     wrong: "",
     scope: "a leader changes voters and goes",

@@ -2,7 +2,8 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isJoint } from "../../src/data/configuration.ts";
-import { changed, firstStep, withoutOutgoing } from "../../src/rules/membership.ts";
+import { applyChanges } from "../../src/data/membership-change.ts";
+import { firstStep, withoutOutgoing } from "../../src/rules/membership.ts";
 import {
   type Configuration,
   decodeConfiguration,
@@ -79,7 +80,7 @@ function naive(
 test("changes give the roles that sets give, and are refused when sets make no sense of them", () => {
   fc.assert(
     fc.property(configurations, changes, (from, steps) => {
-      const result = changed(from, steps, (member) => `store of ${member}`);
+      const result = applyChanges(from, steps, (member) => `store of ${member}`);
       const roles = naive(from, steps);
       const withRole = (wanted: string) =>
         [...(roles ?? [])].filter(([, role]) => role === wanted).map(([name]) => name);
@@ -101,7 +102,7 @@ test("P84 the order in which changes are listed makes no difference", () => {
   fc.assert(
     fc.property(configurations, shuffled, (from, [steps, others]) => {
       const heard = (member: string) => `store of ${member}`;
-      expect(changed(from, others, heard)).toEqual(changed(from, steps, heard));
+      expect(applyChanges(from, others, heard)).toEqual(applyChanges(from, steps, heard));
     }),
     { numRuns: 1_000 },
   );
@@ -116,15 +117,16 @@ test("M1 every majority before a step meets every majority after it", () => {
     );
   fc.assert(
     fc.property(configurations, changes, (from, steps) => {
-      const to = changed(from, steps, (member) => `store of ${member}`);
+      const to = applyChanges(from, steps, (member) => `store of ${member}`);
       if ("invalid" in to) return;
       const first = firstStep(from, to);
       const path = isJoint(first) ? [from, first, withoutOutgoing(first)] : [from, first];
       for (const [position, next] of path.slice(1).entries()) {
         const before = path[position] ?? from;
         for (const one of majorities(before)) {
-          for (const other of majorities(next))
+          for (const other of majorities(next)) {
             expect(one.some((member) => other.includes(member))).toBe(true);
+          }
         }
       }
     }),

@@ -1,7 +1,8 @@
-// A log that forgets its beginning, and the configurations in it, against plain arrays that forget nothing by themselves.
+// A log that forgets its beginning, and the configurations in it, against plain arrays that forget
+// nothing by themselves.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { ConfigurationHistory } from "../../src/data/configuration.ts";
+import { ConfigurationHistory } from "../../src/state/configuration-history.ts";
 import { RaftLog } from "../../src/state/log.ts";
 import { encodeConfiguration } from "../../src/index.ts";
 import { entryOf, restoredFrom } from "../support/lone-server.ts";

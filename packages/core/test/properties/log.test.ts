@@ -1,4 +1,5 @@
-// The log, which knows terms in runs and keeps only recent entries, against a plain array of all entries.
+// The log, which knows terms in runs and keeps only recent entries, against a plain array of all
+// entries.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { RaftLog } from "../../src/state/log.ts";

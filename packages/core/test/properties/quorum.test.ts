@@ -69,6 +69,7 @@ test("a vote is won, open or lost exactly when a majority has granted, may still
 });
 
 test("any two majorities of a configuration share a server", () => {
-  for (const size of [1, 2, 3, 4, 5, 6, 7])
+  for (const size of [1, 2, 3, 4, 5, 6, 7]) {
     expect(2 * majorityOf(ids.slice(0, size))).toBeGreaterThan(size);
+  }
 });

@@ -7,10 +7,10 @@ export const leaseMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/election.ts",
-        find: "return now < promiseEnd(server) + graceMs;",
+        find: "return now < server.promiseEnd + graceMs;",
         replace: `const startEnd = (server.startedAt ?? 0) + server.minTimeoutMs;
   const hasJustStarted = server.options.reads.lease && now < startEnd;
-  return hasJustStarted || (server.leaderId !== undefined && now < promiseEnd(server) + graceMs);`,
+  return hasJustStarted || (server.leaderId !== undefined && now < server.promiseEnd + graceMs);`,
       },
       {
         file: "raft.ts",

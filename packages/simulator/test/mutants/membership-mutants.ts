@@ -55,8 +55,8 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/membership.ts",
-        find: 'if (index > server.commitIndex || isJoint(configuration)) return refuse("changeInProgress");',
-        replace: "",
+        find: "if (index > server.commitIndex || isJoint(configuration))",
+        replace: "if (false)",
       },
     ],
   },
@@ -65,8 +65,8 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/membership.ts",
-        find: 'if (server.commitIndex < leader.firstOwnIndex) return refuse("notYetCommitted");',
-        replace: "",
+        find: "if (server.commitIndex < leader.firstOwnIndex)",
+        replace: "if (false)",
       },
     ],
   },
@@ -96,7 +96,7 @@ export const membershipMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "data/configuration.ts",
+        file: "additions/incarnations.ts",
         find: "return expected === undefined || expected === incarnation;",
         replace: "return true;",
       },

@@ -110,7 +110,7 @@ const coreMutants: readonly Mutant[] = [
     name: "forgets the vote when it becomes a follower in the same term",
     edits: [
       {
-        file: "rules/follower.ts",
+        file: "rules/replication.ts",
         find: "  server.becomeFollower(from);",
         replace: "  server.becomeFollower(from);\n  server.votedFor = undefined;",
       },
@@ -142,17 +142,17 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "rules/follower.ts",
+        file: "rules/replication.ts",
         find: `server.sendWhenDurable({
     type: "appendResponse",
     from: server.id,
-    to: message.from,
+    to: leaderId,
     term: server.term,
     accepted: true,`,
         replace: `server.send({
     type: "appendResponse",
     from: server.id,
-    to: message.from,
+    to: leaderId,
     term: server.term,
     accepted: true,`,
       },
@@ -162,9 +162,9 @@ const coreMutants: readonly Mutant[] = [
     name: "acknowledges the end of its own log instead of what matches",
     edits: [
       {
-        file: "rules/follower.ts",
-        find: "accept(server, message, verifiedIndex);",
-        replace: "accept(server, message, server.log.lastIndex);",
+        file: "rules/replication.ts",
+        find: "acknowledge(server, message.from, verifiedIndex);",
+        replace: "acknowledge(server, message.from, server.log.lastIndex);",
       },
     ],
   },
@@ -172,7 +172,7 @@ const coreMutants: readonly Mutant[] = [
     name: "takes the leader's commit index for entries that it has not compared",
     edits: [
       {
-        file: "rules/follower.ts",
+        file: "rules/replication.ts",
         find: "Math.min(message.leaderCommit, verifiedIndex)",
         replace: "Math.min(message.leaderCommit, server.log.lastIndex)",
       },
@@ -182,7 +182,7 @@ const coreMutants: readonly Mutant[] = [
     name: "replaces entries that match already",
     edits: [
       {
-        file: "rules/follower.ts",
+        file: "rules/replication.ts",
         find: "entriesToStore(server, message.entries);",
         replace: "message.entries.filter(({ index }) => index > server.commitIndex);",
       },
@@ -193,7 +193,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "rules/follower.ts",
+        file: "rules/replication.ts",
         find: "!server.log.contains(prev)",
         replace: "prev.index > server.log.lastIndex",
       },
@@ -203,9 +203,9 @@ const coreMutants: readonly Mutant[] = [
     name: "a leader does not step down when an answer has a higher term",
     edits: [
       {
-        file: "rules/dispatch.ts",
+        file: "raft.ts",
         find: `  if (message.term > server.term) {
-    moveToTerm(server, message.term);
+    server.adoptTerm(message.term);
     return undefined;
   }
   const leader = server.role;`,
@@ -219,7 +219,7 @@ const coreMutants: readonly Mutant[] = [
     isFast: true,
     edits: [
       {
-        file: "rules/follower.ts",
+        file: "rules/replication.ts",
         find: '  if (term < server.term) return "olderTerm";\n',
         replace: "",
       },
@@ -230,7 +230,7 @@ const coreMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/election.ts",
-        find: 'if (message.reason === "hearsLeader") reportAnswer(server, message, message.term, false);\n    return "staleResponse";',
+        find: 'if (message.reason === "hearsLeader") reportResponse(server, message);\n    return "staleResponse";',
         replace: "",
       },
     ],
@@ -239,7 +239,7 @@ const coreMutants: readonly Mutant[] = [
     name: "counts acknowledgements that were given in an older term",
     edits: [
       {
-        file: "rules/dispatch.ts",
+        file: "raft.ts",
         find: 'if (message.term < server.term || leader.name !== "leader") return "staleResponse";',
         replace: 'if (leader.name !== "leader") return "staleResponse";',
       },
@@ -262,7 +262,7 @@ const coreMutants: readonly Mutant[] = [
         file: "rules/election.ts",
         find: "const reason = preVoteRefusal(server, message);",
         replace:
-          "if (message.campaignTerm > server.term) moveToTerm(server, message.campaignTerm);\n  const reason = preVoteRefusal(server, message);",
+          "if (message.campaignTerm > server.term) server.adoptTerm(message.campaignTerm);\n  const reason = preVoteRefusal(server, message);",
       },
     ],
   },
@@ -314,9 +314,9 @@ const coreMutants: readonly Mutant[] = [
     faults: { replay: 0.4, delay: 0.2, transfer: 120, crash: 10 },
     edits: [
       {
-        file: "rules/follower.ts",
-        find: "refusal === undefined ? round : 0",
-        replace: "round",
+        file: "rules/heartbeats.ts",
+        find: "sendHeartbeatResponse(server, message.from, 0)",
+        replace: "sendHeartbeatResponse(server, message.from, message.round)",
       },
     ],
   },
