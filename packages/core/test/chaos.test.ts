@@ -1,10 +1,10 @@
-// The laws of Raft under random misfortune, one seed at a time, and convergence when it stops.
+// The invariants of Raft hold under random faults, and the cluster converges when the faults end.
 import { describe, expect, test } from "vitest";
 import { Chaos, type ChaosReport } from "./support/chaos.ts";
 
 const seedCount = process.env["CI"] === "true" ? 60 : 25;
 
-/** What all runs together have seen; throws with the seed if one of them broke a law. */
+/** Returns the sum of all runs' reports. Throws with the seed if a run violates an invariant. */
 function runAll(size: number): ChaosReport {
   const reports: ChaosReport[] = [];
   for (let seed = 1; seed <= seedCount; seed++) {
@@ -31,7 +31,7 @@ function sum(one: ChaosReport, other: ChaosReport): ChaosReport {
   };
 }
 
-describe("P77 loss, repetition, reordering, partitions, slow disks, crashes, lost disks, membership changes and snapshots break no law", () => {
+describe("P77 loss, repetition, reordering, partitions, slow disks, crashes, lost disks, membership changes and snapshots violate no invariant", () => {
   test.each([3, 5])(
     `P77 %i nodes and two spare ones, ${seedCount} seeds of 8 s each, then convergence`,
     (size) => {

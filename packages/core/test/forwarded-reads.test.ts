@@ -1,10 +1,10 @@
-// Linearizable reads at followers: one question to the leader for all that wait. Thesis 6.4.
+// Linearizable reads at followers. One request to the leader covers all waiting reads. Thesis 6.4.
 import { describe, expect, test } from "vitest";
 import type { Message, ReadIndexRequest } from "../src/index.ts";
 import { Cluster } from "./support/cluster.ts";
 import { LoneServer } from "./support/lone-server.ts";
 
-/** A follower of n2 in term 1 that has heard it now. */
+/** A follower in term 1 that has just received a heartbeat from n2. */
 function follower(limits: { readonly maxPendingReads?: number } = {}): LoneServer {
   const server = new LoneServer({ limits });
   heartbeat(server);
@@ -43,7 +43,7 @@ describe("at a follower", () => {
     expect(server.raft.readIndex({ forward: true })).toMatchObject({ accepted: true });
   });
 
-  test("all reads of a turn share one question, and its answer confirms them all", () => {
+  test("all reads of a turn share one request, and its response confirms them all", () => {
     const server = follower();
     const reads = [1, 2, 3].map(() => server.raft.readIndex({ forward: true }));
     const asked = questions(server.messages());
@@ -55,7 +55,7 @@ describe("at a follower", () => {
     );
   });
 
-  test("reads that come later wait for a question of their own: an index from before them may be too low", () => {
+  test("reads that come later wait for a request of their own, because an earlier read index may be too low", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     const first = questions(server.messages());
@@ -67,7 +67,7 @@ describe("at a follower", () => {
     expect(questions(messages)).toHaveLength(1);
   });
 
-  test("the answer to another question confirms nothing", () => {
+  test("the response to another request confirms nothing", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     const asked = questions(server.messages());
@@ -79,7 +79,7 @@ describe("at a follower", () => {
     expect(server.raft.ready().confirmedReads).toEqual([]);
   });
 
-  test("the question is asked again while the leader is heard, in case it was lost", () => {
+  test("the request is repeated after a heartbeat, in case it was lost", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     const [first] = questions(server.messages());
@@ -138,7 +138,7 @@ describe("at a follower", () => {
 describe("at the leader", () => {
   const question = { type: "readIndexRequest", from: "n3", term: 1, requestId: 77 } as const;
 
-  test("a question is answered when a majority has confirmed the leader after it came", () => {
+  test("a request is answered when a majority has confirmed the leader after its arrival", () => {
     const server = leader();
     const asked = server.tell(question);
     expect(asked.filter(({ type }) => type === "readIndexResponse")).toEqual([]);
@@ -154,7 +154,7 @@ describe("at the leader", () => {
     });
   });
 
-  test("a question of a stranger is ignored", () => {
+  test("a request from a server that is not a member is ignored", () => {
     const server = leader();
     expect(server.raft.step({ ...question, from: "n9", to: "n1" }, server.now)).toEqual({
       handled: false,
@@ -162,7 +162,7 @@ describe("at the leader", () => {
     });
   });
 
-  test("a question beyond the limit is answered without an index", () => {
+  test("a request beyond the limit is answered without an index", () => {
     const server = leader({ maxPendingReads: 1 });
     server.raft.readIndex();
     expect(server.tell(question)).toContainEqual({

@@ -82,7 +82,7 @@ function leader(): LoneServer {
   return server;
 }
 
-/** Has compacted its whole log. */
+/** A server that has compacted its whole log. */
 function compacted(): LoneServer {
   const server = leader();
   server.raft.compact(4);
@@ -98,7 +98,7 @@ describe("a message with a wrong field is refused as malformed and changes nothi
       const server = start();
       const before = server.raft.status();
       for (const wrong of wrongValues) {
-        // The compiler would refuse what this test is about.
+        // The message is invalid on purpose.
         const message = { ...sample, [field]: wrong } as Message;
         expect(server.raft.step(message, server.now)).toEqual({
           handled: false,
@@ -156,7 +156,7 @@ test.each([1, 2, 3, 4])(
   },
 );
 
-/** Up to three entries that follow the position, with terms that do not fall. */
+/** Returns up to three entries after the previous position, with terms that never decrease. */
 function entriesAfter({ prevLogIndex, prevLogTerm }: AppendRequest, small: () => number) {
   const terms = [small(), small(), small()]
     .toSorted((a, b) => a - b)

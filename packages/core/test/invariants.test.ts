@@ -1,4 +1,4 @@
-// The invariants notice: each law is broken by hand on one server, and the check says which facts contradict it.
+// Each test violates one invariant of a server by hand, and expects an error that names the facts.
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, InvariantViolation, Raft } from "../src/index.ts";
 import { checkState, checkStep, observe } from "../src/rules/invariants.ts";
@@ -29,7 +29,7 @@ function leader(): Server {
   return leading;
 }
 
-test("a healthy server breaks no law", () => {
+test("a healthy server violates no invariant", () => {
   expect(() => checkState(server())).not.toThrow();
   expect(() => checkState(leader())).not.toThrow();
 });
@@ -80,7 +80,7 @@ const brokenStates: readonly [string, (broken: Server) => void, RegExp][] = [
   ],
 ];
 
-describe("a server is stopped that", () => {
+describe("the check of a state throws if the server", () => {
   test.each(brokenStates)("%s", (_, breakIt, facts) => {
     const broken = server();
     breakIt(broken);
@@ -106,8 +106,9 @@ describe("a server is stopped that", () => {
 
   test("leads and has not committed what a majority has stored", () => {
     const broken = leader();
-    if (broken.role.name === "leader")
+    if (broken.role.name === "leader") {
       for (const progress of broken.role.peers.values()) progress.onAccepted(4);
+    }
     expect(() => checkState(broken)).toThrow(/a majority has stored entry 4, committed up to 2/);
   });
 
@@ -135,7 +136,7 @@ describe("a server is stopped that", () => {
   });
 });
 
-describe("a step is refused that", () => {
+describe("the check of a transition throws if the server", () => {
   const before = observe(server());
 
   test.each<[string, Partial<ReturnType<typeof observe>>, RegExp]>([
@@ -146,7 +147,7 @@ describe("a step is refused that", () => {
     expect(() => checkStep(before, { ...before, ...change }, server().log)).toThrow(facts);
   });
 
-  test("votes for somebody else in the same term", () => {
+  test("votes for another candidate in the same term", () => {
     const voted = { ...before, votedFor: "n2" };
     expect(() => checkStep(voted, { ...voted, votedFor: "n3" }, server().log)).toThrow(
       /vote of term 2 moved to n3/,
@@ -175,7 +176,7 @@ describe("a step is refused that", () => {
   });
 });
 
-describe("the log is stopped from", () => {
+describe("the log throws instead of", () => {
   test("having a gap", () => {
     expect(() => new RaftLog(restoredFrom(logOf(1), 1).log).append([entryOf(3, 1)])).toThrow(
       /append of index 3 after 1/,
@@ -195,7 +196,7 @@ describe("the log is stopped from", () => {
   });
 });
 
-test("a log whose configuration makes no sense is not started from", () => {
+test("a server does not start from a log with an invalid configuration", () => {
   const broken = {
     index: 1,
     term: 1,
@@ -207,7 +208,7 @@ test("a log whose configuration makes no sense is not started from", () => {
   expect(start).toThrow(/entry 1 of kind configuration does not contain one/);
 });
 
-test("with the checks on, an input that breaks a law throws", () => {
+test("with the checks on, an input that violates an invariant throws", () => {
   const restored = restoredFrom(logOf(1), 1);
   const options = { id: "n1", configuration, random: () => 0.5, checkInvariants: true };
   const raft = new Raft(options, restored);

@@ -1,4 +1,5 @@
-// Everything that a core holds has a bound, and over the bound it says so.
+// Every queue and cache of the core has a limit, and a request beyond the limit is refused with a
+// reason.
 import { describe, expect, test } from "vitest";
 import { bytes, entryOf, LoneServer, logOf } from "./support/lone-server.ts";
 
@@ -30,8 +31,9 @@ describe("a leader refuses", () => {
 
   test("commands while too many bytes are uncommitted, until some are committed", () => {
     const server = leader({ maxUncommittedBytes: 3 * (64 + 8) });
-    for (let count = 0; count < 3; count++)
+    for (let count = 0; count < 3; count++) {
       expect(server.raft.propose(new Uint8Array(8)).accepted).toBe(true);
+    }
     expect(server.raft.propose(new Uint8Array(8))).toEqual({
       accepted: false,
       reason: "busy",
@@ -50,7 +52,7 @@ describe("a leader refuses", () => {
   });
 });
 
-describe("a batch ends before its limit", () => {
+describe("a batch stays within the limit", () => {
   test("for one message, but has one entry at least", () => {
     const server = leader({ maxAppendBytes: 2 * (64 + 8) });
     for (const size of [8, 8, 8, 500]) server.raft.propose(new Uint8Array(size));
@@ -96,8 +98,8 @@ describe("a batch ends before its limit", () => {
   });
 });
 
-describe("what is no longer in memory", () => {
-  test("is everything beyond the cache: a peer that lags far is served from storage", () => {
+describe("entries that are evicted from memory", () => {
+  test("are read from storage for a peer that lags beyond the cache", () => {
     const server = leader({ maxCachedBytes: 5 * (64 + 8) });
     for (let count = 0; count < 50; count++) server.raft.propose(new Uint8Array(8));
     server.messages();
@@ -113,7 +115,7 @@ describe("what is no longer in memory", () => {
     expect(server.raft.ready().logReads).toMatchObject([{ firstIndex: 2 }]);
   });
 
-  test("is nearly everything once every peer has it, and nothing within the limit before", () => {
+  test("include nearly all entries that every peer has, but none within the limit that a peer lacks", () => {
     const server = leader({ maxCachedBytes: 1024 * 1024 });
     for (let count = 0; count < 12; count++) server.raft.propose(new Uint8Array(64 * 1024));
     server.messages();
@@ -133,7 +135,7 @@ describe("what is no longer in memory", () => {
     expect(readsFor("n4", 14)).toMatchObject([{ firstIndex: 2 }]);
   });
 
-  test("is the backlog of a slow state machine beyond the cache", () => {
+  test("include the backlog of a slow state machine beyond the cache", () => {
     const { raft } = leader({ maxCachedBytes: 5 * (64 + 8) });
     for (let index = 2; index <= 50; index++) {
       raft.propose(new Uint8Array(8));
@@ -144,7 +146,7 @@ describe("what is no longer in memory", () => {
     expect(raft.ready().logReads).toContainEqual(expect.objectContaining({ firstIndex: 3 }));
   });
 
-  test("is read again for the state machine of a server that restarts", () => {
+  test("are read again for the state machine of a server that restarts", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     server.tell({
       type: "appendRequest",
@@ -158,7 +160,7 @@ describe("what is no longer in memory", () => {
     expect(server.applied.map(({ index }) => index)).toEqual([1, 2, 3]);
   });
 
-  test("is not applied if it comes back after the snapshot that replaced it", () => {
+  test("are not applied if a snapshot replaces them during the read", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     const append = {
       type: "appendRequest",
@@ -177,7 +179,7 @@ describe("what is no longer in memory", () => {
     expect(server.raft.status().lastApplied).toBe(3);
   });
 
-  test("is not sent to a peer that was removed meanwhile, nor by a server that leads no longer", () => {
+  test("are not sent if the peer is removed or the leader steps down during the read", () => {
     for (const loseInterest of [removeN2, hearOfALaterTerm]) {
       const server = new LoneServer({ members: ["n1", "n2", "n3"], term: 1, log: logOf(1, 1, 1) });
       server.elect();
@@ -213,7 +215,7 @@ function hearOfALaterTerm(server: LoneServer): void {
   );
 }
 
-test("what a snapshot's receiver has is told to the driver, but only while a snapshot is being sent", () => {
+test("the response to a snapshot chunk reaches the driver, but only while a snapshot is being sent", () => {
   const server = leader();
   for (let index = 2; index <= 5; index++) server.raft.propose(bytes(`${index}`));
   server.messages();
@@ -246,7 +248,7 @@ test("what a snapshot's receiver has is told to the driver, but only while a sna
   expect(server.raft.ready().snapshotAnswers).toEqual([progress]);
 });
 
-test("messages for somebody else, or in one's own name, are left alone", () => {
+test("a message for another server, or with the receiver's own id as sender, is ignored", () => {
   const server = new LoneServer();
   const heartbeat = { type: "heartbeatRequest", term: 1, commitIndex: 0, round: 1 } as const;
   expect(server.raft.step({ ...heartbeat, from: "n2", to: "n3" }, 0)).toEqual({

@@ -1,4 +1,4 @@
-// Five cores and a million proposals: what a core keeps in memory stays within its limits, however long it runs.
+// Five cores commit a million proposals, and their memory stays within the limits.
 import { expect, test } from "vitest";
 import { LongRun } from "./support/long-run.ts";
 
@@ -6,7 +6,7 @@ const proposals = Number(
   process.env["QUORATE_LONG_RUN"] ?? (process.env["CI"] === "true" ? 1_000_000 : 200_000),
 );
 
-/** Entries of 8 bytes that 64 KiB hold, with what is counted for each. */
+/** The number of 8-byte entries in 64 KiB, including the overhead of each entry. */
 const CACHED = 910;
 
 test(`five cores take ${proposals} proposals and keep no more of them than their limits say`, async () => {
@@ -17,7 +17,7 @@ test(`five cores take ${proposals} proposals and keep no more of them than their
     parts.push(await run.memory());
   }
   expect(run.committed()).toEqual(Array<number>(5).fill(proposals + 1));
-  // Twice the limit stays until a good part can go at once, and a follower may be a batch behind.
+  // Eviction starts at twice the limit, and a follower may be one batch behind.
   expect(Math.max(...parts.map(({ entries }) => entries))).toBeLessThanOrEqual(3 * CACHED);
   const growth = (parts.at(-1)?.heapBytes ?? 0) - (parts[1]?.heapBytes ?? 0);
   expect(growth, "bytes of heap between the second part and the last").toBeLessThan(

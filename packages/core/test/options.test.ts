@@ -1,4 +1,4 @@
-// What the core is configured with: defaults, bounds, and the combinations that are refused.
+// The options of the core: defaults, bounds, and rejected combinations.
 import { expect, test } from "vitest";
 import { defaultLimits, Raft, type RaftOptions, RaftOptionsError } from "../src/index.ts";
 import { LoneServer } from "./support/lone-server.ts";
@@ -22,7 +22,7 @@ test("options that are not given have their defaults, and can be read back", () 
 /** A value as a program without types would pass it. */
 const untyped = (value: unknown): never => value as never;
 
-test("a command that is not bytes, and a time that is no number, are refused before they change anything", () => {
+test("a command that is not bytes, and a time that is not a number, are refused before they change anything", () => {
   const raft = raftWith({});
   raft.tick(0);
   const before = raft.status();

@@ -1,11 +1,12 @@
-// Nothing but repetition and disorder, for a long time: QUORATE_SOUP_SEEDS=1000 QUORATE_SOUP_STEPS=100000 is the full size.
+// Long runs with repeated and reordered messages. The full size is QUORATE_SOUP_SEEDS=1000
+// QUORATE_SOUP_STEPS=100000.
 import { expect, test } from "vitest";
 import { Soup, type SoupReport } from "./support/soup.ts";
 
 const seeds = Number(process.env["QUORATE_SOUP_SEEDS"] ?? (process.env["CI"] === "true" ? 10 : 3));
 const steps = Number(process.env["QUORATE_SOUP_STEPS"] ?? 8_000);
 
-test(`P77 every message up to three times, mixed in a window of 20: ${seeds} seeds of ${steps} steps break no law and converge`, () => {
+test(`P77 every message up to three times, mixed in a window of 20: ${seeds} seeds of ${steps} steps violate no invariant and converge`, () => {
   const reports: SoupReport[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
     try {

@@ -1,5 +1,6 @@
-// The stories in test/stories: what the core does, told step by step, in words. After a change that is meant to change them,
-// QUORATE_STORIES=write tells them anew; read the difference before you keep it.
+// Replays the stories in test/stories, which trace the core step by step in words. After an
+// intended change of behaviour, QUORATE_STORIES=write updates the traces. Read the diff before you
+// commit it.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -19,7 +20,7 @@ describe("a story", () => {
     expect(told).toBe(readFileSync(path, "utf8"));
   });
 
-  test("is told in many ways: elections, entries, members, snapshots, reads, hand-overs, disks", () => {
+  test("exists for each topic: elections, entries, members, snapshots, reads, hand-overs, disks", () => {
     expect(stories.length).toBeGreaterThanOrEqual(40);
   });
 });

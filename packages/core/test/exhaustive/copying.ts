@@ -1,17 +1,18 @@
-// Copies a server and writes it down as text, completely: two servers with the same text behave the same from then on.
+// Copies a server, and serializes its whole state. Two servers with the same serialization behave
+// the same from then on.
 
-/** What never changes or never influences what a server does; shared by copies and left out of the text. */
+/** Fields that never change. Copies share them, and the serialization omits them. */
 const constants = new Set(["options"]);
 
 /**
- * Left out of the text only: a memory of which array was handed out last, what serves lease reads, which are off, and the
- * number of a read of old entries, which is answered at once.
+ * Fields that are copied but not serialized, because they do not affect the search: a cached slice,
+ * the lease (lease reads are off), and the id of a log read (log reads complete at once).
  */
 const withoutInfluence = new Set([...constants, "hidden_sharedSlice", "lease", "lastLogReadId"]);
 
-/** A copy that shares nothing with the original but what never changes. */
+/** Returns a deep copy that shares only constants with the original. */
 export function copyOf<T>(original: T): T {
-  // What leaves here has the shape of what came in.
+  // A copy has the type of its original.
   return copy(original) as T;
 }
 
@@ -22,14 +23,15 @@ function copy(value: unknown): unknown {
   const twin: Record<string, unknown> = Object.create(
     Object.getPrototypeOf(value) as object | null,
   );
-  for (const [key, item] of Object.entries(value))
+  for (const [key, item] of Object.entries(value)) {
     twin[key] = constants.has(key) ? item : copy(item);
+  }
   return twin;
 }
 
 /**
- * The whole state as text. Writes are numbered on and on; what matters is only how far a number is ahead of `durable`, the
- * last one that is on disk.
+ * Serializes a state. The sequence numbers of writes grow without limit, so each is written as its
+ * distance from `durable`, the last write on disk.
  */
 export function textOf(value: unknown, durable = 0): string {
   switch (typeof value) {
@@ -45,8 +47,9 @@ export function textOf(value: unknown, durable = 0): string {
 function textOfObject(value: object, durable: number): string {
   if (value instanceof Uint8Array) return `"${String.fromCharCode(...value)}"`;
   if (Array.isArray(value)) return `[${value.map((item) => textOf(item, durable)).join()}]`;
-  if (value instanceof Map)
+  if (value instanceof Map) {
     return `[${[...value].map(([key, item]) => `${key}:${textOf(item, durable)}`).join()}]`;
+  }
   const parts = Object.entries(value)
     .filter(([key]) => !withoutInfluence.has(key))
     .map(([key, item]) => `${key}:${textOfField(key, item, durable)}`);
@@ -55,7 +58,8 @@ function textOfObject(value: object, durable: number): string {
 
 function textOfField(key: string, value: unknown, durable: number): string {
   if (isSequence(key, value)) return `${Math.max(0, value - durable)}`;
-  // Messages that wait for the disk: their order and number say nothing, in a network that mixes and repeats everything.
+  // The order and number of held messages do not matter, because the network reorders and repeats
+  // them.
   if (key === "hidden_held" && Array.isArray(value)) {
     return textOf([...new Set(value.map((held) => textOf(held, durable)))].toSorted());
   }

@@ -1,4 +1,4 @@
-// The search can fail: a core with a known mistake is caught, by the law that the mistake breaks.
+// The search can fail: it reports each known defect, with the invariant that the defect violates.
 import { describe, expect, test } from "vitest";
 import { defects } from "./defects.ts";
 import { openCore, scopeOf } from "./scopes.ts";

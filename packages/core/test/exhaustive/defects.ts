@@ -1,16 +1,15 @@
-// Mistakes that the search must find: each replaces a correct piece of the core with a wrong one.
+// Defects that the search must find. Each replaces a correct piece of the core with wrong code.
 
-/** One mistake. */
 export type Defect = {
   readonly name: string;
-  /** What it makes a server do. */
+  /** The wrong behaviour, for the title of the test. */
   readonly says: string;
   readonly file: string;
   readonly correct: string;
   readonly wrong: string;
-  /** The scope that shows it. */
+  /** The name of the scope in which the search finds the defect. */
   readonly scope: string;
-  /** How the law begins that the search finds broken. */
+  /** The beginning of the violation that the search must report. */
   readonly breaks: string;
 };
 
@@ -26,7 +25,7 @@ export const defects: readonly Defect[] = [
   },
   {
     name: "voteForgotten",
-    says: "does not write down its vote",
+    says: "does not persist its vote",
     file: "state/server.ts",
     correct: "this.durability.hardStateChanged({ term: this.term, votedFor: candidate });",
     wrong: "",
@@ -35,7 +34,7 @@ export const defects: readonly Defect[] = [
   },
   {
     name: "secondVote",
-    says: "votes for everybody who asks",
+    says: "votes for every candidate",
     file: "rules/election.ts",
     correct: '  if (hasVotedForOther(server, message.from)) return "alreadyVoted";\n',
     wrong: "",

@@ -1,5 +1,5 @@
-// Small clusters, looked at in every state that they can reach: the laws hold in all of them. CI=true adds the medium scopes,
-// QUORATE_EXHAUSTIVE=1 the large ones, which take minutes.
+// The invariants hold in every reachable state of small clusters. CI=true adds the medium scopes.
+// QUORATE_EXHAUSTIVE=1 adds the large scopes, which take minutes.
 import { expect, test } from "vitest";
 import { largeScopes, mediumScopes, openCore, scopeOf, smallScopes } from "./scopes.ts";
 import { search } from "./search.ts";
@@ -12,7 +12,7 @@ const names = Object.keys({
 });
 const core = await openCore();
 
-test.each(names)("every order of events keeps the laws: %s", (name) => {
+test.each(names)("every order of events keeps the invariants: %s", (name) => {
   const { states, serverStates, violation } = search(scopeOf(name, core));
   console.log(`${name}: ${states} states of the cluster, ${serverStates} of single servers`);
   expect(violation).toBeUndefined();

@@ -1,13 +1,12 @@
-// The core as it is in src, with its private fields readable, so that a search can copy a server and compare two of them
-// completely. A module that is imported as "…?core" is such a copy, and so is everything it imports; "?core=NAME" is one
-// with the defect of that name, to see whether the search finds it.
+// A Vite plugin that serves the core with readable private fields, so that the search can copy and
+// compare servers. A module that is imported with "?core" is such a copy, and so are its imports.
+// "?core=NAME" also injects the defect of that name.
 
 import type { Plugin } from "vitest/config";
 import { defects } from "./defects.ts";
 
 const MARK = /\?core(?:=(\w+))?$/;
 
-/** Serves the opened copies. */
 export function openedCore(): Plugin {
   return {
     name: "opened-core",
@@ -19,7 +18,7 @@ export function openedCore(): Plugin {
   };
 }
 
-/** Private names become ordinary ones that nothing else uses, and imports stay within the copy. */
+/** Renames `#field` to `hidden_field`, and passes the mark on to relative imports. */
 function opened(code: string, mark: string): string {
   return code
     .replaceAll(/#(?=[a-z])/g, "hidden_")

@@ -1,16 +1,16 @@
-// What one search covers: the servers at the start and how much may happen. Everything that fits into it is looked at.
+// The bounds of one search: the initial servers, and how many events of each kind may happen. The
+// search visits every state within these bounds.
 
 import type * as core from "../../src/index.ts";
 
 /** The core under search. */
 export type Core = typeof core;
 
-/** The bounds of one search. */
 export type Scope = {
-  /** An opened copy of the core. */
+  /** A copy of the core with readable private fields; see opened-core.ts. */
   readonly core: Core;
   readonly configuration: core.Configuration;
-  /** What is on the disks at the start; nothing by default. */
+  /** The initial contents of the disks. A server that is not listed starts empty. */
   readonly servers: Readonly<
     Record<
       string,
@@ -18,22 +18,22 @@ export type Scope = {
     >
   >;
   readonly protection: core.ProtectionOptions;
-  /** Who may time out, once for each mention, while its term is below `maxTerm`. */
+  /** The servers that may time out, once for each mention, while their term is below `maxTerm`. */
   readonly timeouts: readonly string[];
   readonly maxTerm: number;
-  /** Leaders propose while their log is shorter. */
+  /** A leader proposes only while its log ends before this index. */
   readonly maxIndex: number;
-  /** Proposals of each server. */
+  /** The number of proposals of each server. */
   readonly commands?: number;
-  /** This server may crash once and lose what is not written; its disk is slow until then. */
+  /** The server that may crash once and lose its pending writes. Its disk is slow until then. */
   readonly crashes?: string;
-  /** How many writes that disk may owe at once; as many as there are by default. */
-  readonly maxWritesUnderWay?: number;
+  /** The most pending writes on that disk. Unlimited by default. */
+  readonly maxPendingWrites?: number;
   /** A membership change that every leader may try once. */
   readonly change?: readonly core.MembershipChange[];
-  /** Heartbeats of each leader besides the first ones. */
+  /** The number of heartbeat rounds of each leader after its first round. */
   readonly heartbeats?: number;
-  /** Takes no short cuts: also looks at states that differ in nothing that matters. To see that short cuts miss nothing. */
+  /** Switches the reductions of the state space off, to check that they hide nothing. */
   readonly isLiteral?: boolean;
   /** Messages that never arrive, to keep the scope small. */
   readonly isLost?: (message: core.Message) => boolean;

@@ -1,23 +1,22 @@
-// The scopes that are searched: each is small enough to be looked at completely, and together they cover elections, entries,
-// crashes and membership changes. The small ones run with every test, the large ones when asked for.
+// The scopes of the search. Each is small enough to be searched completely. Together they cover
+// elections, replication, crashes and membership changes.
 
 import type { Message } from "../../src/index.ts";
 import type { Core, Scope } from "./scope.ts";
 
 type Bounds = Omit<Scope, "core" | "configuration" | "servers" | "protection"> & Partial<Scope>;
 
-/** A core for the search: the real one, or one with the defect of that name. */
+/** Imports the core for a search, optionally with the defect of that name. */
 export async function openCore(defect?: string): Promise<Core> {
   const mark = defect === undefined ? "core" : `core=${defect}`;
-  // The file is the one that is named, with its private fields readable.
+  // The plugin in opened-core.ts serves this import.
   return (await import(/* @vite-ignore */ `../../src/index.ts?${mark}`)) as Core;
 }
 
-/** The scope of that name over the given core. */
 export function scopeOf(name: string, core: Core): Scope {
   const bounds = { ...smallScopes, ...mediumScopes, ...largeScopes }[name];
   if (bounds === undefined) throw new Error(`no scope "${name}"`);
-  // The protections only forbid: what holds without them holds with them.
+  // The protections only rule out events, so an invariant that holds without them holds with them.
   const protection = { preVote: false, leaderLease: false, checkQuorum: false };
   return {
     core,
@@ -38,7 +37,10 @@ const isAppend = ({ type }: Message) => type === "appendRequest";
 const allProtections = { preVote: true, leaderLease: true, checkQuorum: true };
 const withLearner = { configuration: { voters: ["n1", "n2"], learners: ["n3"] } };
 const twoLeaders = { timeouts: ["n1", "n2"], maxTerm: 2, maxIndex: 0, isLost: isQuiet };
-/** n1 and n3 have an entry each that is nowhere else, as in the middle of figure 8; both may lead two terms later. */
+/**
+ * The middle of figure 8: n1 and n3 each have an entry that no other server has, and both may lead
+ * again.
+ */
 const figure8 = {
   servers: {
     n1: { terms: [1], term: 2 },
@@ -59,12 +61,12 @@ const retreat = [
   { type: "demote", id: "n2" },
   { type: "demote", id: "n3" },
 ] as const;
-const crash = { crashes: "n1", maxWritesUnderWay: 1 };
-/** Two terms, entries of both leaders until the log has three, one crash: with one change, everything bounded at once. */
+const crash = { crashes: "n1", maxPendingWrites: 1 };
+/** Two terms, entries of both leaders up to index 3, and one crash. */
 const everything = { ...twoLeaders, ...crash, maxIndex: 3, commands: 1 };
 const removal = [{ type: "remove", id: "n3" }] as const;
 
-/** Searched with every test. */
+/** Searched in every test run. */
 export const smallScopes: Readonly<Record<string, Bounds>> = {
   elections: { timeouts: ["n1", "n2", "n3"], maxTerm: 2, maxIndex: 0, isLost: isQuiet },
   "elections, refusals and entries": {
@@ -149,7 +151,7 @@ export const smallScopes: Readonly<Record<string, Bounds>> = {
   },
 };
 
-/** With everything bounded at once: millions of states each. */
+/** Searched in CI. Each has millions of states. */
 export const mediumScopes: Readonly<Record<string, Bounds>> = {
   "a follower crashes among three entries": { ...everything, crashes: "n3" },
   "a leader crashes among three entries": everything,
@@ -168,7 +170,7 @@ export const mediumScopes: Readonly<Record<string, Bounds>> = {
   },
 };
 
-/** Searched when asked for; minutes, and up to 2 GB of memory. */
+/** Searched on request. Each takes minutes and up to 2 GB of memory. */
 export const largeScopes: Readonly<Record<string, Bounds>> = {
   "elections, refusals and heartbeats": { timeouts: ["n1", "n2"], maxTerm: 2, maxIndex: 0 },
   "joint consensus that leaves one voter, and a leader crashes": {
@@ -194,7 +196,7 @@ export const largeScopes: Readonly<Record<string, Bounds>> = {
   "three entries, a removal, and a leader with a very slow disk crashes": {
     ...everything,
     change: removal,
-    maxWritesUnderWay: Number.POSITIVE_INFINITY,
+    maxPendingWrites: Number.POSITIVE_INFINITY,
   },
   "three entries, a removal, a crash, and refusals": {
     ...everything,

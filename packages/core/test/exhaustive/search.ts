@@ -1,5 +1,6 @@
-// Looks at every state of a cluster that is reachable within a scope: any server may act, and any message that was ever sent
-// may arrive, again and again, in any order. Breadth first, so that what is found is told as shortly as possible.
+// Visits every state of a cluster that is reachable within a scope. Any server may act, and any
+// message that was ever sent may arrive, any number of times and in any order. The search is
+// breadth-first, so it reports a short path to a violation.
 
 import type { Message } from "../../src/index.ts";
 import { textOf } from "./copying.ts";
@@ -9,22 +10,22 @@ import { type Effects, ServerSides } from "./server-sides.ts";
 import { MessageNumbers } from "./server-states.ts";
 import { StateTable } from "./state-table.ts";
 
-/** What a search came to. */
+/** The result of a search. */
 export type Findings = {
   /** States of the cluster. */
   readonly states: number;
-  /** States of single servers, of which they are made. */
+  /** States of single servers, which combine to the states of the cluster. */
   readonly serverStates: number;
-  /** Different looks of the cluster, as far as the laws are concerned. */
+  /** States of the cluster that differ in what the invariants read. */
   readonly looks: number;
-  /** The law that is broken and how one gets there; undefined if none is. */
+  /** The violated invariant and the steps that lead to it, if there is a violation. */
   readonly violation: { readonly law: string; readonly story: readonly string[] } | undefined;
 };
 
 /** A state of the cluster: the numbers of the sides of n1, n2 and n3. */
 type Sides = [number, number, number];
 
-/** Searches the whole scope, or until a law is broken. */
+/** Searches the whole scope, or until an invariant is violated. */
 export function search(scope: Scope, maxStates = Number.POSITIVE_INFINITY): Findings {
   return new Search(scope).run(maxStates);
 }
@@ -34,11 +35,13 @@ class Search {
   readonly #servers: readonly [ServerSides, ServerSides, ServerSides];
   readonly #scope: Scope;
   readonly #states = new StateTable();
-  /** By server and state: the number of its view. Different states often look the same. */
+  /**
+   * The number of the view for each server and state. Different states often have the same view.
+   */
   readonly #viewOfState: readonly [number[], number[], number[]] = [[], [], []];
   readonly #viewNumbers = new Map<string, number>();
   readonly #views: View[] = [];
-  /** Triples of views that keep the laws. */
+  /** Triples of views that have passed the invariants. */
   readonly #checked = new StateTable();
 
   constructor(scope: Scope) {
@@ -51,7 +54,7 @@ class Search {
     const [n1, n2, n3] = this.#servers;
     this.#states.add(n1.start(), n2.start(), n3.start(), 0);
     let violation: Findings["violation"];
-    // The table is the queue: what is found is added at its end.
+    // The table is also the queue: new states are added at its end.
     for (let place = 0; place < this.#states.size && violation === undefined; place++) {
       if (this.#states.size >= maxStates) break;
       violation = this.#visit(place);
@@ -60,13 +63,14 @@ class Search {
     return { states: this.#states.size, serverStates, looks: this.#checked.size, violation };
   }
 
-  /** Everything that can happen next. */
+  /** Adds every successor of a state. */
   #visit(place: number): Findings["violation"] {
     const sides = this.#sidesAt(place);
     try {
       for (let who = 0; who < sides.length; who++) {
-        for (const next of this.#nextSides(who, sides))
+        for (const next of this.#nextSides(who, sides)) {
           this.#reach(replaced(sides, who, next), place);
+        }
       }
     } catch (error) {
       const law = error instanceof Error ? error.message : String(error);
@@ -75,15 +79,15 @@ class Search {
     return undefined;
   }
 
-  /** Takes note of a state if it is new, and checks the laws there. */
+  /** Adds a state if it is new, and checks its invariants. */
   #reach(reached: Sides, before: number): void {
     const sides = this.#scope.isLiteral === true ? reached : this.#afterReplies(reached);
     if (this.#states.add(...sides, before)) this.#check(sides);
   }
 
   /**
-   * A message that only makes a server reply, and changes nothing else, may as well arrive at once: whatever could happen
-   * without the reply can happen with it, because messages need not arrive.
+   * Delivers at once every message that only causes a response. That hides no state: the response
+   * need not arrive, so all that could happen without it can still happen.
    */
   #afterReplies(sides: Sides): Sides {
     for (let who = 0; who < sides.length; who++) {
@@ -96,7 +100,9 @@ class Search {
     return sides;
   }
 
-  /** What one server may become by its own actions, and by every message that another one has sent to it. */
+  /**
+   * Returns the sides that one server reaches by an action, or by any message that was sent to it.
+   */
   #nextSides(who: number, sides: Sides): readonly number[] {
     const server = this.#server(who);
     const side = sides[who] ?? 0;
@@ -159,7 +165,7 @@ class Search {
     throw new Error("nothing leads from one state to the next");
   }
 
-  /** The step from here that breaks a law. */
+  /** Describes the step from this state that violates an invariant. */
   #fatalStep(before: Sides): string {
     for (const { step, reached } of this.#steps(before)) {
       try {
@@ -171,7 +177,7 @@ class Search {
     return "messages are answered";
   }
 
-  /** Every single thing that can happen in a state, told in words. */
+  /** Returns every step that is possible in a state, with its description. */
   #steps(sides: Sides): readonly { readonly step: string; readonly reached: () => Sides }[] {
     return this.#servers.flatMap((server, who) => {
       const side = sides[who] ?? 0;

@@ -1,10 +1,13 @@
-// Sets of messages, each with a number. A message that was sent once may arrive at any later time, any number of times, or
-// never: the network is nothing but the set of everything that was ever sent.
+// Numbered sets of messages. A sent message may arrive at any later time, any number of times, or
+// never. So the state of the network is the set of all messages that were ever sent.
 
 import type { Message } from "../../src/index.ts";
 import type { MessageNumbers } from "./server-states.ts";
 
-/** Messages to one receiver; equal lists are one and the same, so that what a receiver makes of one is computed once. */
+/**
+ * The messages to one receiver. Equal lists are the same object, so their effects are computed
+ * once.
+ */
 export type Mail = { readonly messages: readonly number[] };
 
 type SentSet = {
@@ -27,17 +30,16 @@ export class SentMessages {
     this.#messages = messages;
   }
 
-  /** What of this set is for one receiver. */
+  /** Returns the messages of a set that are addressed to `receiver`. */
   to(set: number, receiver: string): Mail {
     return this.#sets[set]?.to.get(receiver) ?? noMail;
   }
 
-  /** Everything in this set. */
   all(set: number): ReadonlySet<number> {
     return this.#sets[set]?.all ?? new Set();
   }
 
-  /** The set with these messages in it too. */
+  /** Returns the number of the union of a set and these messages. */
   with(set: number, messages: readonly number[]): number {
     if (messages.length === 0) return set;
     const key = `${set}:${messages.join()}`;
@@ -71,13 +73,14 @@ export class SentMessages {
     return mail;
   }
 
-  /** A server gives at most one vote per term, whatever happened to it in between. Thesis 3.4. */
+  /** A server votes at most once in a term, even across a crash. Thesis 3.4. */
   #oneVotePerTerm(all: readonly number[]): void {
     const candidates = new Map<number, string>();
     for (const { term, to } of all.map((number) => this.#messages.message(number)).filter(isVote)) {
       const other = candidates.get(term) ?? to;
-      if (other !== to)
+      if (other !== to) {
         throw new Error(`One vote per term: votes for ${other} and ${to} in term ${term}`);
+      }
       candidates.set(term, to);
     }
   }

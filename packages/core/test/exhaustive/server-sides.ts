@@ -1,5 +1,5 @@
-// One server's part in a state of the cluster: the state it is in, together with everything it has ever said. Each such side
-// has a number, and what every input makes of it is computed once.
+// A side is one server's part in a state of the cluster: its own state, and all messages that it
+// has ever sent. Each side has a number, and its successor for each input is computed once.
 
 import type { Scope } from "./scope.ts";
 import { type Mail, SentMessages } from "./sent-messages.ts";
@@ -13,11 +13,14 @@ import {
 /** What can happen to a server: an action, or the number of a message that arrives. */
 export type Input = number | Action;
 
-/** What can come of the mail of one sender. */
+/** The sides that the messages of one sender can lead to. */
 export type Effects = {
-  /** The side after all replies that change nothing else; undefined if there are none. */
+  /**
+   * The side after all messages that only cause a response. Undefined if there are no such
+   * messages.
+   */
   readonly replied: number | undefined;
-  /** The sides after one message, without those in which nothing changes. */
+  /** The sides after one message, except for messages that change nothing. */
   readonly next: readonly number[];
 };
 
@@ -27,7 +30,7 @@ export class ServerSides {
   readonly #scope: Scope;
   readonly #servers: ServerStates;
   readonly #sent: SentMessages;
-  /** By side: the number of the server's state, and that of the set of what it has said. */
+  /** For each side, the number of the server's state and the number of its set of sent messages. */
   readonly #stateOf: number[] = [];
   readonly #sentOf: number[] = [];
   readonly #numbers = new Map<string, number>();
@@ -44,7 +47,7 @@ export class ServerSides {
     this.#sent = new SentMessages(messages);
   }
 
-  /** How many states of the server alone there are. */
+  /** The number of distinct states of the server alone. */
   get stateCount(): number {
     return this.#servers.states.length;
   }
@@ -65,7 +68,7 @@ export class ServerSides {
     return state;
   }
 
-  /** What may happen besides messages. */
+  /** Returns the possible actions of a side. */
   actions(side: number): readonly Action[] {
     return this.#servers.actions(this.stateNumber(side));
   }
@@ -89,7 +92,6 @@ export class ServerSides {
     return next;
   }
 
-  /** What can come of one sender's mail. */
   effects(side: number, mail: Mail): Effects {
     const known = this.#effects[side]?.get(mail);
     if (known !== undefined) return known;

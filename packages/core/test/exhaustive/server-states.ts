@@ -1,12 +1,12 @@
-// All states that one server can reach, each with a number, and what every input makes of them. A server is a function of
-// its inputs, so each pair of state and input is computed once, however many states of the cluster contain it.
+// The numbered states of one server, and the transitions between them. A server is a function of
+// its inputs, so each pair of state and input is computed once for all states of the cluster.
 
 import type { Configuration, Entry, LogWrite, Message, Raft } from "../../src/index.ts";
 import { bytes, restoredFrom } from "../support/lone-server.ts";
 import { copyOf, textOf } from "./copying.ts";
 import type { Scope } from "./scope.ts";
 
-/** What a server does of its own accord, or what happens to it. Messages are the other kind of input. */
+/** An input other than a message. */
 export type Action =
   | "times out"
   | "completes a write"
@@ -15,15 +15,15 @@ export type Action =
   | "changes the membership"
   | "heartbeats";
 
-/** A server that asks for so many turns after one input never stops. */
+/** A server that needs more turns than this after one input is in an endless loop. */
 const MAX_ROUNDS = 20;
 
-/** All that a server may do of a kind is done, or it can never do it again. */
+/** Marks a kind of action as used up. */
 const ALL = Number.POSITIVE_INFINITY;
 
 type Disk = { term: number; votedFor: string | undefined; entries: Entry[] };
 
-/** One state of one server with its disk and its past, as far as the laws need it. */
+/** One state of one server, with its disk and the history that the invariants need. */
 export type ServerState = {
   raft: Raft;
   now: number;
@@ -36,16 +36,18 @@ export type ServerState = {
     changes: number;
     heartbeats: number;
   };
-  /** Everything that this server has ever applied, also before a crash: its clients may know of it. */
+  /**
+   * All entries that this server has ever applied, even before a crash. Clients may have seen them.
+   */
   promised: Entry[];
-  /** The latest term in which it applied something. */
+  /** The latest term in which the server applied an entry. */
   promisedInTerm: number;
   readonly ledTerms: number[];
-  /** All configurations by which it has ever decided, also those that a crash took out of its log. */
+  /** All configurations that the server has ever used, including those that it lost in a crash. */
   readonly usedConfigurations: Configuration[];
 };
 
-/** Where an input leads: the number of the next state, and the numbers of the messages that were sent. */
+/** The number of the next state, and the numbers of the messages that were sent. */
 export type Transition = { readonly state: number; readonly sent: readonly number[] };
 
 /** The states of the server with one id. */
@@ -85,12 +87,12 @@ export class ServerStates {
     });
   }
 
-  /** What may happen to a server in this state besides messages. */
+  /** Returns the possible actions in a state. */
   actions(state: number): readonly Action[] {
     return this.#actions[state] ?? [];
   }
 
-  /** What an input makes of a state; the input is an action or the number of a message. */
+  /** Returns the transition for an input, which is an action or the number of a message. */
   after(state: number, input: number | Action): Transition {
     const known = this.#transitions[state]?.get(input);
     if (known !== undefined) return known;
@@ -106,12 +108,16 @@ export class ServerStates {
     return transition;
   }
 
-  /** The state without waiting messages that have been sent before: sending them again adds nothing to what may arrive. */
+  /**
+   * Returns the state without held messages that were sent before. Sending them again changes
+   * nothing.
+   */
   withoutRepetition(number: number, sent: ReadonlySet<number>): number {
     const state = this.states[number];
     const isNew = ({ message }: Held) => !sent.has(this.#messages.numberOf(message));
-    if (state === undefined || this.#scope.isLiteral === true || heldBy(state.raft).every(isNew))
+    if (state === undefined || this.#scope.isLiteral === true || heldBy(state.raft).every(isNew)) {
       return number;
+    }
     const next = copyOf(state);
     keepHeld(next.raft, isNew);
     return this.#numberOf(next);
@@ -144,16 +150,19 @@ export class ServerStates {
     }
   }
 
-  /** Does what the core asks for until it asks for nothing more; only a slow disk takes its time. */
+  /**
+   * Performs the outputs of the core until there are none. Only a slow disk keeps writes pending.
+   */
   #settle(state: ServerState): readonly Message[] {
     const sent: Message[] = [];
     for (let isBusy = true, rounds = 0; isBusy; rounds++) {
-      if (rounds > MAX_ROUNDS)
+      if (rounds > MAX_ROUNDS) {
         throw new Error(`Work comes to an end: ${this.id} asks for more and more`);
+      }
       const { write, messages, committed, logReads } = state.raft.ready();
       sent.push(...messages);
       if (write !== undefined) state.pendingWrites.push(write);
-      while (state.pendingWrites.length > this.#writesUnderWay(state)) completeWrite(state);
+      while (state.pendingWrites.length > this.#maxPendingWrites(state)) completeWrite(state);
       for (const { logReadId, firstIndex } of logReads) {
         state.raft.logRead(logReadId, logOf(state).slice(firstIndex - 1, firstIndex));
       }
@@ -169,15 +178,16 @@ export class ServerStates {
     return sent;
   }
 
-  /** Drops what makes no difference any more, so that states which behave the same are the same. */
+  /** Drops details that no longer matter, so that equivalent states become equal. */
   #forget({ raft, spent }: ServerState): void {
     const { maxTerm, timeouts, isLost } = this.#scope;
     keepHeld(raft, ({ message }) => isLost?.(message) !== true);
     const { role, term } = raft.status();
     const mayLead =
       role !== "follower" || (term < maxTerm && spent.timeouts < this.#allowed(timeouts));
-    if (!mayLead)
+    if (!mayLead) {
       Object.assign(spent, { timeouts: ALL, commands: ALL, changes: ALL, heartbeats: ALL });
+    }
   }
 
   #possibleActions({ raft, pendingWrites, spent }: ServerState): readonly Action[] {
@@ -198,11 +208,11 @@ export class ServerStates {
   }
 
   /**
-   * Writes that the disk may owe; before it takes one more, the oldest is done. Slow is only a disk that can still lose
-   * something: to the others, all that a slow disk does is to delay messages, and those can be late anyway.
+   * Returns how many writes may be pending. Only a disk that can still crash is slow. Any other
+   * slow disk would only delay messages, which the network does anyway.
    */
-  #writesUnderWay({ spent }: ServerState): number {
-    return this.#mayCrash(spent) ? (this.#scope.maxWritesUnderWay ?? Number.POSITIVE_INFINITY) : 0;
+  #maxPendingWrites({ spent }: ServerState): number {
+    return this.#mayCrash(spent) ? (this.#scope.maxPendingWrites ?? Number.POSITIVE_INFINITY) : 0;
   }
 
   #mayCrash({ crashes }: ServerState["spent"]): boolean {
@@ -222,7 +232,7 @@ export class ServerStates {
         random: () => 0.5,
         checkInvariants: true,
         protection,
-        // Every entry travels alone, so that each can be late or lost by itself.
+        // Each entry gets its own message, so that it can be delayed or lost alone.
         limits: { maxAppendBytes: 1 },
       },
       restoredFrom(disk.entries, disk.term, disk.votedFor),
@@ -245,7 +255,7 @@ export class ServerStates {
   }
 }
 
-/** Numbers for messages; equal messages have the same. */
+/** Assigns numbers to messages. Equal messages get the same number. */
 export class MessageNumbers {
   readonly #numbers = new Map<string, number>();
   readonly #messages: Message[] = [];
@@ -270,7 +280,7 @@ function commandAt(index: number, term: number, command: string): Entry {
   return { index, term, kind: "command", data: bytes(command) };
 }
 
-/** The log as the server sees it: what is on disk with what is on its way there. */
+/** Returns the log in the server's memory: the entries on disk, with the pending writes applied. */
 export function logOf({ disk, pendingWrites }: ServerState): readonly Entry[] {
   return pendingWrites.reduce<readonly Entry[]>(
     (log, { truncateFrom, entries }) => [
@@ -290,7 +300,7 @@ function completeWrite({ raft, disk, pendingWrites }: ServerState): void {
   raft.persisted(write.sequence);
 }
 
-/** After a restart entries are applied again; they must be the same ones. */
+/** Records an applied entry. After a restart, the server must apply the same entries again. */
 function promise(state: ServerState, entry: Entry): void {
   const known = state.promised[entry.index - 1];
   if (known !== undefined && textOf(known) !== textOf(entry)) {
@@ -316,7 +326,7 @@ function keepHeld(raft: Raft, isKept: (held: Held) => boolean): void {
 }
 
 function durableSequence(raft: Raft): number {
-  // Only an opened core shows its fields; without them, states are told apart that need not be.
+  // Only an opened core has this field. Without it, the search merely visits more states.
   const { hidden_server: server } = raft as unknown as {
     readonly hidden_server?: { readonly durability?: { readonly hidden_durableSequence?: number } };
   };

@@ -1,17 +1,24 @@
-// A table of the states that were seen, for hundreds of millions of them: each is three numbers and the place of the state
-// before it, in typed arrays, because a Map ends at sixteen million entries and takes many times the memory.
+// The set of visited states, for hundreds of millions of them. It uses typed arrays, because a Map
+// holds at most sixteen million entries and needs many times the memory.
 
 const FIRST_CAPACITY = 2 ** 16;
 
-/** States in the order in which they were added; that order is also the queue of a breadth-first search. */
+/**
+ * States in the order in which they were added; that order is also the queue of a breadth-first
+ * search.
+ */
 export class StateTable {
   size = 0;
   /** Four numbers for each state: its three parts, and the place of the state before it. */
   #rows = new Uint32Array(4 * FIRST_CAPACITY);
-  /** Hashed: the place of a state plus one; 0 marks a free slot. At most half of the slots are taken. */
+  /**
+   * A hash table of each state's position plus one; 0 marks a free slot. It is at most half full.
+   */
   #slots = new Uint32Array(2 * FIRST_CAPACITY);
 
-  /** Adds a state that is not here yet; returns false if it is. Parts are integers from 0 to 2 ** 32 - 1. */
+  /**
+   * Adds a state, or returns false if it is known. Its parts are integers from 0 to 2 ** 32 - 1.
+   */
   add(a: number, b: number, c: number, before: number): boolean {
     const slot = this.#slotOf(a, b, c);
     if (this.#slots[slot] !== 0) return false;
@@ -26,17 +33,17 @@ export class StateTable {
     return true;
   }
 
-  /** The part of a state. */
+  /** Returns one of the three parts of a state. */
   part(place: number, which: number): number {
     return this.#rows[4 * place + which] ?? 0;
   }
 
-  /** The place of the state from which this one was reached first. */
+  /** Returns the position of the state from which this state was first reached. */
   before(place: number): number {
     return this.#rows[4 * place + 3] ?? 0;
   }
 
-  /** Where the state is, or the free slot where it belongs. */
+  /** Returns the slot of a state, or the free slot where it belongs. */
   #slotOf(a: number, b: number, c: number): number {
     const rows = this.#rows;
     const mask = this.#slots.length - 1;
@@ -60,7 +67,7 @@ export class StateTable {
   }
 }
 
-/** Spreads three numbers over 32 bits. */
+/** Hashes three numbers to 32 bits. */
 function mixed(a: number, b: number, c: number): number {
   let hash = Math.imul(a, 0x9e3779b1) ^ Math.imul(b, 0x85ebca6b) ^ Math.imul(c, 0xc2b2ae35);
   hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);

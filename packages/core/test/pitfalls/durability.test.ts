@@ -1,4 +1,4 @@
-// Mistakes about what is on the disk, and when it may be relied on.
+// Pitfalls of durability: a server must not rely on a write before it has completed.
 import { describe, expect, test } from "vitest";
 import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
 
@@ -60,7 +60,7 @@ test("P07 a single voter commits only what is durable", () => {
   expect(server.raft.status()).toMatchObject({ durableIndex: 2, commitIndex: 2 });
 });
 
-test("P08 a leader counts what is on its own disk, not what is in its memory", () => {
+test("P08 a leader counts its own entries only when they are on its disk", () => {
   const server = new LoneServer();
   server.elect();
   server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
@@ -75,7 +75,7 @@ test("P08 a leader counts what is on its own disk, not what is in its memory", (
   expect(server.raft.status().commitIndex).toBe(2);
 });
 
-test("P08 but does not wait for its own disk when a majority of the others has it", () => {
+test("P08 a leader commits without its own disk if its followers are a majority", () => {
   const server = new LoneServer();
   server.elect();
   server.raft.propose(bytes("x"));
@@ -231,7 +231,7 @@ describe("P76 a disk that hangs while heartbeats go on", () => {
     );
   });
 
-  test("P76 and does not campaign until the disk answers", () => {
+  test("P76 the server does not campaign until the write completes", () => {
     const server = new LoneServer({ protection: { preVote: false } });
     server.now = 225;
     server.raft.tick(server.now);

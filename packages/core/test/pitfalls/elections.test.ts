@@ -1,4 +1,5 @@
-// Mistakes about who may campaign, who may win, and who is disturbed by it.
+// Pitfalls of elections: which servers may campaign and win, and how a campaign can disrupt a
+// leader.
 import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -67,7 +68,7 @@ describe("P29 servers with different protections", () => {
   );
 });
 
-test("P30 an answer to a pre-vote says what it answers, so a voter of an older term is counted", () => {
+test("P30 a pre-vote response names the proposed term, so a voter of an older term is counted", () => {
   const server = new LoneServer({ term: 7 });
   server.wait(225);
   const answer = {
@@ -104,19 +105,22 @@ describe("P31 pre-votes and votes never mix", () => {
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1, votedFor: "n1" });
   });
 
-  test("P31 a vote of an earlier term, or from a stranger, or given twice, does not count", () => {
+  test("P31 a vote of an earlier term, or from a server that is not a member, or given twice, does not count", () => {
     const server = new LoneServer({
       members: ["n1", "n2", "n3", "n4", "n5"],
       protection: { preVote: false },
       term: 4,
     });
     server.wait(225);
-    for (const from of ["n2", "n3", "n4"])
+    for (const from of ["n2", "n3", "n4"]) {
       server.tell({ type: "voteResponse", from, term: 4, granted: true });
-    for (const from of ["x1", "x2", "x3"])
+    }
+    for (const from of ["x1", "x2", "x3"]) {
       server.tell({ type: "voteResponse", from, term: 5, granted: true });
-    for (const from of ["n2", "n2", "n2"])
+    }
+    for (const from of ["n2", "n2", "n2"]) {
       server.tell({ type: "voteResponse", from, term: 5, granted: true });
+    }
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 5 });
     server.tell({ type: "voteResponse", from: "n3", term: 5, granted: true });
     expect(server.raft.status().role).toBe("leader");
@@ -150,7 +154,7 @@ test("P32 servers that time out at nearly the same moment grant each other's pre
   expect(["s2", "s3"]).toContain(cluster.leader());
 });
 
-describe("P36 a server without a vote never campaigns, however long it waits and whoever asks it to", () => {
+describe("P36 a server without a vote never campaigns, even after a long wait or on request", () => {
   const learner = { voters: ["n1", "n2"], learners: ["n9"] };
   const stranger = { voters: ["n1", "n2"], learners: [] };
 
@@ -186,7 +190,7 @@ test("P38 a candidate that hears the leader of its own term follows it and takes
   expect(server.raft.status()).toMatchObject({ role: "follower", leaderId: "n2", lastIndex: 1 });
 });
 
-test("P39 a new leader gives its peers an election timeout before it misses them", () => {
+test("P39 a new leader gives its peers an election timeout before they count as silent", () => {
   const server = new LoneServer();
   server.elect();
   server.wait(299);

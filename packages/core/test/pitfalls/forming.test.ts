@@ -12,7 +12,7 @@ function formed(size: number) {
   return { cluster, leader, others };
 }
 
-test("a server that must not form a cluster does not campaign until it is allowed to", () => {
+test("P86 a server that must not form a cluster does not campaign until it is allowed to", () => {
   const cluster = new Cluster({ size: 1, stores: true });
   cluster.raft("s1").allowForming(false);
   cluster.campaign("s1");

@@ -1,5 +1,5 @@
-// Mistakes about the promise that a lease rests on: a server that accepted a message of a leader does not vote for the minimum
-// election timeout. Thesis 4.2.3, 6.4.1.
+// Pitfalls of the promise behind a lease: after a leader's message, a server does not vote for the
+// minimum election timeout. Thesis 4.2.3, 6.4.1.
 import { describe, expect, test } from "vitest";
 import type { Message } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -8,7 +8,10 @@ import { LoneServer } from "../support/lone-server.ts";
 const minTimeoutMs = 150;
 const reads = { lease: true, maxClockDrift: 0.1 };
 
-/** The voter n2, which has timed out once and then accepted a heartbeat of n1, the leader of term 1, at this moment. */
+/**
+ * The voter n2, which has timed out once and then accepted a heartbeat of n1, the leader of term 1,
+ * at this moment.
+ */
 function promisingVoter(preVote = true): LoneServer {
   const voter = new LoneServer({ id: "n2", reads, protection: { preVote } });
   voter.wait(300);
@@ -17,7 +20,7 @@ function promisingVoter(preVote = true): LoneServer {
   return voter;
 }
 
-/** Asks for a vote and a pre-vote in a later term, and returns the answers. */
+/** Requests a vote and a pre-vote in a later term, and returns the responses. */
 function askForVotes(voter: LoneServer): readonly Message[] {
   const term = voter.raft.status().term + 1;
   const log = { lastLogIndex: 9, lastLogTerm: 1 } as const;
@@ -43,7 +46,7 @@ const grants = [
 ];
 
 describe("P81 a voter refuses votes for the minimum election timeout after it accepted a message of a leader", () => {
-  test("P81 also when a late answer to its pre-vote has moved it to a later term", () => {
+  test("P81 even if a late answer to its pre-vote has moved it to a later term", () => {
     const voter = promisingVoter();
     voter.tell({
       type: "preVoteResponse",
@@ -60,7 +63,7 @@ describe("P81 a voter refuses votes for the minimum election timeout after it ac
     expect(askForVotes(voter)).toMatchObject(grants);
   });
 
-  test("P81 also when a late answer to its vote request has moved it to a later term", () => {
+  test("P81 even if a late answer to its vote request has moved it to a later term", () => {
     const voter = promisingVoter(false);
     voter.tell({ type: "voteResponse", from: "n3", term: 2, granted: false, reason: "olderTerm" });
     expect(voter.raft.status()).toMatchObject({ leaderId: undefined, term: 2 });
@@ -71,7 +74,7 @@ describe("P81 a voter refuses votes for the minimum election timeout after it ac
   });
 
   test.each([true, false])(
-    "P81 also when it is told to campaign; its own vote waits too (PreVote: %s)",
+    "P81 even if it is told to campaign; its own vote waits too (PreVote: %s)",
     (preVote) => {
       const voter = promisingVoter(preVote);
       voter.raft.campaign();
@@ -113,7 +116,7 @@ describe("a leader that hands over gives its lease up, so the promise to it does
     expect(voter.tell({ ...request, isTransfer: true })).toMatchObject([{ granted: true }]);
   });
 
-  test("an order of an earlier leader does not free a server from its promise to a later one", () => {
+  test("timeoutNow from an earlier leader does not free a server from its promise to a later one", () => {
     const voter = promisingVoter();
     voter.tell({ type: "heartbeatRequest", from: "n3", term: 2, commitIndex: 0, round: 1 });
     voter.messages();

@@ -1,4 +1,4 @@
-// Mistakes about reads that trust a clock. Thesis 6.4.1.
+// Pitfalls of reads that rely on a clock. Thesis 6.4.1.
 import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -8,7 +8,10 @@ const reads = { lease: true, maxClockDrift: 0.1 };
 /** The minimum election timeout of 150 ms, less a tenth. */
 const leaseMs = 135;
 
-/** A leader at time 225 whose first entry is committed and whose first heartbeat round, sent then, is confirmed. */
+/**
+ * A leader at time 225. Its first entry is committed, and the heartbeat round of that time is
+ * confirmed.
+ */
 function leader(): LoneServer {
   const server = new LoneServer({ reads });
   server.elect();
@@ -47,7 +50,7 @@ describe("P67 the lease", () => {
     }
   });
 
-  test("P67 is over before anybody else can be elected", () => {
+  test("P67 ends before another leader can be elected", () => {
     const cluster = new Cluster({ size: 3, reads });
     const old = cluster.elect();
     cluster.run(200);
@@ -63,7 +66,7 @@ describe("P67 the lease", () => {
     expect(leaseEnd).toBeLessThan(cluster.now);
   });
 
-  test("P64 and is of no use before the leader has committed an entry of its own term", () => {
+  test("P64 is not used before the leader has committed an entry of its own term", () => {
     const server = new LoneServer({ reads, term: 1, log: logOf(1, 1) });
     server.elect();
     server.tell({ type: "heartbeatResponse", from: "n2", term: 2, round: 1, promiseMs: 150 });
@@ -99,7 +102,7 @@ describe("with different settings on the members", () => {
   });
 });
 
-test("P68 a leader that has told somebody to campaign has no lease for the rest of its term", () => {
+test("P68 a leader that has sent timeoutNow has no lease for the rest of its term", () => {
   const server = leader();
   server.raft.transferLeadership("n2");
   server.messages();

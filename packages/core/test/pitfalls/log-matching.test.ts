@@ -1,4 +1,4 @@
-// Mistakes about which log holds what, and how far a peer has come.
+// Pitfalls of log matching, and of the leader's view of each peer's log.
 import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -14,8 +14,9 @@ test("P01 figure 8: replicas of an old entry do not commit it, an own entry afte
     log: logOf(1, 2),
   });
   leader.elect();
-  for (const from of ["n2", "n3", "n4", "n5"])
+  for (const from of ["n2", "n3", "n4", "n5"]) {
     leader.tell({ ...accepted, from, term: 4, matchIndex: 2 });
+  }
   expect(leader.raft.status().commitIndex, "everybody has index 2, and still").toBe(0);
   for (const from of ["n2", "n3"]) leader.tell({ ...accepted, from, term: 4, matchIndex: 3 });
   expect(leader.raft.status().commitIndex).toBe(3);
@@ -66,7 +67,7 @@ function leaderWithEntries(count: number): LoneServer {
   return server;
 }
 
-test("P18 acknowledgements out of order never lower what is known to match", () => {
+test("P18 acknowledgements out of order never lower matchIndex", () => {
   const server = leaderWithEntries(5);
   server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 5 });
   server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 1 });
@@ -87,7 +88,7 @@ test("P18 an acknowledgement of an earlier term counts for nothing: the log may 
   expect(server.raft.status().peers).toMatchObject([{ matchIndex: 0 }]);
 });
 
-test("P18 an acknowledgement beyond the leader's own log is not believed", () => {
+test("P18 an acknowledgement beyond the leader's own log is ignored", () => {
   const server = leaderWithEntries(5);
   const result = server.raft.step(
     { ...accepted, from: "n2", to: "n1", term: 1, matchIndex: 6 },
@@ -211,7 +212,7 @@ test("P24 a window whose messages were all lost opens again after a heartbeat", 
   expect(server.raft.status().commitIndex).toBe(11);
 });
 
-test("P25 news of a commit that got lost reaches a follower with the next heartbeat", () => {
+test("P25 a lost commit index reaches a follower with the next heartbeat", () => {
   const cluster = new Cluster({ size: 3 });
   const leader = cluster.elect();
   cluster.run(100);
@@ -226,7 +227,7 @@ test("P25 news of a commit that got lost reaches a follower with the next heartb
   expect(cluster.applied(follower)).toEqual(["x"]);
 });
 
-test("entries that contradict what is committed here change nothing and are reported", () => {
+test("entries that conflict with committed entries change nothing and are reported", () => {
   const server = new LoneServer({ term: 1, log: logOf(1, 1) });
   server.tell({
     ...append,

@@ -1,4 +1,4 @@
-// Mistakes about changing who belongs to the cluster. Thesis chapter 4.
+// Pitfalls of membership changes. Thesis chapter 4.
 import { describe, expect, test } from "vitest";
 import {
   type Configuration,
@@ -19,7 +19,7 @@ function configurationEntry(index: number, term: number, configuration: Configur
   return { index, term, kind: "configuration", data: encodeConfiguration(configuration) } as const;
 }
 
-/** A leader whose first entry is committed by everybody. */
+/** A leader whose first entry all members have acknowledged. */
 function leader(members: readonly string[] = ["n1", "n2", "n3"]): LoneServer {
   const server = new LoneServer({ members });
   server.elect();
@@ -104,7 +104,7 @@ describe("P42 a configuration counts as soon as it is in the log", () => {
     expect(server.wait(225).map(({ to }) => to)).toEqual(["n2", "n3", "n4"]);
   });
 
-  test("P42 and when it is cut from the log, the one before it counts again", () => {
+  test("P42 after its truncation, the previous configuration counts again", () => {
     const log = [...logOf(1), configurationEntry(2, 1, { voters: ["n1"], learners: [] })];
     const server = new LoneServer({ term: 1, log });
     expect(server.raft.status().configuration.voters).toEqual(["n1"]);
@@ -180,8 +180,9 @@ describe("joint consensus", () => {
       protection: { preVote: false },
     });
     server.wait(225);
-    for (const from of ["n2", "n4"])
+    for (const from of ["n2", "n4"]) {
       server.tell({ type: "voteResponse", from, term: 2, granted: true });
+    }
     expect(server.raft.status().role).toBe("leader");
     acknowledge(server, "n2", "n4");
     expect(server.raft.status().configuration).toEqual({ voters: ["n1", "n4"], learners: [] });
@@ -199,8 +200,9 @@ describe("joint consensus", () => {
       protection: { preVote: false },
     });
     server.wait(225);
-    for (const from of ["n4", "n5"])
+    for (const from of ["n4", "n5"]) {
       server.tell({ type: "voteResponse", from, term: 2, granted: true });
+    }
     expect(server.raft.status().role).toBe("candidate");
     server.tell({ type: "voteResponse", from: "n3", term: 2, granted: true });
     expect(server.raft.status().role).toBe("leader");
@@ -297,7 +299,7 @@ test("P49 a restarted server uses the newest configuration of its log, although 
   expect(server.raft.status().configuration.voters).toEqual(["n1", "n2", "n3", "n4"]);
 });
 
-test("P53 what is known about a learner survives its promotion", () => {
+test("P53 the progress of a learner survives its promotion", () => {
   const server = leader();
   server.raft.proposeConfiguration({ changes: [addLearner("n4")] });
   acknowledge(server, "n2", "n3", "n4");
@@ -307,7 +309,7 @@ test("P53 what is known about a learner survives its promotion", () => {
 });
 
 describe("P39 new servers", () => {
-  test("P39 count as heard when they are added, so a leader that grows its cluster does not quit at once", () => {
+  test("P39 count as responsive when they are added, so a leader that grows its cluster does not quit at once", () => {
     const server = new LoneServer({ members: ["n1"] });
     server.wait(300);
     server.raft.proposeConfiguration({ changes: [addLearner("n2"), addLearner("n3")] });
@@ -467,13 +469,15 @@ describe("P42 a server that lacks two committed changes", () => {
       protection: { preVote: false },
     });
     behind.wait(225);
-    for (const from of ["n4", "n5"])
+    for (const from of ["n4", "n5"]) {
       behind.tell({ type: "voteResponse", from, term: 2, granted: true });
+    }
     expect(behind.raft.isLeader, "votes of servers that it does not know do not count").toBe(false);
     const ahead = new LoneServer({ id: "n2", term: 1, log, protection: { preVote: false } });
     ahead.wait(225);
-    for (const from of ["n4", "n5"])
+    for (const from of ["n4", "n5"]) {
       ahead.tell({ type: "voteResponse", from, term: 2, granted: true });
+    }
     expect(ahead.raft.isLeader).toBe(true);
   });
 });

@@ -1,4 +1,4 @@
-// Several changes in one request: only the set counts, not the order in which it is listed.
+// Several changes in one request. The result does not depend on their order.
 import { describe, expect, test } from "vitest";
 import type { MembershipChange } from "../../src/index.ts";
 import { LoneServer } from "../support/lone-server.ts";
@@ -7,7 +7,7 @@ const addLearner = (id: string): MembershipChange => ({ type: "addLearner", id }
 const promote = (id: string): MembershipChange => ({ type: "promote", id });
 const remove = (id: string): MembershipChange => ({ type: "remove", id });
 
-/** A leader whose first entry is committed by everybody. */
+/** A leader whose first entry all members have acknowledged. */
 function leader(): LoneServer {
   const server = new LoneServer();
   server.elect();

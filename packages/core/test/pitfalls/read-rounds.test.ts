@@ -1,5 +1,5 @@
-// A leader counts its heartbeat rounds from 1 in each of its terms, so a late heartbeat of an earlier leadership may carry the
-// number of a round that is out now. What answers it proves nothing about this term.
+// A leader counts its heartbeat rounds from 1 in each term. So a delayed heartbeat of an earlier
+// term may carry the number of a pending round. The response to it must not confirm that round.
 import { expect, test } from "vitest";
 import { LoneServer } from "../support/lone-server.ts";
 
@@ -28,7 +28,7 @@ test("a read waits for an answer that was given after it came", () => {
     .messages()
     .flatMap((message) => (message.type === "heartbeatRequest" ? [message.round] : []));
   const round = Math.max(...rounds);
-  // From an earlier leadership of the same server, and only now at the follower.
+  // The same leader sent this heartbeat in an earlier term, and it arrives only now.
   const [late] = follower.tell({
     type: "heartbeatRequest",
     from: "n1",

@@ -1,4 +1,5 @@
-// A server that is removed learns of it, reports it and stops campaigning. In the thesis (4.2.2, 4.2.3) it never does.
+// A removed server learns of its removal, reports it and stops campaigning. In the thesis (4.2.2,
+// 4.2.3), it is never informed.
 import { expect, test } from "vitest";
 import { encodeConfiguration, type MembershipChange, Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";

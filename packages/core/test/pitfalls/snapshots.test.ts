@@ -1,4 +1,5 @@
-// Mistakes about snapshots: what they replace, what they must not, and when the log may forget. Thesis chapter 5.
+// Pitfalls of snapshots: which entries they replace, and when the log may be compacted. Thesis
+// chapter 5.
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, type SnapshotRequest } from "../../src/index.ts";
 import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
@@ -6,7 +7,7 @@ import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
 const accepted = { type: "appendResponse", accepted: true } as const;
 const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
 
-/** A piece of a snapshot of the leader n2 that ends with the given entry. */
+/** A chunk of a snapshot from the leader n2 that ends with the given entry. */
 function chunk(lastIncludedIndex: number, lastIncludedTerm: number, term = 5): SnapshotRequest {
   const place = {
     lastIncludedIndex,
@@ -28,7 +29,9 @@ function withoutChecksum(request: SnapshotRequest): SnapshotRequest {
   return rest;
 }
 
-/** A leader of three whose ten entries are applied everywhere but at n3, which has the first one. */
+/**
+ * A leader of three. All servers have applied its ten entries, except n3, which has only the first.
+ */
 function leader(
   limits: { readonly maxInflightMessages?: number; readonly maxAppendBytes?: number } = {},
 ): LoneServer {
@@ -43,7 +46,7 @@ function leader(
 }
 
 describe("P58 a snapshot that ends before the commit index", () => {
-  test("P58 is ignored, and the answer says what is here already", () => {
+  test("P58 is ignored, and the response acknowledges the commit index", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     const append = {
       type: "appendRequest",
@@ -62,7 +65,7 @@ describe("P58 a snapshot that ends before the commit index", () => {
     ]);
   });
 
-  test("P58 also if the log overtook it while it was being stored", () => {
+  test("P58 even if the log overtook it while it was being stored", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     const append = {
       type: "appendRequest",
@@ -189,7 +192,7 @@ test("P60 a peer whose window was full when the log was cut past it is given a s
   expect(server.raft.status().peers[1]).toMatchObject({ mode: "snapshot", inflightMessages: 0 });
 });
 
-test("P60 who has lost the leadership in the same turn is not told to send a snapshot", () => {
+test("P60 a leader that steps down in the same turn requests no snapshot transfer", () => {
   const server = leader({ maxInflightMessages: 2, maxAppendBytes: 100 });
   server.raft.compact(9);
   server.wait(50);
@@ -208,15 +211,15 @@ test("P60 who has lost the leadership in the same turn is not told to send a sna
   expect(snapshotNeeded).toEqual([]);
 });
 
-describe("the log forgets", () => {
-  test("at most what is applied and durable here", () => {
+describe("compaction removes", () => {
+  test("only entries that are applied and durable", () => {
     const server = leader();
     expect(server.raft.compact(99)).toEqual({ index: 10, term: 1 });
     expect(server.ready().compactTo).toEqual({ index: 10, term: 1 });
     expect(server.raft.status()).toMatchObject({ firstIndex: 11, lastIndex: 10, lastTerm: 1 });
   });
 
-  test("nothing twice, and nothing backwards", () => {
+  test("nothing if the log is already compacted that far", () => {
     const server = leader();
     server.raft.compact(6);
     server.ready();

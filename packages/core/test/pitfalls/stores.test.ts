@@ -1,4 +1,5 @@
-// A server that comes back without its disk has forgotten its votes and acknowledgements. Its name must not count for it.
+// A server that returns without its disk has lost its votes and acknowledged entries. It must not
+// count merely because it has the same id.
 import { describe, expect, test } from "vitest";
 import type { IgnoredReason } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -33,7 +34,7 @@ describe("P55 a cluster is formed", () => {
     cluster.elect();
   });
 
-  test("P55 with an entry that says whose store is whose", () => {
+  test("P55 with an entry that records the store of each voter", () => {
     const { cluster } = formed();
     const records = cluster
       .status("s1")
@@ -59,7 +60,7 @@ describe("P55 a cluster is formed", () => {
 });
 
 describe("P55 a wiped voter", () => {
-  test("P55 cannot help to elect somebody who lacks what it had acknowledged", () => {
+  test("P55 cannot help to elect a server that lacks entries which it had acknowledged", () => {
     const { cluster, leader, others } = formed();
     const [acknowledging = "", lagging = ""] = others;
     cluster.isolate(lagging);
@@ -75,7 +76,7 @@ describe("P55 a wiped voter", () => {
     cluster.runUntil(() => cluster.ids.every((id) => cluster.applied(id).includes("kept")));
   });
 
-  test("P55 cannot help to elect anybody together with other wiped voters", () => {
+  test("P55 cannot help to elect a leader together with other wiped voters", () => {
     const { cluster, leader, others } = formed();
     cluster.crash(leader);
     for (const id of others) cluster.wipe(id);
@@ -102,7 +103,7 @@ describe("P55 a wiped voter", () => {
     expect(cluster.confirmedReads(leader)).toEqual([]);
   });
 
-  test("P55 does not keep a leader in office", () => {
+  test("P55 does not count for CheckQuorum", () => {
     const { cluster, leader, others } = formed();
     const [wiped = "", silent = ""] = others;
     cluster.isolate(silent);
@@ -162,7 +163,7 @@ describe("P55 a wiped voter", () => {
     expect(server.raft.status().role).toBe("follower");
   });
 
-  test("P55 stays out until somebody readmits it, if that is how the leader is set", () => {
+  test("P55 stays out until it is readmitted by hand, if readmission is manual", () => {
     const { cluster, leader, others } = formed({ membership: { readmission: "manual" } });
     const [wiped = ""] = others;
     cluster.wipe(wiped);
@@ -178,7 +179,7 @@ describe("P55 a wiped voter", () => {
     cluster.runUntil(() => cluster.status(leader).configuration.voters.includes(wiped));
   });
 
-  test("P55 that was a learner starts again without asking anybody", () => {
+  test("P55 that was a learner starts again without a readmission", () => {
     const { cluster, leader, others } = formed();
     const [learner = ""] = others;
     cluster.proposeConfiguration(leader, { changes: [{ type: "demote", id: learner }] });
@@ -201,7 +202,7 @@ describe("P55 a wiped voter", () => {
     expect(both).toMatchObject({ accepted: false, reason: "readmitAlone", id: wiped });
   });
 
-  test("P55 whose old store still speaks is not readmitted: two servers use one name", () => {
+  test("P55 whose old store still responds is not readmitted: two servers use one name", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(
       new Map([
@@ -241,7 +242,7 @@ describe("P55 a late message from a store that is gone", () => {
     }
   };
 
-  test("P55 takes nothing away from what the present store holds", () => {
+  test("P55 does not reset the progress of the present store", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
     heardUntil(server, server.now + 200);
@@ -261,7 +262,7 @@ describe("P55 a late message from a store that is gone", () => {
     );
   });
 
-  test("P55 does not make the present store less alive: others can be readmitted with its help", () => {
+  test("P55 leaves the present store live, so it counts for the readmission of other servers", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
     heardUntil(server, server.now + 200);
@@ -297,7 +298,7 @@ describe("P55 a late message from a store that is gone", () => {
 });
 
 describe("P12 a server whose storage lost acknowledged entries", () => {
-  test("P12 hears of it from the leader's heartbeat, and reports it instead of going on", () => {
+  test("P12 detects the loss at the next heartbeat, and reports it", () => {
     const { cluster, others, leader } = formed();
     const [victim = ""] = others;
     const { term, commitIndex } = cluster.status(leader);

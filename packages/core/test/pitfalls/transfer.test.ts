@@ -1,4 +1,4 @@
-// Mistakes about handing leadership over. Thesis 3.10.
+// Pitfalls of leadership transfer. Thesis 3.10.
 import { describe, expect, test } from "vitest";
 import type { Message } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -10,7 +10,7 @@ function toldToCampaign(messages: readonly Message[]): readonly string[] {
   return messages.filter(({ type }) => type === "timeoutNow").map(({ to }) => to);
 }
 
-/** A leader of three; n2 has everything, n3 only the first entry. */
+/** A leader of three. n2 has the whole log, and n3 only the first entry. */
 function leader(): LoneServer {
   const server = new LoneServer();
   server.elect();
@@ -71,7 +71,7 @@ describe("P69 writes during a transfer", () => {
 });
 
 describe("P71 the target", () => {
-  test("P71 skips the pre-vote and is not refused because the leader is still heard", () => {
+  test("P71 skips the pre-vote and is not refused because of the leader lease", () => {
     const target = new LoneServer();
     target.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
     const said = target.tell({ type: "timeoutNow", from: "n2", term: 1 });
@@ -101,7 +101,7 @@ describe("P71 the target", () => {
     expect(target.raft.status()).toMatchObject({ role: "candidate", term: 2 });
   });
 
-  test("P71 ignores an order of an older term", () => {
+  test("P71 ignores timeoutNow of an older term", () => {
     const target = new LoneServer({ term: 5 });
     const result = target.raft.step({ type: "timeoutNow", from: "n2", to: "n1", term: 4 }, 0);
     expect(result).toEqual({ handled: false, reason: "olderTerm" });
@@ -109,7 +109,7 @@ describe("P71 the target", () => {
   });
 });
 
-describe("P72 a transfer that cannot be", () => {
+describe("P72 a transfer", () => {
   test.each([
     ["n1", "alreadyLeader"],
     ["n9", "notAVoter"],

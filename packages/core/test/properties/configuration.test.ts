@@ -1,4 +1,5 @@
-// Configuration changes against plain sets, and configurations as entries.
+// Compares configuration changes with a model of plain sets, and checks the encoding of
+// configurations.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isJoint } from "../../src/data/configuration.ts";
@@ -35,7 +36,7 @@ const changes: fc.Arbitrary<readonly MembershipChange[]> = fc.array(change, {
 
 const order = ["addLearner", "readmit", "promote", "demote", "move", "prioritize", "remove"];
 
-/** True if two changes are about the same server, and are no pair that adds to each other. */
+/** True if two changes concern the same server and cannot be combined. */
 function areContradictory(steps: readonly MembershipChange[]): boolean {
   const aspects = steps.flatMap(({ type, id: of }) => {
     if (type === "addLearner") return [`${of} added`, `${of} moved`];
@@ -47,7 +48,7 @@ function areContradictory(steps: readonly MembershipChange[]): boolean {
   return new Set(aspects).size < aspects.length;
 }
 
-/** The role of every server after the changes; undefined if one of them makes no sense. */
+/** Returns the role of every server after the changes, or undefined if a change is invalid. */
 function naive(
   from: Configuration,
   listed: readonly MembershipChange[],
@@ -77,7 +78,7 @@ function naive(
   return [...roles.values()].includes("voter") ? roles : undefined;
 }
 
-test("changes give the roles that sets give, and are refused when sets make no sense of them", () => {
+test("changes yield the same roles and refusals as the model", () => {
   fc.assert(
     fc.property(configurations, changes, (from, steps) => {
       const result = applyChanges(from, steps, (member) => `store of ${member}`);
@@ -108,7 +109,7 @@ test("P84 the order in which changes are listed makes no difference", () => {
   );
 });
 
-test("M1 every majority before a step meets every majority after it", () => {
+test("every majority before a step overlaps every majority after it", () => {
   const majorities = ({ voters, outgoing = voters }: Configuration) =>
     subsets(["a", "b", "c", "d", "e"]).filter((some) =>
       [voters, outgoing].every(
@@ -134,7 +135,7 @@ test("M1 every majority before a step meets every majority after it", () => {
   );
 });
 
-test("a configuration survives its way through an entry, whatever the names", () => {
+test("a configuration is encoded and decoded without loss, for any ids", () => {
   const name = fc.string({ minLength: 1, unit: "grapheme" });
   const some = fc.record({ voters: fc.array(name, { minLength: 1 }), learners: fc.array(name) });
   fc.assert(

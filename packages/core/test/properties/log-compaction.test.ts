@@ -1,5 +1,4 @@
-// A log that forgets its beginning, and the configurations in it, against plain arrays that forget
-// nothing by themselves.
+// Compares a compacted log and its configurations with a model of plain arrays.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ConfigurationHistory } from "../../src/state/configuration-history.ts";
@@ -7,14 +6,14 @@ import { RaftLog } from "../../src/state/log.ts";
 import { encodeConfiguration } from "../../src/index.ts";
 import { entryOf, restoredFrom } from "../support/lone-server.ts";
 
-/** Terms of a log, never falling. */
+/** The terms of a log, which never decrease. */
 const logs = fc
   .array(fc.nat(2), { minLength: 1, maxLength: 30 })
   .map((steps) =>
     steps.map((_, place) => 1 + steps.slice(0, place + 1).reduce((sum, step) => sum + step, 0)),
   );
 
-test("a log without its beginning has the terms of the rest, and answers for nothing before", () => {
+test("a compacted log has the terms of its remaining entries, and none before its base", () => {
   fc.assert(
     fc.property(logs, fc.nat(30), fc.boolean(), (terms, at, isCached) => {
       const base = Math.min(at, terms.length);
@@ -76,7 +75,7 @@ const actions = fc.array(
   { maxLength: 30 },
 );
 
-/** Does the same to a history and to an array of placed configurations. */
+/** Applies the same steps to a history and to its model. */
 function play(steps: readonly Action[]): {
   readonly history: ConfigurationHistory;
   readonly model: readonly Placed[];
@@ -110,7 +109,7 @@ function perform(
       return [...model, { index, voters }];
     }
     case "truncate": {
-      // What is compacted is committed, so it is never cut.
+      // Compacted entries are committed, so they are never truncated.
       const from = Math.max(first.index + 1, last + 1 - step.back);
       history.truncateFrom(from);
       return model.filter(({ index }) => index < from);

@@ -1,5 +1,4 @@
-// The log, which knows terms in runs and keeps only recent entries, against a plain array of all
-// entries.
+// Compares the log, which stores terms in runs and caches only recent entries, with a plain array.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { RaftLog } from "../../src/state/log.ts";
@@ -24,7 +23,7 @@ const actions = fc.array(
   { maxLength: 40 },
 );
 
-/** Does the same to a log and to an array, beginning with some entries that are only in storage. */
+/** Applies the same steps to a log and to its model. The first entries are only in storage. */
 function play(
   steps: readonly Action[],
   stored: number,

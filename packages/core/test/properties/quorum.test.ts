@@ -1,4 +1,4 @@
-// The arithmetic of majorities against definitions that are too slow to be wrong.
+// Compares the computation of majorities with slow, literal definitions.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { majorityOf, reachedByMajority, type Tally, tally } from "../../src/data/quorum.ts";

@@ -1,4 +1,4 @@
-// S25 to S27: what a client sees: redirection, linearizable reads, retries that take effect once.
+// S25 to S27: redirection, linearizable reads, and repeated commands that take effect once.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { bytes, LoneServer } from "../support/lone-server.ts";
@@ -111,7 +111,7 @@ describe("S26 a read at the leader", () => {
     expect(server.ready().confirmedReads).toEqual([{ readId: 1, index: 1 }]);
   });
 
-  test("S26 at a deposed leader that still believes in itself is never confirmed", () => {
+  test("S26 at a deposed leader that has not stepped down yet is never confirmed", () => {
     const cluster = new Cluster({ size: 5 });
     cluster.electThis("s1");
     for (const other of ["s3", "s4", "s5"]) {
@@ -142,7 +142,10 @@ test("S27 a command that is retried after its leader crashed takes effect once",
   expect(applyOnce(cluster.applied(second))).toEqual({ sum: 1, answers: [1, 1] });
 });
 
-/** A state machine with sessions as in thesis 6.3: it remembers the last number and answer of each client. */
+/**
+ * A state machine with sessions (thesis 6.3). It stores the last sequence number and result of each
+ * client.
+ */
 function applyOnce(commands: readonly string[]): {
   readonly sum: number;
   readonly answers: readonly number[];

@@ -17,7 +17,7 @@ test("S03 every node starts as a follower in term 0 that knows no leader", () =>
   }
 });
 
-describe("a follower that hears no leader for its election timeout", () => {
+describe("a follower that receives nothing from a leader for its election timeout", () => {
   test("S04 asks first whether it would win, without touching its term", () => {
     const server = new LoneServer();
     expect(server.wait(224)).toEqual([]);
@@ -141,8 +141,9 @@ describe("S09 split votes", () => {
       for (const id of cluster.ids) cluster.campaign(id);
       cluster.run(20);
       expect(cluster.leaders(), "everybody voted for itself").toEqual([]);
-      for (const id of cluster.ids)
+      for (const id of cluster.ids) {
         expect(cluster.status(id)).toMatchObject({ role: "candidate", term: 1, votedFor: id });
+      }
 
       const leader = cluster.elect();
       expect(cluster.status(leader).term).toBeGreaterThan(1);
@@ -161,11 +162,12 @@ describe("a server that cannot campaign names no leader after an election timeou
     });
     server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
     // A write that never completes.
-    if (!isLearner)
+    if (!isLearner) {
       server.raft.step(
         { type: "heartbeatRequest", from: "n2", to: "n1", term: 2, commitIndex: 0, round: 1 },
         server.now,
       );
+    }
     if (!isLearner) server.raft.ready();
     expect(server.raft.status().leaderId).toBe("n2");
     const read = server.raft.readIndex({ forward: true });

@@ -1,4 +1,4 @@
-// S28 to S30: networks that are cut in awkward places, and the protections against them in every combination.
+// S28 to S30: partial networks, and every combination of the protections against them.
 import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -13,7 +13,7 @@ describe("S28 three nodes, leader s1, and only the link s1-s2 is cut", () => {
     return { cluster, term };
   };
 
-  test("S28 lease off: a healthy leader is thrown out, again and again", () => {
+  test("S28 lease off: a healthy leader is deposed, again and again", () => {
     const { cluster, term } = cutOneLink(false);
     cluster.run(5_000);
     expect(cluster.status("s3").term).toBeGreaterThan(term + 1);
@@ -21,8 +21,9 @@ describe("S28 three nodes, leader s1, and only the link s1-s2 is cut", () => {
       cluster.events(id).filter(({ type }) => type === "steppedDown"),
     );
     expect(depositions.length).toBeGreaterThan(1);
-    for (const deposition of depositions)
+    for (const deposition of depositions) {
       expect(deposition).toMatchObject({ reason: "higherTerm" });
+    }
   });
 
   test("S28 lease on: s3, which hears s1, refuses s2; s1 stays leader and its term does not change", () => {

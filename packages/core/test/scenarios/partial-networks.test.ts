@@ -1,15 +1,16 @@
-// Every network of three servers in which links may fail in either direction, and every one of five in which they fail in both:
-// wherever somebody can talk to a majority, somebody comes to lead, stays, and commits; elsewhere nobody does.
+// Every network of three servers with directed link failures, and every network of five with
+// symmetric failures. If some server can exchange messages with a majority, a stable leader must
+// commit. Otherwise no server may lead.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 
-/** Short, so that ten of the longest timeouts pass soon. */
+/** Short timeouts keep the many runs fast. */
 const timing = { electionTimeoutMs: [30, 60], heartbeatMs: 10 } as const;
 const TEN_TIMEOUTS_MS = 600;
 
 type Link = readonly [from: string, to: string];
 
-/** Every choice of the given links. */
+/** Returns every subset of the links. */
 function subsetsOf(links: readonly Link[]): readonly (readonly Link[])[] {
   return Array.from({ length: 2 ** links.length }, (_, choice) =>
     links.filter((_link, bit) => choice & (1 << bit)),
@@ -23,7 +24,7 @@ function bothWays(links: readonly Link[]): readonly Link[] {
   ]);
 }
 
-/** The servers that a majority hears, and that hear it. */
+/** Returns the servers that can exchange messages with a majority. */
 function centres(ids: readonly string[], cut: readonly Link[]): readonly string[] {
   const isCut = (from: string, to: string): boolean =>
     cut.some((link) => link[0] === from && link[1] === to);
@@ -32,7 +33,7 @@ function centres(ids: readonly string[], cut: readonly Link[]): readonly string[
   );
 }
 
-/** What is wrong with a cluster in which these links are cut while all logs are equal; undefined if nothing. */
+/** Cuts these links while all logs are equal. Returns what goes wrong, or undefined. */
 function complaintAbout(
   ids: readonly string[],
   cut: readonly Link[],
@@ -48,8 +49,9 @@ function complaintAbout(
   if (leader === undefined) return "nobody leads";
   const { term } = cluster.status(leader);
   cluster.run(TEN_TIMEOUTS_MS);
-  if (cluster.leader() !== leader || cluster.status(leader).term !== term)
+  if (cluster.leader() !== leader || cluster.status(leader).term !== term) {
     return `${leader} does not stay`;
+  }
   cluster.propose(leader, "x");
   cluster.run(50);
   return cluster.applied(leader).includes("x") ? undefined : `${leader} commits nothing`;
@@ -82,7 +84,7 @@ describe("partial networks", () => {
     expect(complaintsAbout(three, networksOfThree)).toEqual([]);
   });
 
-  test("without CheckQuorum, leaders that nobody hears, or that hear nobody, stay", () => {
+  test("without CheckQuorum, a leader keeps its role even if it cannot send or cannot receive", () => {
     const complaints = complaintsAbout(three, networksOfThree, { checkQuorum: false });
     expect(complaints.length).toBeGreaterThan(10);
   });
@@ -98,8 +100,8 @@ describe("partial networks", () => {
   });
 
   test("two servers at the edge, each of which reaches only one of the middle, do not disturb the leader", () => {
-    // Howard and Abraham, Raft does not guarantee liveness in the face of network faults: 1, 2 and 3 are connected, 4 only
-    // to 2, and 5 only to 3, which leads.
+    // From Howard and Abraham, "Raft does not guarantee liveness in the face of network faults".
+    // Servers 1, 2 and 3 are connected, and 3 leads. Server 4 reaches only 2, and 5 only 3.
     const cluster = new Cluster({ size: 5 });
     cluster.electThis("s3");
     const { term } = cluster.status("s3");

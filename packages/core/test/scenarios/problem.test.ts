@@ -1,4 +1,4 @@
-// S01 and S02: why there is something to agree on.
+// S01 and S02: a single server, and replicas that are out of date.
 import { expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer, bytes } from "../support/lone-server.ts";
@@ -23,7 +23,7 @@ test("S01 a cluster of one elects itself, commits without messages and reads its
   expect(messages).toEqual([]);
 });
 
-test("S01 a read at a cluster of one is confirmed without waiting for anybody", () => {
+test("S01 a read at a cluster of one is confirmed without any message", () => {
   const server = new LoneServer({ members: ["n1"] });
   server.wait(301);
   server.raft.propose(bytes("x = 1"));
@@ -34,7 +34,7 @@ test("S01 a read at a cluster of one is confirmed without waiting for anybody", 
   ]);
 });
 
-test("S02 a stale replica answers old until quiet time; a linearizable read never does, on any node", () => {
+test("S02 a stale replica returns old values until it catches up; a linearizable read never does, on any node", () => {
   const cluster = new Cluster({ size: 3 });
   const leader = cluster.elect();
   const [follower = "", other = ""] = cluster.ids.filter((id) => id !== leader);
@@ -59,6 +59,7 @@ test("S02 a stale replica answers old until quiet time; a linearizable read neve
 
   cluster.heal();
   cluster.run(1_000);
-  for (const id of cluster.ids)
+  for (const id of cluster.ids) {
     expect(cluster.applied(id), `${id} after quiet time`).toEqual(["x = 1"]);
+  }
 });

@@ -1,4 +1,5 @@
-// S16 to S24: how a write becomes durable, committed and applied, and how diverged logs become one again.
+// S16 to S24: how a write becomes durable, committed and applied, and how diverged logs are
+// repaired.
 import { describe, expect, test } from "vitest";
 import { type Message, Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -57,8 +58,9 @@ describe("S16 a write at the leader", () => {
     const followers = cluster.ids.filter((id) => id !== leader);
     cluster.propose(leader, "x = 1");
     cluster.run(1);
-    for (const id of followers)
+    for (const id of followers) {
       expect([cluster.stored(id), cluster.applied(id)]).toEqual([["x = 1"], []]);
+    }
     cluster.run(60);
     for (const id of followers) expect(cluster.applied(id)).toEqual(["x = 1"]);
   });
@@ -127,11 +129,12 @@ describe("S17 the commit index travels", () => {
     expect(follower.raft.status().leaderId).toBe("n2");
   });
 
-  test("S17 but not while entries are under way that will bring it", () => {
+  test("S17 but not while entries in flight will carry it", () => {
     const server = new LoneServer();
     server.elect();
-    for (const from of ["n2", "n3"])
+    for (const from of ["n2", "n3"]) {
       server.tell({ type: "appendResponse", from, term: 1, accepted: true, matchIndex: 1 });
+    }
     server.raft.propose(bytes("x"));
     server.messages();
     server.raft.propose(bytes("y"));
@@ -235,7 +238,10 @@ test("S21 an entry that was only removed here is not called lost: another server
 });
 
 describe("S22 a follower that is far behind or diverges", () => {
-  /** Plays a leader and a follower against each other and returns the appends until the logs are equal. */
+  /**
+   * Exchanges messages between a leader and a follower until their logs are equal. Returns the
+   * appends.
+   */
   function bringInLine(leaderTerms: readonly number[], followerTerms: readonly number[]) {
     const term = Math.max(...leaderTerms, ...followerTerms) + 1;
     const leader = new LoneServer({
@@ -371,19 +377,21 @@ describe("S24 figure 8: entries of old terms", () => {
     });
     s1.elect();
     expect(s1.raft.status()).toMatchObject({ role: "leader", term: 4, lastIndex: 3 });
-    for (const from of ["n2", "n3"])
+    for (const from of ["n2", "n3"]) {
       s1.tell({ type: "appendResponse", from, term: 4, accepted: true, matchIndex: 2 });
+    }
     expect(
       s1.raft.status().commitIndex,
       "term 2 is on three of five, and may still be overwritten",
     ).toBe(0);
 
-    for (const from of ["n2", "n3"])
+    for (const from of ["n2", "n3"]) {
       s1.tell({ type: "appendResponse", from, term: 4, accepted: true, matchIndex: 3 });
+    }
     expect(s1.raft.status().commitIndex).toBe(3);
   });
 
-  test("S24 may change if somebody else wins before that", () => {
+  test("S24 may change if another server wins before that", () => {
     const s2 = new LoneServer({
       id: "n2",
       members: ["n1", "n2", "n3", "n4", "n5"],

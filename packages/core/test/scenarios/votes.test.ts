@@ -1,8 +1,8 @@
-// S10 to S15: who gets a vote, and what a term does to those who hear of it.
+// S10 to S15: which candidate gets a vote, and how servers react to a later term.
 import { describe, expect, test } from "vitest";
 import { LoneServer, logOf } from "../support/lone-server.ts";
 
-/** A vote request of n2 for a candidate whose log ends at the given place. */
+/** A vote request from a candidate whose log ends at the given position. */
 function ask(term: number, lastLogIndex = 0, lastLogTerm = 0, from = "n2") {
   return { type: "voteRequest", from, term, lastLogIndex, lastLogTerm, isTransfer: false } as const;
 }
@@ -132,7 +132,7 @@ describe("S13 a candidate hears a leader", () => {
   });
 });
 
-describe("S14 a message with a higher term makes anybody a follower of that term", () => {
+describe("S14 a message with a higher term makes any server a follower of that term", () => {
   const messages = [
     { type: "heartbeatRequest", from: "n2", term: 9, commitIndex: 0, round: 1 },
     { type: "heartbeatResponse", from: "n2", term: 9, round: 1 },

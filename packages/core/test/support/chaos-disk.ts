@@ -1,5 +1,5 @@
-// A disk in the chaos: it completes writes in order, some time after they were handed over, and a crash loses any number
-// of the latest ones. Snapshots are kept beside the log and are durable before the log forgets anything.
+// A disk for the chaos tests. It completes writes in order after a delay, and a crash loses any
+// number of the latest writes. A snapshot is durable before the log is compacted.
 
 import type { Configuration, Entry, EntryId, Ready, RestoredState } from "../../src/index.ts";
 import { termRunsOf } from "./lone-server.ts";
@@ -7,7 +7,7 @@ import type { LogView } from "./oracle.ts";
 
 type Write = NonNullable<Ready["write"]>;
 
-/** Everything up to `position` as the list of entries that were applied; short enough in a test. */
+/** A snapshot as the list of all applied entries up to `position`. */
 export type Snapshot = {
   readonly position: EntryId & { readonly configuration: Configuration };
   readonly applied: readonly Entry[];
@@ -34,7 +34,9 @@ export class ChaosDisk {
     this.#steps.push({ type: "compact", base, doneAt: this.#notBefore(doneAt) });
   }
 
-  /** Completes what is due and returns the numbers of the writes among it. */
+  /**
+   * Completes the steps that are due, and returns the sequence numbers of the writes among them.
+   */
   complete(now: number): number[] {
     const done = this.#steps.filter(({ doneAt }) => doneAt <= now);
     this.#steps = this.#steps.filter(({ doneAt }) => doneAt > now);
@@ -42,31 +44,33 @@ export class ChaosDisk {
     return done.flatMap((step) => (step.type === "write" ? [step.write.sequence] : []));
   }
 
-  /** Keeps the first `share` of the steps that are under way, loses the others. */
+  /** Keeps the first `share` of the pending steps, and loses the rest. */
   crash(share: number): void {
-    for (const step of this.#steps.slice(0, Math.floor(share * (this.#steps.length + 1))))
+    for (const step of this.#steps.slice(0, Math.floor(share * (this.#steps.length + 1)))) {
       perform(step, this.#content);
+    }
     this.#steps = [];
   }
 
-  /** The log as the storage shows it: with steps that are still under way. */
+  /** Returns the log as a reader sees it, including pending steps. */
   view(): LogView {
     const content = { ...this.#content, entries: [...this.#content.entries] };
     for (const step of this.#steps) perform(step, content);
     return { base: content.base.index, entries: content.entries };
   }
 
-  /** True if a crash now could not take this entry away: it is in the log or in the snapshot, without what is under way. */
+  /** True if this entry would survive a crash now, in the log or in the snapshot. */
   holds(index: number, term: number): boolean {
     if (index <= (this.snapshot?.position.index ?? 0)) return true;
     return this.#content.entries[index - this.#content.base.index - 1]?.term === term;
   }
 
-  /** What a server finds when it starts. A snapshot that the log does not reach replaces the log. */
+  /** Returns the state for a restart. A snapshot beyond the end of the log replaces the log. */
   restore(): RestoredState {
     const { snapshot } = this;
-    if (snapshot !== undefined)
+    if (snapshot !== undefined) {
       perform({ type: "compact", base: snapshot.position, doneAt: 0 }, this.#content);
+    }
     const { term, votedFor, base, entries } = this.#content;
     return {
       hardState: { term, votedFor },

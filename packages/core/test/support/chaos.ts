@@ -1,6 +1,6 @@
-// Cores under everything that Raft must survive: messages lost, repeated, late and out of order, slow disks that lose what
-// was not yet written, crashes, partitions, lost disks. One seed decides all of it. When the faults stop, the cluster must
-// converge.
+// Runs cores under every fault that Raft must survive: lost, repeated, delayed and reordered
+// messages, slow disks, crashes, partitions and lost disks. One seed determines the run. When the
+// faults end, the cluster must converge.
 
 import {
   type Configuration,
@@ -23,14 +23,16 @@ type Machine = {
   disk: ChaosDisk;
   /** Counts the disks that the server has had. */
   store: number;
-  /** What was committed for certain when a read began; its answer must not be older. */
+  /**
+   * For each read, the index that was committed when it began. Its read index must not be lower.
+   */
   reads: Map<number, number>;
   applied: Entry[];
   isUp: boolean;
   wakesAt: number;
 };
 
-/** What a run has seen; a run in which little happened proves little. */
+/** Counts what happened in a run, because a run with few events proves little. */
 export type ChaosReport = {
   readonly committed: number;
   readonly leaders: number;
@@ -38,9 +40,9 @@ export type ChaosReport = {
   readonly truncations: number;
   /** Configurations that came into use on some server. */
   readonly configurations: number;
-  /** Joint ones among them. */
+  /** The joint configurations among them. */
   readonly joint: number;
-  /** Snapshots that replaced a part of somebody's log. */
+  /** Snapshots that a follower installed. */
   readonly installed: number;
   /** Servers that lost their disk. */
   readonly wiped: number;
@@ -74,10 +76,13 @@ export class Chaos {
   #lastWipeAt = Number.NEGATIVE_INFINITY;
   #forwarded = 0;
   #lastCommitted = 0;
-  /** All snapshots ever taken, by the entry they end with. */
+  /** All snapshots of the run, by their last entry. */
   readonly #snapshots = new Map<string, Snapshot>();
   readonly #founders: readonly string[];
-  /** Without them a server that lost its disk must not come back, so none does. */
+  /**
+   * True if servers have incarnations. Without them, no disk is lost, because Raft could not
+   * survive that.
+   */
   readonly #hasStores: boolean;
   readonly #terms = new Set<number>();
 
@@ -98,7 +103,10 @@ export class Chaos {
     });
   }
 
-  /** Faults for a while, then none; throws if a law is broken or the cluster does not become one again. */
+  /**
+   * Runs with faults, then without. Throws if an invariant is violated or the cluster does not
+   * converge.
+   */
   run(faultyMs: number): ChaosReport {
     for (const end = this.#now + faultyMs; this.#now < end; ) this.#millisecond(true);
     this.#cut.clear();
@@ -124,7 +132,9 @@ export class Chaos {
     };
   }
 
-  /** The servers of the configuration that the latest leader uses; all of them if nobody leads. */
+  /**
+   * Returns the members of the latest leader's configuration, or all servers if there is no leader.
+   */
   #members(): readonly Machine[] {
     const configuration = this.#leader()?.raft.status().configuration;
     if (configuration === undefined) return this.#machines;
@@ -158,10 +168,11 @@ export class Chaos {
 
   #confirm({ id, raft, reads }: Machine, { readId, index }: ConfirmedRead): void {
     const floor = reads.get(readId) ?? 0;
-    if (index < floor)
+    if (index < floor) {
       throw new Error(
         `${id} may read at ${index}, but ${floor} was committed before the read began`,
       );
+    }
     if (!raft.isLeader) this.#forwarded += 1;
   }
 
@@ -179,8 +190,8 @@ export class Chaos {
   }
 
   /**
-   * The disk is lost, if everybody whose configuration counts on it can do without: the others know what it knew. A learner
-   * may be promoted at any moment, so it is not spared lightly either.
+   * Destroys a disk, if every configuration in use can tolerate the loss. A learner may be promoted
+   * at any moment, so the same care applies to it.
    */
   #wipe(machine: Machine): void {
     const isNeeded = this.#configurationsInUse().some(
@@ -205,7 +216,7 @@ export class Chaos {
     );
   }
 
-  /** True if every voter still has the store that counts for it. */
+  /** True if every voter still has its recorded store. */
   #isWhole(configuration: Configuration): boolean {
     const knownIncarnation = new Map(
       this.#machines.map(({ id, store }) => [id, incarnationOf(id, store)]),
@@ -215,7 +226,7 @@ export class Chaos {
     );
   }
 
-  /** The log forgets most of what the snapshot contains; a short tail stays for peers that lag a little. */
+  /** Takes a snapshot and compacts the log. A short tail stays for peers that lag slightly. */
   #takeSnapshot({ raft, disk, applied, isUp }: Machine): void {
     const last = applied.at(-1);
     if (!isUp || last === undefined || last.index <= (disk.snapshot?.position.index ?? 0)) return;
@@ -229,7 +240,7 @@ export class Chaos {
     raft.compact(last.index - Math.floor(this.#random() * 5));
   }
 
-  /** Peers that wait for a snapshot get the latest one, again and again, until they have it. */
+  /** Sends the latest snapshot to the peers that need one, and repeats that until they have it. */
   #sendSnapshots({ id, raft, disk, store }: Machine, isFaulty: boolean): void {
     const { term, peers } = raft.status();
     if (disk.snapshot === undefined) return;
@@ -266,13 +277,13 @@ export class Chaos {
     this.#installed += 1;
   }
 
-  /** One to three changes as one step; those that do not fit are refused by the core. */
+  /** Proposes one to three changes as one step. The core refuses invalid changes. */
   #changeMembership(): void {
     const changes = Array.from({ length: 1 + Math.floor(this.#random() * 3) }, () =>
       this.#someChange(),
     );
-    // For a moment after a loss, a leader takes the server for alive that will never come back as what it was; and late
-    // messages speak for it. Whoever makes a change then may well lose the cluster.
+    // Just after a disk is lost, the leader still counts the old store as live, and delayed
+    // messages support that. A change at that time could cost the cluster its majority.
     if (this.#now < this.#lastWipeAt + 2_000) return;
     const force =
       this.#chance(0.5) &&
@@ -301,8 +312,9 @@ export class Chaos {
 
   #deliver(message: Message, incarnation: string | undefined): void {
     const machine = this.#machines.find(({ id }) => id === message.to);
-    if (machine === undefined || !machine.isUp || this.#cut.has(`${message.from}>${message.to}`))
+    if (machine === undefined || !machine.isUp || this.#cut.has(`${message.from}>${message.to}`)) {
       return;
+    }
     machine.raft.step({ ...message, incarnation }, this.#now);
   }
 
@@ -363,7 +375,7 @@ export class Chaos {
     if (!machine.isUp) return;
     this.#crashes += 1;
     machine.isUp = false;
-    // Any number of the writes under way may have reached the disk, in order.
+    // Any number of the pending writes may have reached the disk, in order.
     machine.disk.crash(this.#random());
   }
 

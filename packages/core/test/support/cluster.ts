@@ -1,5 +1,5 @@
-// A few cores, a network and disks in virtual time, in one process. Small on purpose: it exists to tell stories about
-// the core, with the laws that span servers checked after every event.
+// A few cores with a network and disks, in virtual time. The invariants that span servers are
+// checked after every event.
 
 import {
   type ChangeRequest,
@@ -24,7 +24,7 @@ export type ClusterOptions = {
   readonly limits?: RaftOptions["limits"];
   readonly reads?: RaftOptions["reads"];
   readonly membership?: RaftOptions["membership"];
-  /** Servers know their stores apart: each gets an incarnation, and another one when it is wiped. */
+  /** Gives each server an incarnation, and a new incarnation when it is wiped. */
   readonly stores?: boolean;
   /** Milliseconds that a message travels. Default 1. */
   readonly delayMs?: number;
@@ -71,7 +71,7 @@ export class Cluster {
     this.#machines = new Map(this.ids.map((id) => [id, this.#newMachine(id, emptyDisk(), 1)]));
   }
 
-  // Looking
+  // Queries
 
   status(id: string): RaftStatus {
     return this.#machine(id).raft.status();
@@ -85,7 +85,7 @@ export class Cluster {
     return this.#machine(id).events;
   }
 
-  /** Running servers that believe they lead. */
+  /** Returns the running servers in the role of leader. */
   leaders(): readonly string[] {
     return this.#up().filter((id) => this.status(id).role === "leader");
   }
@@ -117,7 +117,7 @@ export class Cluster {
     return this.#machine(id).rejectedReads;
   }
 
-  // Acting
+  // Actions
 
   /** Proposes at a server and returns whether and where it was accepted. */
   propose(id: string, command: string): ReturnType<Raft["propose"]> {
@@ -175,7 +175,7 @@ export class Cluster {
     this.#isLost = isLost;
   }
 
-  /** Loses everything that is not on disk, and all messages to the server. */
+  /** Stops a server. Its volatile state and all messages to it are lost. */
   crash(id: string): void {
     this.#machine(id).isUp = false;
     this.#travelling = this.#travelling.filter(({ message }) => message.to !== id);
@@ -187,7 +187,7 @@ export class Cluster {
     this.#machines.set(id, this.#newMachine(id, disk, number));
   }
 
-  /** Starts again without anything: the disk is gone, and the store that the server makes is a new one. */
+  /** Restarts a server with a new, empty store. */
   wipe(id: string): void {
     this.crash(id);
     this.#machines.set(id, this.#newMachine(id, emptyDisk(), this.#machine(id).store + 1));
@@ -207,7 +207,7 @@ export class Cluster {
     if (!condition()) throw new Error(`not within ${limitMs} ms: ${what}\n${this.describe()}`);
   }
 
-  /** Runs until somebody leads and has committed an entry of its term; returns its id. */
+  /** Runs until a leader has committed an entry of its term, and returns its id. */
   elect(): string {
     let leader: string | undefined;
     const isReady = () => {
@@ -223,7 +223,7 @@ export class Cluster {
   /** Makes one particular server the leader of a later term. */
   electThis(id: string): void {
     for (let attempt = 0; attempt < 20 && this.leader() !== id; attempt++) {
-      // Others must stop hearing the old leader before they vote for somebody else.
+      // The others refuse to vote while they have contact with the old leader.
       const old = this.leader();
       if (old !== undefined && old !== id) this.isolate(old);
       this.runUntil(
@@ -244,12 +244,13 @@ export class Cluster {
       .map((id) => {
         const { role, term, commitIndex, lastIndex } = this.status(id);
         const up = this.#machine(id).isUp ? role : "down";
-        return `${id} ${up} term ${term} commit ${commitIndex} last ${lastIndex} [${this.stored(id).join(" ")}]`;
+        const log = this.stored(id).join(" ");
+        return `${id} ${up} term ${term} commit ${commitIndex} last ${lastIndex} [${log}]`;
       })
       .join("\n");
   }
 
-  // The machinery
+  // Internals
 
   #heardNobody(id: string): boolean {
     const { leaderHeardMsAgo, role } = this.status(id);
@@ -275,7 +276,7 @@ export class Cluster {
     this.#settle(message.to);
   }
 
-  /** Does what a core asks for, with a disk that is instantly durable. */
+  /** Performs the outputs of a core. Writes are durable at once. */
   #settle(id: string): void {
     const machine = this.#machine(id);
     for (let isBusy = true; isBusy; ) {

@@ -1,4 +1,4 @@
-// One core without a cluster: the test plays all the others, and the disk.
+// One core without a cluster. The test plays the other servers and the disk.
 
 import {
   type Entry,
@@ -20,17 +20,17 @@ export function text(entry: Entry): string {
   return entry.kind === "empty" ? "·" : new TextDecoder().decode(entry.data);
 }
 
-/** A log from the terms of its entries: `logOf(1, 1, 2)` has three entries. Each entry's command names its place. */
+/** Returns a log with these terms: `logOf(1, 1, 2)` has three entries. */
 export function logOf(...terms: readonly number[]): readonly Entry[] {
   return terms.map((term, position) => entryOf(position + 1, term));
 }
 
-/** An entry whose command is its own place, for example "2:1", unless `command` is given. */
+/** Returns an entry. By default its command is its index and term, such as "2:1". */
 export function entryOf(index: number, term: number, command = `${index}:${term}`): Entry {
   return { index, term, kind: "command", data: bytes(command) };
 }
 
-/** What a server finds on its disk: these entries, this term and vote. */
+/** Returns the persistent state of a server with these entries, this term and this vote. */
 export function restoredFrom(
   entries: readonly Entry[],
   term: number,
@@ -45,7 +45,6 @@ export function restoredFrom(
   return { hardState: { term, votedFor }, log, configurations, applied: 0 };
 }
 
-/** Where the terms begin in consecutive entries. */
 export function termRunsOf(entries: readonly Entry[]): readonly TermRun[] {
   return entries
     .filter((entry, position) => entry.term !== entries[position - 1]?.term)
@@ -59,7 +58,7 @@ type LoneOptions = Partial<RaftOptions> & {
   readonly votedFor?: string;
 };
 
-/** A core named n1 (unless told otherwise) with a disk that completes writes when the test says so. */
+/** A core, named n1 by default, whose writes complete only when the test says so. */
 export class LoneServer {
   readonly raft: Raft;
   readonly id: string;
@@ -91,7 +90,9 @@ export class LoneServer {
     this.raft.tick(0);
   }
 
-  /** Takes what the core wants done; writes wait for {@link completeWrites}, log reads are served at once. */
+  /**
+   * Takes the outputs. Log reads are served at once, and writes wait for {@link completeWrites}.
+   */
   ready(): Ready {
     const ready = this.raft.ready();
     if (ready.write !== undefined) this.pendingWrites.push(ready.write);
@@ -115,7 +116,7 @@ export class LoneServer {
     return this.ready().messages;
   }
 
-  /** Everything the core says now, with an instant disk. */
+  /** Completes all writes, and returns all messages that the core sends. */
   messages(): readonly Message[] {
     const messages: Message[] = [];
     for (let isBusy = true; isBusy; ) {
@@ -127,13 +128,13 @@ export class LoneServer {
     return messages;
   }
 
-  /** Delivers a message to the core and returns what it answers, with an instant disk. */
+  /** Delivers a message, completes all writes, and returns the messages that the core sends. */
   tell(message: DistributiveOmit<Message, "to">, incarnation?: string): readonly Message[] {
     this.raft.step({ ...message, to: this.id, incarnation }, this.now);
     return this.messages();
   }
 
-  /** Lets time pass in steps of a millisecond and returns everything that was said. */
+  /** Lets time pass in steps of a millisecond, and returns all messages of that time. */
   wait(ms: number): readonly Message[] {
     const said: Message[] = [];
     for (const end = this.now + ms; this.now < end; ) {
@@ -144,7 +145,9 @@ export class LoneServer {
     return said;
   }
 
-  /** Makes it the leader of the next term with the votes of everybody, cast from `stores` if they have names. */
+  /**
+   * Makes the core leader of the next term with all votes. `stores` names the voters' incarnations.
+   */
   elect(stores: ReadonlyMap<string, string> = new Map()): void {
     this.wait(this.raft.nextDeadline() - this.now);
     const { configuration } = this.raft.status();
@@ -165,7 +168,7 @@ export class LoneServer {
   }
 }
 
-/** Makes a bare core the leader at `now`, with the votes of everybody and an instant disk. */
+/** Makes a bare core the leader at `now` with all votes. Writes are durable at once. */
 export function electByHand(raft: Raft, now: number): void {
   const { id, term, configuration } = raft.status();
   const others = configuration.voters.filter((voter) => voter !== id);
@@ -181,8 +184,9 @@ export function electByHand(raft: Raft, now: number): void {
     );
   }
   persist();
-  for (const from of others)
+  for (const from of others) {
     raft.step({ type: "voteResponse", from, to: id, term: term + 1, granted: true }, now);
+  }
   persist();
 }
 

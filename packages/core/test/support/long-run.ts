@@ -1,5 +1,5 @@
-// Five cores in memory that do nothing but commit, in batches, with snapshots now and then. Their disks forget at once what
-// they were given, so that whatever stays in memory is what the cores hold on to.
+// Five cores that commit batches and take snapshots. Their disks discard every write, so any entry
+// that stays in memory is held by a core.
 
 import { setImmediate } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
@@ -7,17 +7,17 @@ import { runInNewContext } from "node:vm";
 import { type Entry, type LimitOptions, type Message, Raft } from "../../src/index.ts";
 import { electByHand } from "./lone-server.ts";
 
-/** As many as one turn of a busy server takes. */
+/** The proposals in one turn of a busy server. */
 const BATCH = 500;
-/** A snapshot now and then lets the log forget all but so many entries. */
+/** The entries that stay in the log after a snapshot. */
 const KEPT_LOG = 2_000;
 
-/** One entry of so many is watched. */
+/** One in this many entries is tracked with a weak reference. */
 const WATCHED = 100;
 
 const ids = ["n1", "n2", "n3", "n4", "n5"];
 
-/** Makes garbage go at once, so that what is left is held by somebody. */
+/** Returns a function that runs the garbage collector. */
 function collector(): () => void {
   setFlagsFromString("--expose-gc");
   const collect: unknown = runInNewContext("gc");
@@ -25,11 +25,11 @@ function collector(): () => void {
   return () => void collect();
 }
 
-/** The five of them; n1 leads. */
+/** A cluster of five cores, led by n1. */
 export class LongRun {
   readonly #rafts: ReadonlyMap<string, Raft>;
   readonly #collect = collector();
-  /** Every hundredth entry, as long as somebody keeps it. The cores share entries, so each is watched once. */
+  /** The tracked entries. The cores share entries, so each is tracked once. */
   readonly #entries = new Set<WeakRef<Entry>>();
   #proposed = 0;
 
@@ -48,22 +48,25 @@ export class LongRun {
       for (let each = 0; each < BATCH; each++) {
         this.#proposed += 1;
         const data = new Uint8Array(new BigUint64Array([BigInt(this.#proposed)]).buffer);
-        if (!this.#raft("n1").propose(data).accepted)
+        if (!this.#raft("n1").propose(data).accepted) {
           throw new Error(`proposal ${this.#proposed} was refused`);
+        }
       }
       this.#settle();
     }
   }
 
-  /** How far each core has committed. */
+  /** Returns the commit index of each core. */
   committed(): readonly number[] {
     this.#beat();
     return [...this.#rafts.values()].map((raft) => raft.status().commitIndex);
   }
 
-  /** What is left when all garbage is gone: bytes of heap, and about how many entries somebody still holds. */
+  /**
+   * Collects garbage. Returns the size of the heap, and an estimate of the entries still in memory.
+   */
   async memory(): Promise<{ readonly heapBytes: number; readonly entries: number }> {
-    // Whatever was looked at through a weak reference stays until the turn ends.
+    // The target of a dereferenced WeakRef stays alive until the current task ends.
     await setImmediate();
     this.#collect();
     const { heapUsed: heapBytes } = process.memoryUsage();
@@ -71,7 +74,7 @@ export class LongRun {
     return { heapBytes, entries: this.#entries.size * WATCHED };
   }
 
-  /** Delivers until nobody says anything any more. */
+  /** Delivers messages until none is left. */
   #settle(): void {
     for (let messages = this.#turn(); messages.length > 0; messages = this.#turn()) {
       for (const message of messages) this.#raft(message.to).step(message, 300);
@@ -91,16 +94,18 @@ export class LongRun {
       if (ready.write !== undefined) raft.persisted(ready.write.sequence);
       const last = ready.committed.at(-1);
       if (last !== undefined) raft.applied(last.index);
-      if (last !== undefined && last.index > raft.status().firstIndex + 2 * KEPT_LOG)
+      if (last !== undefined && last.index > raft.status().firstIndex + 2 * KEPT_LOG) {
         raft.compact(last.index - KEPT_LOG);
+      }
       isBusy = ready.write !== undefined || last !== undefined;
     }
     return messages;
   }
 
   #watch(entries: readonly Entry[]): void {
-    for (const entry of entries)
+    for (const entry of entries) {
       if (entry.index % WATCHED === 0) this.#entries.add(new WeakRef(entry));
+    }
   }
 
   /** A round of heartbeats, which tells the followers what is committed. */

@@ -1,14 +1,17 @@
-// Sees all servers and checks the laws that no single server can check. Thesis figure 3.2.
+// Checks the invariants that no single server can check. Thesis figure 3.2.
 
 import type { Entry, RaftStatus } from "../../src/index.ts";
 
 /** A stored log: its entries begin after index `base`. */
 export type LogView = { readonly base: number; readonly entries: readonly Entry[] };
 
-/** Remembers enough of the past to notice when a law is broken. */
+/** Records the history of a cluster, as far as the invariants need it. */
 export class Oracle {
   readonly #leaderOfTerm = new Map<number, string>();
-  /** The first application of each index, and the term of the server that did it: committed in that term or before. */
+  /**
+   * For each index, the first applied entry and the term of the applying server. The entry was
+   * committed no later than that term.
+   */
   readonly #appliedAt = new Map<number, { readonly entry: Entry; readonly inTerm: number }>();
   readonly #checkedApplied = new Map<readonly Entry[], number>();
 
@@ -26,14 +29,15 @@ export class Oracle {
     this.#leaderOfTerm.set(term, id);
   }
 
-  /** No two servers apply different entries at one index, and nobody skips one. */
+  /** No two servers apply different entries at one index, and no server skips an index. */
   #stateMachineSafety(id: string, inTerm: number, applied: readonly Entry[]): void {
     const checked = this.#checkedApplied.get(applied) ?? 0;
     for (let position = checked; position < applied.length; position++) {
       const entry = applied[position];
       if (entry === undefined) continue;
-      if (entry.index !== position + 1)
+      if (entry.index !== position + 1) {
         throw new Error(`${id} applied index ${entry.index} as number ${position + 1}`);
+      }
       const known = this.#appliedAt.get(entry.index)?.entry;
       if (known === undefined) this.#appliedAt.set(entry.index, { entry, inTerm });
       else if (known.term !== entry.term || known.data.join() !== entry.data.join()) {
@@ -45,14 +49,15 @@ export class Oracle {
     this.#checkedApplied.set(applied, applied.length);
   }
 
-  /** What was committed in a term is in the log of every leader of a later term. */
+  /** An entry that was committed in a term is in the log of every leader of a later term. */
   #leaderCompleteness(id: string, { role, term }: RaftStatus, { base, entries }: LogView): void {
     if (role !== "leader") return;
     for (const { entry, inTerm } of this.#appliedAt.values()) {
       if (entry.index <= base) continue;
       if (inTerm < term && entries[entry.index - base - 1]?.term !== entry.term) {
         throw new Error(
-          `Leader Completeness: ${id} leads term ${term} without entry ${entry.index}:${entry.term}`,
+          `Leader Completeness: ${id} leads term ${term} ` +
+            `without entry ${entry.index}:${entry.term}`,
         );
       }
     }

@@ -1,4 +1,4 @@
-// A seeded source of chance, so that a failing test can be run again exactly.
+// Seeded random numbers, so that a failing test can be repeated exactly.
 
 /** Mulberry32: uniform in [0, 1), the same sequence for the same seed. */
 export function seededRandom(seed: number): () => number {

@@ -1,5 +1,6 @@
-// Five servers in a network that repeats every message up to three times and mixes them in a window of twenty, with slow
-// disks, crashes and snapshots. One seed decides all of it; then the faults end, and everything must come together.
+// Five servers in a network that repeats every message up to three times and reorders within a
+// window of twenty. Disks are slow, servers crash and take snapshots. One seed determines the run.
+// When the faults end, the cluster must converge.
 
 import { encodeConfiguration, type Message, type Entry, Raft } from "../../src/index.ts";
 import { ChaosDisk, type Snapshot } from "./chaos-disk.ts";
@@ -18,7 +19,7 @@ type Machine = {
   isUp: boolean;
 };
 
-/** What a run has seen. */
+/** Counts what happened in a run. */
 export type SoupReport = {
   readonly delivered: number;
   readonly committed: number;
@@ -45,7 +46,10 @@ export class Soup {
     });
   }
 
-  /** That many steps of a millisecond with faults, then as many as it takes without; throws if a law is broken. */
+  /**
+   * Runs `steps` milliseconds with faults, then until the cluster converges. Throws if an invariant
+   * is violated.
+   */
   run(steps: number): SoupReport {
     for (let step = 0; step < steps; step++) this.#step(true);
     for (const machine of this.#machines) if (!machine.isUp) this.#restart(machine);
@@ -56,22 +60,24 @@ export class Soup {
       if (step % 100 === 0) this.#leader()?.raft.propose(bytes(last));
       this.#step(false);
     }
-    if (!hasServed())
+    if (!hasServed()) {
       throw new Error(
         `no convergence: ${this.#machines.map(({ raft }) => raft.explain()).join("\n")}`,
       );
+    }
     for (let step = 0; step < 500; step++) this.#step(false);
     this.#scan();
     const { term } = this.#leader()?.raft.status() ?? { term: 0 };
     return { delivered: this.#delivered, committed: this.#lastCommitted, terms: term };
   }
 
-  /** When all is quiet, every disk holds everything that was committed. */
+  /** Checks that every disk holds all committed entries. */
   #scan(): void {
     const index = this.#lastCommitted;
     const missing = this.#machines.filter(({ disk }) => !disk.holds(index, this.#termOf(index)));
-    if (missing.length > 0)
+    if (missing.length > 0) {
       throw new Error(`entry ${index} is not on the disk of ${missing.map(({ id }) => id).join()}`);
+    }
   }
 
   #step(isFaulty: boolean): void {
@@ -87,7 +93,7 @@ export class Soup {
     }
   }
 
-  /** Any message of the window. */
+  /** Delivers a random message of the window. */
   #deliverOne(): void {
     const place = Math.floor(this.#random() * Math.min(WINDOW, this.#soup.length));
     const [message] = this.#soup.splice(place, 1);
@@ -128,8 +134,9 @@ export class Soup {
     if (last.index <= this.#lastCommitted) return;
     this.#lastCommitted = last.index;
     const holders = this.#machines.filter(({ disk }) => disk.holds(last.index, last.term));
-    if (holders.length < 3)
+    if (holders.length < 3) {
       throw new Error(`entry ${last.index} was applied, but is on ${holders.length} disks of 5`);
+    }
   }
 
   #send(message: Message, isFaulty: boolean): void {

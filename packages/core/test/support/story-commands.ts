@@ -1,4 +1,4 @@
-// The sentences that a story can give as commands, and what they do.
+// The commands that a story can use.
 
 import type { MembershipChange, RaftOptions } from "../../src/index.ts";
 import { bytes } from "./lone-server.ts";
@@ -15,8 +15,9 @@ const OPENING = /^cluster (n\d[n\d ]*?)(?:, learners (n\d[n\d ]*))?(?:; (.+))?$/
 /** Begins a story: `cluster n1 n2 n3, learners n4; pre-vote off`. */
 export function open(command: string): StoryWorld {
   const [, voters = "", learners = "", settings = ""] = OPENING.exec(command) ?? [];
-  if (voters === "")
+  if (voters === "") {
     throw new Error(`a story begins with "cluster n1 n2 n3", not with "${command}"`);
+  }
   return new StoryWorld(list(voters), list(learners), optionsOf(settings));
 }
 
@@ -33,14 +34,15 @@ function optionsOf(settings: string): Partial<RaftOptions> {
   };
 }
 
-/** Does what a line says. */
+/** Executes one command. */
 export function perform(world: StoryWorld, line: string): void {
   for (const { pattern, act } of commands) {
     const found = pattern.exec(line);
     if (found !== null) return act(world, ...found.slice(1).map((word) => word ?? ""));
   }
   throw new Error(
-    `no story knows the command "${line}"; the commands are:\n${commands.map(({ pattern }) => pattern.source).join("\n")}`,
+    `unknown command "${line}"; the commands are:\n` +
+      commands.map(({ pattern }) => pattern.source).join("\n"),
   );
 }
 
@@ -128,7 +130,7 @@ const commands: readonly Command[] = [
   { pattern: /^look$/, act: look },
 ];
 
-/** Shorthand for the beginning of a story about something else: this server is elected, and everybody knows. */
+/** Elects this server and informs all others, for a story that is not about elections. */
 function elect(world: StoryWorld, id = ""): void {
   quietly(world, () => {
     world.act(id, (raft) => raft.campaign());
@@ -176,8 +178,9 @@ function lose(
 }
 
 function tellInFlight(world: StoryWorld): void {
-  for (const message of world.inFlight)
+  for (const message of world.inFlight) {
     world.trace.push(`${message.from} -> ${message.to}: ${sayMessage(message)}`);
+  }
 }
 
 function cutOff(world: StoryWorld, id = ""): void {
@@ -219,8 +222,9 @@ function changeOf(words: string): MembershipChange {
     remove: "remove",
   } as const;
   const type = Object.entries(types).find(([known]) => known === verb)?.[1];
-  if (type === undefined)
+  if (type === undefined) {
     throw new Error(`"${words}" is no change; say add, promote, demote or remove`);
+  }
   return { type, id };
 }
 
@@ -236,12 +240,12 @@ type Result = {
 
 function report(world: StoryWorld, id: string): (result: Result) => void {
   return ({ accepted, index, term, readId, to, reason, leaderId }) => {
-    if (!accepted)
+    if (!accepted) {
       world.tell(
         id,
         `refuses: ${reason ?? "?"}${leaderId === undefined ? "" : `, ask ${leaderId}`}`,
       );
-    else if (index !== undefined) world.tell(id, `accepts it as ${index}:${term ?? 0}`);
+    } else if (index !== undefined) world.tell(id, `accepts it as ${index}:${term ?? 0}`);
     else if (readId !== undefined) world.tell(id, `accepts it as read ${readId}`);
     else world.tell(id, `accepts the transfer to ${to ?? "?"}`);
   };
@@ -257,7 +261,8 @@ function look(world: StoryWorld): void {
       .join(", ");
     world.tell(
       id,
-      `${isUp ? `is ${role}` : "is down"} in term ${term}, committed ${commitIndex}, on disk [${entries}]`,
+      `${isUp ? `is ${role}` : "is down"} in term ${term}, ` +
+        `committed ${commitIndex}, on disk [${entries}]`,
     );
   }
 }

@@ -1,5 +1,5 @@
-// A story is a text: a sentence that says what it shows, then commands, each after a ">", and under each command the trace of
-// what happened. The trace is what the test compares.
+// The format of a story. It begins with a sentence that says what it shows. Each command follows a
+// ">", and its trace stands below it. The test compares the traces.
 
 import { open, perform } from "./story-commands.ts";
 import type { StoryWorld } from "./story-world.ts";
@@ -7,12 +7,13 @@ import type { StoryWorld } from "./story-world.ts";
 /** The sentence that a story begins with. */
 export function openingOf(story: string): string {
   const [sentence = ""] = story.split("\n\n");
-  if (!/^[A-Z].*\.$/s.test(sentence))
+  if (!/^[A-Z].*\.$/s.test(sentence)) {
     throw new Error(`a story begins with a sentence, not with "${sentence}"`);
+  }
   return sentence.replaceAll("\n", " ");
 }
 
-/** The story with the traces that its commands have now. */
+/** Runs the commands of a story, and returns the story with the new traces. */
 export function tellAgain(story: string): string {
   let world: StoryWorld | undefined;
   const told: string[] = [];
@@ -31,7 +32,7 @@ export function tellAgain(story: string): string {
   return told.join("\n");
 }
 
-/** Sentences, empty lines and commands; under a command, a trace goes on until an empty line or the next command. */
+/** Removes the traces. A trace ends at an empty line or at the next command. */
 function withoutTraces(story: string): readonly string[] {
   let isTrace = false;
   return story.split("\n").filter((line) => {

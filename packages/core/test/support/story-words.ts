@@ -19,7 +19,10 @@ export function sayMessage(message: Message): string {
         ? `pre-vote granted for term ${message.campaignTerm}`
         : `pre-vote refused: ${message.reason ?? "?"}`;
     case "voteRequest":
-      return `vote request for term ${message.term}${message.isTransfer ? " (transfer)" : ""}, log ends at ${log(message)}`;
+      return (
+        `vote request for term ${message.term}${message.isTransfer ? " (transfer)" : ""}, ` +
+        `log ends at ${log(message)}`
+      );
     case "voteResponse":
       return message.granted
         ? `vote granted in term ${message.term}`
@@ -35,15 +38,22 @@ export function sayMessage(message: Message): string {
     case "appendResponse":
       return message.accepted
         ? `appended, log matches up to ${message.matchIndex} (term ${message.term})`
-        : `append refused after ${message.prevLogIndex}, may match at ${message.hintIndex}:${message.hintTerm} (term ${message.term})`;
+        : `append refused after ${message.prevLogIndex}, ` +
+            `may match at ${message.hintIndex}:${message.hintTerm} (term ${message.term})`;
     case "heartbeatRequest":
-      return `heartbeat of term ${message.term}, round ${message.round}, committed ${message.commitIndex}`;
+      return (
+        `heartbeat of term ${message.term}, round ${message.round}, ` +
+        `committed ${message.commitIndex}`
+      );
     case "heartbeatResponse":
       return `heartbeat response, term ${message.term}, round ${message.round}`;
     case "timeoutNow":
       return `start an election now (term ${message.term})`;
     case "snapshotRequest":
-      return `snapshot up to ${message.lastIncludedIndex}:${message.lastIncludedTerm} (term ${message.term})`;
+      return (
+        `snapshot up to ${message.lastIncludedIndex}:${message.lastIncludedTerm} ` +
+        `(term ${message.term})`
+      );
     default:
       return sayOther(message);
   }
@@ -59,7 +69,7 @@ function log({
   return `${lastLogIndex}:${lastLogTerm}`;
 }
 
-/** An event, as a sentence whose subject is the server. */
+/** Describes an event, as a sentence whose subject is the server. */
 export function sayEvent(event: RaftEvent): string {
   switch (event.type) {
     case "roleChanged":
@@ -77,9 +87,15 @@ export function sayEvent(event: RaftEvent): string {
     case "voteGranted":
       return `${event.preVote ? "would vote" : "votes"} for ${event.to} in term ${event.term}`;
     case "voteRefused":
-      return `${event.preVote ? "would not vote" : "does not vote"} for ${event.to} in term ${event.term}: ${event.reason}`;
+      return (
+        `${event.preVote ? "would not vote" : "does not vote"} ` +
+        `for ${event.to} in term ${event.term}: ${event.reason}`
+      );
     case "voteReceived":
-      return `counts ${event.granted ? "a granted vote" : `a refusal (${event.reason ?? "?"})`} of ${event.from} for term ${event.term}`;
+      return (
+        `counts ${event.granted ? "a granted vote" : `a refusal (${event.reason ?? "?"})`} ` +
+        `of ${event.from} for term ${event.term}`
+      );
     case "electionWon":
       return `wins term ${event.term} with ${event.votes.join(", ")}`;
     case "steppedDown":
@@ -91,15 +107,24 @@ export function sayEvent(event: RaftEvent): string {
     case "commitAdvanced":
       return `advances its commit index to ${event.commitIndex}`;
     case "entriesTruncated":
-      return `removes ${event.fromIndex} to ${event.lastIndex}, which conflict with ${event.leaderId}`;
+      return (
+        `removes ${event.fromIndex} to ${event.lastIndex}, ` +
+        `which conflict with ${event.leaderId}`
+      );
     case "appendRefused":
-      return `has ${event.ownTerm === undefined ? "nothing" : `term ${event.ownTerm}`} at ${event.prevLogIndex}, not term ${event.prevLogTerm}`;
+      return (
+        `has ${event.ownTerm === undefined ? "nothing" : `term ${event.ownTerm}`} ` +
+        `at ${event.prevLogIndex}, not term ${event.prevLogTerm}`
+      );
     case "transferStarted":
       return `starts to transfer leadership to ${event.to}`;
     case "transferAborted":
       return `aborts the transfer to ${event.to}`;
     case "peerBehindLog":
-      return `has no entry ${event.nextIndex} for ${event.peer}: the log begins at ${event.firstIndex}`;
+      return (
+        `has no entry ${event.nextIndex} for ${event.peer}: ` +
+        `the log begins at ${event.firstIndex}`
+      );
     case "snapshotInstalled":
       return `installs the snapshot up to ${event.index}:${event.term}`;
     case "messageIgnored":
@@ -109,13 +134,13 @@ export function sayEvent(event: RaftEvent): string {
   }
 }
 
-/** Anything else: its type and its fields. */
+/** Describes any other value by its type and fields. */
 function sayOther({ type, ...fields }: { readonly type: string }): string {
   const told = Object.entries(fields).filter(([name]) => name !== "from" && name !== "to");
   return [type, ...told.map(([name, value]) => `${name} ${JSON.stringify(value)}`)].join(" ");
 }
 
-/** An entry by its place and content. */
+/** Describes an entry by its position and content. */
 export function sayEntry(entry: Entry): string {
   const configuration = entry.kind === "configuration" ? decodeConfiguration(entry) : undefined;
   const content =
@@ -125,5 +150,6 @@ export function sayEntry(entry: Entry): string {
 
 function sayConfiguration({ voters, learners, outgoing }: Configuration): string {
   const joint = outgoing === undefined ? "" : ` with ${outgoing.join(" ")} on the way out`;
-  return `voters ${voters.join(" ")}${joint}${learners.length === 0 ? "" : `, learners ${learners.join(" ")}`}`;
+  const others = learners.length === 0 ? "" : `, learners ${learners.join(" ")}`;
+  return `voters ${voters.join(" ")}${joint}${others}`;
 }

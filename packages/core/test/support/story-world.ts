@@ -1,5 +1,5 @@
-// A few servers with disks and a network that does only what a story tells it: nothing arrives, and no time passes, unless
-// it is said. Everything that happens is written to a trace.
+// The servers, disks and network of a story. No message arrives and no time passes unless a command
+// says so. Every event is written to a trace.
 
 import {
   type Entry,
@@ -27,7 +27,10 @@ type Server = {
     | undefined;
 };
 
-/** Each server waits another time, so that they do not time out together: 150 ms and 30 more for each. */
+/**
+ * Each server's election timeout is 30 ms longer than the previous server's, so they never time out
+ * together.
+ */
 const PATIENCE = 0.2;
 
 /** The servers of one story. */
@@ -69,18 +72,22 @@ export class StoryWorld {
 
   server(id: string): Server {
     const server = this.#servers.get(id);
-    if (server === undefined)
+    if (server === undefined) {
       throw new Error(`there is no server ${id}; there are ${this.ids.join(", ")}`);
+    }
     return server;
   }
 
-  /** Gives a server an input, tells what it answers, and does what it then asks for. */
+  /** Gives a server an input, traces the result, and performs the outputs. */
   act<T>(id: string, input: (raft: Raft) => T, tell: (result: T) => void = () => undefined): void {
     tell(input(this.server(id).raft));
     this.settle(id);
   }
 
-  /** What is under way arrives, in the order in which it was sent; `isMeant` chooses. Returns how many arrived. */
+  /**
+   * Delivers the messages in flight that `isMeant` selects, in the order of sending. Returns their
+   * number.
+   */
   deliver(isMeant: (message: Message) => boolean): number {
     const due = this.inFlight.filter(isMeant);
     this.inFlight = this.inFlight.filter((message) => !isMeant(message));
@@ -88,7 +95,7 @@ export class StoryWorld {
     return due.length;
   }
 
-  /** One message arrives; the others on that way go on travelling. */
+  /** Delivers one message. The other messages stay in flight. */
   deliverOne(message: Message | undefined): void {
     if (message === undefined) throw new Error("no such message is under way");
     this.inFlight = this.inFlight.filter((other) => other !== message);
@@ -103,7 +110,7 @@ export class StoryWorld {
     this.#cut.clear();
   }
 
-  /** Time passes in steps of a millisecond; whoever waits for a moment is told when it comes. */
+  /** Lets time pass in steps of a millisecond, and ticks each server at its deadline. */
   pass(ms: number): void {
     for (const end = this.now + ms; this.now < end; ) {
       this.now += 1;
@@ -141,8 +148,9 @@ export class StoryWorld {
   takeSnapshot(id: string): number {
     const { raft, applied } = this.server(id);
     const last = applied.at(-1);
-    if (last === undefined)
+    if (last === undefined) {
       throw new Error(`${id} has applied nothing that a snapshot could contain`);
+    }
     const position = {
       index: last.index,
       term: last.term,
@@ -204,12 +212,15 @@ export class StoryWorld {
       }
       this.#write(server, ready.write);
       this.#apply(server, ready.committed);
-      for (const { readId, index } of ready.confirmedReads)
+      for (const { readId, index } of ready.confirmedReads) {
         this.tell(id, `may answer read ${readId} as of ${index}`);
-      for (const { readId, reason } of ready.rejectedReads)
+      }
+      for (const { readId, reason } of ready.rejectedReads) {
         this.tell(id, `cannot answer read ${readId}: ${reason}`);
-      for (const chunk of ready.snapshotChunks)
+      }
+      for (const chunk of ready.snapshotChunks) {
         this.#install(server, this.server(chunk.from).snapshot);
+      }
       isBusy =
         [ready.logReads, ready.committed, ready.snapshotChunks].some((work) => work.length > 0) ||
         (ready.write !== undefined && !server.isStalled);
@@ -273,7 +284,7 @@ export class StoryWorld {
   }
 }
 
-/** The log of a server as it sees it: what is on disk with what is on its way there. */
+/** Returns the log in a server's memory: the entries on disk, with the pending writes applied. */
 function logOf({ disk, pendingWrites, raft }: Server): readonly Entry[] {
   const all = pendingWrites.reduce<readonly Entry[]>(afterWrite, disk.entries);
   return all.filter(({ index }) => index >= raft.status().firstIndex);

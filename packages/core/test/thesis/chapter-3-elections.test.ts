@@ -1,4 +1,4 @@
-// What chapter 3 of the thesis claims about terms and elections, one claim a test.
+// The claims of thesis chapter 3 about terms and elections, with one test for each claim.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer, logOf } from "../support/lone-server.ts";
@@ -21,8 +21,9 @@ function candidate(members: readonly string[] = ["n1", "n2", "n3"]): LoneServer 
 describe("3.3 terms", () => {
   test("3.3 each term begins with an election, and a term may end without a leader", () => {
     const server = candidate();
-    for (const from of ["n2", "n3"])
+    for (const from of ["n2", "n3"]) {
       server.tell({ type: "voteResponse", from, term: 1, granted: false });
+    }
     server.wait(225);
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 2 });
   });
@@ -81,7 +82,7 @@ describe("3.4 leader election", () => {
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 20 });
   });
 
-  test("3.4 if it hears nobody for an election timeout, it begins an election", () => {
+  test("3.4 if it receives nothing for an election timeout, it begins an election", () => {
     const server = new LoneServer(withoutPreVote);
     expect(server.wait(224)).toEqual([]);
     expect(server.wait(1).map(({ type }) => type)).toEqual(["voteRequest", "voteRequest"]);
@@ -139,8 +140,9 @@ describe("3.4 leader election", () => {
   test("3.4 when votes are split, each candidate times out and begins a new election in a later term", () => {
     const server = candidate(["n1", "n2", "n3", "n4"]);
     server.tell({ type: "voteResponse", from: "n2", term: 1, granted: true });
-    for (const from of ["n3", "n4"])
+    for (const from of ["n3", "n4"]) {
       server.tell({ type: "voteResponse", from, term: 1, granted: false });
+    }
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1 });
     server.wait(225);
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 2 });
@@ -222,8 +224,9 @@ describe("3.10 leadership transfer", () => {
   const leader = () => {
     const server = new LoneServer();
     server.elect();
-    for (const from of ["n2", "n3"])
+    for (const from of ["n2", "n3"]) {
       server.tell({ type: "appendResponse", from, term: 1, accepted: true, matchIndex: 1 });
+    }
     return server;
   };
 

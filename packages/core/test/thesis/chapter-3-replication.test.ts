@@ -1,4 +1,4 @@
-// What chapter 3 of the thesis claims about logs, commitment and restarts, one claim a test.
+// The claims of thesis chapter 3 about logs, commitment and restarts, with one test for each claim.
 import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -25,7 +25,7 @@ function offer(
   } as const;
 }
 
-/** A leader of term 1 whose first entry is everywhere. */
+/** A leader of term 1 whose first entry is on all servers. */
 function leader(members: readonly string[] = ["n1", "n2", "n3"]): LoneServer {
   const server = new LoneServer({ members });
   server.elect();
@@ -85,7 +85,7 @@ describe("3.5 log replication", () => {
     expect(server.applied.map(({ index }) => index)).toEqual([1, 2, 3]);
   });
 
-  test("3.5 the leader retries for ever when followers are slow or messages get lost", () => {
+  test("3.5 the leader retries forever when followers are slow or messages get lost", () => {
     const server = leader(["n1", "n2"]);
     server.raft.propose(bytes("x"));
     server.messages();

@@ -1,4 +1,4 @@
-// What chapter 4 of the thesis claims about membership changes, one claim a test.
+// The claims of thesis chapter 4 about membership changes, with one test for each claim.
 import { describe, expect, test } from "vitest";
 import { type Configuration, encodeConfiguration, type MembershipChange } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -140,7 +140,7 @@ describe("4.1 safety", () => {
 });
 
 describe("4.2 availability", () => {
-  test("4.2.1 a new server gets the log without a vote, so it holds up nobody", () => {
+  test("4.2.1 a new server gets the log without a vote, so it delays no commit", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [add("n4")] });
     const said = server.messages();
@@ -195,7 +195,7 @@ describe("4.2 availability", () => {
     expect(server.raft.isLeader).toBe(true);
   });
 
-  test("4.2.3 a server that hears a leader neither votes nor takes the term of who asks", () => {
+  test("4.2.3 a server that hears a leader neither votes nor adopts the candidate's term", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
     const request = {
@@ -271,8 +271,9 @@ describe("4.3 arbitrary changes with joint consensus", () => {
       log: [...logOf(1), configurationEntry(2, 1, joint)],
     });
     server.wait(225);
-    for (const from of ["n2", "n3"])
+    for (const from of ["n2", "n3"]) {
       server.tell({ type: "voteResponse", from, term: 2, granted: true });
+    }
     expect(server.raft.isLeader).toBe(false);
     server.tell({ type: "voteResponse", from: "n5", term: 2, granted: true });
     expect(server.raft.isLeader).toBe(true);

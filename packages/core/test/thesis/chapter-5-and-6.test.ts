@@ -1,4 +1,5 @@
-// What chapters 5 (log compaction) and 6 (client interaction) of the thesis ask of the core, one claim a test.
+// The claims of thesis chapters 5 (log compaction) and 6 (client interaction), with one test for
+// each claim.
 import { describe, expect, test } from "vitest";
 import { encodeConfiguration, Raft, type SnapshotRequest } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
@@ -23,7 +24,7 @@ function piece(lastIncludedIndex: number, lastIncludedTerm: number, term = 5): S
   return { type: "snapshotRequest", from: "n2", to: "n1", term, ...place, ...content };
 }
 
-/** A leader whose entries, five in all, are applied here and at n2; n3 has the first. */
+/** A leader that has applied its five entries. n2 has all of them, and n3 only the first. */
 function leader(): LoneServer {
   const server = new LoneServer();
   server.elect();
@@ -97,7 +98,7 @@ describe("5.3 sending a snapshot", () => {
     expect(server.raft.ready().snapshotNeeded).toEqual(["n3"]);
   });
 
-  test("5.3 step 1: a piece of an older term is refused", () => {
+  test("5.3 step 1: a chunk of an older term is refused", () => {
     const server = new LoneServer({ term: 6 });
     expect(server.raft.step(piece(3, 2), 0)).toEqual({ handled: false, reason: "olderTerm" });
   });
@@ -123,7 +124,7 @@ describe("5.3 sending a snapshot", () => {
     expect(server.raft.status().configuration).toEqual(configuration);
   });
 
-  test("5.3 a snapshot is also a sign of life of the leader", () => {
+  test("5.3 a snapshot also counts as contact with the leader", () => {
     const server = new LoneServer();
     server.wait(200);
     server.raft.step(piece(3, 2), server.now);
@@ -159,7 +160,7 @@ describe("6.1 and 6.2 finding the leader", () => {
   });
 });
 
-test("6.3 a command whose answer was lost and that is sent again stands in the log twice: sessions make it count once", () => {
+test("6.3 a command whose answer was lost and that is sent again is in the log twice: sessions make it count once", () => {
   const cluster = new Cluster({ size: 3 });
   const first = cluster.elect();
   cluster.propose(first, "add 1");
@@ -241,7 +242,7 @@ describe("6.4 read-only queries", () => {
     expect(cluster.confirmedReads(follower)).toMatchObject([{ index: 2 }]);
   });
 
-  test("6.4.1 a lease read needs no message: it trusts that nobody else can win before the lease ends", () => {
+  test("6.4.1 a lease read needs no message: it trusts that no other server can win before the lease ends", () => {
     const server = new LoneServer({ reads: { lease: true, maxClockDrift: 0.1 } });
     server.elect();
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 1 });

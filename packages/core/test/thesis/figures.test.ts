@@ -1,5 +1,5 @@
-// The figures of the Raft paper: 2 (the rules on one page), 7 (the logs a new leader may meet), 8 (why old entries are not
-// committed by counting).
+// The figures of the Raft paper: 2 (the rules on one page), 7 (the logs a new leader may meet), 8
+// (why old entries are not committed by counting).
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
@@ -236,7 +236,7 @@ describe("figure 8", () => {
     expect(voter.tell(request)).toMatchObject([{ granted: false, reason: "logBehind" }]);
   });
 
-  test("figure 8 in a cluster: what was applied once is never replaced, whoever leads", () => {
+  test("figure 8 in a cluster: what was applied once is never replaced, under any leader", () => {
     const cluster = new Cluster({ size: 5, protection: { preVote: false, leaderLease: false } });
     for (const id of ["s1", "s5", "s1", "s5"]) {
       cluster.electThis(id);

@@ -1,4 +1,4 @@
-// Leaders that are wanted more than others.
+// A leader offers its role to a voter with a higher priority.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "./support/cluster.ts";
 
@@ -44,7 +44,7 @@ describe("a leader", () => {
     cluster.runUntil(() => cluster.applied(preferred).includes("x"));
   });
 
-  test("offers its leadership to the best of several", () => {
+  test("offers its leadership to the voter with the highest priority", () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.elect();
     const [good = "", better = ""] = cluster.ids.filter((id) => id !== leader);
@@ -59,9 +59,9 @@ describe("a leader", () => {
     ]);
   });
 
-  test("waits twice as long after each offer that did not make the other one leader", () => {
+  test("P83 waits twice as long after each failed offer", () => {
     const { cluster, leader, preferred } = prefers(5);
-    // Orders to campaign get lost, everything else arrives.
+    // Only `timeoutNow` is lost.
     cluster.loseMessages((message) => message.type === "timeoutNow");
     const offers = () =>
       cluster.events(leader).filter(({ type }) => type === "transferStarted").length;
@@ -73,7 +73,7 @@ describe("a leader", () => {
     expect(preferred).not.toBe(cluster.leader());
   });
 
-  test("offers again soon when the configuration has changed or the other one was away, and forgets failures after a success", () => {
+  test("offers again soon when the configuration has changed or the preferred voter was away, and forgets failures after a success", () => {
     const { cluster, leader, preferred } = prefers(5);
     const offers = () =>
       cluster.events(leader).filter(({ type }) => type === "transferStarted").length;
@@ -94,7 +94,7 @@ describe("a leader", () => {
     cluster.runUntil(() => cluster.leader() === preferred, 60_000);
   });
 
-  test("does not cost an election every ten timeouts if the other one cannot win", () => {
+  test("P83 does not cause an election every ten timeouts if the preferred voter cannot win", () => {
     const { cluster, preferred } = prefers(5);
     cluster.loseMessages((message) => message.type === "voteResponse" && message.to === preferred);
     const { term } = cluster.status(cluster.leader() ?? "");
@@ -103,7 +103,7 @@ describe("a leader", () => {
   });
 });
 
-test.each([-1, 0.5, 101, Number.NaN])("%s is no priority", (priority) => {
+test.each([-1, 0.5, 101, Number.NaN])("%s is not a priority", (priority) => {
   const cluster = new Cluster({ size: 1 });
   const leader = cluster.elect();
   const result = cluster.proposeConfiguration(leader, {

@@ -1,4 +1,4 @@
-// What a leader changes about the membership by itself: promised votes.
+// A leader promotes a learner automatically if it was added with `promotes`.
 import { describe, expect, test } from "vitest";
 import { LoneServer } from "./support/lone-server.ts";
 
@@ -36,7 +36,7 @@ describe("a learner that was promised a vote", () => {
     expect(server.raft.status().configuration.records).toBeUndefined();
   });
 
-  test("does not get it before it was heard, however short the log is", () => {
+  test("does not get it before its first response, however short the log is", () => {
     const server = new LoneServer();
     server.elect();
     acknowledge(server, "n2");
@@ -51,8 +51,9 @@ describe("a learner that was promised a vote", () => {
     acknowledge(server, "n4");
     for (let round = 1; round < 8; round++) {
       server.wait(50);
-      for (const from of ["n2", "n3"])
+      for (const from of ["n2", "n3"]) {
         server.tell({ type: "heartbeatResponse", from, term: 1, round });
+      }
     }
     acknowledge(server, "n2");
     expect(voters(server)).not.toContain("n4");
@@ -70,7 +71,7 @@ describe("a learner that was promised a vote", () => {
     expect(voters(next)).toContain("n4");
   });
 
-  test("does not get it while another change is under way", () => {
+  test("does not get it while another change is in progress", () => {
     const server = withPromise();
     server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n5" }] });
     acknowledge(server, "n4");

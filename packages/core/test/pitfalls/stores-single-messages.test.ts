@@ -1,4 +1,5 @@
-// The same mistake, one message at a time: which votes, answers and promotions count from which store.
+// Servers that lost their store, tested one message at a time: which votes, responses and
+// promotions count.
 import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer } from "../support/lone-server.ts";
@@ -29,7 +30,7 @@ describe("P55 a founder that loses its store right after it was elected", () => 
     expect(verdict(server, "n2 b")).toEqual([false]);
   });
 
-  test("P55 is elected in a later term, and everybody agrees on the first entry", () => {
+  test("P55 is elected in a later term, and all servers agree on the first entry", () => {
     const cluster = new Cluster({ size: 3, stores: true });
     cluster.runUntil(() => cluster.leader() !== undefined);
     const leader = cluster.leader() ?? "";
@@ -41,20 +42,20 @@ describe("P55 a founder that loses its store right after it was elected", () => 
   });
 });
 
-describe("P55 word by word", () => {
+describe("P55 one message at a time", () => {
   const stores = new Map([
     ["n2", "n2 a"],
     ["n3", "n3 a"],
   ]);
 
-  /** n1 of a formed cluster of three, with its log on disk and nobody leading. */
+  /** The server n1 of a formed cluster of three, with its log on disk and without a leader. */
   function member(incarnation = "n1 a"): LoneServer {
     const founder = new LoneServer({ incarnation: "n1 a" });
     founder.elect(stores);
     return new LoneServer({ incarnation, log: founder.disk, term: 1, votedFor: "n1" });
   }
 
-  test("P55 a vote from another store does not elect anybody", () => {
+  test("P55 a vote from another store does not count", () => {
     const server = member();
     server.wait(server.raft.nextDeadline() - server.now);
     server.tell(
@@ -99,7 +100,7 @@ describe("P55 word by word", () => {
     expect(server.raft.explain()).toContain("waits for a leader to readmit it");
   });
 
-  test("P55 a learner that comes back with another store is taken to have nothing", () => {
+  test("P55 a learner that comes back with another store starts with an empty progress", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
     const acknowledge = (from: string, store: string, matchIndex: number) =>
@@ -115,7 +116,7 @@ describe("P55 word by word", () => {
     });
   });
 
-  test("P55 a learner is promoted together with the store that the leader has heard, and not before it has", () => {
+  test("P55 a learner is promoted together with the store that it has responded from, and not before its first response", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
     server.tell(
@@ -164,7 +165,7 @@ describe("P55 word by word", () => {
   });
 });
 
-/** The next heartbeat of the leader is answered by this server from this store. */
+/** Responds to the leader's next heartbeat as the server `from` with this store. */
 function answerHeartbeat(server: LoneServer, from: string, store: string): void {
   const heartbeats = server
     .wait(50)
@@ -182,7 +183,10 @@ describe("P82 a member that was removed and added again in one term", () => {
     server.tell({ type: "appendResponse", from, term: 1, accepted: true, matchIndex }, store);
   };
 
-  /** n3 has acknowledged everything, was removed, and is a learner again that gets its vote when it has caught up. */
+  /**
+   * n3 has acknowledged the whole log and was removed. It is now a learner that waits for a
+   * promotion.
+   */
   function withReturnedMember(): LoneServer {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
@@ -215,7 +219,7 @@ describe("P82 a member that was removed and added again in one term", () => {
     });
   });
 
-  test("P82 is promoted with the store that answers now, whatever still arrives from the earlier one", () => {
+  test("P82 is promoted with the store that answers now, despite delayed messages of its earlier store", () => {
     const server = withReturnedMember();
     answerHeartbeat(server, "n3", "n3 b");
     acknowledge(server, "n3", "n3 a");
