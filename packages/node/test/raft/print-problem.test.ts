@@ -17,7 +17,7 @@ test("a refused server and a warning of the transport are printed with their rem
   printProblem({ type: "transportWarning", code: "QUORATE_CERTIFICATE_EXPIRING", detail: "soon" });
   expect(warn.mock.calls.flat()).toEqual([
     expect.stringMatching(/^QUORATE_SECRET_MISMATCH: refused b: no. To do: Give all nodes/),
-    expect.stringMatching(/^QUORATE_CERTIFICATE_EXPIRING: soon. To do: Replace it/),
+    expect.stringMatching(/^QUORATE_CERTIFICATE_EXPIRING: soon. To do: Replace the/),
   ]);
 });
 
