@@ -180,7 +180,14 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   expect(await quorate("counter add hits", { ...env, QUORATE_TOKEN: second })).toBe("2\nexit 0");
   expect(log.match(/access\w*Reloaded/g)).toEqual(["accessReloaded", "accessNotReloaded"]);
   expect(log).toMatch(
-    /"client":"operator".*"action":"PATCH \/v1\/cluster\/members\/n1".*"result":"ok".*"msg":"audit"/,
+    new RegExp(
+      [
+        '"client":"operator"',
+        '"action":"PATCH /v1/cluster/members/n1"',
+        '"result":"ok"',
+        '"msg":"audit"',
+      ].join(".*"),
+    ),
   );
   expect(log).not.toMatch(/quorate_|sha256:/);
 });

@@ -1,5 +1,5 @@
-// The service over each transport with a bad network around it: messages are lost, doubled, late and out of order, the
-// leader is cut off, and every increment that was acknowledged happened once.
+// The service over each transport, in a network that loses, duplicates, delays and reorders
+// messages and cuts the leader off. Every acknowledged increment must take effect exactly once.
 
 import { connect } from "@quorate/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
@@ -61,7 +61,7 @@ test.each([
     cluster.ids.filter((id) => id !== first),
   );
   await Promise.all(Array.from({ length: 20 }, () => add()));
-  // Few messages carry many writes, so chance may need some heartbeats more.
+  // Few messages carry many writes, so some random faults happen only with later heartbeats.
   await eventually("every kind of fault has happened", async () => {
     const { dropped, duplicated, delayed, reordered, cut } = faults.counts;
     return Math.min(dropped, duplicated, delayed, reordered, cut) > 0 ? true : undefined;

@@ -1,4 +1,5 @@
-// Nodes with plain HTTP, and a proxy that ends TLS in front of a follower. The client knows only the address of the proxy.
+// Nodes with plain HTTP, and a proxy that ends TLS in front of a follower. The client knows only
+// the address of the proxy.
 
 import { once } from "node:events";
 import { type AddressInfo, connect as connectSocket, createServer, type Server } from "node:net";

@@ -1,4 +1,4 @@
-// Every bundle of the command carries the licences of the libraries in it.
+// Every bundle of the command includes the licences of the libraries in it.
 
 import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "rolldown";

@@ -1,4 +1,5 @@
-// Programs that call the service with its types: what they get, and that each call takes effect once over a change of leader.
+// Typed clients of the service: their results, and that each call takes effect once even if the
+// leader changes.
 
 import { connect, type StateClient } from "@quorate/client";
 import { refusalOf } from "@quorate/state";
@@ -99,7 +100,7 @@ test("a watch continues when its node is lost", async () => {
   await watch.return?.();
 });
 
-test("writes that are under way while leadership moves take effect once each", async () => {
+test("writes that are in flight while leadership moves take effect once each", async () => {
   const { cluster, client } = await start();
   const writes = Promise.all(
     Array.from({ length: 40 }, () => client.call.counters.add({ name: "hits", by: 1 })),

@@ -1,4 +1,5 @@
-// A node in a hostile network. The routes come from the running service, so that new ones are tested too.
+// A node in a hostile network. The routes come from the running service, so that new ones are
+// tested too.
 
 import { hash } from "node:crypto";
 import { once } from "node:events";
@@ -59,7 +60,9 @@ function open(url = service.url) {
     .on("error", () => {});
 }
 
-/** Sends one byte for each character, and returns all bytes until the node closes the connection. */
+/**
+ * Sends one byte for each character, and returns all bytes until the node closes the connection.
+ */
 function send(bytes: string | Uint8Array, url = service.url): Promise<string> {
   let received = "";
   const socket = open(url).on("data", (part: string) => void (received += part));
@@ -187,7 +190,10 @@ const attacks: readonly ((draw: Draw) => string | Uint8Array)[] = [
   ({ noise }) => Buffer.concat([helloFrame("admin"), requestsFrame(99, noise)]),
 ];
 
-/** Sends the requests with these numbers, 20 at a time. Returns those that were not rejected with a code. */
+/**
+ * Sends the requests with these numbers, 20 at a time. Returns those that were not rejected with a
+ * code.
+ */
 async function attack(from: number, count: number): Promise<readonly string[]> {
   const wrong: string[] = [];
   const numbers = Array.from({ length: count }, (_, offset) => from + offset).values();
@@ -206,8 +212,9 @@ async function attack(from: number, count: number): Promise<readonly string[]> {
       const isRejected =
         /"code":"QUORATE_(?!INTERNAL)/.test(response) &&
         (!isHttp || /^HTTP\/1.1 [45]\d\d /.test(response));
-      if (!isRejected && wrong.length < 5)
+      if (!isRejected && wrong.length < 5) {
         wrong.push(`request ${number}: ${String(sent).slice(0, 200)} → ${response}`);
+      }
     }
   };
   await Promise.all(Array.from({ length: 20 }, attacker));

@@ -75,7 +75,7 @@ class Operator {
 }
 
 describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
-  test("a node on the volume of a namesake stops, and returns with an empty one", async () => {
+  test("a node on the volume of another cluster of the same name stops, and rejoins with an empty disk", async () => {
     const operator = await Operator.create(transport);
     const { site } = operator;
     await operator.form(three, 1, { data: site.path("~/staging/{id}") });

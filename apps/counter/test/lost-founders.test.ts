@@ -1,4 +1,5 @@
-// All initial members lose their disks, while a member that was added later still has the data. Real TCP connections.
+// All initial members lose their disks, while a member that was added later still has the data.
+// Real TCP connections.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";

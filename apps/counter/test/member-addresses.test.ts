@@ -1,4 +1,5 @@
-// The addresses of members reach clients as they are, so a node does not start with one that clients cannot use.
+// Nodes pass the addresses of members to clients unchanged. So a node must not start with an
+// address that clients cannot use.
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { expect, onTestFinished, test } from "vitest";
 import { startService } from "../src/index.ts";

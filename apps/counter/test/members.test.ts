@@ -29,7 +29,7 @@ function voters(cluster: MemoryCluster, ids: readonly string[]): Promise<readonl
   });
 }
 
-test("a node that joins says so and does nothing until it is added, then votes when it has caught up, and finds the addresses in the log", async () => {
+test("a new node waits until it is added, votes when it has caught up, and reads the addresses from the log", async () => {
   await using cluster = await MemoryCluster.start(3);
   await cluster.request(await cluster.leader(), "POST", increments, { body: { by: 5 } });
   await cluster.startNewNode("n4");
@@ -38,7 +38,8 @@ test("a node that joins says so and does nothing until it is added, then votes w
     {
       type: "joining",
       detail:
-        "n4 waits to be added to the cluster: quorate members add n4 --http n4.test --client n4.test:1",
+        "n4 waits to be added to the cluster: " +
+        "quorate members add n4 --http n4.test --client n4.test:1",
     },
   ]);
   const ready = await cluster.request("n4", "GET", "/readyz");
@@ -62,7 +63,7 @@ test("a node that joins says so and does nothing until it is added, then votes w
   expect(list).toEqual(fromLog);
 });
 
-test("a learner stays one until it is promoted, and a voter can be demoted", async () => {
+test("a learner has no vote until it is promoted, and a voter can be demoted", async () => {
   await using cluster = await MemoryCluster.start(3);
   await cluster.startNewNode("n4");
   const leader = await cluster.leader();
@@ -169,8 +170,9 @@ test("two voters are replaced by two others in one step, through a joint configu
   const outgoing: unknown[] = [];
   while (outgoing.length < 2) {
     const { value } = await events.next();
-    if (value?.type === "configurationChanged")
+    if (value?.type === "configurationChanged") {
       outgoing.push(value.configuration.outgoing?.toSorted());
+    }
   }
   expect(outgoing, "the joint configuration, then the new one").toEqual([
     ["n1", "n2", "n3"],
@@ -178,7 +180,7 @@ test("two voters are replaced by two others in one step, through a joint configu
   ]);
 });
 
-test("what would leave no majority that answers is refused unless it is forced", async () => {
+test("a change that would leave no responsive majority is refused unless it is forced", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const [dead = "", alive = ""] = cluster.ids.filter((id) => id !== leader);
@@ -214,7 +216,7 @@ test("a node whose disk is gone comes back by itself, as a learner first", async
   expect(value).toBe(2);
 });
 
-test("where readmission is manual, a node whose disk is gone stays out until somebody takes it back", async () => {
+test("with manual readmission, a node that lost its disk has no vote until it is readmitted", async () => {
   await using cluster = await MemoryCluster.start(3, { readmission: "manual" });
   const leader = await cluster.leader();
   const victim = cluster.ids.find((id) => id !== leader) ?? "";
@@ -232,7 +234,7 @@ test("where readmission is manual, a node whose disk is gone stays out until som
   );
 });
 
-test("two of three founders form no cluster, and say whom they wait for", async () => {
+test("two of three founders form no cluster, and name the missing founder", async () => {
   await using cluster = new MemoryCluster(3);
   await cluster.startNode("n1");
   await cluster.startNode("n2");

@@ -1,4 +1,5 @@
-// A data directory that a peer has recognised as an older copy: what the start, a conversion and a recovery do with it.
+// How a start, a conversion and a recovery treat a data directory that a peer has recognized as an
+// older copy.
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -41,7 +42,7 @@ async function refusedDirectory(type: StorageType): Promise<string> {
   return data;
 }
 
-test("a start on a refused copy names the remedy, and sends the operator to no search for damage", async () => {
+test("a start on a refused copy names the remedy, and does not suggest a search for damage", async () => {
   await expect(startOn(await refusedDirectory("file"), { type: "file" })).rejects.toMatchObject({
     code: "QUORATE_STORE_OUTDATED",
     hint: expect.stringMatching(/^(?!.*(verify|damage)).*--rebuild/),

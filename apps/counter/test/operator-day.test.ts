@@ -1,5 +1,7 @@
-// A day of an operator, with the commands of the guides, while clients write all the time. Each writer increments a counter of its
-// own, so every answer must be the number of its calls so far: a smaller one is a lost write, a larger one a doubled write.
+// A day of an operator, with the commands of the guides, while clients write all the time.
+//
+// Each writer increments its own counter, so each answer must equal the number of that writer's
+// calls. A smaller answer shows a lost write, and a larger answer shows a duplicated write.
 
 import { X509Certificate } from "node:crypto";
 import { readFileSync, rmSync } from "node:fs";
@@ -36,8 +38,9 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   await load.stop();
 
   expect(load.mistakes).toEqual([]);
-  for (const [name, count] of load.acknowledged)
+  for (const [name, count] of load.acknowledged) {
     expect(await site.quorate(`counter get ${name}`)).toBe(`${count}\n`);
+  }
   const logs = Object.values(site.logs).join("");
   expect(logs).toMatch(/"client":"operator".*"action":"DELETE \/v1\/cluster\/members\//);
   expect(logs).not.toMatch(/"msg":"defect"|quorate_\w/);
@@ -87,12 +90,13 @@ async function addNodes(ids: readonly string[]): Promise<void> {
   site.configure(config, { members: membersOf(all) }, config);
   await site.quorate(`tls init --config ${config} --directory ~/tls`);
   await site.start(ids, config);
-  for (const id of ids)
+  for (const id of ids) {
     await changeMembers(`members add ${id} ${flagsOf(id)} --wait`, /a member already/);
+  }
   await site.quorate("members wait");
 }
 
-/** Without one of them, the founders would list only two of four voters. */
+/** Without this update, the founders would list only two of four voters. */
 async function updateLists(): Promise<void> {
   for (const id of all.slice(0, 3)) {
     await site.stop([id]);
@@ -119,7 +123,7 @@ async function replaceDisk(id: string): Promise<void> {
   await site.quorate(`members wait ${id}`);
 }
 
-/** No node restarts. */
+/** Replaces the certificate authority without restarting a node. */
 async function exchangeAuthority(): Promise<void> {
   const old = site.read("~/tls/ca.pem");
   await site.quorate("tls rotate --directory ~/tls");
@@ -165,7 +169,10 @@ async function restoreElsewhere(acknowledged: ReadonlyMap<string, number>): Prom
   await site.stop(["n6"]);
 }
 
-/** Two of four nodes are lost. Each write is on three, so the survivor with the newest data has all of them. */
+/**
+ * Two of four nodes are lost. Each write is on three, so the survivor with the newest data has all
+ * of them.
+ */
 async function recoverWithoutMajority(ids: readonly string[]): Promise<void> {
   const [lost, survivors] = [ids.slice(0, 2), ids.slice(2)];
   await site.stop(lost, "SIGKILL");
@@ -193,7 +200,10 @@ async function recoverWithoutMajority(ids: readonly string[]): Promise<void> {
   await addNodes(lost);
 }
 
-/** A change can fail, or end with an unknown outcome, if the leader changes. Its repetition may then report that it is `done`. */
+/**
+ * A change can fail, or end with an unknown outcome, if the leader changes. Its repetition may then
+ * report that it is `done`.
+ */
 async function changeMembers(line: string, done: RegExp): Promise<void> {
   await vi.waitFor(() => site.quorate(line, done), { timeout: 180_000, interval: 200 });
 }
@@ -208,7 +218,10 @@ function flagsOf(id: string): string {
     .join(" ");
 }
 
-/** Starts three writers at the client ports, and one over HTTPS. Each connects again when `ca.pem` has changed. */
+/**
+ * Starts three writers at the client ports, and one over HTTPS. Each connects again when `ca.pem`
+ * has changed.
+ */
 function startLoad() {
   const acknowledged = new Map<string, number>();
   const mistakes: unknown[] = [];

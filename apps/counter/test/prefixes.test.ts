@@ -1,4 +1,5 @@
-// Listing and watching by prefix, and deleting counters: over HTTP, with the client, and on the command line.
+// Listing and watching by prefix, and deleting counters: over HTTP, with the client, and on the
+// command line.
 
 import { connect } from "@quorate/client";
 import { afterAll, expect, test } from "vitest";

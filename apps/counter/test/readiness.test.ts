@@ -1,4 +1,4 @@
-// When real nodes call themselves ready: only with everything that the leader has committed.
+// A node reports that it is ready only if it has all entries that the leader has committed.
 
 import type { Transport } from "@quorate/contracts";
 import { memoryNetwork } from "@quorate/memory";

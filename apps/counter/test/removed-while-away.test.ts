@@ -1,4 +1,5 @@
-// A member of a cluster inside other programs is removed while it is down. Real TCP connections.
+// An embedded node is removed from its cluster while it is down. The nodes use real TCP
+// connections.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { PeerDirectory } from "@quorate/contracts";

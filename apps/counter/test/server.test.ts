@@ -1,4 +1,4 @@
-// A node with real files and sockets: what its log says, what its sockets bear, and how it ends.
+// A node with real files and sockets: its log, its ports, its configuration and its shutdown.
 
 import { once } from "node:events";
 import {
@@ -62,7 +62,7 @@ async function increment(server: RunningServer): Promise<Record<string, unknown>
   });
 }
 
-test("the log says ready with the addresses, as JSON lines that name the node", async () => {
+test("the log reports ready with the addresses, as JSON lines that name the node", async () => {
   await using server = await start();
   const ready = lines.find(({ msg }) => msg === "ready");
   expect(ready).toMatchObject({
@@ -83,7 +83,7 @@ test("a start hides files of the store that other users can read", async () => {
   expect(statSync(file).mode & 0o077).toBe(0);
 });
 
-test("a node with a client address serves the binary protocol there, and says where", async () => {
+test("a node with a client address serves the binary protocol there, and logs the address", async () => {
   await using server = await start({
     listen: { peer: "127.0.0.1:0", http: "127.0.0.1:0", client: "127.0.0.1:0" },
   });
@@ -148,7 +148,7 @@ describe("the client port's certificate", () => {
     return shown;
   }
 
-  test("is exchanged without a restart, and its end is told", async () => {
+  test("is replaced without a restart, and its expiry is logged", async () => {
     const { cert, key, pem } = await writeCertificate(365);
     await using server = await start({ listen: everyPort, client: { tls: { cert, key } } });
     expect(await shownAt(server)).toBe(pem.replaceAll("\r", ""));
@@ -169,7 +169,7 @@ describe("the client port's certificate", () => {
     return path;
   }
 
-  test("is what a client needs too, and who is of an authority that was removed is cut off, which the log tells", async () => {
+  test("is required of clients too, and a client of a removed authority is disconnected and logged", async () => {
     const [older, newer] = [new Authority("Older authority"), new Authority("Newer authority")];
     const ca = write("clients.pem", older.pem);
     const own = older.issue({ name: "n1", ips: ["127.0.0.1"] });
@@ -197,7 +197,7 @@ describe("the client port's certificate", () => {
   });
 });
 
-test("a restarted node has what it acknowledged", async () => {
+test("a restarted node has the writes that it acknowledged", async () => {
   {
     await using server = await start();
     expect(await increment(server)).toMatchObject({ value: 1 });
@@ -206,7 +206,7 @@ test("a restarted node has what it acknowledged", async () => {
   expect(await increment(server)).toMatchObject({ value: 2 });
 });
 
-test("what a node reports while it starts is in its log, such as that its own certificate ends soon", async () => {
+test("the log has the warnings from the start of a node, such as a certificate that expires soon", async () => {
   const tls = join(directory, "tls");
   const made = await initTls({
     directory: tls,

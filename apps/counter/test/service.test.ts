@@ -1,4 +1,5 @@
-// The service over real Raft nodes: what one node acknowledged is true for all of them and survives them.
+// The service on real Raft nodes: a write that one node has acknowledged is visible on all nodes,
+// and survives their restarts.
 
 import { type LogStorage, QuorateError } from "@quorate/contracts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
@@ -24,7 +25,7 @@ test("one node alone elects itself, counts and reads its own writes", async () =
   expect(cluster.defects).toEqual([]);
 });
 
-test("a body of 1 MiB fits into the log, also if it holds nothing but fractions", async () => {
+test("a body of 1 MiB fits into the log, even if it holds only fractions", async () => {
   await using cluster = await MemoryCluster.start(1);
   const body = `{"value":[${Array(260_000).fill("0.1").join(",")}]}`;
   const { status } = await cluster.request(await cluster.leader(), "PUT", "/v1/registers/r", {
@@ -66,7 +67,7 @@ test("P74 a request that is repeated at the next leader gets its first answer", 
   });
 });
 
-test("all nodes come to the same state, also those that were away", async () => {
+test("all nodes come to the same state, including those that were down", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const away = cluster.ids.find((id) => id !== leader) ?? "";
@@ -112,7 +113,7 @@ test("a restarted node still has what it acknowledged, idempotency keys included
   expect(again.headers.get("idempotency-replayed")).toBe("true");
 });
 
-test("a node whose storage fails stops answering, says so, and is no longer alive", async () => {
+test("a node whose storage fails stops answering, reports the failure, and fails its liveness probe", async () => {
   await using cluster = new MemoryCluster(1);
   const disk = { failing: false };
   await cluster.startNode("n1", (storage) => failingStorage(storage, disk));
@@ -156,7 +157,7 @@ function diskFull(): QuorateError {
   });
 }
 
-test("a leader that is told to stop hands over first, so that nobody waits for an election timeout", async () => {
+test("a leader that is closed hands over first, so that no client waits for an election timeout", async () => {
   await using cluster = await MemoryCluster.start(3);
   const first = await cluster.leader();
   const events = cluster.eventsOf(first);
@@ -190,7 +191,7 @@ test("a transfer to a named node makes that node the leader, and the old one poi
   expect(write.headers.get("location")).toBe(`http://${target}.test${increments}`);
 });
 
-test("a node that leads already and a node that nobody knows cannot be made leader", async () => {
+test("a transfer to the current leader or to an unknown node is refused", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const already = await cluster.request(leader, "POST", leaderTransfer, { body: { to: leader } });
@@ -205,7 +206,7 @@ test("a node that leads already and a node that nobody knows cannot be made lead
   });
 });
 
-test("a node alone has nobody to hand its leadership to", async () => {
+test("a cluster of one node refuses a transfer", async () => {
   await using cluster = await MemoryCluster.start(1);
   const reply = await cluster.request(await cluster.leader(), "POST", leaderTransfer);
   expect(reply).toMatchObject({
@@ -214,7 +215,7 @@ test("a node alone has nobody to hand its leadership to", async () => {
   });
 });
 
-test("a target that does not answer is given up, and the old leader goes on", async () => {
+test("a transfer to a node that does not respond is aborted, and the old leader continues", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const target = cluster.ids.find((id) => id !== leader) ?? "";

@@ -82,7 +82,7 @@ test("the command line works after a node has run with its clock a year ahead", 
   expect(await addAfterStart(0)).toMatchObject({ exitCode: 0, stdout: "2\n" });
 });
 
-test("a register expires on all nodes after its time, also under another leader", async () => {
+test("a register expires on all nodes after its time, even under another leader", async () => {
   await using cluster = await startWithClocks({ n2: YEAR_MS });
   const written = await send(cluster, "PUT n1/v1/registers/k", { value: 1, ttlMs: 3000 });
   expect(written.json).toMatchObject({ value: 1, ttlMs: 3000 });

@@ -54,8 +54,9 @@ test.each([["counter add hits"], ["members wait"]])(
 test("a list does not continue with a page of the next cluster", async () => {
   const address = replacedAfter(() => true);
   const body = { value: "x".repeat(600_000) };
-  for (const key of ["a", "b", "c"])
+  for (const key of ["a", "b", "c"]) {
     await address.lost.request("PUT", `/v1/registers/${key}`, { body });
+  }
   const { exitCode, stderr } = await address.run("register", "list");
   expect(exitCode).toBe(5);
   expect(stderr).toContain("QUORATE_CLUSTER_CHANGED");

@@ -1,4 +1,4 @@
-// What the command line prints and how it ends: data on stdout, talk on stderr, an exit code for scripts.
+// The output and the exit codes of the commands: data goes to stdout, and messages go to stderr.
 
 import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
@@ -25,7 +25,7 @@ test("counter add prints the new value, counter get reads it", async () => {
   });
 });
 
-test("-o json prints the whole answer, wherever it stands", async () => {
+test("-o json prints the whole result, before or after the name of the command", async () => {
   const { nodes } = oneNode();
   const added = await run(["counter", "add", "hits", "-o", "json"], nodes);
   expect(JSON.parse(added.stdout)).toMatchObject({
@@ -65,7 +65,7 @@ test("registers are set, read, compared and deleted", async () => {
   expect(await run(["register", "get", "r"], nodes)).toMatchObject({ exitCode: 1, stdout: "" });
 });
 
-test("a value that is no JSON is a string, and --string makes a string of everything", async () => {
+test("a value that is not JSON is a string, and so is any value with --string", async () => {
   const { nodes } = oneNode();
   expect(await run(["register", "set", "r", "plain text"], nodes)).toMatchObject({
     stdout: '"plain text"\n',
@@ -127,16 +127,17 @@ test("the same idempotency key counts once", async () => {
   expect(JSON.parse((await run(add, nodes)).stdout)).toMatchObject({ value: 1, replayed: true });
 });
 
-test("what does not exist ends with 1 and a hint", async () => {
+test("a missing counter ends with 1 and a hint", async () => {
   const { nodes } = oneNode();
   const missing = await run(["counter", "get", "none"], nodes);
   expect(missing).toMatchObject({ exitCode: 1, stdout: "" });
   expect(missing.stderr).toBe(
-    "error: QUORATE_NOT_FOUND: There is no such counter.\n  Check the name; a counter exists after its first increment.\n",
+    "error: QUORATE_NOT_FOUND: There is no such counter.\n" +
+      "  Check the name; a counter exists after its first increment.\n",
   );
 });
 
-test("reads may ask for an index, at any level, and for the node that is asked to answer", async () => {
+test("a read passes --min-index and --forward on to the node", async () => {
   const { service, nodes } = oneNode();
   const { stdout } = await run(["counter", "add", "hits", "5", "-o", "json"], nodes);
   const { index } = JSON.parse(stdout);
@@ -154,8 +155,8 @@ test("reads may ask for an index, at any level, and for the node that is asked t
   expect(service.lastQuery).toMatchObject({ consistency: "linearizable", forward: true });
 });
 
-test("an index that no node reaches ends with 1, both indexes and a hint", async () => {
-  const { nodes } = oneNode();
+test("an index that no node reaches ends with 1, and the node gives up before the client", async () => {
+  const { service, nodes } = oneNode();
   await run(["counter", "add", "hits"], nodes);
   const ended = await run(
     ["counter", "get", "hits", "--min-index", "99", "--timeout-ms", "40"],
@@ -163,9 +164,10 @@ test("an index that no node reaches ends with 1, both indexes and a hint", async
   );
   expect(ended).toMatchObject({ exitCode: 1, stdout: "" });
   expect(ended.stderr).toContain("error: QUORATE_INDEX_NOT_REACHED");
+  expect(service.lastQuery?.timeoutMs).toBeLessThan(40);
 });
 
-test("forwarding a stale read and an index that is none are usage errors", async () => {
+test("--forward for a stale read and a malformed index are usage errors", async () => {
   const { nodes } = oneNode();
   const forwarded = await run(
     ["counter", "get", "hits", "--forward", "--consistency", "stale"],
@@ -178,7 +180,7 @@ test("forwarding a stale read and an index that is none are usage errors", async
   });
 });
 
-test("snapshot take asks every node, and ends with what the first one that no indexs", async () => {
+test("snapshot take asks every node, and ends with the error of the first node that fails", async () => {
   const snapshot = {
     clusterId: "c1",
     index: 8,
@@ -349,7 +351,6 @@ test.each([
   { code: "QUORATE_ADVERTISE_INVALID", exitCode: 2 },
   { code: "QUORATE_ADDRESS_IN_USE", exitCode: 1 },
   { code: "QUORATE_DATA_LOCKED", exitCode: 1 },
-  { code: "QUORATE_CLUSTER_MISMATCH", exitCode: 1 },
   { code: "QUORATE_CLUSTER_MISMATCH", exitCode: 1 },
   { code: "QUORATE_NEVER_HEARD_OF", exitCode: 1 },
 ])(

@@ -1,4 +1,4 @@
-// quorate leader: who leads, and handing leadership over.
+// The commands `leader show` and `leader transfer`.
 
 import { expect, test } from "vitest";
 import { noLeader, notLeader, timedOut, transferAborted, transferRefused } from "../http/errors.ts";
@@ -19,7 +19,7 @@ test("show prints the leader, its term and its address", async () => {
   expect(await run(["leader", "show"], nodes)).toEqual({ exitCode: 0, stdout, stderr: "" });
 });
 
-test("show -o json has a version, and says which endpoint it has this from", async () => {
+test("show -o json has a version, and names the endpoint that reported the leader", async () => {
   const shown = await run(["leader", "show", "-o", "json"], oneNode().nodes);
   expect(JSON.parse(shown.stdout)).toEqual({
     schemaVersion: 1,
@@ -40,7 +40,7 @@ test("show finds the leader through any member", async () => {
   });
 });
 
-test("a leader that nobody but a follower speaks of is shown with that reservation", async () => {
+test("a leader that only a follower reports is shown with a warning", async () => {
   const shown = await run(["leader", "show"], { "127.0.0.1:8102": follower("n2", 5, "n3") });
   expect(shown).toEqual({
     exitCode: 0,
@@ -49,14 +49,14 @@ test("a leader that nobody but a follower speaks of is shown with that reservati
   });
 });
 
-test("a leader of an earlier term, which has not noticed yet, is not believed", async () => {
+test("a leader of an earlier term that has not stepped down yet is ignored", async () => {
   const nodes = { ...oneNode().nodes, "127.0.0.1:8102": follower("n2", 3, "n3") };
   expect((await run(["leader", "show"], nodes)).stdout).toBe(
     "n3 leads in term 3 at http://127.0.0.1:8103\n",
   );
 });
 
-test("show without a leader ends with 3 and tells what each node is", async () => {
+test("show without a leader ends with 3 and prints the role of each node", async () => {
   const shown = await run(["leader", "show"], { "127.0.0.1:8102": follower("n2", 9, undefined) });
   expect(shown).toMatchObject({ exitCode: 3, stdout: "" });
   expect(shown.stderr).toMatch(
@@ -134,7 +134,7 @@ test.each([
   },
 );
 
-test("a transfer that nobody receives ends with 6", async () => {
+test("a transfer that reaches no node ends with 6", async () => {
   const argv = ["leader", "transfer", "--endpoints", "127.0.0.1:8101", "--timeout-ms", "50"];
   expect(await run(argv, {})).toMatchObject({ exitCode: 6, stdout: "" });
 });
@@ -152,7 +152,7 @@ test.each([
   expect(service.transfers).toEqual([]);
 });
 
-test("between real nodes, leadership is where show says after transfer has moved it", async () => {
+test("with real nodes, show prints the leader that transfer has selected", async () => {
   await using cluster = await MemoryCluster.start(3);
   const old = await cluster.leader();
   const target = cluster.ids.find((id) => id !== old) ?? "";
@@ -169,7 +169,8 @@ test("between real nodes, leadership is where show says after transfer has moved
   const refused = await run(["leader", "transfer", "n9"], {}, real);
   expect(refused).toMatchObject({ exitCode: 1, stdout: "" });
   expect(refused.stderr).toBe(
-    "error: QUORATE_TRANSFER_REFUSED: leadership cannot be handed to n9: it is not a voter of the configuration\n" +
+    "error: QUORATE_TRANSFER_REFUSED: leadership cannot be handed to n9: " +
+      "it is not a voter of the configuration\n" +
       "  The voters are n1, n2, n3: choose one that does not lead.\n",
   );
 });

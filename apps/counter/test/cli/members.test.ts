@@ -1,4 +1,4 @@
-// quorate members: what it prints, what it asks the leader for, and the exit code that a script acts on.
+// The commands for members: their output, their requests to the leader, and their exit codes.
 
 import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { eventually } from "../support/eventually.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
 import { oneNode, run } from "./run.ts";
 
-test("list prints every member with its role, addresses and distance", async () => {
+test("list prints every member with its role, addresses and lag", async () => {
   const { service, nodes } = oneNode();
   service.status = {
     lastIndex: 5,
@@ -27,17 +27,21 @@ test("list prints every member with its role, addresses and distance", async () 
     exitCode: 0,
     stderr: "",
     stdout: [
-      "NODE  ROLE                      PEER            HTTP            MATCH  LAG  BEHIND  LAST CONTACT  STORE",
-      "n1    voter                     127.0.0.1:7101  127.0.0.1:8101  5      0    0 ms    0 ms          ok",
-      "n2    voter                     127.0.0.1:7102  127.0.0.1:8102  1      4    70 ms   12 ms         replaced, waits for readmission",
-      "n3    learner (to be promoted)  127.0.0.1:7103  127.0.0.1:8103  1      4    70 ms   480 ms        ok",
+      "NODE  ROLE                      PEER            HTTP            " +
+        "MATCH  LAG  BEHIND  LAST CONTACT  STORE",
+      "n1    voter                     127.0.0.1:7101  127.0.0.1:8101  " +
+        "5      0    0 ms    0 ms          ok",
+      "n2    voter                     127.0.0.1:7102  127.0.0.1:8102  " +
+        "1      4    70 ms   12 ms         replaced, waits for readmission",
+      "n3    learner (to be promoted)  127.0.0.1:7103  127.0.0.1:8103  " +
+        "1      4    70 ms   480 ms        ok",
       "2 voters and 1 learner, configuration at index 0",
       "",
     ].join("\n"),
   });
 });
 
-test("list -o json has a version and the answer as it is", async () => {
+test("list -o json prints the response with a version", async () => {
   const listed = await run(["members", "list", "-o", "json"], oneNode().nodes);
   expect(JSON.parse(listed.stdout)).toMatchObject({
     schemaVersion: 1,
@@ -46,7 +50,7 @@ test("list -o json has a version and the answer as it is", async () => {
   });
 });
 
-test("list goes to the leader, and with --stale stays where it is", async () => {
+test("list goes to the leader, and with --stale to any node", async () => {
   const follower = new FakeService({ id: "n2" });
   follower.failure = notLeader;
   follower.status = { role: "follower", leaderId: "n3", peers: [] };
@@ -196,7 +200,7 @@ test.each([
   expect(await run(argv, oneNode().nodes)).toMatchObject({ exitCode: 2, stdout: "" });
 });
 
-test("nobody there ends with 6", async () => {
+test("unreachable nodes end with 6", async () => {
   const argv = ["members", "list", "--endpoints", "127.0.0.1:8101", "--timeout-ms", "50"];
   expect(await run(argv, {})).toMatchObject({ exitCode: 6, stdout: "" });
 });
@@ -233,7 +237,7 @@ test("replace needs no force to replace one of two nodes that are left of three"
   expect(await run(argv, {}, overrides(cluster))).toMatchObject({ exitCode: 0 });
 });
 
-test("replace that is refused at its last step says what it has done, and ends when it is started again", async () => {
+test("replace reports its progress if the removal is refused, and a second run completes it", async () => {
   const { service, nodes } = oneNode();
   const peers = service
     .leaderStatus()
@@ -251,7 +255,10 @@ test("replace that is refused at its last step says what it has done, and ends w
   const ended = await run(argv, nodes, { fetch });
   expect(ended).toMatchObject({ exitCode: 1, stdout: "" });
   expect(ended.stderr).toMatch(
-    /^n4 was added; waiting until it has caught up\nn4 is a voter; removing n2\nerror: QUORATE_WOULD_LOSE_QUORUM/,
+    new RegExp(
+      "^n4 was added; waiting until it has caught up\nn4 is a voter; removing n2\n" +
+        "error: QUORATE_WOULD_LOSE_QUORUM",
+    ),
   );
   service.failure = undefined;
   expect(await run(argv, nodes)).toMatchObject({ exitCode: 0 });
@@ -259,7 +266,7 @@ test("replace that is refused at its last step says what it has done, and ends w
   expect(service.changes).toEqual([removal, removal]);
 });
 
-test("wait ends when a node with an empty disk counts again, and names what it lacks before", async () => {
+test("wait names the obstacle until a node with an empty disk is a voter again", async () => {
   await using cluster = await MemoryCluster.start(3, { readmission: "manual" });
   const real = overrides(cluster);
   expect(await run(["members", "wait"], {}, real)).toMatchObject({ exitCode: 0 });

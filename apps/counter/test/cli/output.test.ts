@@ -1,4 +1,5 @@
-// Text from nodes and from other clients cannot control a terminal, and scripts receive it unchanged.
+// Text from nodes and from other clients cannot control a terminal, and scripts receive it
+// unchanged.
 
 import { expect, test } from "vitest";
 import { oneNode, run } from "./run.ts";

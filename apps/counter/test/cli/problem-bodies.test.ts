@@ -1,4 +1,4 @@
-// What the commands that send their own requests make of an answer that is not the one they hoped for.
+// How commands report error responses of nodes, and responses of proxies and other programs.
 
 import { expect, test } from "vitest";
 import { oneNode, run } from "./run.ts";
@@ -22,15 +22,15 @@ function answered(argv: readonly string[], body: string) {
 }
 
 test.each([
-  { what: "what a node says", body: JSON.stringify(problem), exitCode: 1, stderr: busy },
+  { what: "the error of a node", body: JSON.stringify(problem), exitCode: 1, stderr: busy },
   {
-    what: "what a node says of an unknown outcome",
+    what: "the error of a node with an unknown outcome",
     body: JSON.stringify(unknown),
     exitCode: 4,
     stderr: busy,
   },
   {
-    what: "that somebody else has answered",
+    what: "that another program has responded",
     body: '{"message":"no route"}',
     exitCode: 4,
     stderr: `${noNode}.\n  Check the endpoint and any proxy in front of it.\n`,
@@ -42,7 +42,7 @@ test.each([
     stderr: `${noNode} and without JSON.\n  Check that the endpoint is a Quorate node.\n`,
   },
 ])(
-  "members remove tells $what, with the exit code for its outcome",
+  "members remove reports $what, with the exit code for its outcome",
   async ({ body, exitCode, stderr }) => {
     expect(await answered(["members", "remove", "n2"], body)).toEqual({
       exitCode,
@@ -53,14 +53,18 @@ test.each([
 );
 
 test.each([
-  { what: "what a node says", body: JSON.stringify(problem), stderr: busy },
-  { what: "what a node says of an unknown outcome", body: JSON.stringify(unknown), stderr: busy },
+  { what: "the error of a node", body: JSON.stringify(problem), stderr: busy },
+  {
+    what: "the error of a node with an unknown outcome",
+    body: JSON.stringify(unknown),
+    stderr: busy,
+  },
   ...['{"message":"no route"}', "<html>"].map((body) => ({
-    what: `that ${body} is no answer of a node`,
+    what: `that ${body} is not a response of a node`,
     body,
     stderr: `${noNode}.\n  Check that the endpoint is the HTTP address of a Quorate node.\n`,
   })),
-])("snapshot take tells $what; taking one again does no harm", async ({ body, stderr }) => {
+])("snapshot take reports $what, and never an unknown outcome", async ({ body, stderr }) => {
   expect(await answered(["snapshot", "take"], body)).toEqual({ exitCode: 1, stdout: "", stderr });
 });
 

@@ -1,4 +1,4 @@
-// Commands that ask each node wait for the rate limit of their token, like those that ask the leader.
+// Commands that ask each node wait when the rate limit of their token is reached.
 
 import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { earlyProblem } from "@quorate/server/src/http/responses/early-problems.ts";

@@ -1,10 +1,10 @@
-// quorate status: all nodes in one table, also those that do not answer.
+// The command `status` prints one table of all nodes, including those that do not respond.
 
 import { expect, test } from "vitest";
 import { FakeService } from "../http/fake-node.ts";
 import { oneNode, run } from "./run.ts";
 
-test("the table shows what the reachable nodes say, and who is unreachable", async () => {
+test("the table shows the status of reachable nodes, and marks unreachable nodes", async () => {
   const { nodes } = oneNode();
   const shown = await run(["status"], nodes);
   expect(shown.exitCode).toBe(0);

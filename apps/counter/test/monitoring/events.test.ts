@@ -1,11 +1,11 @@
-// `GET /v1/events`: the summary of an election, sampling, and readers that are slow or come back.
+// `GET /v1/events`: the summary of an election, sampling, and readers that are slow or reconnect.
 
 import { expect, test } from "vitest";
 import { dropped, epochMs, eventsIn, unreachable, VirtualCluster } from "./virtual-cluster.ts";
 
 const connected = { type: "peerConnected", peer: "n2" } as const;
 
-test("after a failover every node has the same summary of the election, also one that starts later", async () => {
+test("after a failover every node has the same summary of the election, even a node that starts later", async () => {
   await using cluster = await VirtualCluster.start();
   await cluster.write();
   await cluster.kill("n1");

@@ -1,4 +1,5 @@
-// `GET /metrics`, and the files of deploy/monitoring: promtool evaluates each alert and each panel on the output of real nodes.
+// `GET /metrics`, and the files of deploy/monitoring: promtool evaluates each alert and each panel
+// on the output of real nodes.
 
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -18,8 +19,9 @@ const provided = await provideProgram(programs.promtool).catch((error: unknown) 
 });
 
 function promtool({ skip }: TestContext, args: readonly string[], input = ""): string {
-  if (provided === undefined)
+  if (provided === undefined) {
     return skip("promtool was not found, and Debian's package could not be unpacked");
+  }
   return execFileSync(provided.path, args, { input, encoding: "utf8" });
 }
 
@@ -56,13 +58,16 @@ async function scrape(cluster: VirtualCluster): Promise<Map<string, number>> {
   );
   for (const id of cluster.services.keys()) {
     const { text } = await cluster.get(id, "/metrics");
-    for (const [, name = "", value] of text.matchAll(/^(\w\S*) (\S+)$/gm))
+    for (const [, name = "", value] of text.matchAll(/^(\w\S*) (\S+)$/gm)) {
       series.set(name, Number(value));
+    }
   }
   return series;
 }
 
-/** Returns 20 minutes of series in which `action` happens every minute, in the notation of promtool. */
+/**
+ * Returns 20 minutes of series in which `action` happens every minute, in the notation of promtool.
+ */
 async function record(action: (cluster: VirtualCluster) => unknown): Promise<object[]> {
   await using cluster = await start();
   const before = await scrape(cluster);

@@ -1,4 +1,5 @@
-// Three real nodes in virtual time, with faults that tests switch on and off. Every run is the same.
+// Three real nodes in virtual time, with faults that tests switch on and off. Every run is the
+// same.
 
 import type { LogStorage, Transport, TransportEvent, TransportReceiver } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memoryNetwork, VirtualClock } from "@quorate/memory";
@@ -51,8 +52,9 @@ export class VirtualCluster implements AsyncDisposable {
 
   service(id: string): RunningService {
     const service = this.services.get(id);
-    if (service === undefined)
+    if (service === undefined) {
       throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
+    }
     return service;
   }
 
@@ -163,8 +165,9 @@ export class VirtualCluster implements AsyncDisposable {
       setPeers: (peers) => transport.setPeers(peers),
       close: () => transport.close(),
       send: (message) => {
-        if (!this.loses(message))
+        if (!this.loses(message)) {
           this.clock.schedule(this.clock.now() + 1, () => transport.send(message));
+        }
       },
     };
   }

@@ -1,10 +1,10 @@
-// Waiting for something that will happen, with a deadline instead of a guess.
+// Polls for a condition until a deadline, so that tests need no fixed pauses.
 
 import { setTimeout as pause } from "node:timers/promises";
 
 const deadlineMs = 60_000;
 
-/** The first value of `look` that is not undefined. Throws when there is none in time. */
+/** Resolves with the first result of `look` that is not undefined. Rejects at the deadline. */
 export async function eventually<T>(
   what: string,
   look: () => Promise<T | undefined> | T | undefined,
@@ -13,8 +13,9 @@ export async function eventually<T>(
   for (;;) {
     const found = await look();
     if (found !== undefined) return found;
-    if (performance.now() - start > deadlineMs)
+    if (performance.now() - start > deadlineMs) {
       throw new Error(`did not happen within ${deadlineMs} ms: ${what}`);
+    }
     await pause(2);
   }
 }

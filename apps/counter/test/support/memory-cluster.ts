@@ -1,4 +1,5 @@
-// Real nodes in one process: memory for disks and wires, HTTP and the binary protocol without sockets.
+// A cluster of real nodes in one process. Disks and network are in memory, and HTTP requests reach
+// the nodes without sockets.
 
 import type { LogStorage, Transport } from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
@@ -10,11 +11,11 @@ import { eventually } from "./eventually.ts";
 
 /** A cluster of the service whose nodes can be stopped and started again. */
 export class MemoryCluster implements AsyncDisposable {
-  /** The founders, and whoever was added since. */
+  /** The founders, and the nodes that were added later. */
   readonly ids: string[];
   readonly defects: unknown[] = [];
   readonly network = memoryNetwork();
-  /** For the nodes that start from now on. */
+  /** The option `formUntil` of the nodes that start from now on. */
   formUntil: string | undefined;
   readonly #founders: readonly string[];
   readonly #disks: Map<string, ReturnType<typeof memoryDisk>>;
@@ -41,7 +42,7 @@ export class MemoryCluster implements AsyncDisposable {
     return cluster;
   }
 
-  /** `decorate` may put something between the node and its storage. */
+  /** `decorate` may wrap the storage of the node. */
   async startNode(
     id: string,
     decorate: (storage: LogStorage) => LogStorage = (storage) => storage,
@@ -80,14 +81,14 @@ export class MemoryCluster implements AsyncDisposable {
     await this.startNode(id);
   }
 
-  /** Takes a node's disk away and starts it without. */
+  /** Restarts a node with an empty disk. */
   async wipeNode(id: string): Promise<void> {
     await this.stopNode(id);
     this.#disks.set(id, memoryDisk());
     await this.startNode(id);
   }
 
-  /** What a node has told its owner. */
+  /** Returns the notices that a node has reported. */
   noticesOf(id: string): readonly Notice[] {
     return this.#notices.get(id) ?? [];
   }
@@ -136,8 +137,9 @@ export class MemoryCluster implements AsyncDisposable {
   /** Like the global function, but the hosts are this cluster's nodes. */
   async fetch(url: string, init: RequestInit): Promise<Response> {
     const service = this.#running.get(new URL(url).hostname.split(".")[0] ?? "");
-    if (service === undefined)
+    if (service === undefined) {
       throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
+    }
     return service.handle(new Request(url, init));
   }
 

@@ -1,5 +1,7 @@
-// The machines of an operator: nodes with files and sockets, and the command line. With CI=true every node is a process that can be
-// killed; otherwise the nodes run in the process of the test, which is faster.
+// The machines of an operator: nodes with files and sockets, and the command line.
+//
+// With CI=true, every node is a process that can be killed. Otherwise the nodes run in the process
+// of the test, which is faster.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -44,7 +46,10 @@ export class Site {
     }, 60_000);
   }
 
-  /** Finds 30 free ports below those of other tests and of outgoing connections. The first one stays in use, and reserves the rest. */
+  /**
+   * Finds 30 free ports below those of other tests and of outgoing connections. The first one stays
+   * in use, and reserves the rest.
+   */
   static async create(): Promise<Site> {
     for (let first = 10_200; first < 14_900; first += 30) {
       const servers = Array.from({ length: 30 }, (_, offset) =>
@@ -83,7 +88,10 @@ export class Site {
     return { peer: at(0), http: `https://${at(1)}`, client: at(2) };
   }
 
-  /** Runs a command of `quorate`. Returns its output; throws unless it succeeds or prints the `expected` error. */
+  /**
+   * Runs a command of `quorate`. Returns its output; throws unless it succeeds or prints the
+   * `expected` error.
+   */
   async quorate(line: string, expected?: RegExp): Promise<string> {
     this.commands.push(line);
     const words = line.split(" ").map((word) => this.path(word));

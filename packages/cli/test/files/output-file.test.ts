@@ -1,4 +1,4 @@
-// Files that a person names: regular ones are replaced as a whole, everything else stays what it is.
+// Output files: a regular file is replaced atomically, and links, pipes and devices are kept.
 
 import { execFileSync, spawnSync } from "node:child_process";
 import {
@@ -33,7 +33,7 @@ test("a new file gets the given permissions, and an existing one keeps its own",
   expect([readFileSync(file, "utf8"), statSync(file).mode & 0o777]).toEqual(["two", 0o640]);
 });
 
-test("a file keeps its content if the new one does not come to its end", async () => {
+test("a file keeps its content if writing the new content fails", async () => {
   const directory = temporaryDirectory();
   const file = join(directory, "file");
   writeFileSync(file, "old");
@@ -69,8 +69,9 @@ test("a pipe stays, and its reader gets the content", async () => {
 
 test("a device stays", async ({ skip }) => {
   const device = join(temporaryDirectory(), "null");
-  if (spawnSync("mknod", [device, "c", "1", "3"]).status !== 0)
+  if (spawnSync("mknod", [device, "c", "1", "3"]).status !== 0) {
     skip("only the system's administrator can make a device");
+  }
   await writeOutputFile(device, ["content"], 0o600);
   expect(lstatSync(device).isCharacterDevice()).toBe(true);
 });

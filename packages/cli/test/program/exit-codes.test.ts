@@ -1,4 +1,4 @@
-// The table of exit codes: its entries fit the command line.
+// Every entry in the table of exit codes is complete.
 
 import { expect, test } from "vitest";
 import { catalogueCodes, describeCode } from "../../src/program/exit-codes.ts";

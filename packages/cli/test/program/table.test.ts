@@ -1,4 +1,4 @@
-// Tables stay tables, whatever a node reports: a host name may contain wide characters and control characters.
+// A table keeps its columns and rows even if a cell has wide characters or control characters.
 
 import { expect, test } from "vitest";
 import { tableText } from "../../src/program/table.ts";

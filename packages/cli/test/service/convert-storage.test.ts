@@ -1,4 +1,5 @@
-// The conversion of a data directory to another storage, also when it stops at any change of the directory.
+// The conversion of a data directory to another storage, also when it stops at any change of the
+// directory.
 
 import fs, { cpSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
@@ -8,7 +9,10 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { filesOfStorage, type StorageType, storesIn } from "../../src/service/compose.ts";
 import { convertStorage } from "../../src/service/convert-storage.ts";
 
-/** The conversion flushes the directory after each change. It stops at the flush that finds `remaining` at 0. */
+/**
+ * The conversion flushes the directory after each change. It stops at the flush that finds
+ * `remaining` at 0.
+ */
 const flushes = { remaining: Infinity };
 const { fsyncSync } = fs;
 vi.spyOn(fs, "fsyncSync").mockImplementation((file) => {

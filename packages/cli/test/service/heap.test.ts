@@ -4,7 +4,10 @@ import { expect, test } from "vitest";
 
 const heap = JSON.stringify(new URL("../../src/service/heap.ts", import.meta.url).href);
 
-/** Keeps objects for a while, as pending calls do, and prints the largest size of the young generation in MiB. */
+/**
+ * Keeps objects for a while, as pending calls do, and prints the largest size of the young
+ * generation in MiB.
+ */
 const program = `
   import { getHeapSpaceStatistics } from "node:v8";
   import { tuneHeap } from ${heap};
@@ -13,7 +16,8 @@ const program = `
   let largest = 0;
   for (let turn = 0; turn < 8000; turn += 1) {
     pending[turn % 20] = new Array(8000).fill(turn);
-    largest = Math.max(largest, getHeapSpaceStatistics().find((space) => space.space_name === "new_space").space_size);
+    const young = getHeapSpaceStatistics().find((space) => space.space_name === "new_space");
+    largest = Math.max(largest, young.space_size);
     await new Promise(setImmediate);
   }
   process.stdout.write(String(largest / 2 ** 20));`;

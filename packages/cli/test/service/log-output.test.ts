@@ -1,4 +1,4 @@
-// A log that is not read: the node goes on, and the reader learns later how many lines are missing.
+// If the log is not read, the node continues and later reports how many lines it has dropped.
 
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { LogOutput } from "../../src/service/log-output.ts";
@@ -47,7 +47,7 @@ test("the count is reported without another line when the reader is back", () =>
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test("a line that was taken in part is completed before any other", () => {
+test("a line that was written in part is completed before any other", () => {
   const pipe = new Pipe();
   const output = new LogOutput(describeDropped, pipe.write);
   pipe.room = 2;

@@ -1,9 +1,9 @@
-// An old Node is told about before anything is started.
+// A version of Node.js that is too old is reported before a cluster node starts.
 import { expect, test } from "vitest";
 import manifest from "../../package.json" with { type: "json" };
 import { nodeVersionProblem, requiredNode } from "../../src/service/node-version.ts";
 
-test("a Node as new as the manifest demands will do", () => {
+test("a Node that is as new as the manifest requires is accepted", () => {
   expect(nodeVersionProblem("22.13.0", ">=22.13")).toBeUndefined();
   expect(nodeVersionProblem("26.0.1", ">=22.13")).toBeUndefined();
 });

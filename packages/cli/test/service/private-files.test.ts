@@ -1,4 +1,4 @@
-// Which permissions are taken from files that are there already.
+// Which permissions a node removes from existing files.
 
 import { chmodSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -22,6 +22,6 @@ test("files of the store become private, other files and the directory stay as t
   expect(modes).toEqual([0o600, 0o644, 0o755]);
 });
 
-test("a directory that is missing is no error: the store makes it", async () => {
+test("a missing directory is not an error, because the store creates it", async () => {
   expect(await makeStoreFilesPrivate("/nowhere/at/all")).toEqual([]);
 });

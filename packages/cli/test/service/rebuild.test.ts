@@ -1,4 +1,4 @@
-// A node that finds its own files damaged: when it stops, when it sets them aside, and what it tells.
+// A node with damaged files: when it stops, when it sets the files aside, and what it reports.
 
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -78,7 +78,7 @@ async function rebuild(
 const hasLeader = 200;
 
 describe("a node whose files are damaged", () => {
-  test("stops, changes nothing and names the remedy, if it was not told otherwise", async () => {
+  test("stops, changes nothing and names the remedy by default", async () => {
     await expect(rebuild("halt", { status: hasLeader })).rejects.toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
       message: "a segment is damaged",
@@ -87,7 +87,7 @@ describe("a node whose files are damaged", () => {
     expect(readdirSync(data).toSorted()).toEqual([...files, "notes.txt"].toSorted());
   });
 
-  test("keeps its files aside and starts anew, if it was told to and the others have a leader", async () => {
+  test("sets its files aside and starts empty, if configured and if the others have a leader", async () => {
     await expect(rebuild("rebuild", { status: hasLeader })).resolves.toBe("running");
     const [folder = "", ...rest] = readdirSync(data).toSorted();
     expect(folder).toMatch(/^damaged-\d{4}-/);
