@@ -296,7 +296,7 @@ const snapshots = section({
 } satisfies EntriesFor<Omit<SnapshotOptions, "store">>);
 
 /** The keys of `limits` that bound the state. Their defaults depend on the available memory. */
-const stateLimits = {
+export const stateLimitEntries = {
   maxStateBytes: limit("memory of the state in bytes"),
   maxEffectBytes: limit("bytes of the writes and results of one request"),
   feedBytes: limit("bytes of the latest writes that the change feed keeps"),
@@ -304,7 +304,7 @@ const stateLimits = {
   keyWindowMs: limit("how long an idempotency key is recognized", { min: 1000 }),
 } satisfies Partial<EntriesFor<StateLimits>>;
 
-const nodeLimits = {
+const nodeLimitEntries = {
   maxCommandBytes: limit("largest call, and largest entry of the log"),
   maxUncommittedBytes: limit("bytes of writes that are not committed yet"),
   maxPendingReads: limit("reads that wait for the confirmation of a majority"),
@@ -351,7 +351,7 @@ export const configSchema = section({
   storage: v.optional(storage, {}),
   raft: v.optional(raft, {}),
   snapshots: v.optional(snapshots, {}),
-  limits: v.optional(section({ ...stateLimits, ...nodeLimits }), {}),
+  limits: v.optional(section({ ...stateLimitEntries, ...nodeLimitEntries }), {}),
   log: v.optional(log, {}),
 });
 

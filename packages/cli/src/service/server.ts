@@ -8,6 +8,7 @@ import type { State } from "@quorate/state";
 import type { DestinationStream, Logger } from "pino";
 import { AccessFiles } from "./access-files.ts";
 import { composeTransport, storesIn } from "./compose.ts";
+import { stateLimitEntries } from "../config/schema.ts";
 import type { CheckedConfig, Config, Member } from "../config/types.ts";
 import { convertStorage } from "./convert-storage.ts";
 import { createLogger, logEvent } from "./log.ts";
@@ -126,16 +127,14 @@ function placeOptionsOf({ id, members, peers, listen }: Config) {
   return { peers: names, address, advertise, listen: listen.peer && formatHostPort(listen.peer) };
 }
 
-function nodeOptionsOf({ cluster, voters, raft, limits: all }: Config) {
-  const { maxStateBytes, maxEffectBytes, feedBytes, maxAnswerBytes, keyWindowMs, ...limits } = all;
-  const ofState = { maxStateBytes, maxEffectBytes, feedBytes, maxAnswerBytes, keyWindowMs };
-  const given = Object.entries(ofState).filter(([, value]) => value !== undefined);
+function nodeOptionsOf({ cluster, voters, raft, limits }: Config) {
+  const entries = Object.entries(limits);
   return {
     cluster,
     voters,
     raft,
-    limits,
-    stateLimits: Object.fromEntries(given),
+    limits: Object.fromEntries(entries.filter(([key]) => !(key in stateLimitEntries))),
+    stateLimits: Object.fromEntries(entries.filter(([key]) => key in stateLimitEntries)),
   } satisfies Partial<ServiceOptions<State>>;
 }
 
