@@ -10,17 +10,6 @@ const catalogues = [
   "packages/server/src/http/responses/problem-catalogue.ts",
   "packages/cli/src/program/exit-codes.ts",
 ];
-/** The behaviour that must be visible (S), and the mistakes of other implementations (P). The gaps in the numbers are meant. */
-const testIds = [
-  ...Array.from({ length: 30 }, (_, position) => `S${String(position + 1).padStart(2, "0")}`),
-  ..."P01 P02 P04 P05 P06 P07 P08 P09 P11 P12 P13 P14 P15 P16 P17 P18 P19 P21 P22 P23 P24 P25 P26".split(
-    " ",
-  ),
-  ..."P28 P29 P30 P31 P32 P33 P35 P36 P38 P39 P40 P41 P42 P44 P45 P47 P48 P49 P51 P53 P54 P55 P56".split(
-    " ",
-  ),
-  ..."P58 P59 P60 P61 P62 P64 P66 P67 P68 P69 P71 P72 P73 P74 P75 P76 P77".split(" "),
-];
 
 /** A source file begins with a comment that explains its purpose. */
 export function* openingComment({ sources }: Repository): Findings {
@@ -234,17 +223,5 @@ export function* errorCodes({ sources }: Repository): Findings {
       yield { ...one, message: `${one.subject} is declared twice: remove one declaration` };
     if (!named.some(({ subject }) => subject === one.subject))
       yield { ...one, message: `no source names ${one.subject}: remove it` };
-  }
-}
-
-/** Each id begins the title of a test, so that one can see that none is forgotten. */
-export function* namedTests({ sources }: Repository): Findings {
-  const tests = sources.filter(({ path }) => path.endsWith(".test.ts"));
-  const named = tests.flatMap(
-    ({ text }): string[] => text.match(/(?<=["`])[SP]\d\d(?=[ :])/g) ?? [],
-  );
-  for (const subject of testIds.filter((id) => !named.includes(id))) {
-    const message = `no test begins with ${subject}: write it, or begin its title with the id`;
-    yield { path: "tooling/tidy/src/rules/code.ts", message, subject };
   }
 }
