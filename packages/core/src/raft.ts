@@ -186,10 +186,7 @@ export class Raft {
     return outcomeOf(this.#server, proposal);
   }
 
-  /**
-   * Passes in the entries that a `LogRead` requested: at least one, consecutive from its first
-   * index.
-   */
+  /** Passes in the result of a `LogRead`: at least one entry, consecutive from its first index. */
   logRead(logReadId: number, entries: readonly Entry[]): void {
     this.#input(undefined, (server) => {
       const purpose = server.logReadPurposes.get(logReadId);
@@ -374,9 +371,7 @@ export class Raft {
     return this.#input(undefined, (server) => onSnapshotInstalled(server, position));
   }
 
-  /**
-   * Compacts the log up to `index`, which a durable snapshot must contain. Returns the new base.
-   */
+  /** Compacts the log up to `index`, which a durable snapshot must cover. Returns the base. */
   compact(index: number): EntryId {
     return this.#input(undefined, (server) => compactTo(server, index));
   }
@@ -516,10 +511,7 @@ function dispatch(server: Server, message: Message): IgnoredReason | undefined {
   }
 }
 
-/**
- * Passes a response to the leader's rule for it. Only responses of the leader's term count. Thesis
- * 3.3.
- */
+/** Passes a response to its rule. Only responses of the leader's own term count. Thesis 3.3. */
 function onFollowerResponse(server: Server, message: FollowerResponse): IgnoredReason | undefined {
   if (message.term > server.term) {
     server.adoptTerm(message.term);

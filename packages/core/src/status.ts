@@ -24,10 +24,7 @@ export type PeerStatus = {
   readonly silentMs: number;
   /** The duration of the peer's latest writes in milliseconds; undefined unless they are slow. */
   readonly slowWriteMs: number | undefined;
-  /**
-   * The unexpected incarnation from which the peer responds. Its responses do not count until it is
-   * readmitted.
-   */
+  /** An unexpected store from which the peer responds. It counts only after a readmission. */
   readonly mismatchedIncarnation: string | undefined;
 };
 
@@ -40,9 +37,7 @@ export type RaftStatus = {
   readonly leaderId: NodeId | undefined;
   /** The configuration in use: the newest in the log, committed or not. */
   readonly configuration: Configuration;
-  /**
-   * The log index of the configuration. It is committed once `commitIndex` has reached this index.
-   */
+  /** The log index of the configuration. It is committed if `commitIndex` is not lower. */
   readonly configurationIndex: number;
   /** True if this server was removed from the cluster and not added again. */
   readonly isRemoved: boolean;
@@ -54,10 +49,7 @@ export type RaftStatus = {
   readonly firstIndex: number;
   /** Last index that is durable on this server. */
   readonly durableIndex: number;
-  /**
-   * Milliseconds since the last message from the leader. Undefined unless this server follows a
-   * leader.
-   */
+  /** Milliseconds since the leader's last message. Undefined unless following a leader. */
   readonly leaderHeardMsAgo: number | undefined;
   /**
    * How stale this server's state may be, in milliseconds. This is the time since a follower had
@@ -69,13 +61,9 @@ export type RaftStatus = {
    * maximum election timeout with its current extension.
    */
   readonly contactTimeoutMs: number;
-  /**
-   * Milliseconds that a candidate adds to its timeout because votes were slow; 0 after a commit.
-   */
+  /** Milliseconds that a candidate adds to its timeout after slow votes; 0 after a commit. */
   readonly electionBackoffMs: number;
-  /**
-   * The duration of this server's latest writes in milliseconds; undefined unless they are slow.
-   */
+  /** The duration of this server's latest writes in milliseconds, if they are slow. */
   readonly slowWriteMs: number | undefined;
   /** The target of this leader's transfer, if a transfer is in progress. */
   readonly transferringTo: NodeId | undefined;
@@ -140,9 +128,7 @@ function peersOf(server: Server, leader: Leader): readonly PeerStatus[] {
   }));
 }
 
-/**
- * Explains why there is no leader, or why the commit index does not advance; one sentence per line.
- */
+/** Explains in a few lines why there is no leader, or why the commit index does not advance. */
 export function explain(server: Server): string {
   if (server.removal.isRemoved) {
     return `${server.id} was removed from the cluster. Stop it, or add it again.`;

@@ -31,10 +31,7 @@ export class AdaptiveTimeouts {
   #delays: readonly Delay[] = [];
   /** The term of the latest message from a leader. */
   #contactTerm: number | undefined;
-  /**
-   * The time by which the leader's next heartbeat may be later than this server's own
-   * `heartbeatMs`.
-   */
+  /** The leader's announced time between heartbeats, minus this server's own `heartbeatMs`. */
   #announcedMs = 0;
   /** True if the connection to the leader has closed since the leader's last message. */
   #isDisconnected = false;
@@ -173,9 +170,7 @@ export class PeerSilence {
     return this.#awaitedSince !== undefined;
   }
 
-  /**
-   * Returns since when the peer counts as silent. `lastContact` is the time of its last response.
-   */
+  /** Returns since when the peer counts as silent, given the time of its last response. */
   since(server: ServerView, lastContact: number): number {
     return server.options.timing.adaptive ? (this.#awaitedSince ?? server.now) : lastContact;
   }

@@ -32,9 +32,7 @@ export class ElectionBackoff {
     return this.#ms;
   }
 
-  /**
-   * The longest random backoff of a candidate. The winner waits as long for its first responses.
-   */
+  /** The longest backoff of a candidate. The winner waits as long for its first responses. */
   get longestMs(): number {
     return 1.5 * this.#ms;
   }
@@ -48,10 +46,7 @@ export class ElectionBackoff {
     return timeoutMs + backoffMs;
   }
 
-  /**
-   * Adopts the backoff that another server has sent, so that this server waits for the result of
-   * the election.
-   */
+  /** Adopts another server's backoff, so that this server waits for the result of the election. */
   adopt(backoffMs = 0): void {
     this.#ms = Math.max(this.#ms, Math.min(Math.ceil(backoffMs), MAX_BACKOFF_MS));
   }
@@ -111,9 +106,7 @@ export class ElectionBackoff {
     if (isRivalFirst) this.#yieldFor(server, this.#patienceMs);
   }
 
-  /**
-   * The wait of a server that leaves the election to a rival. It outlasts the rival's next attempt.
-   */
+  /** The wait of a server that yields to a rival. It outlasts the rival's next attempt. */
   get #patienceMs(): number {
     return 2 * this.longestMs;
   }
@@ -132,9 +125,7 @@ export class ElectionBackoff {
     this.adopt(Math.min(neededMs, limitMs) - minTimeoutMs);
   }
 
-  /**
-   * For a forgotten election, returns the oldest known election: the vote took at least that long.
-   */
+  /** A vote for a forgotten election took at least as long as the oldest known election. */
   #campaignOf(term: number): Campaign | undefined {
     const [oldest] = this.#campaigns;
     const isForgotten = this.#campaigns.length === MAX_CAMPAIGNS && term < (oldest?.term ?? 0);
@@ -142,9 +133,7 @@ export class ElectionBackoff {
   }
 }
 
-/**
- * Returns the message with a backoff for its receiver. Leaves the field out if there is no backoff.
- */
+/** Returns the message with a backoff for its receiver. A backoff of 0 is left out. */
 export function withBackoff(
   message: VoteRequest | TimeoutNow,
   backoffMs: number,

@@ -107,9 +107,7 @@ export class Forming {
     this.#foundersByMember = foundersByMember;
   }
 
-  /**
-   * Returns the members that list too few of the voters, including learners that wait for a vote.
-   */
+  /** Returns the members that list too few of the present and the promised voters. */
   shortLists({ configuration }: ServerView): readonly NodeId[] {
     const eventualVoters = withPromisedVoters(configuration);
     return membersOf(configuration).filter((id) => this.#listsTooFew(id, eventualVoters));

@@ -14,9 +14,7 @@ import type { FollowerResponse, HeartbeatRequest, Message } from "../data/messag
 import type { Configuration, NodeId } from "../data/types.ts";
 import type { ServerView } from "./server-view.ts";
 
-/**
- * Returns true if a message comes from another store than the configuration records for its sender.
- */
+/** Returns true if the configuration records another store for the sender of a message. */
 export function isFromOtherStore(server: ServerView, message: Message): boolean {
   return !isRecorded(server.configuration, message.from, message.incarnation);
 }
@@ -65,10 +63,7 @@ type PeerView = {
   isResponsive(server: ServerView): boolean;
 };
 
-/**
- * Returns the incarnation with which a server last responded, or undefined before its first
- * response.
- */
+/** Returns the incarnation in a server's last response, or undefined if it has not responded. */
 export function lastKnownStore(
   server: ServerView,
   leader: LeaderView,

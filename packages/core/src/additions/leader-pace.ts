@@ -93,9 +93,7 @@ export class LeaderPace {
     return Math.ceil(intervalMs + server.extensionMs);
   }
 
-  /**
-   * Returns `timeoutMs` plus the time in which an idle leader has recently requested no responses.
-   */
+  /** Returns `timeoutMs` plus the recent time in which the leader requested no responses. */
   includeRest(server: ServerView, timeoutMs: number): number {
     const wasResting = server.now < this.#idleAt + this.#restMs + timeoutMs;
     return wasResting ? timeoutMs + this.#restMs : timeoutMs;

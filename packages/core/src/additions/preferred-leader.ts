@@ -22,6 +22,7 @@ type OfferingServer = ServerView & {
   readonly disk: DiskSpeed;
   readonly failedOffers: FailedOffers;
 };
+
 type Peers = ReadonlyMap<NodeId, Progress>;
 
 /** The offers of one leader in one term. */
@@ -48,9 +49,7 @@ export class LeadershipOffers {
     return target;
   }
 
-  /**
-   * True if the leader's disk stays slow, and a majority has stored entries long before the leader.
-   */
+  /** True if the leader's disk stays slow, and a majority stores entries long before it does. */
   #isHeldUpByOwnDisk(server: OfferingServer): boolean {
     const { now, commitIndex, durability, disk } = server;
     if (commitIndex <= durability.durableIndex) {

@@ -60,9 +60,7 @@ export class DiskSpeed {
     return server.leaderId === undefined && server.durability.isStoringVote;
   }
 
-  /**
-   * Lets the election timeout begin when a vote is on disk, because its messages leave only then.
-   */
+  /** Begins the election timeout when a vote is on disk, because its messages leave only then. */
   onVoteStored(server: ServerView): void {
     if (server.leaderId !== undefined || server.role.name === "preCandidate") return;
     const writeMs = server.now - server.electionTimerStarted;

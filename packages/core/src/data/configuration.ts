@@ -32,10 +32,7 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
   return Uint8Array.from(ascii, (character) => character.charCodeAt(0));
 }
 
-/**
- * Decodes the configuration in an entry. Returns undefined if the data is not a valid
- * configuration.
- */
+/** Decodes the configuration in an entry. Returns undefined if the data is invalid. */
 export function decodeConfiguration(entry: Pick<Entry, "data">): Configuration | undefined {
   if (!ArrayBuffer.isView(entry?.data)) {
     throw invalid("the argument is not an entry", "pass { data: Uint8Array }");

@@ -38,10 +38,7 @@ export function assert(condition: boolean, facts: () => string): asserts conditi
   if (!condition) throw new InvariantViolation(facts());
 }
 
-/**
- * Returns a value that cannot be missing. Throws an {@link InvariantViolation} that names `what` if
- * it is.
- */
+/** Returns the value, or throws an {@link InvariantViolation} that names `what` as missing. */
 export function required<T>(value: T | undefined, what: string): T {
   if (value === undefined) throw new InvariantViolation(`${what} is missing`);
   return value;

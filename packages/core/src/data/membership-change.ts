@@ -32,10 +32,7 @@ export type MembershipChange =
   | { readonly type: "demote"; readonly id: NodeId }
   /** Removes a server from the cluster. */
   | { readonly type: "remove"; readonly id: NodeId }
-  /**
-   * Readmits a member that lost its store as a learner. A former voter is promoted when it has
-   * caught up.
-   */
+  /** Readmits a member with a new store as a learner. A former voter is promoted later. */
   | { readonly type: "readmit"; readonly id: NodeId; readonly incarnation: string }
   /** Sets the address of a member. */
   | { readonly type: "move"; readonly id: NodeId; readonly address: string }
@@ -74,6 +71,7 @@ const factsOf: Readonly<Record<MembershipChange["type"], readonly string[]>> = {
   prioritize: ["priority"],
   remove: ["presence", "vote", "incarnation", "address", "priority"],
 };
+
 const steps = Object.keys(factsOf);
 
 /**
@@ -180,10 +178,7 @@ function applyChange(
   }
 }
 
-/**
- * Returns the configuration with `id` only in the list `to`, or in neither list if `to` is
- * undefined.
- */
+/** Returns the configuration with `id` only in the list `to`, or in no list. */
 function moved(
   configuration: Configuration,
   id: NodeId,

@@ -21,17 +21,11 @@ type Values = {
 
 export type FieldKind = keyof Values;
 
-/**
- * The kind of each field, in the order of the binary format. A flag may decide which fields follow
- * it.
- */
+/** The kind of each field, in binary order. A flag may decide which fields follow it. */
 export type Fields = { readonly [name: string]: FieldKind | Choice };
 export type Choice = { readonly true: Fields; readonly false: Fields };
 
-/**
- * The fields of each type in a union of messages. The compiler requires an entry for every type and
- * field.
- */
+/** The fields of each type of message. The compiler requires every type and every field. */
 export type FieldsByType<Any extends { readonly type: string }> = {
   readonly [Type in Any["type"]]: FieldsOf<
     Extract<Any, { readonly type: Type }>,
@@ -45,6 +39,7 @@ export type FieldsOf<Variant, Known> = {
     ? FlagOf<Variant, Field, Known>
     : KindOf<Variant[Field]>;
 };
+
 type KindOf<Value> = {
   [Kind in FieldKind]: Equal<Values[Kind], Value> extends true ? Kind : never;
 }[FieldKind];
@@ -63,9 +58,7 @@ type FlagOf<Variant, Field extends keyof Variant, Known> = [
 /** The fields of every message besides `type`. */
 export const headerFields = { from: "name", to: "name", term: "count" } as const;
 
-/**
- * The fields of every message of Raft. The number of a type in binary formats is its position here.
- */
+/** The fields of every message of Raft. Binary formats number the types in this order. */
 export const raftMessageFields: FieldsByType<Message> = {
   preVoteRequest: { campaignTerm: "count", lastLogIndex: "count", lastLogTerm: "count" },
   preVoteResponse: { campaignTerm: "count", granted: "flag", reason: "refusal?" },

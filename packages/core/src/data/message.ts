@@ -92,9 +92,7 @@ export type AppendAccepted = Header & {
   readonly matchIndex: number;
 };
 
-/**
- * The sender's log does not contain the previous entry, or the leader's term is old. Thesis 3.5.
- */
+/** The sender's log lacks the previous entry, or the leader's term is old. Thesis 3.5. */
 export type AppendRejected = Header & {
   readonly type: "appendResponse";
   readonly accepted: false;
@@ -108,14 +106,10 @@ export type AppendRejected = Header & {
   readonly hintTerm: number;
 };
 
-/**
- * The response to an append request. Sent only when the log is durable up to the reported index.
- */
+/** The response to an append request. Sent only when the reported entries are durable. */
 export type AppendResponse = AppendAccepted | AppendRejected;
 
-/**
- * Announces the leader of `term`. It has no entries, so large entries do not delay it. Thesis 3.4.
- */
+/** Announces the leader of `term`. Large entries do not delay this message. Thesis 3.4. */
 export type HeartbeatRequest = Header & {
   readonly type: "heartbeatRequest";
   /** The leader's commit index, limited to the receiver's known `matchIndex`. */

@@ -17,6 +17,7 @@ type Rule<Value> = {
 };
 
 type Rules<Group> = { readonly [Name in keyof Group]: Rule<Group[Name]> };
+
 /** Timeouts and intervals, in milliseconds of the caller's monotonic time. */
 export type TimingOptions = {
   /**
@@ -87,6 +88,7 @@ const protectionRules: Rules<ProtectionOptions> = {
   leaderLease: flag(true),
   checkQuorum: flag(true),
 };
+
 /** Options of lease reads. */
 export type ReadOptions = {
   /**
@@ -95,10 +97,7 @@ export type ReadOptions = {
    * promise not to vote across a restart. Thesis 6.4.1.
    */
   readonly lease: boolean;
-  /**
-   * Maximum drift between two clocks, as a fraction of elapsed time. Default 0.1; from 0 to
-   * below 1.
-   */
+  /** The maximum drift of two clocks, as a fraction of elapsed time below 1. Default 0.1. */
   readonly maxClockDrift: number;
 };
 
@@ -110,23 +109,18 @@ const readRules: Rules<ReadOptions> = {
     hint: "use a fraction of elapsed time from 0 to below 1, such as 0.1",
   },
 };
+
 /** Limits of messages, queues and memory. */
 export type LimitOptions = {
   /** The largest command in bytes. Larger commands are refused. Default 1 MiB + 64 KiB. */
   readonly maxCommandBytes: number;
-  /**
-   * Bytes of a leader's uncommitted proposals. Further proposals are refused as `busy`. Default 64
-   * MiB.
-   */
+  /** Bytes of uncommitted proposals, beyond which a leader is `busy`. Default 64 MiB. */
   readonly maxUncommittedBytes: number;
   /** Reads that wait for confirmation. Further reads are refused as `busy`. Default 10,000. */
   readonly maxPendingReads: number;
   /** A learner that lacks more entries than this is not promoted. Default 1000. Thesis 4.2.1. */
   readonly maxPromotionLag: number;
-  /**
-   * Bytes of entries in one append message; a larger entry is sent in a message of its own. Default
-   * 512 KiB.
-   */
+  /** Bytes of entries in one append message. A larger entry is sent alone. Default 512 KiB. */
   readonly maxAppendBytes: number;
   /** Unacknowledged append messages to one peer. Default 64. */
   readonly maxInflightMessages: number;
@@ -155,6 +149,7 @@ const limitRules: Rules<LimitOptions> = {
 
 /** The limits of a server whose option `limits` is not given. */
 export const defaultLimits: LimitOptions = completeGroup(limitRules, {});
+
 /** Options of automatic membership changes. */
 export type MembershipOptions = {
   /**
@@ -175,6 +170,7 @@ const membershipRules: Rules<MembershipOptions> = {
     hint: 'use "automatic" or "manual"',
   },
 };
+
 /** The options of one server. */
 export type RaftOptions = {
   readonly id: NodeId;

@@ -39,9 +39,7 @@ function reachedBy(voters: readonly NodeId[], valueOf: (voter: NodeId) => number
 /** The state of an election. `lost` means that a majority can no longer be reached. */
 export type Tally = "won" | "open" | "lost";
 
-/**
- * Counts the votes of voters only. A joint configuration requires both majorities. Thesis 3.4, 4.3.
- */
+/** Counts only voters. A joint configuration requires both majorities. Thesis 3.4, 4.3. */
 export function tally(
   { voters, outgoing }: Configuration,
   votes: ReadonlyMap<NodeId, boolean>,

@@ -20,6 +20,7 @@ export type LogWrite = {
   readonly truncateFrom: number | undefined;
   readonly entries: readonly Entry[];
 };
+
 /** A read that may be answered once the state machine has applied `index`. Thesis 6.4. */
 export type ConfirmedRead = {
   readonly readId: number;
@@ -37,9 +38,7 @@ export type RejectedRead = {
     | "unanswered";
 };
 
-/**
- * Old entries that the core needs from storage. Pass them to `raft.logRead(logReadId, entries)`.
- */
+/** Old entries that the core needs from storage. Pass them to `raft.logRead`. */
 export type LogRead = {
   readonly logReadId: number;
   readonly firstIndex: number;
@@ -161,10 +160,7 @@ export type InvalidChangeReason =
   | "noVotersLeft"
   /** The server has not contacted the leader yet, so the leader does not know its incarnation. */
   | "noContactYet"
-  /**
-   * A field has the wrong type, the id does not fit in a message, or the incarnation or address is
-   * too long.
-   */
+  /** A field has the wrong type, or an id or incarnation is invalid. */
   | "malformed"
   | "addressTooLong"
   | "notAPriority";
@@ -192,25 +188,16 @@ export type IgnoredReason =
   | "staleResponse"
   /** A field has a value that no correct server sends. */
   | "malformed"
-  /**
-   * The message conflicts with a committed entry: one of the two servers has lost data or violates
-   * Raft.
-   */
+  /** The message conflicts with a committed entry, so a server has lost data or violates Raft. */
   | "contradictsCommitted"
   /** The sender's incarnation differs from the configuration. It has lost its votes and entries. */
   | "incarnationMismatch"
-  /**
-   * This server's log is shorter than it has acknowledged to the leader, so it has lost entries.
-   */
+  /** This server has lost entries that it had acknowledged to the leader. */
   | "lostEntries"
-  /**
-   * This server has contact with a leader, so it refused a vote and kept its term. Thesis 4.2.3.
-   */
+  /** This server has a leader, so it refused a vote and kept its term. Thesis 4.2.3. */
   | "hearsLeader";
 
-/**
- * A change of state with its reason, for logs, metrics and dashboards. Events require no action.
- */
+/** A change of state with its reason, for logs and metrics. Events require no action. */
 export type RaftEvent =
   | {
       readonly type: "roleChanged";

@@ -89,11 +89,10 @@ export type RestoredState = {
   readonly configuration?: Configuration;
   /** All entries of kind `configuration` in the log, oldest first. */
   readonly configurations: readonly Entry[];
-  /**
-   * The last index that the state machine has applied: from `log.base.index` to `log.lastIndex`.
-   */
+  /** The last index that the state machine has applied, from the log's base to its end. */
   readonly applied: number;
 };
+
 /** Consecutive entries of one term, from `firstIndex` until the next run begins. */
 export type TermRun = {
   readonly firstIndex: number;
@@ -102,10 +101,7 @@ export type TermRun = {
 
 /** Describes a stored log without its entries. */
 export type LogSummary = {
-  /**
-   * The entry before the first stored entry. `{ index: 0, term: 0 }` if the log was never
-   * compacted.
-   */
+  /** The entry before the first stored entry. Index and term are 0 before any compaction. */
   readonly base: EntryId;
   /** Index of the last stored entry; equal to `base.index` if there is none. */
   readonly lastIndex: number;

@@ -5,10 +5,7 @@ import { decodeConfiguration } from "./configuration.ts";
 import type { AppendRequest, Message, SnapshotRequest } from "./message.ts";
 import { findMalformedField, raftMessageFields } from "./message-fields.ts";
 
-/**
- * Returns true for a message that a correct server can send. Never throws, whatever the message
- * contains.
- */
+/** Returns true if a correct server can send this message. Never throws. */
 export function isWellFormed(message: Message): boolean {
   if (findMalformedField(message, raftMessageFields) !== undefined) return false;
   if (message.type === "appendRequest") return hasValidEntries(message);

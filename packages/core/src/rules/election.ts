@@ -41,9 +41,7 @@ export function onElectionTimeout(server: Server): void {
   }
 }
 
-/**
- * Increments the term, votes for this server and requests votes from the other voters. Thesis 3.4.
- */
+/** Increments the term, votes for this server and requests the other votes. Thesis 3.4. */
 export function startElection(
   server: Server,
   { isTransfer }: { readonly isTransfer: boolean },
@@ -160,9 +158,7 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
   return undefined;
 }
 
-/**
- * A candidate that has lost still waits for its random timeout, which avoids repeated split votes.
- */
+/** A candidate that has lost still waits for its random timeout, to avoid further split votes. */
 function countVotes(server: Server, { votes }: Candidate): void {
   if (server.forming.tally(server, votes) !== "won") return;
   const voters = [...votes].filter(([, granted]) => granted).map(([voter]) => voter);
@@ -201,10 +197,7 @@ function isBoundByLeaderLease(server: Server, message: VoteRequest): boolean {
   return server.options.protection.leaderLease && !message.isTransfer && hasActiveLeader(server);
 }
 
-/**
- * Returns true if this server has recently had contact with a leader or, as leader, with a
- * majority.
- */
+/** True after recent contact with a leader or, if this server leads, with a majority. */
 function hasActiveLeader(server: Server): boolean {
   const { role, now } = server;
   if (role.name === "leader") {
@@ -216,9 +209,7 @@ function hasActiveLeader(server: Server): boolean {
   return now < server.promiseEnd + graceMs;
 }
 
-/**
- * Campaigns before the timeout, but not before the leader lease lets this server vote for itself.
- */
+/** Campaigns before the timeout, as soon as the leader lease lets this server vote for itself. */
 export function campaignEarly(server: Server): void {
   if (server.options.protection.leaderLease && server.now < server.promiseEnd) {
     server.electionDeadline = server.promiseEnd;

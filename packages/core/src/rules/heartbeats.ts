@@ -164,10 +164,7 @@ export function onPeerContact(server: Server, leader: Leader, progress: Progress
   progress.onContact(server.now);
 }
 
-/**
- * Records a closed connection. The peer's process has probably ended, although no timeout shows it
- * yet.
- */
+/** Records a closed connection, which suggests a failed peer long before any timeout does. */
 export function onPeerDisconnected(server: Server, leader: Leader, peer: NodeId): void {
   const progress = leader.peers.get(peer);
   if (progress !== undefined) progress.isDisconnected = true;

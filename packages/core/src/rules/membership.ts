@@ -148,9 +148,7 @@ function appendConfiguration(server: Server, leader: Leader, configuration: Conf
   return index;
 }
 
-/**
- * Makes the leader's peers match the configuration in use. Remaining members keep their progress.
- */
+/** Updates the leader's peers to the configuration. Remaining members keep their progress. */
 function updatePeers(server: Server, leader: Leader): void {
   const members = server.peers;
   for (const [peer, progress] of leader.peers) {

@@ -52,9 +52,7 @@ export function readIndex(server: Server, leader: Leader): number | undefined {
   return server.commitIndex >= leader.firstOwnIndex ? server.commitIndex : undefined;
 }
 
-/**
- * Releases the reads of all heartbeat rounds that a majority has confirmed, and renews the lease.
- */
+/** Releases the reads of all rounds that a majority has confirmed, and renews the lease. */
 export function confirmReads(server: Server, leader: Leader): void {
   const confirmed = reachedByMajority(server.configuration, (voter) =>
     voter === server.id ? leader.reads.lastRound : progressOf(leader, voter).confirmedRound,

@@ -94,9 +94,7 @@ export function sendAppend(
   progress.onSent(lastIndex, bytes);
 }
 
-/**
- * Appends entries if the log contains the entry before them. Thesis figure 3.1 (AppendEntries RPC).
- */
+/** Appends entries if the log contains their predecessor. Thesis figure 3.1 (AppendEntries RPC). */
 export function onAppendRequest(server: Server, message: AppendRequest): IgnoredReason | undefined {
   // Step 1: reject a leader of an older term.
   const refusal = recognizeLeader(server, message);
@@ -127,10 +125,7 @@ export function onAppendRequest(server: Server, message: AppendRequest): Ignored
   return undefined;
 }
 
-/**
- * Follows the sender if its term is current. Otherwise returns why it is not the leader. Thesis
- * 3.4.
- */
+/** Follows the sender if its term is current, or returns why it is not the leader. Thesis 3.4. */
 export function recognizeLeader(
   server: Server,
   message: Pick<HeartbeatRequest, "from" | "term" | "nextWithinMs">,
@@ -223,10 +218,7 @@ export function sendEmptyAppend(server: Server, peer: NodeId, progress: Progress
   sendAppend(server, peer, progress, []);
 }
 
-/**
- * Asks the driver to send a snapshot if the peer needs compacted entries. Returns true if so.
- * Thesis 5.1.
- */
+/** Requests a snapshot and returns true if the peer needs compacted entries. Thesis 5.1. */
 function requestSnapshotIfBehind(server: Server, peer: NodeId, progress: Progress): boolean {
   const { firstIndex } = server.log;
   if (progress.nextIndex >= firstIndex) return false;

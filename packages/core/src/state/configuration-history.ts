@@ -32,10 +32,7 @@ export class ConfigurationHistory {
     return this.#ofCluster.filter(({ index }) => index >= committed.index);
   }
 
-  /**
-   * True if the configurations up to `commitIndex` contain a member, but the latest of them does
-   * not.
-   */
+  /** True if a configuration up to `commitIndex` has this member, but the latest does not. */
   hasRemoved(id: NodeId, commitIndex: number): boolean {
     const committed = this.#ofCluster.filter(({ index }) => index <= commitIndex);
     const last = committed.findLastIndex(({ configuration }) =>
@@ -55,10 +52,7 @@ export class ConfigurationHistory {
     this.#placed = [...this.#placed, placed(entry)];
   }
 
-  /**
-   * Makes `first` the initial configuration. Keeps later configurations only if their entries were
-   * kept.
-   */
+  /** Makes `first` the initial configuration. Later configurations stay only with `keepsTail`. */
   rebase(first: PlacedConfiguration, { keepsTail }: { readonly keepsTail: boolean }): void {
     this.#placed = [
       first,

@@ -16,10 +16,7 @@ import type { RaftLog } from "./log.ts";
 
 type InFlight = {
   readonly sequence: number;
-  /**
-   * When the disk could begin this write: when it was handed out, or when the previous write
-   * completed.
-   */
+  /** When this write was handed out, or when the previous write completed if that was later. */
   startedAt: number;
   readonly hasVote: boolean;
   /** The last index that this write makes durable. A later truncation lowers it. */

@@ -12,15 +12,10 @@ export function sizeOf(entry: Entry): number {
   return entry.data.byteLength + ENTRY_OVERHEAD_BYTES;
 }
 
-/**
- * The log of one server. Entries before `firstIndex` were compacted; `base` is the last of them.
- */
+/** The log of one server. The entries up to `base` were compacted. */
 export class RaftLog {
   #base: EntryId;
-  /**
-   * The terms from `firstIndex` to `lastIndex`, ascending. A log has few terms, so this stays
-   * small.
-   */
+  /** The terms of all entries, ascending. A log has few terms, so this list stays short. */
   #runs: TermRun[];
   #lastIndex: number;
   /** The newest entries, consecutive up to `lastIndex`. Earlier entries were evicted. */
@@ -66,17 +61,12 @@ export class RaftLog {
     return this.#base.term;
   }
 
-  /**
-   * True if this log has this entry, and therefore all entries before it (Log Matching). Thesis
-   * 3.5.
-   */
+  /** True if this log has this entry, and so all before it (Log Matching). Thesis 3.5. */
   contains(position: EntryId): boolean {
     return this.termAt(position.index) === position.term;
   }
 
-  /**
-   * True if a log that ends with `candidate` is at least as up-to-date as this one. Thesis 3.6.1.
-   */
+  /** True if a log that ends with `candidate` is at least as up to date. Thesis 3.6.1. */
   isAtMostAsUpToDateAs(candidate: EntryId): boolean {
     if (candidate.term !== this.lastTerm) return candidate.term > this.lastTerm;
     return candidate.index >= this.#lastIndex;
@@ -130,9 +120,7 @@ export class RaftLog {
     this.#sharedSlice = [];
   }
 
-  /**
-   * Removes all entries up to `base`, and the entries after it too if `base` is not in this log.
-   */
+  /** Removes the entries up to `base`. Removes all entries if `base` is not in this log. */
   rebase(base: EntryId): void {
     const hasBase = this.contains(base);
     const firstKept = this.#runs.findLastIndex(({ firstIndex }) => firstIndex <= base.index + 1);

@@ -39,9 +39,7 @@ export class Progress {
   lastContact: number;
   /** True if the connection to the peer has closed since its last response. */
   isDisconnected = false;
-  /**
-   * Responses to heartbeat rounds up to this number belong to an earlier membership of the peer.
-   */
+  /** Responses to rounds up to this number belong to an earlier membership of the peer. */
   readonly sinceRound: number;
   /** The highest heartbeat round that the peer has echoed. */
   confirmedRound = 0;
@@ -120,10 +118,7 @@ export class Progress {
     );
   }
 
-  /**
-   * Records that entries up to `lastIndex` were sent. For a probe without entries, that is
-   * nextIndex - 1.
-   */
+  /** Records that entries up to `lastIndex` were sent; nextIndex - 1 for an empty append. */
   onSent(lastIndex: number, bytes: number): void {
     if (this.mode === "probe") {
       this.#probeOutstanding = true;

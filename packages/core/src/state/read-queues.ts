@@ -65,26 +65,18 @@ type PendingRequest = {
   readonly requestId: number;
   readonly readIds: readonly number[];
   readonly askedAt: number;
-  /**
-   * When the request was last sent. It is repeated with every heartbeat, in case a message was
-   * lost.
-   */
+  /** When the request was last sent. Each heartbeat repeats it, in case a message was lost. */
   sentAt: number;
 };
 
-/**
- * The reads of one follower that wait for its leader. One request at a time covers all reads that
- * have arrived.
- */
+/** The reads of a follower that wait for its leader. At most one request is in flight. */
 export class ForwardedReads {
   /** The leader that the reads wait for. */
   leaderId: NodeId | undefined;
   /** Reads that no request covers yet. */
   readonly waiting: number[] = [];
   request: PendingRequest | undefined;
-  /**
-   * Starts at a random number, so that responses to requests from before a restart do not match.
-   */
+  /** Starts at a random number, so that responses from before a restart do not match. */
   lastRequestId: number | undefined;
   /** How long the previous request was pending. On a slow link, the next request takes as long. */
   lastWaitMs = 0;

@@ -43,10 +43,7 @@ function checkApplied({ applied }: RestoredState, { base, lastIndex }: RaftLog):
   if (applied < base.index) throw corrupt(`${fact}, but the log begins after index ${base.index}`);
 }
 
-/**
- * Every entry has exactly one term, and terms never decrease. The election restriction relies on
- * that.
- */
+/** The election restriction requires that each entry has one term, and terms never decrease. */
 function checkLog({ base, lastIndex, termRuns }: LogSummary): void {
   if ((base.index === 0) !== (base.term === 0)) {
     throw corrupt(`the log is not valid: its base has index ${base.index} and term ${base.term}`);

@@ -19,6 +19,7 @@ import { Durability } from "./durability.ts";
 import { RaftLog } from "./log.ts";
 import { ForwardedReads } from "./read-queues.ts";
 import type { Leader, RoleState } from "./roles.ts";
+
 /** Why entries are being read from storage. */
 export type LogReadPurpose =
   | { readonly for: "apply" }
@@ -28,6 +29,7 @@ export type LogReadPurpose =
 type Output = {
   -readonly [Part in keyof Ready]: Part extends "committed" ? Ready[Part] : Growing<Ready[Part]>;
 };
+
 type Growing<Value> = Value extends readonly (infer Item)[] ? Item[] : Value;
 
 /** The state of one server. All times are the caller's monotonic milliseconds. */

@@ -8,6 +8,6 @@ describe("the search catches a server that", () => {
   test.each(defects)("$says", async ({ name, scope, breaks }) => {
     const core = await openCore(name);
     const { violation } = search(scopeOf(scope, core));
-    expect(violation?.law).toMatch(new RegExp(`^${breaks}`));
+    expect(violation?.invariant).toMatch(new RegExp(`^${breaks}`));
   });
 });

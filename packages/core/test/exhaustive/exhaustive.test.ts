@@ -28,7 +28,7 @@ test.each([
 ])("the short cuts of the search miss nothing: %s", (name) => {
   const scope = scopeOf(name, core);
   const literal = search({ ...scope, isLiteral: true });
-  const { states, looks } = search(scope);
-  expect(looks).toBe(literal.looks);
+  const { states, views } = search(scope);
+  expect(views).toBe(literal.views);
   expect(states).toBeLessThan(literal.states);
 });

@@ -4,7 +4,7 @@
 
 import type { Message } from "../../src/index.ts";
 import { textOf } from "./copying.ts";
-import { checkLaws, type View, viewOf } from "./laws.ts";
+import { checkInvariants, type View, viewOf } from "./cluster-invariants.ts";
 import type { Scope } from "./scope.ts";
 import { type Effects, ServerSides } from "./server-sides.ts";
 import { MessageNumbers } from "./server-states.ts";
@@ -17,9 +17,9 @@ export type Findings = {
   /** States of single servers, which combine to the states of the cluster. */
   readonly serverStates: number;
   /** States of the cluster that differ in what the invariants read. */
-  readonly looks: number;
+  readonly views: number;
   /** The violated invariant and the steps that lead to it, if there is a violation. */
-  readonly violation: { readonly law: string; readonly story: readonly string[] } | undefined;
+  readonly violation: { readonly invariant: string; readonly story: readonly string[] } | undefined;
 };
 
 /** A state of the cluster: the numbers of the sides of n1, n2 and n3. */
@@ -60,7 +60,7 @@ class Search {
       violation = this.#visit(place);
     }
     const serverStates = this.#servers.reduce((sum, { stateCount }) => sum + stateCount, 0);
-    return { states: this.#states.size, serverStates, looks: this.#checked.size, violation };
+    return { states: this.#states.size, serverStates, views: this.#checked.size, violation };
   }
 
   /** Adds every successor of a state. */
@@ -73,8 +73,8 @@ class Search {
         }
       }
     } catch (error) {
-      const law = error instanceof Error ? error.message : String(error);
-      return { law, story: [...this.#story(place), this.#fatalStep(sides)] };
+      const invariant = error instanceof Error ? error.message : String(error);
+      return { invariant, story: [...this.#story(place), this.#fatalStep(sides)] };
     }
     return undefined;
   }
@@ -117,7 +117,7 @@ class Search {
     const server = this.#server(who);
     return server.effects(
       sides[who] ?? 0,
-      this.#server(sender).saidTo(sides[sender] ?? 0, server.id),
+      this.#server(sender).sentTo(sides[sender] ?? 0, server.id),
     );
   }
 
@@ -131,7 +131,7 @@ class Search {
   }
 
   #checkViews(numbers: readonly number[]): void {
-    checkLaws(numbers.flatMap((number) => this.#views[number] ?? []));
+    checkInvariants(numbers.flatMap((number) => this.#views[number] ?? []));
   }
 
   #viewNumber(who: number, side: number): number {
@@ -182,7 +182,7 @@ class Search {
     return this.#servers.flatMap((server, who) => {
       const side = sides[who] ?? 0;
       const mails = this.#servers.map(
-        (sender, number) => sender.saidTo(sides[number] ?? 0, server.id).messages,
+        (sender, number) => sender.sentTo(sides[number] ?? 0, server.id).messages,
       );
       return [...server.actions(side), ...mails.flat()].map((input) => ({
         step:

@@ -74,7 +74,7 @@ export class ServerSides {
   }
 
   /** The numbers of the messages that were sent to a server. */
-  saidTo(side: number, receiver: string): Mail {
+  sentTo(side: number, receiver: string): Mail {
     return this.#sent.to(this.#sentOf[side] ?? 0, receiver);
   }
 

@@ -17,7 +17,7 @@ test("P01 figure 8: replicas of an old entry do not commit it, an own entry afte
   for (const from of ["n2", "n3", "n4", "n5"]) {
     leader.tell({ ...accepted, from, term: 4, matchIndex: 2 });
   }
-  expect(leader.raft.status().commitIndex, "everybody has index 2, and still").toBe(0);
+  expect(leader.raft.status().commitIndex, "although all servers have index 2").toBe(0);
   for (const from of ["n2", "n3"]) leader.tell({ ...accepted, from, term: 4, matchIndex: 3 });
   expect(leader.raft.status().commitIndex).toBe(3);
 });
@@ -191,7 +191,7 @@ test("P24 a window whose messages were all lost opens again after a heartbeat", 
   server.elect();
   server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 1 });
   for (let count = 0; count < 10; count++) server.raft.propose(bytes("x"));
-  expect(server.messages().length, "two are under way, and lost").toBe(2);
+  expect(server.messages().length, "two are in flight, and lost").toBe(2);
   follower.tell({
     ...append,
     from: "n1",

@@ -28,7 +28,7 @@ describe("P55 a cluster is formed", () => {
     cluster.isolate("s3");
     cluster.run(5_000);
     expect(cluster.leaders()).toEqual([]);
-    expect(cluster.status("s1").term, "nobody campaigns without the third").toBe(0);
+    expect(cluster.status("s1").term, "no server campaigns without the third").toBe(0);
     expect(cluster.raft("s1").explain()).toContain("forming a cluster requires all 3 voters");
     cluster.heal();
     cluster.elect();

@@ -140,7 +140,7 @@ describe("S09 split votes", () => {
       const cluster = new Cluster({ size, ...noPreVote, seed: size });
       for (const id of cluster.ids) cluster.campaign(id);
       cluster.run(20);
-      expect(cluster.leaders(), "everybody voted for itself").toEqual([]);
+      expect(cluster.leaders(), "each server voted for itself").toEqual([]);
       for (const id of cluster.ids) {
         expect(cluster.status(id)).toMatchObject({ role: "candidate", term: 1, votedFor: id });
       }

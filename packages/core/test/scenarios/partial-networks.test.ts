@@ -46,7 +46,7 @@ function complaintAbout(
   cluster.run(TEN_TIMEOUTS_MS);
   const leader = cluster.leader();
   if (centres(ids, cut).length === 0) return leader && `${leader} leads without a majority`;
-  if (leader === undefined) return "nobody leads";
+  if (leader === undefined) return "no server leads";
   const { term } = cluster.status(leader);
   cluster.run(TEN_TIMEOUTS_MS);
   if (cluster.leader() !== leader || cluster.status(leader).term !== term) {

@@ -2,7 +2,7 @@
 
 import type { MembershipChange, RaftOptions } from "../../src/index.ts";
 import { bytes } from "./lone-server.ts";
-import { sayEntry, sayMessage } from "./story-words.ts";
+import { describeEntry, describeMessage } from "./story-descriptions.ts";
 import { StoryWorld } from "./story-world.ts";
 
 type Command = {
@@ -172,14 +172,14 @@ function lose(
   isMeant: (message: StoryWorld["inFlight"][number]) => boolean,
 ): void {
   for (const message of world.inFlight.filter(isMeant)) {
-    world.trace.push(`${message.from} -> ${message.to}: ${sayMessage(message)} (lost)`);
+    world.trace.push(`${message.from} -> ${message.to}: ${describeMessage(message)} (lost)`);
   }
   world.inFlight = world.inFlight.filter((message) => !isMeant(message));
 }
 
 function tellInFlight(world: StoryWorld): void {
   for (const message of world.inFlight) {
-    world.trace.push(`${message.from} -> ${message.to}: ${sayMessage(message)}`);
+    world.trace.push(`${message.from} -> ${message.to}: ${describeMessage(message)}`);
   }
 }
 
@@ -257,7 +257,7 @@ function look(world: StoryWorld): void {
     const { role, term, commitIndex, firstIndex } = raft.status();
     const entries = disk.entries
       .filter(({ index }) => index >= firstIndex)
-      .map(sayEntry)
+      .map(describeEntry)
       .join(", ");
     world.tell(
       id,

@@ -11,7 +11,7 @@ import {
 } from "../../src/index.ts";
 import { restoredFrom } from "./lone-server.ts";
 import { Oracle } from "./oracle.ts";
-import { sayEntry, sayEvent, sayMessage } from "./story-words.ts";
+import { describeEntry, describeEvent, describeMessage } from "./story-descriptions.ts";
 
 type Server = {
   readonly id: string;
@@ -97,7 +97,7 @@ export class StoryWorld {
 
   /** Delivers one message. The other messages stay in flight. */
   deliverOne(message: Message | undefined): void {
-    if (message === undefined) throw new Error("no such message is under way");
+    if (message === undefined) throw new Error("no such message is in flight");
     this.inFlight = this.inFlight.filter((other) => other !== message);
     this.#arrive(message);
   }
@@ -194,7 +194,7 @@ export class StoryWorld {
   #arrive(message: Message): void {
     const { from, to } = message;
     const isLost = this.#cut.has(`${from}>${to}`) || this.#servers.get(to)?.isUp !== true;
-    this.trace.push(`${from} -> ${to}: ${sayMessage(message)}${isLost ? " (lost)" : ""}`);
+    this.trace.push(`${from} -> ${to}: ${describeMessage(message)}${isLost ? " (lost)" : ""}`);
     if (!isLost) this.act(to, (raft) => raft.step(message, this.now));
   }
 
@@ -202,7 +202,7 @@ export class StoryWorld {
     const server = this.server(id);
     for (let isBusy = true; isBusy; ) {
       const ready = server.raft.ready();
-      for (const event of ready.events) this.tell(id, sayEvent(event));
+      for (const event of ready.events) this.tell(id, describeEvent(event));
       this.inFlight.push(...ready.messages);
       for (const { logReadId, firstIndex, lastIndex } of ready.logReads) {
         server.raft.logRead(
@@ -243,7 +243,7 @@ export class StoryWorld {
     const last = entries.at(-1);
     if (last === undefined) return;
     server.applied.push(...entries);
-    this.tell(server.id, `applies ${entries.map(sayEntry).join(", ")}`);
+    this.tell(server.id, `applies ${entries.map(describeEntry).join(", ")}`);
     server.raft.applied(last.index);
   }
 

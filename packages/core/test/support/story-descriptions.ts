@@ -10,7 +10,7 @@ import {
 import { text } from "./lone-server.ts";
 
 /** Describes a message. */
-export function sayMessage(message: Message): string {
+export function describeMessage(message: Message): string {
   switch (message.type) {
     case "preVoteRequest":
       return `pre-vote request for term ${message.campaignTerm}, log ends at ${log(message)}`;
@@ -32,7 +32,7 @@ export function sayMessage(message: Message): string {
       const what =
         message.entries.length === 0
           ? `append nothing ${after}`
-          : `append ${after}: ${message.entries.map(sayEntry).join(", ")}`;
+          : `append ${after}: ${message.entries.map(describeEntry).join(", ")}`;
       return `${what} (term ${message.term}, committed ${message.leaderCommit})`;
     }
     case "appendResponse":
@@ -55,7 +55,7 @@ export function sayMessage(message: Message): string {
         `(term ${message.term})`
       );
     default:
-      return sayOther(message);
+      return describeOther(message);
   }
 }
 
@@ -70,7 +70,7 @@ function log({
 }
 
 /** Describes an event, as a sentence whose subject is the server. */
-export function sayEvent(event: RaftEvent): string {
+export function describeEvent(event: RaftEvent): string {
   switch (event.type) {
     case "roleChanged":
       return `becomes ${event.role} (term ${event.term})`;
@@ -101,7 +101,7 @@ export function sayEvent(event: RaftEvent): string {
     case "steppedDown":
       return `steps down: ${event.reason}`;
     case "configurationChanged":
-      return `uses ${sayConfiguration(event.configuration)} from ${event.index}`;
+      return `uses ${describeConfiguration(event.configuration)} from ${event.index}`;
     case "removed":
       return `was removed by ${event.index}`;
     case "commitAdvanced":
@@ -130,25 +130,25 @@ export function sayEvent(event: RaftEvent): string {
     case "messageIgnored":
       return `ignores ${event.messageType} of ${event.from}: ${event.reason}`;
     default:
-      return sayOther(event);
+      return describeOther(event);
   }
 }
 
 /** Describes any other value by its type and fields. */
-function sayOther({ type, ...fields }: { readonly type: string }): string {
+function describeOther({ type, ...fields }: { readonly type: string }): string {
   const told = Object.entries(fields).filter(([name]) => name !== "from" && name !== "to");
   return [type, ...told.map(([name, value]) => `${name} ${JSON.stringify(value)}`)].join(" ");
 }
 
 /** Describes an entry by its position and content. */
-export function sayEntry(entry: Entry): string {
+export function describeEntry(entry: Entry): string {
   const configuration = entry.kind === "configuration" ? decodeConfiguration(entry) : undefined;
   const content =
-    configuration === undefined ? text(entry) : `{${sayConfiguration(configuration)}}`;
+    configuration === undefined ? text(entry) : `{${describeConfiguration(configuration)}}`;
   return `${entry.index}:${entry.term} ${content}`;
 }
 
-function sayConfiguration({ voters, learners, outgoing }: Configuration): string {
+function describeConfiguration({ voters, learners, outgoing }: Configuration): string {
   const joint = outgoing === undefined ? "" : ` with ${outgoing.join(" ")} on the way out`;
   const others = learners.length === 0 ? "" : `, learners ${learners.join(" ")}`;
   return `voters ${voters.join(" ")}${joint}${others}`;

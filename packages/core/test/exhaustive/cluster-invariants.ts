@@ -52,7 +52,7 @@ export function viewOf(id: string, state: ServerState, founding: Configuration):
 }
 
 /** Throws if an invariant is violated. */
-export function checkLaws(views: readonly View[]): void {
+export function checkInvariants(views: readonly View[]): void {
   for (const view of views) {
     configurationInUse(view);
     configurationsOverlap(view);
