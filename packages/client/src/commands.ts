@@ -18,7 +18,7 @@ import {
   encodeRequest,
   type NumberedCall,
   type Request,
-  type Shipment,
+  type OutgoingRequest,
   TABLES,
 } from "@quorate/state/internal";
 import { tooManyCalls } from "./call-errors.ts";
@@ -110,7 +110,7 @@ export class Commands {
     else this.#clusterIdRequest.wait(pending, () => this.whenClusterKnown(pending, send));
   }
 
-  #sendBundle({ path, body, isBundle, isRetry, timeoutMs }: Shipment): Promise<CallResult> {
+  #sendBundle({ path, body, isBundle, isRetry, timeoutMs }: OutgoingRequest): Promise<CallResult> {
     const name = isBundle ? `${path} and other calls` : path;
     const kind: CallKind = { name, needsLeader: true, effect: "once", isRetry };
     return this.#send(kind, { body, isBundle, isRetry }, { timeoutMs });
@@ -251,7 +251,7 @@ class NumberedCommand implements Identity {
 
   updatedRequest(): ClientRequest | undefined {
     const last = this.#numbered;
-    const next = last && this.#session?.caller.again(last);
+    const next = last && this.#session?.caller.forRetry(last);
     return next === undefined || next === last ? undefined : this.#requestWith(next);
   }
 

@@ -9,24 +9,26 @@
 //   watches/      runs a query again when its answer may have changed
 //   changes/      the change feed, from a member to a reader
 
-export type { Data } from "./data/plain-data.ts";
-export { checked, type StandardSchema } from "./definition/checked.ts";
-export { defineState } from "./definition/definition.ts";
 export type {
   Batch,
   Calls,
   Change,
   Changes,
   ChangesOptions,
-  Context,
-  Definition,
-  Migration,
   PlannedCall,
   PlannedCalls,
   Reads,
-  State,
   Watches,
   WatchOptions,
+} from "./callers/caller-types.ts";
+export type { Data } from "./data/plain-data.ts";
+export { checked, type StandardSchema } from "./definition/checked.ts";
+export {
+  type Context,
+  defineState,
+  type Definition,
+  type Migration,
+  type State,
 } from "./definition/definition.ts";
 export {
   isRefusal,

@@ -3,7 +3,7 @@
 
 // The caller's side, for nodes and clients.
 export { batchCaller } from "./callers/batch.ts";
-export { Bundler, type Shipment } from "./callers/bundler.ts";
+export { Bundler, type OutgoingRequest } from "./callers/bundler.ts";
 export { CallerSession, type OpenedSession } from "./callers/caller-session.ts";
 export { commandCallers, commandPlanners, queryCallers, queryWatchers } from "./callers/callers.ts";
 export { withOptionalInput } from "./callers/query-arguments.ts";
@@ -11,7 +11,8 @@ export { changeFollowers, followChanges } from "./changes/follow.ts";
 export { isReservedName } from "./definition/reserved-names.ts";
 
 // Plain data, requests and results as bytes.
-export { bytesOf, DataReader, DataWriter } from "./data/encoding.ts";
+export { DataReader } from "./data/reader.ts";
+export { bytesOf, DataWriter } from "./data/writer.ts";
 export { heapBytesOf, isSameData } from "./data/plain-data.ts";
 export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
 export { type Call, copyCall, emptyQuery, encodeBody } from "./protocol/call.ts";

@@ -3,7 +3,7 @@
 
 import { check, shape } from "@quorate/contracts/internal";
 
-/** Limits of a replicated state. Those of the leader apply. */
+/** The limits of a replicated state. Only the limits of the current leader apply. */
 export type StateLimits = {
   /**
    * The memory of all records, in bytes. Beyond it, writes that make the state larger are refused.
@@ -23,10 +23,10 @@ export type StateLimits = {
   readonly keyWindowMs: number;
   /** A session that is not used for this long ends, in ms. Default 10 minutes. */
   readonly sessionTimeoutMs: number;
-  /** Open sessions. Beyond it, a client cannot open another one. Default 10 000. */
+  /** The number of open sessions. Beyond it, a client cannot open a session. Default 10,000. */
   readonly maxSessions: number;
   /**
-   * How far a call may be ahead of the oldest unacknowledged one of its session. Default 10 000.
+   * How far a call may be ahead of the oldest unacknowledged call of its session. Default 10,000.
    */
   readonly maxInFlight: number;
 };
@@ -37,7 +37,10 @@ export type Memory = { readonly processBytes: number; readonly heapBytes: number
 const MiB = 1024 * 1024;
 const unlimited: Memory = { processBytes: Infinity, heapBytes: Infinity };
 
-/** Adds the defaults. Throws `QUORATE_OPTIONS_INVALID` for limits that cannot work. */
+/**
+ * Returns the user's limits, completed with defaults that fit the memory of the process. Throws
+ * `QUORATE_OPTIONS_INVALID` for an unknown name or a value that is not a positive whole number.
+ */
 export function resolveLimits(
   given: Partial<StateLimits> = {},
   { processBytes, heapBytes }: Memory = unlimited,
@@ -54,12 +57,9 @@ export function resolveLimits(
   };
   const limits = { ...defaults };
   const hint = "correct the limits of the replicated state";
+  const nameShape = shape.oneOf(...Object.keys(defaults));
   for (const [name, value] of Object.entries<unknown>(given)) {
-    check(shape.oneOf(...Object.keys(defaults)), {
-      name: "the name of a limit",
-      value: name,
-      hint,
-    });
+    check(nameShape, { name: "the name of a limit", value: name, hint });
     if (value === undefined) continue;
     check(shape.wholeNumber({ from: 1 }), { name: `limits.${name}`, value, hint });
     Object.assign(limits, { [name]: value });

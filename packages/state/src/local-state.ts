@@ -1,26 +1,27 @@
-// A state without a cluster: for tests of commands, and for pages that show what a state does. It
-// is the engine of a member, with a log that commits at once.
+// `localState`, which runs a state without a cluster, for tests and for demonstrations in a
+// browser. It uses the same engine as a member, with a log that commits at once.
 
 import { codeOf, type EngineContext } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import { batchCaller } from "./callers/batch.ts";
-import { type Call, copyCall, encodeBody } from "./protocol/call.ts";
+import type { Batch, Calls, Changes, Reads } from "./callers/caller-types.ts";
 import { commandCallers, commandPlanners, queryCallers } from "./callers/callers.ts";
 import { changeFollowers } from "./changes/follow.ts";
 import { localWatch } from "./changes/local-watch.ts";
-import type { Batch, Calls, Changes, Reads, State } from "./definition/definition.ts";
+import type { State } from "./definition/definition.ts";
 import type { CommandFailure } from "./engine/failures.ts";
 import { migratePath } from "./engine/migrations.ts";
 import { type StateSize, TableEngine } from "./engine/table-engine.ts";
 import { resolveLimits, type StateLimits } from "./limits.ts";
+import { type Call, copyCall, encodeBody } from "./protocol/call.ts";
 import { decodeOutcome } from "./protocol/outcome.ts";
 import { answerOf, type CallResult, resultOf } from "./protocol/result.ts";
 
-/** How a local state is run. */
+/** The options of `localState`. */
 export type LocalStateOptions = {
   /**
-   * The clock, in ms since 1970. Default `Date.now`. `context.elapsedMs` and the expiry of records
-   * follow its steps forward.
+   * The clock, in ms since 1970. Default `Date.now`. When it moves forward, `context.elapsedMs`
+   * grows and records expire.
    */
   readonly now?: () => number;
   readonly limits?: Partial<StateLimits>;
@@ -28,14 +29,14 @@ export type LocalStateOptions = {
   readonly onCommandFailed?: (failure: CommandFailure) => void;
 };
 
-/** A state of this process, called like one of a cluster. */
+/** A state that runs in this process, and has the same functions as the state of a cluster. */
 export type LocalState<S extends State> = {
   readonly call: Calls<S, never>;
   readonly batch: Batch<S, never>;
   readonly read: Reads<S, never>;
-  /** The change feed. An expiry appears when the state is next used. */
+  /** The change feed. The deletion of an expired record appears when the state is next used. */
   readonly changes: Changes<S>;
-  /** Runs all steps of migrations that are not done, in order. Rejects like a call. */
+  /** Runs all unfinished steps of the migrations, in order. Rejects like a call. */
   readonly migrate: () => Promise<void>;
   /** Returns 16 hexadecimal digits that are equal for states with equal records. */
   readonly stateHash: () => string;
@@ -52,8 +53,8 @@ const optionsShape = shape.object<LocalStateOptions>({
  * Runs a state in this process, without a cluster. Calls go through the same checks, encoding and
  * commands as on a leader.
  *
- * Throws `QUORATE_STATE_INVALID` for names that clash, and `QUORATE_OPTIONS_INVALID` for limits
- * that cannot work.
+ * Throws `QUORATE_STATE_INVALID` if names in the state are invalid or clash, and
+ * `QUORATE_OPTIONS_INVALID` for invalid limits.
  *
  * @example
  * const { call } = localState({ counters });
@@ -66,10 +67,12 @@ export function localState<S extends State>(
   checkArgument(optionsShape, "options", options);
   const log = new LocalLog(state, options);
   const planners = commandPlanners(state);
+  const watchChanges = localWatch(state, () => log.currentEngine());
   const call = (each: Call) => withCauses((causes) => log.submit(each, causes).then(answerOf));
   const batch: Batch<S, never> = (plan) =>
     withCauses(async (causes) => {
-      const results = await batchCaller<S, never>(planners, (all) => log.submit(all, causes))(plan);
+      const submitBatch = batchCaller<S, never>(planners, (calls) => log.submit(calls, causes));
+      const results = await submitBatch(plan);
       for (const result of results) {
         if (result.status === "rejected") addCause(result.reason, causes);
       }
@@ -79,16 +82,13 @@ export function localState<S extends State>(
     call: commandCallers(state, call),
     batch,
     read: queryCallers(state, (query) => log.read(query)),
-    changes: changeFollowers(
-      state,
-      localWatch(state, () => log.currentEngine()),
-    ),
+    changes: changeFollowers(state, watchChanges),
     async migrate() {
       for (const { name } of log.currentEngine().migrations.steps) {
         let isDone = false;
         while (!isDone) {
           const answer = await call({ path: migratePath, input: name });
-          ({ isDone } = answer as { isDone: boolean }); // the answer of `migratePath`
+          isDone = (answer as { isDone: boolean }).isDone; // the answer of `migratePath`
         }
       }
     },
@@ -97,10 +97,11 @@ export function localState<S extends State>(
   };
 }
 
+/** Takes the place of Raft: it runs each request on the engine and commits it at once. */
 class LocalLog {
   readonly #engine: TableEngine;
   readonly #readClock: () => number;
-  /** Receives the errors of the running request. */
+  /** Collects the errors that the commands of the running request throw. */
   #causes: unknown[] = [];
   #now: number;
   #elapsedMs = 0;
@@ -121,7 +122,7 @@ class LocalLog {
 
   async submit(call: Call | readonly Call[], causes: unknown[]): Promise<CallResult> {
     const body = encodeBody(call);
-    // As in a cluster, a call that a command makes does not run inside of that command.
+    // If a command makes this call, the call must run after that command, as it does in a cluster.
     await Promise.resolve();
     this.#causes = causes;
     const { outcome, revisions } = this.currentEngine().run(body, this.#context(1));
@@ -131,7 +132,7 @@ class LocalLog {
 
   async read(query: Call): Promise<unknown> {
     const copy = copyCall(query);
-    // Keeps the order of calls and queries.
+    // Waits as long as `submit` does, so that calls and queries keep their order.
     await Promise.resolve();
     return this.currentEngine().read(copy, this.#context(0));
   }

@@ -67,7 +67,7 @@ test("each call of a batch that writes uses its own revision", async () => {
   expect(await call.notes.revision()).toBe(3);
 });
 
-test("calls behind 1 MiB of results do not run", async () => {
+test("calls after 1 MiB of results do not run", async () => {
   const { batch, read } = localState(state);
   const results = await batch((call) => [call.notes.repeat(2 ** 20), call.counters.add(hit)]);
   expect(results).toMatchObject([

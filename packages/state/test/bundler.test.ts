@@ -1,9 +1,9 @@
 // Which calls share a request, and which are sent on their own.
 import { expect, test } from "vitest";
 import { decodeBundle } from "../src/protocol/bundle.ts";
-import { Bundler, type Shipment } from "../src/callers/bundler.ts";
+import { Bundler, type OutgoingRequest } from "../src/callers/bundler.ts";
 import { decodeBody } from "../src/protocol/call.ts";
-import { bytesOf } from "../src/data/encoding.ts";
+import { bytesOf } from "../src/data/writer.ts";
 import { writeOutcome } from "../src/protocol/outcome.ts";
 import type { CallResult } from "../src/protocol/result.ts";
 
@@ -52,7 +52,7 @@ async function requestsFor(inputs: readonly string[], maxRuns = Infinity) {
 /** A bundler whose leader answers each call with its input, for `maxRuns` calls of a bundle. */
 function echoing(maxRuns: number) {
   const requests: (string | string[])[] = [];
-  const send = async ({ body, isBundle }: Shipment): Promise<CallResult> => {
+  const send = async ({ body, isBundle }: OutgoingRequest): Promise<CallResult> => {
     const request = isBundle ? decodeBundle(body).map(inputOf) : inputOf(body);
     requests.push(request);
     const answer = Array.isArray(request) ? outcomesOf(request.slice(0, maxRuns)) : request;

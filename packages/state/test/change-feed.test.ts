@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Data } from "../src/index.ts";
-import { decodeValue } from "../src/data/encoding.ts";
+import { decodeValue } from "../src/data/reader.ts";
 import type { StoredChange } from "../src/engine/change-feed.ts";
 import type { CopyPosition } from "../src/engine/table-copy.ts";
 import { Member } from "./member.ts";
@@ -36,7 +36,7 @@ test("an item holds the committed writes of one call to one table", () => {
   expect(after(member, 1).items).toEqual(items.slice(1));
 });
 
-test("a cursor expires with a write of its own table only, also after a snapshot", async () => {
+test("a cursor expires with a write of its own table only, even after a snapshot", async () => {
   const leader = new Member({ notes }, { limits: { feedBytes: 100 } });
   leader.call("notes.edit", { set: ["a"] });
   leader.call("notes.edit", { table: "other", set: ["x"], value: "x".repeat(200) });

@@ -1,4 +1,5 @@
-// What a command may do to the state, and what is left of one that refuses, fails or never ends.
+// The writes that a command may make, and the state after a command has refused, failed or timed
+// out.
 import { runInNewContext } from "node:vm";
 import * as v from "valibot";
 import { expect, test, vi } from "vitest";
@@ -92,7 +93,7 @@ test.each<[string, Body, string]>([
   expect([member.read("own.all"), member.engine.hash, member.revision]).toEqual([filled, hash, 2]);
 });
 
-test("the error of a command is reported, and its caller gets a short text of it", () => {
+test("the error of a command is reported, and its caller gets a shortened message", () => {
   const error = new Error("x".repeat(10_000));
   const onCommandFailed = vi.fn<() => never>(throwing(new Error("a defect of the reporter")));
   const outcome = memberWith(throwing(error), { onCommandFailed }).call("own.run");

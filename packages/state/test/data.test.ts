@@ -1,10 +1,11 @@
 // Plain data: what is accepted, and that its bytes reproduce it.
 import { deserialize, serialize } from "node:v8";
 import * as fc from "fast-check";
-import { expect, test } from "vitest";
-import { type Data, isSameData, maxDataDepth, transientData } from "../src/data/plain-data.ts";
+import { expect, test, vi } from "vitest";
+import { type Data, isSameData, maxDataDepth, copyData } from "../src/data/plain-data.ts";
 import { decodeBody } from "../src/protocol/call.ts";
-import { bytesOf, DataReader } from "../src/data/encoding.ts";
+import { DataReader } from "../src/data/reader.ts";
+import { bytesOf, DataWriter } from "../src/data/writer.ts";
 import { decodeCall, encodeCall, encodeRequest } from "../src/protocol/request.ts";
 
 const plain: fc.Arbitrary<Data> = fc.letrec<{ data: Data }>((tie) => ({
@@ -52,7 +53,7 @@ test("plain data is the same after encoding and decoding", () => {
   );
 });
 
-test("bytes that are no data are refused with a code, and never read beyond their end", () => {
+test("bytes that are not data are refused with a code, and never read beyond their end", () => {
   const isRefused = (bytes: Uint8Array): boolean => {
     try {
       decode(bytes);
@@ -67,16 +68,31 @@ test("bytes that are no data are refused with a code, and never read beyond thei
   );
 });
 
-test("names that are not UTF-8 are refused, also if they look like a name read before", () => {
-  // Both have the same place among the names that are remembered.
+test("names that are not UTF-8 are refused, even if they look like a name read before", () => {
+  // Both names have the same slot in the cache of names.
   decode(new Uint8Array([0x81, 0xa3, 0xc3, 0xac, 0x61, 1]));
   expect(() => decode(new Uint8Array([0x81, 0xa2, 0xec, 0x61, 1]))).toThrow(/UTF-8/);
 });
 
+test("a writer whose growth was interrupted still writes numbers into its bytes", () => {
+  const writer = new DataWriter();
+  const overflow = vi.spyOn(globalThis, "DataView").mockImplementation(function () {
+    throw new RangeError("Maximum call stack size exceeded");
+  });
+  try {
+    expect(() => writer.raw(new Uint8Array(5000))).toThrow(RangeError);
+  } finally {
+    overflow.mockRestore();
+  }
+  writer.truncate(0);
+  writer.value(1.5);
+  expect(decode(writer.take())).toBe(1.5);
+});
+
 test("data may have 128 levels, when it is encoded and when it is decoded", () => {
   const deepest = nested(maxDataDepth);
-  expect(decode(encode(transientData(deepest)))).toEqual(deepest);
-  expect(() => transientData(nested(maxDataDepth + 1))).toThrow(/levels/);
+  expect(decode(encode(copyData(deepest)))).toEqual(deepest);
+  expect(() => copyData(nested(maxDataDepth + 1))).toThrow(/levels/);
   expect(() => decode(encode(nested(maxDataDepth + 1)))).toThrow(/levels/);
 });
 
@@ -96,13 +112,13 @@ test.each([
     code: "QUORATE_DATA_INVALID",
     message: expect.stringContaining(reason),
   });
-  expect(() => transientData(value)).toThrow(expected);
+  expect(() => copyData(value)).toThrow(expected);
 });
 
-test("a copy is independent, and has no undefined members and no -0", () => {
+test("a copy is independent, and has no undefined properties and no -0", () => {
   const bytes = Buffer.from([1, 2]);
   const value = { a: -0, b: undefined, c: [bytes] };
-  const copy = transientData(value);
+  const copy = copyData(value);
   bytes[0] = 9;
   expect(copy).toStrictEqual({ a: 0, c: [new Uint8Array([1, 2])] });
   expect(deserialize(serialize(copy))).toStrictEqual(copy);
@@ -116,7 +132,7 @@ test.each([
   ["empty bytes", new Uint8Array(), 100_000],
 ])("an array of %s counts with the memory that it needs when decoded", (_kind, item, length) => {
   const value: Data[] = Array.from<Data>({ length }).fill(item);
-  expect(() => transientData(value)).toThrow("more than 16777216 bytes");
+  expect(() => copyData(value)).toThrow("more than 16777216 bytes");
   const body = bytesOf((writer) => writer.values(0, "a.b", value));
   expect(() => decodeBody(body)).toThrow("more than 16777216 bytes");
 });
@@ -124,11 +140,11 @@ test.each([
 test("a getter that copies other data does not reset the measured size", () => {
   const part = {
     get text() {
-      transientData({});
+      copyData({});
       return "x".repeat(2 ** 20);
     },
   };
-  expect(() => transientData(Array.from({ length: 17 }, () => part))).toThrow("bytes");
+  expect(() => copyData(Array.from({ length: 17 }, () => part))).toThrow("bytes");
 });
 
 function endless(): unknown[] {

@@ -7,7 +7,7 @@ import { RecordStore } from "../src/store/record-store.ts";
 import { answered, Member } from "./member.ts";
 import { manyKeys, notes } from "./notes-state.ts";
 
-const text = (length: number) => "x".repeat(length);
+const stringOf = (length: number) => "x".repeat(length);
 const full = { code: "QUORATE_STATE_FULL" };
 const tooLarge = { code: "QUORATE_TOO_LARGE", facts: { maxBytes: 1000 } };
 
@@ -15,11 +15,11 @@ const large = defineState({
   tables: { values: table<Data>("values") },
   commands: {
     both({ values }, [written, returned]: [number, number]) {
-      values.set("key", text(written));
-      return text(returned);
+      values.set("key", stringOf(written));
+      return stringOf(returned);
     },
     rewrite({ values }, times: number) {
-      for (let count = 0; count < times; count += 1) values.set("key", text(600));
+      for (let count = 0; count < times; count += 1) values.set("key", stringOf(600));
     },
     endless({ values }) {
       for (let count = 0; ; count += 1) values.set(String(count), 0);
@@ -29,16 +29,16 @@ const large = defineState({
 
 test("pending writes count towards the quota until they are undone", () => {
   const member = new Member({ notes }, { limits: { maxStateBytes: 1000 } });
-  member.run("notes.edit", { set: ["a"], value: text(600) });
+  member.run("notes.edit", { set: ["a"], value: stringOf(600) });
   member.engine.seal();
-  expect(member.run("notes.edit", { set: ["b"], value: text(600) })).toMatchObject(full);
+  expect(member.run("notes.edit", { set: ["b"], value: stringOf(600) })).toMatchObject(full);
   member.engine.undo();
-  expect(member.run("notes.edit", { set: ["b"], value: text(600) })).toEqual(answered(null));
+  expect(member.run("notes.edit", { set: ["b"], value: stringOf(600) })).toEqual(answered(null));
 });
 
 test("a state above a lowered quota allows smaller values, deletions and expiry", async () => {
   const old = new Member({ notes });
-  old.call("notes.edit", { set: ["a", "b", "c"], value: text(600), ttlMs: 0 });
+  old.call("notes.edit", { set: ["a", "b", "c"], value: stringOf(600), ttlMs: 0 });
   const member = new Member({ notes }, { limits: { maxStateBytes: 1 } });
   await member.restore(old.engine.snapshot());
   expect(member.engine.isFull).toBe(true);
@@ -55,9 +55,9 @@ test("a state is full from a refusal until its size changes, unless it is half e
     member.call("notes.edit", edit);
     return member.engine.isFull;
   };
-  expect(isFullAfter({ set: ["a"], value: text(2000) })).toBe(false);
-  expect(isFullAfter({ set: ["a"], value: text(600) })).toBe(false);
-  expect(isFullAfter({ set: ["b"], value: text(600) })).toBe(true);
+  expect(isFullAfter({ set: ["a"], value: stringOf(2000) })).toBe(false);
+  expect(isFullAfter({ set: ["a"], value: stringOf(600) })).toBe(false);
+  expect(isFullAfter({ set: ["b"], value: stringOf(600) })).toBe(true);
   expect(isFullAfter({ remove: ["a"] })).toBe(false);
 });
 
@@ -96,8 +96,8 @@ test("small values keep no overwritten ones of their call in memory", () => {
   const transaction = new Transaction(pending, 0, unlimited);
   const keys = manyKeys(5000);
   for (const key of keys) {
-    transaction.set(values, key, { data: text(70), deadlineMs: undefined });
-    transaction.set(values, "summary", { data: text(1900), deadlineMs: undefined });
+    transaction.set(values, key, { data: stringOf(70), deadlineMs: undefined });
+    transaction.set(values, "summary", { data: stringOf(1900), deadlineMs: undefined });
   }
   const buffers = new Set(keys.map((key) => values.get(key)?.value.buffer));
   const heldBytes = [...buffers].reduce((sum, buffer) => sum + (buffer?.byteLength ?? 0), 0);

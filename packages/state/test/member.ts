@@ -1,4 +1,5 @@
-// An engine with the least layer around it: it counts revisions, and commits when a test says so.
+// An engine in place of a whole member. It counts revisions, and commits when a test calls
+// `commit`.
 import type { EngineContext } from "@quorate/contracts";
 import type { State, StateLimits } from "../src/index.ts";
 import {

@@ -83,7 +83,7 @@ class Cluster {
     assertSame(this.#follower.engine.hash, engine.hash);
     const records = Object.values(this.#pending).flatMap((each) => [...each.values()]);
     assertSame(engine.nextDueMs, Math.min(...records.map(({ deadlineMs }) => deadlineMs)));
-    // The same look-up before and after each event shows what the leader remembers for too long.
+    // The same lookup before and after each event reveals a stale cache on the leader.
     this.#run({ steps: [{ type: "get", table: "right", key: "a" }], end: "return" });
   }
 

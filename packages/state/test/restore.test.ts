@@ -1,4 +1,4 @@
-// The hook that tells a state that its cluster was restored.
+// The hook `onRestore`, which runs in a restored cluster.
 import { expect, test } from "vitest";
 import { defineState, table } from "../src/index.ts";
 import { Member } from "./member.ts";

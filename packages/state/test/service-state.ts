@@ -7,8 +7,9 @@ export const counters = defineState({
   commands: {
     add({ counters }, { name, by }: { name: string; by: number }) {
       const value = (counters.get(name) ?? 0) + by;
-      if (!Number.isSafeInteger(value))
+      if (!Number.isSafeInteger(value)) {
         return refusal("QUORATE_COUNTER_RANGE", { value: counters.get(name) });
+      }
       counters.set(name, value);
       return value;
     },
@@ -43,8 +44,9 @@ export const registers = defineState({
     },
     compareAndSet({ registers }, input: { key: string; expected?: Data; value: Data }, context) {
       const current = registers.get(input.key);
-      if (!isSameData(current?.value, input.expected))
+      if (!isSameData(current?.value, input.expected)) {
         return refusal("QUORATE_PRECONDITION", { current });
+      }
       registers.set(input.key, { value: input.value, revision: context.revision });
       return { revision: context.revision, created: current === undefined };
     },

@@ -1,4 +1,4 @@
-// What callers and authors of definitions get from the compiler: inferred types, and errors where the mistake is.
+// The types that the compiler infers for callers and authors, and the places of its errors.
 import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
 import {
@@ -48,7 +48,7 @@ test("commands and queries have the types of their functions, without refusals",
   expectTypeOf<typeof read.counters.get>().toEqualTypeOf<Get>();
 });
 
-test("a schema gives the input that callers write, with optional members where it has defaults", () => {
+test("a schema gives the input that callers write, with optional properties where it has defaults", () => {
   expectTypeOf<Parameters<typeof call.stock.reserve>[0]>().toEqualTypeOf<{
     name: string;
     count?: number | undefined;
@@ -64,11 +64,13 @@ test("commands and queries without an input are called without one", () => {
 test("the code of a refusal determines the type of its facts", () => {
   const refused = refusalOf<typeof stock>(new Error("not a refusal"));
   expect(refused).toBeUndefined();
-  if (refused?.code === "OUT_OF_STOCK")
+  if (refused?.code === "OUT_OF_STOCK") {
     expectTypeOf(refused.facts).toEqualTypeOf<{ name: string }>();
+  }
   const ofState = refusalOf<typeof service>(new Error("not a refusal"));
-  if (ofState?.code === "QUORATE_COUNTER_RANGE")
+  if (ofState?.code === "QUORATE_COUNTER_RANGE") {
     expectTypeOf(ofState.facts).toEqualTypeOf<{ value: number | undefined }>();
+  }
 });
 
 test("a command over two definitions gets the tables of both, and calls the other's commands as functions", () => {
@@ -109,7 +111,7 @@ test("a step gets the values of its table, and may declare their earlier type", 
 });
 
 test("callers' mistakes are errors at their place", () => {
-  // @ts-expect-error: the input lacks a member.
+  // @ts-expect-error: the input lacks a property.
   expectTypeOf(() => call.counters.add({ name: "hits" })).toBeFunction();
   // @ts-expect-error: there is no such command.
   expectTypeOf(() => call.counters.ad({ name: "hits", by: 1 })).toBeFunction();
@@ -163,9 +165,9 @@ test("a table takes only plain data, also as an interface", () => {
     readonly labels: Record<string, unknown>;
   }
   expect(table<Tree | null>("trees").name).toBe("trees");
-  // @ts-expect-error a date is no plain data
+  // @ts-expect-error a date is not plain data
   table<Date>("dates");
-  // @ts-expect-error nor is a member that is a date
+  // @ts-expect-error nor is a property that is a date
   table<{ readonly orders: readonly { readonly at?: Date }[] }>("orders");
   // @ts-expect-error nor is a map
   table<Map<string, number>>("maps");

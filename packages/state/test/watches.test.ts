@@ -258,7 +258,7 @@ test("too many reads of a table are kept as the prefix that they share", () => {
   reads.onScan("large", "used");
   reads.onKey("small", "a");
   expect(reads.list()).toEqual([
-    { table: "large", text: "use", isPrefix: true },
-    { table: "small", text: "a", isPrefix: false },
+    { table: "large", key: "use", isPrefix: true },
+    { table: "small", key: "a", isPrefix: false },
   ]);
 });

@@ -1,61 +1,64 @@
-// Batches: several calls in one request, each with its own outcome. The answer of the request is
-// one value of bytes, the outcomes in order. So it is kept, repeated and sent like any answer.
+// `batch`, with which a caller sends several calls in one request and gets a result for each.
+//
+// The answer of a batch is one value: the bytes of all outcomes, in order. So sessions, the log and
+// the network treat a batch like a single call.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
-import type { Batch, PlannedCalls } from "../definition/definition.ts";
-import { DataReader } from "../data/encoding.ts";
 import { type Call, maxBatchCalls } from "../protocol/call.ts";
-import { errorOf, readOutcome } from "../protocol/outcome.ts";
+import { type CallOutcome, decodeOutcomes, errorOf } from "../protocol/outcome.ts";
 import { answerOf, type CallResult } from "../protocol/result.ts";
+import type { Batch, PlannedCalls } from "./caller-types.ts";
 
 /**
- * Returns the function `batch` of a caller.
+ * Returns the function `batch` of a node, a client or a local state.
  *
- * @param planned The commands of the state as functions that return their `Call`.
+ * @param planners The commands of the state, as functions that return their `Call`.
  * @param submit Sends the calls as one request.
  */
 export function batchCaller<S, Options>(
-  planned: PlannedCalls<S>,
+  planners: PlannedCalls<S>,
   submit: (calls: readonly Call[], options: Options | undefined) => Promise<CallResult>,
 ): Batch<S, Options> {
-  checkArgument(shape.anyObject, "planned", planned);
-  checkArgument(shape.callback, "submit", submit);
   const batch = async (plan: (call: PlannedCalls<S>) => unknown, options?: Options) => {
-    const calls = checkedCalls(typeof plan === "function" ? plan(planned) : undefined);
-    return calls.length === 0 ? [] : readResults(await submit(calls, options), calls);
+    if (typeof plan !== "function") throw invalidPlan();
+    const calls = checkedCalls(plan(planners));
+    if (calls.length === 0) return [];
+    const result = await submit(calls, options);
+    return decodeOutcomes(answerOf(result), calls.length).map(settledResultOf);
   };
   return batch as Batch<S, Options>; // each result has the type of its command
 }
 
-function readResults(result: CallResult, calls: readonly Call[]): PromiseSettledResult<unknown>[] {
-  const reader = new DataReader(answerOf(result) as Uint8Array); // the answer of every batch
-  return calls.map(() => {
-    const outcome = readOutcome(reader);
-    if (outcome.type === "refused") return { status: "rejected", reason: errorOf(outcome) };
-    return { status: "fulfilled", value: outcome.answer };
-  });
+function settledResultOf(outcome: CallOutcome): PromiseSettledResult<unknown> {
+  if (outcome.type === "refused") return { status: "rejected", reason: errorOf(outcome) };
+  return { status: "fulfilled", value: outcome.answer };
 }
 
-function checkedCalls(calls: unknown): readonly Call[] {
-  const code = "QUORATE_ARGUMENT_INVALID";
-  const list: readonly unknown[] = Array.isArray(calls) ? Array.from(calls) : [undefined];
-  if (list.length > maxBatchCalls) {
-    const message = `the batch has ${list.length} calls, the limit is ${maxBatchCalls}`;
-    throw new QuorateError({ code, message, hint: "split it into several batches" });
+/** Checks the value that the user's function has returned, and returns a copy of the list. */
+function checkedCalls(returned: unknown): readonly Call[] {
+  if (!Array.isArray(returned)) throw invalidPlan();
+  const calls: readonly unknown[] = Array.from(returned);
+  if (calls.length > maxBatchCalls) {
+    throw new QuorateError({
+      code: "QUORATE_ARGUMENT_INVALID",
+      message: `the batch has ${calls.length} calls, the limit is ${maxBatchCalls}`,
+      hint: "split it into several batches",
+    });
   }
-  if (list.every(isCall)) return list;
-  const message =
-    "batch requires a function that returns an array of calls, made with its parameter";
-  throw new QuorateError({
-    code,
-    message,
-    hint: "write batch((call) => [call.counters.add(input), …])",
-  });
+  if (!calls.every(isCall)) throw invalidPlan();
+  return calls;
 }
 
 function isCall(call: unknown): call is Call {
   return (
     typeof call === "object" && call !== null && "path" in call && typeof call.path === "string"
   );
+}
+
+function invalidPlan(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message: "batch requires a function that returns an array of calls, made with its parameter",
+    hint: "write batch((call) => [call.counters.add(input), …])",
+  });
 }

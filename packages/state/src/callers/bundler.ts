@@ -1,22 +1,28 @@
-// Sends the calls of one turn together. A number, a timer, a message and a kept answer for each
-// call would cost more than running its command.
+// Sends the calls of one turn of the event loop as one request, called a bundle. Otherwise each
+// call would need its own sequence number, timer, message and stored answer, which together cost
+// more than running its command.
 //
-// The calls stay independent. If one cannot end within its bundle, it is sent again on its own.
+// Unlike a batch, a bundle is invisible to the user, and its calls stay independent. A call that
+// cannot complete in its bundle is sent again on its own.
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import { encodeBundle, maxBundleCalls } from "../protocol/bundle.ts";
 import { type Call, encodeBody } from "../protocol/call.ts";
-import { DataReader } from "../data/encoding.ts";
-import { type CallOutcome, dependsOnRelease, errorOf, readOutcome } from "../protocol/outcome.ts";
+import {
+  type CallOutcome,
+  decodeOutcomes,
+  dependsOnRelease,
+  errorOf,
+} from "../protocol/outcome.ts";
 import { answerOf, type CallResult } from "../protocol/result.ts";
 
-/** One call or a bundle, which its sender repeats until it has a result. */
-export type Shipment = {
-  /** The command of the first call, for messages. */
+/** A single call or a bundle. The sender repeats it until it has a result. */
+export type OutgoingRequest = {
+  /** The command of the first call, for error messages. */
   readonly path: string;
   readonly body: Uint8Array;
   readonly isBundle: boolean;
-  /** True if the call may have stopped a leader: see `CallName`. */
+  /** True if an earlier attempt may have stopped a leader. See `CallName.isRetry`. */
   readonly isRetry: boolean;
   readonly timeoutMs: number;
 };
@@ -28,25 +34,29 @@ type WaitingCall = {
   readonly reject: (error: unknown) => void;
 };
 
-/** The calls of a bundle have the same deadline. */
+/** All calls of a bundle have the same timeout. */
 type Bundle = { readonly calls: WaitingCall[]; readonly timeoutMs: number; sizeBytes: number };
 
-/** A larger call gains nothing from company. */
+/** A call above this size is sent on its own, because bundling would save little of its cost. */
 const MAX_BUNDLE_BYTES = 16 * 1024;
-/** The window of a session counts a bundle as one call, so it does not limit their memory. */
+/** Limits the calls in flight. A session cannot do that, because it counts a bundle as one call. */
 const MAX_CALLS = 10_000;
-/** The bytes of bundled calls are kept twice. Further calls are sent on their own. */
+/**
+ * The bytes of a bundled call are held twice. Beyond this many bytes in flight, further calls are
+ * sent on their own.
+ */
 const MAX_BYTES = 4 * 1024 * 1024;
 
 export class Bundler {
-  readonly #send: (shipment: Shipment) => Promise<CallResult>;
+  readonly #send: (request: OutgoingRequest) => Promise<CallResult>;
   readonly #clock: Pick<Clock, "now">;
+  /** The bundle that collects the calls of this turn. */
   #open: Bundle | undefined;
   #callsInFlight = 0;
   #bytesInFlight = 0;
 
   /** `send` must reject instead of throwing. */
-  constructor(send: (shipment: Shipment) => Promise<CallResult>, clock: Pick<Clock, "now">) {
+  constructor(send: (request: OutgoingRequest) => Promise<CallResult>, clock: Pick<Clock, "now">) {
     this.#send = send;
     this.#clock = clock;
   }
@@ -55,12 +65,12 @@ export class Bundler {
   call(call: Call, timeoutMs: number): Promise<unknown> {
     if (this.#callsInFlight >= MAX_CALLS) throw tooManyCalls();
     const body = encodeBody(call);
-    // If the sender refuses such a call, its bytes must be free at once. A loop over many large
-    // calls would otherwise exhaust the memory before the first rejection arrives.
+    // This path keeps no reference to the body, so a rejected call frees its bytes at once. A loop
+    // over many large calls would otherwise exhaust the memory before the first rejection arrives.
     if (body.length > MAX_BUNDLE_BYTES || this.#bytesInFlight > MAX_BYTES) {
       this.flush();
-      const shipment = { path: call.path, body, isBundle: false, isRetry: false, timeoutMs };
-      return this.#send(shipment).then(answerOf);
+      const request = { path: call.path, body, isBundle: false, isRetry: false, timeoutMs };
+      return this.#send(request).then(answerOf);
     }
     this.#callsInFlight += 1;
     this.#bytesInFlight += body.length;
@@ -74,11 +84,15 @@ export class Bundler {
   /** Sends the waiting calls now. Call it before any other request, so that the order is kept. */
   flush(): void {
     const bundle = this.#open;
+    if (bundle === undefined) return;
     this.#open = undefined;
-    const [first, second] = bundle?.calls ?? [];
-    if (bundle === undefined || first === undefined) return;
-    if (second === undefined) this.#sendAlone(first, bundle.timeoutMs, false);
-    else void this.#sendBundle(first.path, bundle);
+    const [first] = bundle.calls;
+    if (first === undefined) return;
+    if (bundle.calls.length === 1) {
+      this.#sendAlone(first, bundle.timeoutMs, false);
+    } else {
+      void this.#sendBundle(first.path, bundle);
+    }
   }
 
   #bundleFor(sizeBytes: number, timeoutMs: number): Bundle {
@@ -101,20 +115,28 @@ export class Bundler {
     let outcomes: readonly CallOutcome[] = [];
     let isRetry = false;
     try {
-      outcomes = outcomesOf(await this.#send({ path, body, isBundle: true, isRetry, timeoutMs }));
-      // The leader runs no bundle that is a retry: each call needs its own precautions.
+      const result = await this.#send({ path, body, isBundle: true, isRetry: false, timeoutMs });
+      outcomes = decodeOutcomes(answerOf(result), 0);
+      // A leader runs no call of a bundle that is a retry. One of the calls may have stopped the
+      // previous leader, so each call is sent again on its own, marked as a retry.
       isRetry = outcomes.length === 0;
     } catch (error) {
-      // A lasting error without effect may concern only one call, such as a missing permission.
-      if (!isQuorateError(error) || error.outcome === "unknown" || error.retryable) {
+      // A permanent error without effect, such as a missing permission, may concern only one call.
+      // The calls are then sent on their own. Any other error is the result of all calls.
+      const mayConcernOne = isQuorateError(error) && error.outcome === "none" && !error.retryable;
+      if (!mayConcernOne) {
         for (const call of calls) this.#reject(call, error);
         return;
       }
     }
     for (const [position, call] of calls.entries()) {
       const outcome = outcomes[position];
-      if (outcome !== undefined && !dependsOnRelease(outcome)) this.#settle(call, outcome);
-      else this.#sendAlone(call, Math.max(0, deadlineMs - this.#clock.now()), isRetry);
+      if (outcome === undefined || dependsOnRelease(outcome)) {
+        const remainingMs = Math.max(0, deadlineMs - this.#clock.now());
+        this.#sendAlone(call, remainingMs, isRetry);
+      } else {
+        this.#settle(call, outcome);
+      }
     }
   }
 
@@ -128,7 +150,10 @@ export class Bundler {
   }
 
   #settle(call: WaitingCall, outcome: CallOutcome): void {
-    if (outcome.type === "refused") return this.#reject(call, errorOf(outcome));
+    if (outcome.type === "refused") {
+      this.#reject(call, errorOf(outcome));
+      return;
+    }
     this.#forget(call);
     call.resolve(outcome.answer);
   }
@@ -142,20 +167,6 @@ export class Bundler {
     this.#callsInFlight -= 1;
     this.#bytesInFlight -= body.length;
   }
-}
-
-function outcomesOf(result: CallResult): CallOutcome[] {
-  if (result.type === "refused") throw errorOf(result);
-  const outcomes: CallOutcome[] = [];
-  // The calls have taken effect, so an error from here on must not let them be sent again.
-  try {
-    const reader = new DataReader(result.answer as Uint8Array); // the reader checks it
-    while (!reader.isAtEnd) outcomes.push(readOutcome(reader));
-  } catch (cause) {
-    const message = "the answer to several calls cannot be read";
-    throw new QuorateError({ code: "QUORATE_ANSWER_INVALID", message, outcome: "unknown", cause });
-  }
-  return outcomes;
 }
 
 function tooManyCalls(): QuorateError {

@@ -1,12 +1,12 @@
-// The caller's half of "each call takes effect once": numbers the calls of a session, and
-// acknowledges their answers. Thesis 6.3.
+// The caller's part of the guarantee that each call takes effect once. It numbers the calls of a
+// session, and acknowledges their answers so that the members can discard them. Thesis 6.3.
 
 import { check, shape } from "@quorate/contracts/internal";
 import type { NumberedCall, Request, SessionName } from "../protocol/request.ts";
 
 /** The leader's answer to the request `openSession`. */
 export type OpenedSession = SessionName & {
-  /** How far a call may be ahead of the oldest one that was not acknowledged. */
+  /** How far a call may be ahead of the oldest call that is not acknowledged. */
   readonly maxInFlight: number;
   /** The session ends when it was not used for this long. */
   readonly timeoutMs: number;
@@ -20,13 +20,16 @@ const openedShape = shape.object<OpenedSession>({
 });
 
 /**
- * An open session of a caller. Each call gets a number from `next`, keeps it when it is repeated,
- * and calls `settle` at its end.
+ * An open session of a caller. Each call gets a number from `next`, and keeps that number when it
+ * is repeated. Call `settle` when the call has ended.
  */
 export class CallerSession {
   readonly timeoutMs: number;
   readonly #opened: OpenedSession;
-  /** By number modulo the window: true while the answer is still needed. */
+  /**
+   * True while the caller still needs the answer. The index is the call's number modulo
+   * `maxInFlight`.
+   */
   readonly #isWaiting: boolean[] = [];
   #oldest = 1;
   #next = 1;
@@ -39,7 +42,9 @@ export class CallerSession {
     this.timeoutMs = this.#opened.timeoutMs;
   }
 
-  /** Returns the number of a new call, or undefined while too many calls wait for the oldest. */
+  /**
+   * Returns the number of a new call, or undefined if it would be too far ahead of the oldest call.
+   */
   next(): NumberedCall | undefined {
     const { session, secret, maxInFlight } = this.#opened;
     const sequence = this.#next;
@@ -50,18 +55,23 @@ export class CallerSession {
   }
 
   /**
-   * Returns the number of a repeated call with the present acknowledgement. Without it, calls that
-   * were refused for lack of room would never release the answers that fill the room.
+   * Returns the number of a repeated call with the latest acknowledgement.
+   *
+   * The leader refuses calls while it stores too many answers. If the repetitions of those calls
+   * carried an old acknowledgement, the leader would never discard the answers.
    */
-  again(numbered: NumberedCall): NumberedCall {
+  forRetry(numbered: NumberedCall): NumberedCall {
     if (numbered.acknowledgedBelow === this.#oldest) return numbered;
     return { ...numbered, acknowledgedBelow: this.#oldest };
   }
 
-  /** The answer has arrived, or is no longer needed: the servers may discard it. Idempotent. */
+  /**
+   * Lets the members discard the answer of a call, because it has arrived or is no longer needed. A
+   * second call for the same number has no effect.
+   */
   settle(sequence: number): void {
     const { maxInFlight } = this.#opened;
-    // The place of an older call may belong to another one by now.
+    // The call is already acknowledged, and a newer call may be using its index.
     if (sequence < this.#oldest) return;
     this.#isWaiting[sequence % maxInFlight] = false;
     while (this.#oldest < this.#next && !this.#isWaiting[this.#oldest % maxInFlight]) {
@@ -69,7 +79,7 @@ export class CallerSession {
     }
   }
 
-  /** Returns the request that keeps an idle session and acknowledges its answers. */
+  /** Returns the request that keeps an idle session open and acknowledges its answers. */
   keepRequest(): Request {
     const { session, secret } = this.#opened;
     return { type: "keepSession", session, secret, acknowledgedBelow: this.#oldest };

@@ -1,21 +1,16 @@
-// Creates the functions for callers from the names of a state: `call.counters.add(input)`. The caller provides `invoke`,
-// which sends the call.
+// Creates the typed functions through which a program uses a state, such as
+// `call.counters.add(input)`. Each function builds a `Call` and passes it to `invoke`.
+//
+// The compiler cannot follow names through `Object.entries`, so the results are cast. Their types
+// in `caller-types.ts` map the same names.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
-import type {
-  Calls,
-  PlannedCalls,
-  Reads,
-  State,
-  Watches,
-  WatchOptions,
-} from "../definition/definition.ts";
-import { definitionShape } from "../definition/definition.ts";
+import type { State } from "../definition/definition.ts";
 import type { Call } from "../protocol/call.ts";
+import type { Calls, PlannedCalls, Reads, Watches, WatchOptions } from "./caller-types.ts";
 import { withOptionalInput } from "./query-arguments.ts";
 
-/** Carries a call out. */
-export type Invoke<Options, Result = Promise<unknown>> = (
+/** Runs a call, or sends it to the member that runs it. */
+type Invoke<Options, Result = Promise<unknown>> = (
   call: Call,
   options: Options | undefined,
 ) => Result;
@@ -25,12 +20,12 @@ export function commandCallers<S extends State, Options>(
   state: S,
   invoke: Invoke<Options>,
 ): Calls<S, Options> {
-  return callers(state, "commands", invoke) as Calls<S, Options>; // of the same names and functions
+  return callers(state, "commands", invoke) as Calls<S, Options>;
 }
 
 /** Returns the commands of a state as functions that return calls for a batch. */
 export function commandPlanners<S extends State>(state: S): PlannedCalls<S> {
-  return callers(state, "commands", (call) => call) as PlannedCalls<S>; // of the same names and functions
+  return callers(state, "commands", (call) => call) as PlannedCalls<S>;
 }
 
 /** Returns the queries of a state as functions. */
@@ -38,15 +33,15 @@ export function queryCallers<S extends State, Options>(
   state: S,
   invoke: Invoke<Options>,
 ): Reads<S, Options> {
-  return callers(state, "queries", invoke) as Reads<S, Options>; // of the same names and functions
+  return callers(state, "queries", invoke) as Reads<S, Options>;
 }
 
-/** Returns the queries of a state as functions that watch them. */
+/** Returns the queries of a state as functions that start a watch. */
 export function queryWatchers<S extends State>(
   state: S,
   invoke: Invoke<WatchOptions, AsyncIterableIterator<unknown>>,
 ): Watches<S> {
-  return callers(state, "queries", invoke) as Watches<S>; // of the same names and functions
+  return callers(state, "queries", invoke) as Watches<S>;
 }
 
 function callers<Options>(
@@ -54,21 +49,22 @@ function callers<Options>(
   kind: "commands" | "queries",
   invoke: Invoke<Options, unknown>,
 ): unknown {
-  checkArgument(shape.recordOf(definitionShape), "state", state);
-  checkArgument(shape.callback, "invoke", invoke);
-  const definitions = Object.entries(state).map(([name, definition]) => {
-    const functions = Object.keys(definition[kind]).map((each) => {
-      const path = `${name}.${each}`;
+  const definitions = Object.entries(state).map(([definitionName, definition]) => {
+    const functions = Object.keys(definition[kind]).map((name) => {
+      const path = `${definitionName}.${name}`;
       const caller = (input?: unknown, options?: Options) => invoke({ path, input }, options);
-      return [each, kind === "queries" ? withOptionalInput(caller) : caller] as const;
+      return [name, kind === "queries" ? withOptionalInput(caller) : caller] as const;
     });
-    return [name, printable(Object.fromEntries(functions))] as const;
+    return [definitionName, printable(Object.fromEntries(functions))] as const;
   });
   return Object.fromEntries(definitions);
 }
 
-/** Chai and Vitest print an object by calling its member `inspect`, which may be a command. */
+/**
+ * Adds a printer for Chai and Vitest. Without it, they print an object by calling its method
+ * `inspect`, and would so run a command of that name.
+ */
 function printable(functions: object): object {
-  const value = () => `{ ${Object.keys(functions).join(", ")} }`;
-  return Object.defineProperty(functions, Symbol.for("chai/inspect"), { value });
+  const print = () => `{ ${Object.keys(functions).join(", ")} }`;
+  return Object.defineProperty(functions, Symbol.for("chai/inspect"), { value: print });
 }

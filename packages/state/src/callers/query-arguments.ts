@@ -1,6 +1,6 @@
 // A query without input takes its options as the first argument: `total({ consistency: "stale" })`.
-// A client does not load the state, so it can recognise the options only by their names. The types
-// of callers ensure that no real input is mistaken for them.
+// A client has only the type of the state, so it recognises options by their names. `QueryCaller`
+// in `caller-types.ts` ensures that a real input is not mistaken for options.
 
 /** The options of reads and watches. */
 export type QueryOptionName =
@@ -28,7 +28,8 @@ export function withOptionalInput<Options, Result>(
 ): (input?: unknown, options?: Options) => Result {
   return (input, options) => {
     if (options !== undefined || !isOptions(input)) return query(input, options);
-    // A caller without types may have meant it as input. A query without input ignores it.
+    // A caller without types may have meant the object as input, so its plain data is passed as
+    // input too. A query without input ignores that.
     const { onStatus: _onStatus, signal: _signal, ...data } = input;
     return query(data, input as Options); // `query` checks the values
   };

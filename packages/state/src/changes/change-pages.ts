@@ -1,4 +1,5 @@
-// The member's side of the change feed: answers the built-in query for the next page.
+// The member's side of the change feed. It answers the built-in query for the next page. `page.ts`
+// describes the protocol.
 
 import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
@@ -11,14 +12,17 @@ import { changesPath, encodePage, type PageRequest, type Slice, type StoredPage 
 
 type Reading = {
   readonly clusterId: string;
-  /** Gets the key `changesPath`, with the table's stored name, if the reader has to wait. */
+  /**
+   * If no page exists yet, the observer gets a read in the pseudo-table `changesPath`. Its key is
+   * the stored name of the followed table.
+   */
   readonly observer?: Pick<ReadObserver, "onKey">;
 };
 
 /** A page ends with the first item or record that reaches this size. */
 const PAGE_BYTES = 64 * 1024;
 const SLICE_BYTES = 1024 * 1024;
-/** The large pages that are kept besides the latest one. */
+/** The total size of the pages that are kept for further slices, not counting the latest page. */
 const MAX_KEPT_BYTES = 16 * SLICE_BYTES;
 
 const { object, optional, string, text, wholeNumber } = shape;
@@ -35,8 +39,8 @@ export class ChangePages {
   /** The stored names of the tables, by the names that readers use. */
   readonly #tables = new Map<string, string>();
   /**
-   * Pages of several slices, by fingerprint. A page of a copy differs after every write, so a
-   * reader would otherwise never get all slices of one page.
+   * The recent pages that have several slices, by fingerprint. A page of a copy can change with
+   * every write. If it were built again for each slice, a reader might never get all its slices.
    */
   readonly #kept = new Map<string, Uint8Array>();
   #keptBytes = 0;
@@ -51,9 +55,11 @@ export class ChangePages {
   }
 
   /**
-   * Returns the next slice for a reader, or undefined if it has all writes of its table. The state
-   * must include every acknowledged write. Throws `QUORATE_CURSOR_EXPIRED`,
-   * `QUORATE_INPUT_INVALID`, `QUORATE_QUERY_UNKNOWN` and `QUORATE_RELEASE_OUTDATED`.
+   * Returns the next slice for a reader, or undefined if the reader has all writes of its table.
+   * The engine must have applied every acknowledged write.
+   *
+   * Throws `QUORATE_CURSOR_EXPIRED`, `QUORATE_INPUT_INVALID`, `QUORATE_QUERY_UNKNOWN` or
+   * `QUORATE_RELEASE_OUTDATED`.
    */
   read(input: unknown, { clusterId, observer }: Reading): Slice | undefined {
     const hint = "follow the change feed with `changes`";
@@ -64,9 +70,9 @@ export class ChangePages {
     const table = this.#tables.get(request.table);
     if (table === undefined) throw unknownName("table", request.table, this.#tables.keys());
 
-    const { page: begun = "", offset = 0 } = request;
-    const kept = this.#kept.get(begun);
-    if (kept !== undefined) return sliceOf(kept, begun, offset);
+    const { page: requestedPage = "", offset = 0 } = request;
+    const kept = this.#kept.get(requestedPage);
+    if (kept !== undefined) return sliceOf(kept, requestedPage, offset);
 
     const page = this.#pageOf(table, request, clusterId);
     if (page === undefined) {
@@ -77,7 +83,7 @@ export class ChangePages {
     if (bytes.length <= SLICE_BYTES) return { page: "", offset: 0, bytes, isLast: true };
     const fingerprint = fingerprintOf(bytes);
     this.#keep(fingerprint, bytes);
-    return sliceOf(bytes, fingerprint, fingerprint === begun ? offset : 0);
+    return sliceOf(bytes, fingerprint, fingerprint === requestedPage ? offset : 0);
   }
 
   #pageOf(
@@ -88,7 +94,8 @@ export class ChangePages {
     const engine = this.#engine;
     const present = { clusterId, revision: engine.lastRevision };
     const revision = cursor === undefined ? present.revision : revisionOf(cursor, present);
-    if (cursor === undefined || nextKey !== undefined) {
+    const isCopying = cursor === undefined || nextKey !== undefined;
+    if (isCopying) {
       const position = { nextKey: nextKey ?? "", revision };
       const part = engine.copyPart({ table, position, maxBytes: PAGE_BYTES });
       const next = { cursor: formatCursor(clusterId, part.revision), nextKey: part.next?.nextKey };

@@ -1,5 +1,6 @@
-// The place of a reader in the change feed: the id of a cluster, and a revision in it. Revisions
-// alone would not do, because a restored cluster has other writes after the same revision.
+// A cursor is the position of a reader in the change feed: the id of a cluster and a revision. A
+// revision alone is not enough, because a restored cluster has different writes after the same
+// revision.
 
 import { QuorateError } from "@quorate/contracts";
 import { shortened } from "../engine/failures.ts";
@@ -9,9 +10,11 @@ export function formatCursor(clusterId: string, revision: number): string {
 }
 
 /**
- * Returns the revision of a cursor. `present` must include every acknowledged write. Throws
- * `QUORATE_INPUT_INVALID` for a string that is no cursor, and `QUORATE_CURSOR_EXPIRED` for a cursor
- * that this cluster cannot have issued.
+ * Returns the revision of a cursor. The revision in `present` must include every acknowledged
+ * write.
+ *
+ * Throws `QUORATE_INPUT_INVALID` if the string is not a cursor, and `QUORATE_CURSOR_EXPIRED` if
+ * this cluster cannot have issued the cursor.
  */
 export function revisionOf(
   cursor: string,
@@ -29,7 +32,7 @@ export function revisionOf(
   if (clusterId !== present.clusterId) {
     throw expired(`the cursor is from cluster ${clusterId}, but this is ${present.clusterId}`);
   }
-  // A wait for that revision would skip the writes before it.
+  // If the reader waited for that revision, it would miss the writes until then.
   if (revision > present.revision) {
     throw expired(`the cursor is at revision ${revision}, the cluster only at ${present.revision}`);
   }

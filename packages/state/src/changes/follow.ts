@@ -1,20 +1,25 @@
-// The reader's side of the change feed: turns one watch after the other into a stream of items.
+// The reader's side of the change feed. It requests each page with a new watch, and joins the pages
+// to one stream of items. `page.ts` describes the protocol.
 
 import { checkArgument, concatBytes, shape } from "@quorate/contracts/internal";
-import type { Call } from "../protocol/call.ts";
+import type { Change, Changes, ChangesOptions, WatchOptions } from "../callers/caller-types.ts";
 import type { Data } from "../data/plain-data.ts";
-import type {
-  Change,
-  Changes,
-  ChangesOptions,
-  State,
-  WatchOptions,
-} from "../definition/definition.ts";
-import { changesPath, decodePage, type Page, type PageRequest, type Position } from "./page.ts";
-import type { Slice } from "./page.ts";
+import type { State } from "../definition/definition.ts";
+import type { Call } from "../protocol/call.ts";
+import {
+  changesPath,
+  decodePage,
+  type Page,
+  type PageRequest,
+  type Position,
+  type Slice,
+} from "./page.ts";
 
 /** Watches a query. The first answer must include every acknowledged write. */
 export type StartWatch = (call: Call, options: WatchOptions) => AsyncIterable<unknown>;
+
+/** Resolves with the requested slice as soon as it exists, or with undefined if the watch ends. */
+type FetchSlice = (request: Omit<PageRequest, "table">) => Promise<Slice | undefined>;
 
 const optionsShape = shape.exactObject<ChangesOptions>({
   after: shape.optional(shape.string),
@@ -32,12 +37,14 @@ export function changeFollowers<S extends State>(state: S, watch: StartWatch): C
     });
     return [name, Object.fromEntries(functions)] as const;
   });
-  return Object.fromEntries(definitions) as Changes<S>; // of the same names and tables
+  return Object.fromEntries(definitions) as Changes<S>; // the type maps the same names
 }
 
 /**
- * Returns the items of a table, such as `shop.orders`. They end when a watch does, and throw its
- * errors. Throws `QUORATE_ARGUMENT_INVALID` at once for bad options.
+ * Returns the change feed of a table, such as `shop.orders`. The feed ends when one of its watches
+ * ends, and throws the errors of its watches.
+ *
+ * `options` come from the user. If they are wrong, this throws `QUORATE_ARGUMENT_INVALID` at once.
  */
 export function followChanges(
   watch: StartWatch,
@@ -46,20 +53,23 @@ export function followChanges(
 ): AsyncGenerator<Change<Data>, void> {
   checkArgument(optionsShape, "options", options);
   const { after, signal, timeoutMs } = options;
-  const bounds = { ...(signal && { signal }), ...(timeoutMs !== undefined && { timeoutMs }) };
-  const ask = (request: Omit<PageRequest, "table">) =>
-    firstSlice(watch({ path: changesPath, input: { table, ...request } }, bounds));
-  return itemsAfter({ cursor: after }, ask, signal);
+  const watchOptions: { signal?: AbortSignal; timeoutMs?: number } = {};
+  if (signal !== undefined) watchOptions.signal = signal;
+  if (timeoutMs !== undefined) watchOptions.timeoutMs = timeoutMs;
+  const fetchSlice: FetchSlice = (request) => {
+    const answers = watch({ path: changesPath, input: { table, ...request } }, watchOptions);
+    return firstSlice(answers);
+  };
+  return itemsAfter({ cursor: after }, fetchSlice, signal);
 }
 
-type Ask = (request: Omit<PageRequest, "table">) => Promise<Slice | undefined>;
-
-async function* itemsAfter(first: Position, ask: Ask, signal: AbortSignal | undefined) {
-  for (let position = first; ; ) {
-    const page = await nextPage(position, ask);
+async function* itemsAfter(start: Position, fetchSlice: FetchSlice, signal?: AbortSignal) {
+  let position = start;
+  for (;;) {
+    const page = await fetchPage(position, fetchSlice);
     if (page === undefined) return;
     for (const item of page.items) {
-      // The next watch ends at once, in the way that the reason of the signal requires.
+      // The next watch handles the abort. It returns or throws, depending on the signal's reason.
       if (signal?.aborted === true) break;
       yield item;
     }
@@ -67,14 +77,16 @@ async function* itemsAfter(first: Position, ask: Ask, signal: AbortSignal | unde
   }
 }
 
-/** Resolves with undefined if the watch has ended. */
-async function nextPage(position: Position, ask: Ask): Promise<Page | undefined> {
+/** Joins the slices of the next page. Resolves with undefined if a watch has ended. */
+async function fetchPage(position: Position, fetchSlice: FetchSlice): Promise<Page | undefined> {
   let received: Uint8Array[] = [];
-  for (let slice = await ask(position); slice !== undefined; ) {
+  let slice = await fetchSlice(position);
+  while (slice !== undefined) {
     const { page, offset, bytes, isLast } = slice;
-    received = offset === 0 ? [bytes] : [...received, bytes];
+    if (offset === 0) received = [];
+    received.push(bytes);
     if (isLast) return decodePage(concatBytes(received));
-    slice = await ask({ ...position, page, offset: offset + bytes.length });
+    slice = await fetchSlice({ ...position, page, offset: offset + bytes.length });
   }
   return undefined;
 }

@@ -1,19 +1,25 @@
-// The pages of the change feed, and their way from a member to a reader. Start reading here.
+// The pages in which the change feed travels from a member to a reader. Start reading here.
 //
-// A reader watches a built-in query, whose answer is the page after its position, or undefined as
-// long as there is none (pages.ts). At the first page it ends that watch, and starts the next one
-// when it needs more (follow.ts). So feeds need no protocol of their own, and a member keeps
-// nothing for a slow reader. They have the budget, the failover and the freshness of watches.
+// The member has a built-in query that returns the page after a position, or undefined if there is
+// no such page yet (change-pages.ts). The reader watches this query until it gets a page, and
+// starts a new watch when it needs the next page (follow.ts).
+//
+// So a feed has the time budget, the failover and the freshness of a watch, and a member buffers
+// nothing for a slow reader.
 
+import type { Change } from "../callers/caller-types.ts";
 import type { Data } from "../data/plain-data.ts";
-import type { Change } from "../definition/definition.ts";
-import { bytesOf, DataReader } from "../data/encoding.ts";
+import { DataReader } from "../data/reader.ts";
+import { bytesOf } from "../data/writer.ts";
 import type { StoredChange } from "../engine/change-feed.ts";
 
 /** The built-in query for watches. Input: `PageRequest`. Answer: `Slice` or undefined. */
 export const changesPath = "quorate.changes";
 
-/** Without a cursor, a copy begins. With `nextKey`, a copy continues at that key. */
+/**
+ * The position of a reader. Without `cursor`, a copy of the table begins. With `nextKey`, the copy
+ * continues at that key.
+ */
 export type Position = {
   readonly cursor?: string | undefined;
   readonly nextKey?: string | undefined;
@@ -22,7 +28,7 @@ export type Position = {
 export type PageRequest = Position & {
   /** The definition's name in the state, a dot, and the table's name in it: `shop.orders`. */
   readonly table: string;
-  /** The fingerprint of a page of which the reader has the bytes before `offset`. */
+  /** Continues the page with this fingerprint. The reader already has its bytes before `offset`. */
   readonly page?: string | undefined;
   readonly offset?: number | undefined;
 };
@@ -30,7 +36,9 @@ export type PageRequest = Position & {
 /** A page can be larger than a message, so it travels as slices of its bytes. */
 export type Slice = {
   readonly page: string;
-  /** 0 in place of the requested offset if that page is gone. The slice then begins a new one. */
+  /**
+   * The offset in the page. It is 0 if the requested page is gone and this slice begins a new page.
+   */
   readonly offset: number;
   readonly bytes: Uint8Array;
   readonly isLast: boolean;
@@ -42,7 +50,7 @@ export type Page = {
   readonly next: Position & { readonly cursor: string };
 };
 
-/** A page as the member has it. */
+/** A page on the member, with values that are still encoded. */
 export type StoredPage = Pick<Page, "next"> & {
   readonly items: readonly {
     readonly cursor: string | undefined;
@@ -53,7 +61,10 @@ export type StoredPage = Pick<Page, "next"> & {
 /** The new value of a key, or undefined if the key was deleted. */
 export type KeyChange = { readonly key: string; readonly value: Data | undefined };
 
-/** Each value is written on its own, because it may already have the greatest depth and size. */
+/**
+ * Returns the bytes of a page. The page is not encoded as one value, because each value in it may
+ * already have the maximum depth and size.
+ */
 export function encodePage({ items, next }: StoredPage): Uint8Array {
   return bytesOf((writer) => {
     writer.values(next.cursor, next.nextKey);
@@ -61,30 +72,34 @@ export function encodePage({ items, next }: StoredPage): Uint8Array {
       writer.values(cursor, writes.length);
       for (const { key, value } of writes) {
         writer.value(key);
-        if (value === undefined) writer.value(undefined);
-        else writer.raw(value);
+        if (value === undefined) {
+          writer.value(undefined);
+        } else {
+          writer.raw(value);
+        }
       }
     }
   });
 }
 
-/** Throws `QUORATE_BYTES_MALFORMED`. */
+/** Reads the bytes of `encodePage`. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodePage(bytes: Uint8Array): Page {
   const reader = new DataReader(bytes);
-  const next = { cursor: reader.text(), nextKey: optionalText(reader) };
+  const next = { cursor: reader.string(), nextKey: optionalString(reader) };
   const items: Change<Data>[] = [];
   while (!reader.isAtEnd) {
-    const cursor = optionalText(reader);
+    const cursor = optionalString(reader);
     const writes: KeyChange[] = [];
     for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
-      writes.push({ key: reader.text(), value: reader.value() });
+      writes.push({ key: reader.string(), value: reader.value() });
     }
     items.push({ cursor, writes });
   }
   return { items, next };
 }
 
-function optionalText(reader: DataReader): string | undefined {
+function optionalString(reader: DataReader): string | undefined {
   const value = reader.value();
-  return value === undefined || typeof value === "string" ? value : reader.fail("not a string");
+  if (value === undefined || typeof value === "string") return value;
+  return reader.fail(`expected a string, found ${typeof value}`);
 }

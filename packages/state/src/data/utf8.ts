@@ -1,38 +1,45 @@
-// Converts between text and UTF-8 in place. The functions of Node's `Buffer` take a third of the time of `TextEncoder` for short text,
-// because they need no view and no result object. They are used where they work on plain bytes.
+// Converts between strings and UTF-8 inside of an existing buffer.
+//
+// For short strings, the methods of Node's `Buffer` take a third of the time of `TextEncoder`,
+// because they need no view and no result object. They are used if the runtime has them and they
+// accept a plain `Uint8Array`.
 
-type BufferFunctions = {
-  readonly utf8Write: (this: Uint8Array, text: string, start: number, maxBytes: number) => number;
+type BufferMethods = {
+  readonly utf8Write: (this: Uint8Array, value: string, start: number, maxBytes: number) => number;
   readonly utf8Slice: (this: Uint8Array, start: number, end: number) => string;
 };
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-const native = workingFunctions();
+const native = findBufferMethods();
 
-/** Writes text at `start`, behind which there must be three bytes for each of its code units. Returns the number of bytes. */
-export function writeUtf8(bytes: Uint8Array, text: string, start: number): number {
-  return (
-    native?.utf8Write.call(bytes, text, start, 3 * text.length) ??
-    encoder.encodeInto(text, bytes.subarray(start)).written
-  );
+/**
+ * Writes a string at `start`, and returns the number of bytes written. `bytes` must have room for
+ * three bytes for each code unit of the string.
+ */
+export function writeUtf8(bytes: Uint8Array, value: string, start: number): number {
+  if (native !== undefined) return native.utf8Write.call(bytes, value, start, 3 * value.length);
+  return encoder.encodeInto(value, bytes.subarray(start)).written;
 }
 
-/** Throws a `TypeError` if the bytes are not UTF-8. `end` is exclusive. */
+/** Reads a string. `end` is exclusive. Throws a `TypeError` if the bytes are not UTF-8. */
 export function readUtf8(bytes: Uint8Array, start: number, end: number): string {
-  const text = native?.utf8Slice.call(bytes, start, end);
-  // `Buffer` replaces invalid bytes by this character.
-  return text === undefined || text.includes("\ufffd")
-    ? decoder.decode(bytes.subarray(start, end))
-    : text;
+  const value = native?.utf8Slice.call(bytes, start, end);
+  // `Buffer` replaces invalid bytes with U+FFFD. Only the strict decoder can distinguish that from
+  // a valid string that contains this character.
+  if (value !== undefined && !value.includes("\ufffd")) return value;
+  return decoder.decode(bytes.subarray(start, end));
 }
 
-function workingFunctions(): BufferFunctions | undefined {
+/** Returns the methods of `Buffer` if they exist and convert a difficult sample correctly. */
+function findBufferMethods(): BufferMethods | undefined {
   try {
-    const { utf8Write, utf8Slice } = Reflect.get(globalThis, "Buffer").prototype as BufferFunctions; // tested below
+    const { prototype } = Reflect.get(globalThis, "Buffer");
+    const { utf8Write, utf8Slice } = prototype as BufferMethods; // tested below
     const bytes = new Uint8Array(11).subarray(1);
     const end = 1 + utf8Write.call(bytes, "\ufeffé\ud800", 1, 9);
-    return utf8Slice.call(bytes, 1, end) === "\ufeffé\ufffd" ? { utf8Write, utf8Slice } : undefined;
+    const isCorrect = utf8Slice.call(bytes, 1, end) === "\ufeffé\ufffd";
+    return isCorrect ? { utf8Write, utf8Slice } : undefined;
   } catch {
     return undefined;
   }

@@ -1,18 +1,15 @@
-// A part of a replicated state: tables, commands that change them and queries that read them, all
-// plain functions. The types here carry what callers need: names, inputs and answers.
+// `defineState`, with which an author declares one part of a replicated state: its tables, the
+// commands that change them, and the queries that read them.
 
 import { check, shape } from "@quorate/contracts/internal";
-import type { StandardSchema } from "./checked.ts";
-import type { Call } from "../protocol/call.ts";
-import type { QueryOptionName } from "../callers/query-arguments.ts";
-import type { Refusal } from "./refusal.ts";
 import type { ReadableTables, Tables, ValueOf, WritableTables } from "./table.ts";
 
-/** The facts that a command or query gets besides its tables and its input. */
+/** The third argument of a command or query. */
 export type Context = {
   /**
-   * Counts the calls that write. A command gets the number that it will have if it writes, and a
-   * query gets the last committed number. It only grows, and a restored cluster skips many numbers.
+   * Counts the calls that write. A command gets the number that its call will have if it writes. A
+   * query gets the last committed number. The revision only grows, and it skips many numbers when a
+   * cluster is restored.
    */
   readonly revision: number;
   /** The wall clock of the member that runs the function, in ms since 1970. It can go backwards. */
@@ -29,7 +26,7 @@ export type Context = {
   readonly isEphemeral?: true;
 };
 
-/** The answer of a command or query: plain data, returned at once. */
+/** The values that a command or query may return. A promise does not compile. */
 export type Answer =
   | string
   | number
@@ -40,7 +37,7 @@ export type Answer =
   | void
   | (object & { readonly then?: "commands and queries are synchronous" });
 
-// An input of type `never` in the constraint admits functions of any input; their own types are inferred.
+// The input has the type `never`, so that a function with any input meets the constraint.
 type CommandsOf<T extends Tables> = {
   readonly [name: string]: (tables: WritableTables<T>, input: never, context: Context) => Answer;
 };
@@ -77,7 +74,10 @@ type DropStep = {
   readonly table?: undefined;
 };
 
-/** A step that `defineState` has checked. It fits all tables, so a definition can be spread. */
+/**
+ * A step that `defineState` has checked. Its type is independent of the tables, so that a
+ * definition can be spread into a definition with more tables.
+ */
 type CheckedMigration = (RewriteStep<never, never> | DropStep) & { readonly breaking?: boolean };
 
 /** Tables, commands and queries that belong together. */
@@ -98,7 +98,10 @@ export type Definition<
 /** A replicated state: definitions by name. */
 export type State = NotOneDefinition & { readonly [name: string]: Definition };
 
-/** Puts the remedy into the error of the compiler. Every definition has `adminCommands`. */
+/**
+ * Catches a definition that is passed in place of a state, and puts the remedy into the compiler's
+ * error. It recognises a definition by `adminCommands`, which every definition has.
+ */
 type NotOneDefinition = {
   readonly adminCommands?: {
     readonly hint?: "expected a state, not one definition: write { name: definition }";
@@ -116,8 +119,8 @@ type NotOneDefinition = {
  * `migrations` are steps that `migrate()` runs in the order of their declaration.
  *
  * `onRestore` runs once in a cluster that was restored from a backup or recovered from one member,
- * before its first command. It gets the time of the machine that restored it, in ms since 1970. It
- * may exceed the limits of the state. If it throws, the cluster refuses writes.
+ * before the first command. `restoredAt` is the time of the restoring machine, in ms since 1970.
+ * The hook may exceed the limits of the state. If it throws, the cluster refuses writes.
  *
  * Throws `QUORATE_OPTIONS_INVALID` for a part of the definition that is wrong or unknown.
  *
@@ -140,7 +143,8 @@ export function defineState<
   Q extends QueriesOf<T> = NoFunctions,
 >(definition: {
   readonly tables: T;
-  // The intersections give the parameters of the functions their types, despite the defaults.
+  // A type parameter with a default gives no types to the parameters of the user's functions. The
+  // intersections provide those types.
   readonly commands?: C & CommandsOf<T>;
   readonly queries?: Q & QueriesOf<T>;
   readonly migrations?: { readonly [step: string]: Migration<NoInfer<T>> };
@@ -185,9 +189,9 @@ const rewriteShape = shape.exactObject({
 const dropShape = shape.exactObject({ drop: shape.text, table: absent, each: absent, breaking });
 
 const migrationShape: shape.Shape = (step, path) => {
-  const drops =
-    typeof step === "object" && step !== null && Reflect.get(step, "drop") !== undefined;
-  return drops ? dropShape(step, path) : rewriteShape(step, path);
+  const isObject = typeof step === "object" && step !== null;
+  const isDropStep = isObject && Reflect.get(step, "drop") !== undefined;
+  return isDropStep ? dropShape(step, path) : rewriteShape(step, path);
 };
 
 export const definitionShape: shape.Shape = shape.object({
@@ -197,140 +201,3 @@ export const definitionShape: shape.Shape = shape.object({
   migrations: shape.recordOf(migrationShape),
   onRestore: shape.optional(shape.callback),
 });
-
-type AnswerOf<F> = F extends (...args: never) => infer Result ? Exclude<Result, Refusal> : never;
-type InputOf<F> = F extends (
-  tables: never,
-  input: never,
-  context: never,
-  schema?: infer Schema,
-) => unknown
-  ? Schema extends StandardSchema
-    ? NonNullable<Schema["~standard"]["types"]>["input"]
-    : F extends (tables: never, ...others: infer Others) => unknown
-      ? Others extends readonly [infer Input, ...unknown[]]
-        ? Input
-        : undefined
-      : never
-  : never;
-/** A function of a caller. Its input is optional if the command or query accepts undefined. */
-type Caller<F, Options, Result = Promise<AnswerOf<F>>> =
-  undefined extends InputOf<F>
-    ? (input?: InputOf<F>, options?: Options) => Result
-    : (input: InputOf<F>, options?: Options) => Result;
-
-/**
- * Like `Caller`, for a query. Without input, it takes its options first. So an input that could be
- * mistaken for options needs the second argument, even if that is `{}`.
- */
-type QueryCaller<F, Options, Result = Promise<AnswerOf<F>>> = [InputOf<F>] extends [void]
-  ? ((options?: Options) => Result) & ((input: undefined, options?: Options) => Result)
-  : true extends ResemblesOptions<InputOf<F>>
-    ? (input: InputOf<F>, options: Options) => Result
-    : Caller<F, Options, Result>;
-
-/** True if a value of this type can consist of nothing but the names of options. */
-type ResemblesOptions<Input> = Input extends object
-  ? [keyof Input & QueryOptionName] extends [never]
-    ? false
-    : Pick<Input, keyof Input & QueryOptionName> extends Input
-      ? true
-      : false
-  : false;
-
-/** Options of a watch. */
-export type WatchOptions = {
-  /** Ends the watch. */
-  readonly signal?: AbortSignal;
-  /**
-   * How long the watch tries to become current, in ms, before it throws a retryable error. With
-   * `Infinity` it waits through every outage.
-   *
-   * Default on a member: 10,000 for the first answer, then 4,000. Default on a client: `Infinity`.
-   */
-  readonly timeoutMs?: number;
-};
-
-/** The commands of a state as functions for callers. */
-export type Calls<S, Options> = {
-  readonly [Name in keyof S]: S[Name] extends { readonly commands: infer C }
-    ? { readonly [Command in keyof C]: Caller<C[Command], Options> }
-    : never;
-};
-
-/** A call for a batch. `answer` is never present: it carries the type. */
-export type PlannedCall<Result = unknown> = Call & { readonly answer?: readonly [Result] };
-
-/** The commands of a state as functions that return calls for a batch. They send nothing. */
-export type PlannedCalls<S> = {
-  readonly [Name in keyof S]: S[Name] extends { readonly commands: infer C }
-    ? {
-        readonly [Command in keyof C]: Caller<C[Command], never, PlannedCall<AnswerOf<C[Command]>>>;
-      }
-    : never;
-};
-
-/**
- * Sends up to 1,000 calls as one request. They run in order with nothing in between, and take
- * effect once. Resolves like `Promise.allSettled`, with a result for each call: a refusal of one
- * does not undo the others. Rejects like a single call, and with `QUORATE_ARGUMENT_INVALID`. If one
- * command is unknown or its input is invalid, none runs.
- *
- * @example
- * const [hits] = await client.batch((call) => [call.counters.add({ name: "hits", by: 1 }), call.registers.set({ key, value })]);
- * if (hits.status === "fulfilled") console.log(hits.value);
- */
-export type Batch<S, Options> = <const Planned extends readonly PlannedCall[]>(
-  plan: (call: PlannedCalls<S>) => Planned,
-  options?: Options,
-) => Promise<{
-  -readonly [At in keyof Planned]: PromiseSettledResult<NonNullable<Planned[At]["answer"]>[0]>;
-}>;
-
-/** The queries of a state as functions for callers. */
-export type Reads<S, Options> = {
-  readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }
-    ? { readonly [Query in keyof Q]: QueryCaller<Q[Query], Options> }
-    : never;
-};
-
-/** The queries of a state as functions that return every new answer. */
-export type Watches<S, Options = WatchOptions> = {
-  readonly [Name in keyof S]: S[Name] extends { readonly queries: infer Q }
-    ? {
-        readonly [Query in keyof Q]: QueryCaller<
-          Q[Query],
-          Options,
-          AsyncIterableIterator<AnswerOf<Q[Query]>>
-        >;
-      }
-    : never;
-};
-
-/** Options of a change feed. */
-export type ChangesOptions = WatchOptions & {
-  /** The cursor of the last item that was processed. Without it, the feed begins with a copy. */
-  readonly after?: string | undefined;
-};
-
-/** The writes of one call to one table, or a part of the first copy of that table. */
-export type Change<Value> = {
-  /** Continues the feed after this item, on any member. Undefined until the copy is complete. */
-  readonly cursor: string | undefined;
-  /** Apply them in order. `value` is undefined if the key was deleted or has expired. */
-  readonly writes: readonly { readonly key: string; readonly value: Value | undefined }[];
-};
-
-/**
- * The tables of a state as functions that return their committed writes, in order and without a
- * gap. A feed throws `QUORATE_CURSOR_EXPIRED` if it no longer has the writes after its cursor.
- */
-export type Changes<S, Options = ChangesOptions> = {
-  readonly [Name in keyof S]: S[Name] extends { readonly tables: infer T }
-    ? {
-        readonly [Alias in keyof T]: (
-          options?: Options,
-        ) => AsyncIterableIterator<Change<ValueOf<T[Alias]>>>;
-      }
-    : never;
-};

@@ -1,10 +1,11 @@
-// Refusals: expected ends of a command without effect, such as "out of stock". Their codes and
-// facts are part of a command's type.
+// Refusals. A command returns a refusal for an expected failure, such as "out of stock", and then
+// has no effect. The code and the facts are part of the command's type, so callers get them typed.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 
-// A registered symbol: a definition may come from a package with its own copy of this one.
+// The symbol is registered, because a definition may come from a library that has its own copy of
+// this package.
 const mark: unique symbol = Symbol.for("quorate.refusal") as never;
 
 /** A refusal as a command returns it. */
@@ -15,10 +16,11 @@ export type Refusal<Code extends string = string, Facts = unknown> = {
 };
 
 /**
- * Ends a command without effect: everything that it wrote is undone, and its caller gets an error with this code.
- * `return` it, so that callers know its type; a helper may also throw it.
+ * Ends a command without effect. Its writes are undone, and its caller gets an error with `code`.
  *
- * @param facts What the caller needs to know: plain data.
+ * Return the refusal, so that its type reaches the callers. A helper function may also throw it.
+ *
+ * @param facts Plain data for the caller, who gets it from `refusalOf`.
  * @example
  * if (stock === 0) return refusal("OUT_OF_STOCK", { item });
  */
@@ -37,7 +39,7 @@ export function isRefusal(value: unknown): value is Refusal {
   return typeof value === "object" && value !== null && mark in value;
 }
 
-/** Code and facts of a refusal, as its caller gets them. */
+/** The code and the facts of a refusal, as its caller gets them. */
 export type RefusalFacts<R> =
   R extends Refusal<infer Code, infer Facts>
     ? { readonly code: Code; readonly facts: Facts }
@@ -53,7 +55,8 @@ export type RefusalsOf<S> = S extends { readonly commands: infer C }
   : { [Name in keyof S]: RefusalsOf<S[Name]> }[keyof S];
 
 /**
- * Returns code and facts if a call failed because its command refused it, and undefined for every other error.
+ * Returns the code and the facts if a call failed because its command refused it. Returns undefined
+ * for every other error.
  *
  * @example
  * const refused = refusalOf<typeof shop>(error);
@@ -61,26 +64,28 @@ export type RefusalsOf<S> = S extends { readonly commands: infer C }
  */
 export function refusalOf<S>(error: unknown): RefusalsOf<S> | undefined {
   const code = codeOf(error);
-  const details =
-    typeof error === "object" && error !== null && "details" in error ? error.details : undefined;
-  if (
-    code === undefined ||
-    typeof details !== "object" ||
-    details === null ||
-    !("refusal" in details)
-  )
-    return undefined;
-  return { code, facts: details.refusal } as RefusalsOf<S>; // the type of what `refusalError` puts there
+  if (code === undefined || !hasProperty(error, "details")) return undefined;
+  const { details } = error;
+  if (!hasProperty(details, "refusal")) return undefined;
+  return { code, facts: details.refusal } as RefusalsOf<S>; // `refusalError` stores the facts there
 }
 
-/** The error that a caller gets for a refusal. */
+/** Returns the error that a caller gets when the command has refused its call. */
 export function refusalError(code: string, facts: unknown): QuorateError {
+  const reason = facts === undefined ? code : `${code} ${describe(facts)}`;
   return new QuorateError({
     code,
-    message: `the command refused the call: ${code}${facts === undefined ? "" : ` ${describe(facts)}`}`,
+    message: `the command refused the call: ${reason}`,
     hint: "nothing was changed; refusalOf(error) returns the facts with their types",
     details: { refusal: facts },
   });
+}
+
+function hasProperty<Name extends string>(
+  value: unknown,
+  name: Name,
+): value is Record<Name, unknown> {
+  return typeof value === "object" && value !== null && name in value;
 }
 
 function describe(facts: unknown): string {

@@ -1,6 +1,6 @@
-// Names that other programs look for on any object. A client makes a function for every name that
-// is read from it. If it did so for these, a logger, a test runner or a framework would send calls
-// just by looking at the client.
+// Names that other programs look up on any object. A client creates a function for every name that
+// is read from it. If it did so for these names, a logger, a test runner or a framework would send
+// calls just by inspecting the client.
 
 const probedNames = new Set([
   // The language: `await` and `JSON.stringify`.

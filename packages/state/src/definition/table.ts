@@ -1,44 +1,46 @@
-// Tables as a definition declares them and as its functions see them: by name, with the type of their values.
+// `table`, which declares a table, and the types through which commands and queries use a table.
+// `engine/table-handle.ts` implements those types.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Data } from "../data/plain-data.ts";
 
 declare const valueType: unique symbol;
 
-/** Every value that a table can hold. Absence is expressed by deleting the key. */
+/** The types of the values that a table can hold. Instead of storing undefined, delete the key. */
 export type Storable = string | number | bigint | boolean | object | null;
 
 /**
- * The constraint for the values of a table. `Data` alone would refuse interfaces. A date, a map, a
- * set and any other object with methods fail here, and not at their first write.
+ * The constraint for the values of a table. Unlike `Data`, it accepts interfaces. With a date, a
+ * map, a set or any other object with methods, the table fails to compile.
  */
-export type PlainData<Value> = Data | (Storable & NoFunction & PlainMembers<Value>);
+export type PlainData<Value> = Data | (Storable & NoFunction & PlainProperties<Value>);
 
 type NoFunction = { readonly [Symbol.hasInstance]?: never };
-type PlainMembers<Value> = { [Name in keyof Value]: PlainMember<Value[Name]> };
-type PlainMember<Member> = unknown extends Member
-  ? Member
-  : Member extends Data | undefined
-    ? Member
-    : Member extends symbol | ((...parameters: never) => unknown)
+type PlainProperties<Value> = { [Name in keyof Value]: PlainProperty<Value[Name]> };
+type PlainProperty<Property> = unknown extends Property
+  ? Property
+  : Property extends Data | undefined
+    ? Property
+    : Property extends symbol | ((...parameters: never) => unknown)
       ? "tables hold only plain data: convert dates, maps, sets and classes"
-      : PlainMembers<Member>;
+      : PlainProperties<Property>;
 
 /**
- * A table of a replicated state: a name, and the type of its values. The object is the table's identity: definitions that
- * use the same object share the table.
+ * A table of a replicated state. Definitions that use the same `Table` object share its records.
  */
 export type Table<Value extends Storable> = {
   /** The name in the log and in snapshots. */
   readonly name: string;
-  /** Carries the type; there is no such member at run time. */
+  /** Only carries the type of the values. The property does not exist at run time. */
   readonly [valueType]?: Value;
 };
 
 /** The tables of a definition, by the names that its functions use. */
 export type Tables = { readonly [name: string]: Table<Storable> };
 
-/** A table in a query. Each read decodes a new value: changing it does not change the table. */
+/**
+ * A table in a query. Each read returns a new copy, so changing a value does not change the table.
+ */
 export type ReadableTable<Value> = {
   /** The number of keys. */
   readonly size: number;
@@ -70,9 +72,9 @@ export const maxPageEntries = 1000;
 
 /** Selects a page of a table. */
 export type PageRequest = {
-  /** Only keys that begin with it. Default: all keys. */
+  /** Selects the keys that begin with this string. Default: all keys. */
   readonly prefix?: string | undefined;
-  /** Only greater keys: the `next` of the previous page. This key need not exist. */
+  /** Selects the keys after this key, which need not exist. Pass `next` of the previous page. */
   readonly after?: string | undefined;
   /** The largest number of entries, 1 to 1000. Default 100. */
   readonly limit?: number | undefined;
@@ -88,9 +90,9 @@ export type Page<Value> = {
 /** Options of a write. */
 export type SetOptions = {
   /**
-   * The record is deleted after this time, in ms of `context.elapsedMs`, from 0 on. It is visible
-   * until its deletion commits. Without this option, the record does not expire, even if it did
-   * before.
+   * The time to live, 0 or more, in ms of `context.elapsedMs`. The leader then deletes the record,
+   * which stays visible until that deletion commits. Without this option, the record does not
+   * expire, even if it had a time to live before.
    */
   readonly ttlMs?: number | undefined;
 };

@@ -1,20 +1,25 @@
-// The latest committed writes, as the items of effects.ts in chunks outside of the heap. Contents
-// and chunks depend only on the committed effects, so they are equal on all members.
+// The latest committed writes, from which readers of the change feed get their pages. They are
+// stored outside of the heap, as chunks of items in the format of `effects.ts`.
+//
+// The items and the borders of the chunks depend only on the committed effects, so all members have
+// the same feed and write the same snapshots.
 
 import { QuorateError } from "@quorate/contracts";
-import { DataReader, type DataWriter } from "../data/encoding.ts";
+import { DataReader } from "../data/reader.ts";
+import type { DataWriter } from "../data/writer.ts";
 import { readWrite, skipWrite } from "./effects.ts";
 
 /**
  * The new value of a key as it is stored, or undefined if the key was deleted. The bytes are valid
- * until the next commit. Decoded, the values of one call could take a gigabyte of the heap.
+ * until the next commit. They stay encoded, because the decoded values of one call could take a
+ * gigabyte of the heap.
  */
 export type StoredChange = { readonly key: string; readonly value: Uint8Array | undefined };
 
 export type ChangesRequest = {
   /** The stored name of the table. */
   readonly table: string;
-  /** Only later calls are returned. */
+  /** Selects the calls after this revision. */
   readonly revision: number;
   /** The result ends with the first item that reaches this size. */
   readonly maxBytes: number;
@@ -26,9 +31,9 @@ export type ChangesPage = {
     readonly revision: number;
     readonly writes: readonly StoredChange[];
   }[];
-  /** The feed was read up to here. Pass it to the next request. */
+  /** The revision up to which the feed was read. Pass it to the next request. */
   readonly revision: number;
-  /** True if the feed has more. This is possible even without items. */
+  /** True if the feed has later calls. This is possible even if `items` is empty. */
   readonly hasMore: boolean;
 };
 
@@ -45,9 +50,9 @@ export type Chunk = {
 export type ChunkHeader = Pick<Chunk, "start" | "lastRevision">;
 
 const CHUNK_BYTES = 32 * 1024;
-/** Enough for a full batch. */
+/** Enough buffers for the writes of a full batch. */
 const MAX_SPARE_BUFFERS = 8;
-/** Limits the time of a request that passes over the items of other tables. */
+/** Limits the time that one request spends on skipping the items of other tables. */
 const MAX_SCAN_BYTES = 512 * 1024;
 
 export class ChangeFeed {
@@ -55,9 +60,12 @@ export class ChangeFeed {
   lastRevision = 0;
   readonly #chunks: Chunk[] = [];
   #sizeBytes = 0;
-  /** Of dropped chunks. A steady flow of new buffers would cause full garbage collections. */
+  /**
+   * The buffers of dropped chunks, for reuse. Allocating a new buffer for each chunk would cause
+   * frequent full garbage collections.
+   */
   readonly #spareBuffers: Uint8Array[] = [];
-  /** For each table, its latest revision that has left the feed. */
+  /** For each table, the revision of its latest write that has left the feed. */
   readonly #dropped = new Map<string, number>();
 
   append(revision: number, item: Uint8Array): void {
@@ -113,8 +121,9 @@ export class ChangeFeed {
         if (writes.length === 0) continue;
         items.push({ revision, writes });
         itemBytes += sizeBytes;
-        if (itemBytes >= maxBytes)
+        if (itemBytes >= maxBytes) {
           return { items, revision, hasMore: revision < this.lastRevision };
+        }
       }
       scannedBytes += reader.offset;
       if (scannedBytes >= Math.max(MAX_SCAN_BYTES, maxBytes)) {
@@ -133,7 +142,10 @@ export class ChangeFeed {
     }
   }
 
-  /** Call it after the last chunk. A lost chunk would be a gap that no reader could notice. */
+  /**
+   * Reads the bytes of `writeSummary`. Call it after the last `loadChunk`. It compares the sizes,
+   * because a lost chunk would be a gap that no reader could notice.
+   */
   loadSummary(reader: DataReader): void {
     this.lastRevision = reader.wholeNumber(0);
     const sizeBytes = reader.wholeNumber(0);
@@ -141,17 +153,22 @@ export class ChangeFeed {
       reader.fail(`the change feed has ${this.#sizeBytes} bytes, not ${sizeBytes}`);
     }
     for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
-      this.#dropped.set(reader.text(), reader.wholeNumber(0));
+      this.#dropped.set(reader.string(), reader.wholeNumber(0));
     }
   }
 
-  /** Returns the chunks of this moment. Later items do not affect them. */
+  /**
+   * Returns the current chunks for a snapshot. Later appends and trims do not affect the result.
+   */
   captureChunks(): readonly Chunk[] {
     for (const chunk of this.#chunks) chunk.isCaptured = true;
     return this.#chunks.map((chunk) => ({ ...chunk }));
   }
 
-  /** Loads a captured chunk. The items keep their place, so later chunks are equal too. */
+  /**
+   * Loads a chunk from a snapshot. The items keep their offsets, so this member begins its next
+   * chunk at the same item as the other members.
+   */
   loadChunk({ start, lastRevision }: ChunkHeader, items: Uint8Array): void {
     const chunk = this.#addChunk(start + items.length);
     chunk.bytes.set(items, start);
@@ -167,7 +184,8 @@ export class ChangeFeed {
 
   #addChunk(minBytes: number): Chunk {
     const last = this.#chunks.at(-1);
-    // Large items would otherwise leave up to half of the memory unused.
+    // Shrinks a chunk that was closed early. Otherwise large items could leave half of the memory
+    // unused.
     if (last !== undefined && last.end < 0.9 * CHUNK_BYTES) {
       last.bytes = last.bytes.slice(0, last.end);
     }

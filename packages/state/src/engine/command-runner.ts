@@ -1,14 +1,14 @@
-// Runs the calls of a request on the leader. A call has all of its writes or none, and every way in
-// which it can end is an outcome.
+// Runs the calls of a request on the leader. A call keeps all of its writes or none. However a
+// command ends, the caller gets an outcome: an error of the command becomes a refusal.
 
 import { codeOf, type EngineContext, type EngineRun, messageOf } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { decodeBody, type PlainCall } from "../protocol/call.ts";
-import { checkInput } from "../definition/checked.ts";
-import { transientData } from "../data/plain-data.ts";
+import { copyData } from "../data/plain-data.ts";
+import { DataWriter } from "../data/writer.ts";
 import type { Context } from "../definition/definition.ts";
-import { DataWriter } from "../data/encoding.ts";
+import { isRefusal } from "../definition/refusal.ts";
 import type { StateLimits } from "../limits.ts";
+import { decodeBody, type PlainCall } from "../protocol/call.ts";
 import {
   type CallOutcome,
   dependsOnRelease,
@@ -16,9 +16,9 @@ import {
   type Refused,
   rejection,
 } from "../protocol/outcome.ts";
-import { isRefusal } from "../definition/refusal.ts";
 import type { CommandFailure } from "./failures.ts";
 import { checkSynchronous, commandFailed, Rejected, unknownName } from "./failures.ts";
+import { checkInput } from "./input.ts";
 import { migratePath, runSlice } from "./migrations.ts";
 import type { PendingState } from "./pending-state.ts";
 import type { OpenTables, Release, UserFunction } from "./release.ts";
@@ -39,7 +39,9 @@ type CheckedCall = {
   readonly run: (transaction: Transaction, context: Context) => unknown;
 };
 
-/** One request. The two counts grow with each of its calls. */
+/**
+ * The progress of one request. `revisions` and `effectBytes` are the sums over its finished calls.
+ */
 type Progress = {
   readonly pending: PendingState;
   readonly context: EngineContext;
@@ -68,7 +70,7 @@ export class CommandRunner {
   }
 
   run(request: Uint8Array, pending: PendingState, context: EngineContext): EngineRun {
-    const body = decoded(request);
+    const body = decodeOrRefuse(request);
     if ("type" in body) return refusedRun(body);
     const progress = { pending, context, revisions: 0, effectBytes: 0 };
     if (!("path" in body)) return this.#runBatch(body, progress);
@@ -87,7 +89,7 @@ export class CommandRunner {
         const returned = run(openTables(tables, transaction), restoredAt, contextOf(context, 0));
         checkSynchronous(returned, "onRestore");
       }
-      const writeBytes = pending.encodeCall(context.revision);
+      const writeBytes = pending.appendCallEffects(context.revision);
       pending.keepCall();
       return writeBytes > 0 ? 1 : 0;
     } finally {
@@ -96,13 +98,17 @@ export class CommandRunner {
     }
   }
 
-  /** Ends the tables of the latest command. A time limit may have prevented that. */
+  /**
+   * Makes the tables of the latest command unusable. The engine calls this in an undo too, because
+   * a time limit can interrupt a command without running its `finally` blocks.
+   */
   closeTables(): void {
     if (this.#transaction === undefined) return;
     this.#transaction.isOpen = false;
     this.#transaction = undefined;
   }
 
+  // Checks all calls first, so that an invalid batch has no effect at all.
   #runBatch(body: readonly PlainCall[], progress: Progress): EngineRun {
     const calls: CheckedCall[] = [];
     for (const each of body) {
@@ -141,7 +147,7 @@ export class CommandRunner {
     }
   }
 
-  /** Returns the bytes of the outcome. */
+  /** Runs one call, and keeps or rolls back its writes. Returns the bytes of its outcome. */
   #runCall(call: CheckedCall, progress: Progress): Uint8Array {
     const { pending } = progress;
     const { maxStateBytes, maxEffectBytes } = this.#options.limits;
@@ -158,7 +164,7 @@ export class CommandRunner {
         pending.rollBackCall();
       }
       bytes = encodeOutcome(outcome);
-      writeBytes = pending.encodeCall(revision);
+      writeBytes = pending.appendCallEffects(revision);
       transaction.checkEffectBytes(writeBytes + bytes.length);
       pending.keepCall();
     } catch (error) {
@@ -183,19 +189,20 @@ export class CommandRunner {
     try {
       this.#options.onCommandFailed?.(failure);
     } catch {
-      // Printing a strange error can throw again. The caller still gets its outcome.
+      // The callback may fail on an unusual error, such as a revoked proxy. The caller must still
+      // get its outcome.
     }
     return commandFailed(failure);
   }
 }
 
-/** Returns the run of a request in which no command has run. */
+/** Returns the result for a request that was refused before any command ran. */
 export function refusedRun(refused: Refused): EngineRun {
   const outcome = encodeOutcome(refused);
   return { outcome, revisions: 0, dependsOnRelease: dependsOnRelease(refused) };
 }
 
-function decoded(request: Uint8Array): PlainCall | readonly PlainCall[] | Refused {
+function decodeOrRefuse(request: Uint8Array): PlainCall | readonly PlainCall[] | Refused {
   try {
     return decodeBody(request);
   } catch (error) {
@@ -203,7 +210,7 @@ function decoded(request: Uint8Array): PlainCall | readonly PlainCall[] | Refuse
   }
 }
 
-/** Runs the command, and copies its answer or its refusal. Throws its other errors. */
+/** Runs the command, and returns a copy of its answer or its refusal. Throws any other error. */
 function outcomeOf(call: CheckedCall, transaction: Transaction, context: Context): CallOutcome {
   let returned: unknown;
   try {
@@ -213,13 +220,14 @@ function outcomeOf(call: CheckedCall, transaction: Transaction, context: Context
     returned = error;
   }
   if (isRefusal(returned)) {
-    // A copy of a refusal can have any code. An unreadable outcome would stop the caller's member.
+    // The command may have copied a refusal and changed its code. If the code were not a string,
+    // the outcome could not be decoded, and that would stop the caller's member.
     const { code } = returned;
     checkArgument(shape.text, "the code of the refusal", code);
-    return { type: "refused", code, facts: transientData(returned.facts) };
+    return { type: "refused", code, facts: copyData(returned.facts) };
   }
   checkSynchronous(returned, "the command");
-  return { type: "answered", answer: transientData(returned) };
+  return { type: "answered", answer: copyData(returned) };
 }
 
 function openTables(tables: UserFunction["tables"], transaction: Transaction): OpenTables {
@@ -230,7 +238,7 @@ function openTables(tables: UserFunction["tables"], transaction: Transaction): O
   return opened;
 }
 
-/** Returns a new object, because a command could change it. */
+/** Returns a new context for each command, because a command could modify it. */
 function contextOf(context: EngineContext, usedRevisions: number): Context {
   const { revision, now, elapsedMs, isEphemeral } = context;
   const own = { revision: revision + usedRevisions, now, elapsedMs };

@@ -1,7 +1,7 @@
 // The part of the engine that is equal on all members: the records and the change feed. Only
 // committed effects and snapshots change it, and no code of the user runs here.
 
-import { DataReader } from "../data/encoding.ts";
+import { DataReader } from "../data/reader.ts";
 import { type Checksum, RecordStore } from "../store/record-store.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import { readRevision, readTrailer, readWrite } from "./effects.ts";
@@ -12,7 +12,7 @@ export class CommittedState {
 
   /** Commits effects that are not empty. Returns the checksum that the leader had after them. */
   commit(effects: Uint8Array, onWrite: (table: string, key: string) => void): Checksum {
-    // The parts of a `Buffer` cost twice as much as those of a plain array.
+    // `effects` may be a `Buffer`, whose `subarray` is half as fast as that of a `Uint8Array`.
     const bytes = new Uint8Array(effects.buffer, effects.byteOffset, effects.length);
     const reader = new DataReader(bytes);
     for (;;) {

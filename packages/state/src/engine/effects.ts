@@ -6,7 +6,8 @@
 //
 // An item holds the writes of one call. The change feed keeps the bytes of items unchanged.
 
-import type { DataReader, DataWriter } from "../data/encoding.ts";
+import type { DataReader } from "../data/reader.ts";
+import type { DataWriter } from "../data/writer.ts";
 import type { Checksum, StoredRecord } from "../store/record-store.ts";
 
 /** The new contents of one key. */
@@ -18,7 +19,9 @@ export type Write = {
   readonly deadlineMs: number | undefined;
 };
 
-/** The end of the effects. `feedBytes` is the leader's limit, so all members keep the same feed. */
+/**
+ * The end of the effects. It carries the leader's `feedBytes`, so all members keep the same feed.
+ */
 export type Trailer = { readonly checksum: Checksum; readonly feedBytes: number };
 
 const DELETED = new Uint8Array(0);
@@ -46,16 +49,16 @@ export function readRevision(reader: DataReader): number | undefined {
   return readOptionalNumber(reader);
 }
 
-/** The value shares the memory of the reader's source. */
+/** Reads one write. Its value shares the memory of the reader's source. */
 export function readWrite(reader: DataReader): Write {
   const table = reader.name();
-  const key = reader.text();
+  const key = reader.string();
   const deadlineMs = readOptionalNumber(reader);
   const value = reader.block();
   return { table, key, value: value.length === 0 ? undefined : value, deadlineMs };
 }
 
-/** Passes over a write, and returns the name of its table. */
+/** Skips a write, and returns the name of its table. */
 export function skipWrite(reader: DataReader): string {
   const table = reader.name();
   reader.skip();
@@ -70,7 +73,7 @@ export function writeTrailer(writer: DataWriter, { checksum, feedBytes }: Traile
   writer.value(feedBytes);
 }
 
-/** Call it after `readRevision` has returned undefined. */
+/** Reads the end of the effects. Call it after `readRevision` has returned undefined. */
 export function readTrailer(reader: DataReader): Trailer {
   const trailer = { checksum: readChecksum(reader), feedBytes: reader.wholeNumber(0) };
   reader.end();
@@ -94,5 +97,5 @@ export function describeChecksum(checksum: Checksum): string {
 function readOptionalNumber(reader: DataReader): number | undefined {
   const value = reader.value();
   if (value === undefined || typeof value === "number") return value;
-  return reader.fail(`a number expected, found ${typeof value}`);
+  return reader.fail(`expected a number, found ${typeof value}`);
 }

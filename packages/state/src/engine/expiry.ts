@@ -1,9 +1,10 @@
-// Deletes records whose time to live has ended. Only the leader does this, with ordinary writes, so
-// members, watches and the change feed agree on when a record ends.
+// Deletes the records whose time to live has ended. Only the leader does this, with ordinary
+// writes. So all members, watches and change feeds see a record disappear at the same revision.
 
 import type { EngineContext } from "@quorate/contracts";
 import type { Deadline, PendingState } from "./pending-state.ts";
 
+// A slice ends at the first of these three limits, so that it does not block the event loop.
 const SLICE_RECORDS = 1000;
 const SLICE_KEY_UNITS = 128 * 1024;
 /** Freeing a record takes time in proportion to its size, on every member. */
@@ -25,7 +26,7 @@ export function expireSlice(pending: PendingState, { revision, elapsedMs }: Engi
   for (const { table, key } of slice) {
     pending.write(pending.table(table), key, undefined);
   }
-  pending.encodeCall(revision);
+  pending.appendCallEffects(revision);
   pending.keepCall();
   return slice.length > 0 ? 1 : 0;
 }

@@ -1,4 +1,5 @@
-// The ways in which Quorate refuses a call, and the text for an error of a command.
+// The errors with which the engine itself refuses a call, and the refusal for a command that has
+// thrown. `definition/refusal.ts` has the refusals that commands return.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Data } from "../data/plain-data.ts";
@@ -6,12 +7,15 @@ import { type Refused, rejection } from "../protocol/outcome.ts";
 
 /** An error that a command threw. It is a defect of the command. */
 export type CommandFailure = {
-  /** The definition and the command: `counters.add`. */
+  /** The path of the command, such as `counters.add`. */
   readonly path: string;
   readonly error: unknown;
 };
 
-/** Ends a call with its own code, whereas any other error becomes `QUORATE_COMMAND_FAILED`. */
+/**
+ * An error whose code reaches the caller. Any other error in a command becomes
+ * `QUORATE_COMMAND_FAILED`.
+ */
 export class Rejected extends QuorateError {
   readonly #outcome: Refused;
 
@@ -20,18 +24,21 @@ export class Rejected extends QuorateError {
     this.#outcome = rejection(code, message, details);
   }
 
-  /** Unlike `instanceof`, this runs no trap of a proxy that a command has thrown. */
+  /**
+   * Returns the refusal if `error` is a `Rejected`. It avoids `instanceof`, which would run the
+   * traps of a proxy that a command has thrown.
+   */
   static outcomeOf(error: unknown): Refused | undefined {
     const isRejected = typeof error === "object" && error !== null && #outcome in error;
     return isRejected ? error.#outcome : undefined;
   }
 }
 
-/** Outcomes are logged and kept, so text from users and callers is cut to this length. */
-const MAX_TEXT_LENGTH = 300;
+const MAX_QUOTE_LENGTH = 300;
 
-export function shortened(text: string): string {
-  const short = text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
+/** Cuts a string of a user for use in a refusal, because refusals are written to the log. */
+export function shortened(value: string): string {
+  const short = value.length > MAX_QUOTE_LENGTH ? `${value.slice(0, MAX_QUOTE_LENGTH)}…` : value;
   return short.toWellFormed();
 }
 
@@ -72,7 +79,8 @@ export function commandFailed({ path, error }: CommandFailure): Refused {
 export function checkSynchronous(returned: unknown, name: string): void {
   if (typeof returned !== "object" || returned === null) return;
   if (!("then" in returned) || typeof returned.then !== "function") return;
-  // The function continues, and fails when it uses a table. Unhandled, that would end the process.
+  // The async function continues, and rejects when it next uses a table. An unhandled rejection
+  // would end the process.
   Promise.resolve(returned).catch(() => {});
   throw new QuorateError({
     code: "QUORATE_STATE_INVALID",

@@ -1,8 +1,9 @@
-// Migrations. A step runs as a series of ordinary calls, each for one slice of its table. The
-// progress is written in the same call, so a repeated or concurrent call continues behind it.
+// Runs the steps of migrations. A step is a series of ordinary calls, each for one slice of its
+// table. Each call also writes the progress of the step. So a repeated or concurrent call continues
+// with the next slice, and no record is migrated twice.
 
-import { type Data, transientData } from "../data/plain-data.ts";
-import { decodeValue } from "../data/encoding.ts";
+import { type Data, copyData } from "../data/plain-data.ts";
+import { decodeValue } from "../data/reader.ts";
 import type { RecordStore, StoredRecord } from "../store/record-store.ts";
 import { checkSynchronous, describeError } from "./failures.ts";
 import type { Release, Step } from "./release.ts";
@@ -47,7 +48,7 @@ export function migrationStatus({ steps }: Release, store: RecordStore): Migrati
   };
 }
 
-/** Runs the next slice of a step. Throws the errors of `each`, and those of a write. */
+/** Runs the next slice of a step. Throws if `each` throws, or if a write exceeds a limit. */
 export function runSlice(step: Step, transaction: Transaction): { readonly isDone: boolean } {
   const { pending, elapsedMs } = transaction;
   const progresses = pending.table(progressTable);
@@ -58,7 +59,7 @@ export function runSlice(step: Step, transaction: Transaction): { readonly isDon
   const nextKey = migrateFrom(progress.nextKey, step, transaction);
   const isBreaking = step.isBreaking || progress.isBreaking;
   const data: Progress = nextKey === undefined ? { isBreaking } : { isBreaking, nextKey };
-  // Dropping a table must be possible in a full state.
+  // The progress is written without limits, because dropping a table must work in a full state.
   const bookkeeping = new Transaction(pending, elapsedMs, unlimited);
   bookkeeping.set(progresses, step.name, { data, deadlineMs: undefined });
   return { isDone: nextKey === undefined };
@@ -67,7 +68,7 @@ export function runSlice(step: Step, transaction: Transaction): { readonly isDon
 /** Returns the key at which the next slice begins, or undefined at the end of the table. */
 function migrateFrom(firstKey: string, step: Step, transaction: Transaction): string | undefined {
   const table = transaction.pending.table(step.table);
-  // The rest of the limit is for the last record, which can be large.
+  // A slice uses only part of `maxEffectBytes`, to leave room for a large last record.
   const maxBytes = Math.min(SLICE_BYTES, transaction.allowance.maxEffectBytes / 8);
   let records = 0;
   let bytes = 0;
@@ -87,12 +88,15 @@ function migrateFrom(firstKey: string, step: Step, transaction: Transaction): st
   return undefined;
 }
 
-/** An error names the step and the key, because nothing else tells which record stops the step. */
+/**
+ * Calls `each` for a record. An error names the step and the key, so that the user finds the
+ * record.
+ */
 function newValueOf({ key, value }: StoredRecord, { name, each }: Step): Data {
   try {
     const returned = each?.(decodeValue(value), key);
     checkSynchronous(returned, "each");
-    const data = transientData(returned);
+    const data = copyData(returned);
     if (data === undefined) throw new TypeError("each must return the new value, not undefined");
     return data;
   } catch (cause) {

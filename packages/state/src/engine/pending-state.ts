@@ -1,9 +1,14 @@
-// The state as the leader's next call sees it: the committed records and all pending writes. The
-// writes of a call are rolled back, or kept, sealed into a batch, and released at its commit.
+// The state as the leader's next call sees it: the committed records, and on top of them the writes
+// that are not committed yet. Such a pending write passes through three lists:
 //
-// It only reads the committed state. So an undo drops this object, in whatever condition it is.
+//   #callWrites   while its command runs; `rollBackCall` can still take it back
+//   #unsealed     after `keepCall`
+//   #sealed       after `seal` has put it into a batch for the log, until `releaseOldest`
+//
+// This class never changes the committed state. So the engine undoes all pending writes by dropping
+// the object, which is safe even if a time limit has interrupted one of its methods.
 
-import { DataWriter } from "../data/encoding.ts";
+import { DataWriter } from "../data/writer.ts";
 import type { Checksum, RecordStore, StoredRecord } from "../store/record-store.ts";
 import { writeItem, writeTrailer } from "./effects.ts";
 import { PendingTable, type PendingWrite } from "./pending-table.ts";
@@ -24,19 +29,21 @@ const NO_RECORD: Totals = { sizeBytes: 0, checksum: [0, 0] };
 export class PendingState {
   readonly #store: RecordStore;
   readonly #tables = new Map<string, PendingTable>();
-  /** Oldest first. */
-  readonly #sealed: SealedBatch[] = [];
-  /** The writes since the last seal, one for each call and key, and their effects. */
+  /** The writes of the running call, one for each key. */
+  #callWrites: PendingWrite[] = [];
+  /** The writes of the calls that were kept since the last seal, oldest first. */
   #unsealed: PendingWrite[] = [];
+  /** The batches that wait for their commit, oldest first. */
+  readonly #sealed: SealedBatch[] = [];
+  /** The bytes of the next batch. */
   readonly #effects = new DataWriter();
-  /** The writes of the running call are those of `#unsealed` from this position on. */
-  #writesBeforeCall = 0;
+  #effectBytesBeforeCall = 0;
+  /** The sums over all records, including every pending write. */
   #totals: Totals;
   #totalsBeforeCall: Totals;
-  #effectBytesBeforeCall = 0;
-  /** Writes that began and did not end, because the stack overflowed in the middle. */
+  /** Counts the calls of `write` that a stack overflow has interrupted. */
   #unfinishedWrites = 0;
-  /** The result of `nextDueMs`, until a write may have changed it. */
+  /** Caches `nextDueMs`. Undefined if a write may have made that deadline later. */
   #dueMs: number | undefined;
 
   constructor(store: RecordStore) {
@@ -68,58 +75,60 @@ export class PendingState {
     this.#unfinishedWrites += 1;
     let write = table.pendingWrite(key);
     const old = write === undefined ? table.getCommitted(key) : write.record;
+    // Only a write of the running call has `before`. A second write of its key replaces the record.
     if (write?.before === undefined) {
       write = { table, key, record, before: { write, tableSize: table.size } };
-      this.#unsealed.push(write);
+      this.#callWrites.push(write);
     }
     write.record = record;
     table.put(write);
     table.size += Number(record !== undefined) - Number(old !== undefined);
     this.#totals = replaced(this.#totals, { old: old ?? NO_RECORD, next: record ?? NO_RECORD });
     if (this.#dueMs !== undefined) {
-      const wasFirst = old?.deadlineMs === this.#dueMs;
-      this.#dueMs = wasFirst ? undefined : Math.min(this.#dueMs, record?.deadlineMs ?? Infinity);
+      const wasEarliest = old?.deadlineMs === this.#dueMs;
+      this.#dueMs = wasEarliest ? undefined : Math.min(this.#dueMs, record?.deadlineMs ?? Infinity);
     }
     this.#unfinishedWrites -= 1;
   }
 
   /**
-   * Adds the writes of the running call to the effects, and returns their size: 0 without writes.
-   * `keepCall` or `rollBackCall` must follow.
+   * Appends the writes of the running call to the effects. Returns their size in bytes, which is 0
+   * if the call has not written. `keepCall` or `rollBackCall` must follow.
    */
-  encodeCall(revision: number): number {
+  appendCallEffects(revision: number): number {
     if (this.#unfinishedWrites > 0) {
       throw new RangeError("the stack overflowed during a write, and the command continued");
     }
-    const writes = this.#unsealed;
-    const first = this.#writesBeforeCall;
-    if (first === writes.length) return 0;
-    writeItem(this.#effects, revision, writes.slice(first));
+    if (this.#callWrites.length === 0) return 0;
+    writeItem(this.#effects, revision, this.#callWrites);
     return this.#effects.length - this.#effectBytesBeforeCall;
   }
 
+  /** Ends the running call, and makes its writes part of the next batch. */
   keepCall(): void {
-    for (; this.#writesBeforeCall < this.#unsealed.length; this.#writesBeforeCall += 1) {
-      const write = this.#unsealed[this.#writesBeforeCall];
-      if (write !== undefined) write.before = undefined;
+    for (const write of this.#callWrites) {
+      write.before = undefined;
+      this.#unsealed.push(write);
     }
+    this.#callWrites = [];
     this.#totalsBeforeCall = this.#totals;
     this.#effectBytesBeforeCall = this.#effects.length;
   }
 
+  /** Ends the running call, and takes back its writes and their effects. */
   rollBackCall(): void {
     this.#unfinishedWrites = 0;
-    const running = this.#unsealed.splice(this.#writesBeforeCall);
-    if (running.length === 0) return;
-    for (const write of running.toReversed()) {
+    if (this.#callWrites.length === 0) return;
+    for (const write of this.#callWrites.toReversed()) {
       write.table.rollBack(write);
     }
+    this.#callWrites = [];
     this.#totals = this.#totalsBeforeCall;
     this.#effects.truncate(this.#effectBytesBeforeCall);
     this.#dueMs = undefined;
   }
 
-  /** Closes a batch, and returns its effects. */
+  /** Closes the current batch, and returns its effects. They are empty if no call has written. */
   seal(feedBytes: number): Uint8Array {
     let effects: Uint8Array = NO_EFFECTS;
     if (this.#effects.length > 0) {
@@ -128,7 +137,6 @@ export class PendingState {
     }
     this.#sealed.push({ effects, writes: this.#unsealed });
     this.#unsealed = [];
-    this.#writesBeforeCall = 0;
     this.#effectBytesBeforeCall = 0;
     return effects;
   }
@@ -168,12 +176,14 @@ export class PendingState {
     }
   }
 
-  /** The writes of each batch that is not committed, oldest first. */
+  /** Returns the lists of all pending writes, oldest first. */
   #pendingWrites(): (readonly PendingWrite[])[] {
-    return [...this.#sealed.map((batch) => batch.writes), this.#unsealed];
+    return [...this.#sealed.map((batch) => batch.writes), this.#unsealed, this.#callWrites];
   }
 
-  /** Earliest first. Omits the records that a pending write has renewed or deleted. */
+  /**
+   * Yields the committed deadlines, earliest first. Omits the records that have a pending write.
+   */
   *#committedDeadlines(): Generator<Deadline> {
     for (const deadline of this.#store.byDeadline()) {
       const write = this.#tables.get(deadline.table)?.pendingWrite(deadline.key);
@@ -192,6 +202,7 @@ export class PendingState {
   }
 }
 
+// Returns the totals after the record `old` was replaced with the record `next`.
 function replaced(totals: Totals, { old, next }: { old: Totals; next: Totals }): Totals {
   return {
     sizeBytes: totals.sizeBytes - old.sizeBytes + next.sizeBytes,

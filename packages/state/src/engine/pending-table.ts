@@ -3,7 +3,7 @@
 import type { RecordTable, StoredRecord } from "../store/record-store.ts";
 import { keyAfter, SortedKeys } from "./sorted-keys.ts";
 
-/** The records of a table: committed ones for queries, with pending writes for commands. */
+/** The records of a table. A query reads the committed records, and a command a `PendingTable`. */
 export type TableView = {
   readonly name: string;
   readonly size: number;
@@ -18,14 +18,19 @@ export type PendingWrite = {
   readonly key: string;
   /** Undefined for a deletion. */
   record: StoredRecord | undefined;
-  /** Restores the table if the call fails. Undefined once the call has succeeded. */
+  /** The state to which a rollback returns. Undefined once the call was kept. */
   before: { readonly write: PendingWrite | undefined; readonly tableSize: number } | undefined;
 };
 
-/** Keys from `first` (inclusive) to `end` (exclusive; undefined for none) that have no record. */
+/**
+ * A range of keys without records. `first` is inclusive. `end` is exclusive, or undefined if the
+ * range reaches the end of the table.
+ */
 type Gap = { readonly first: string; readonly end: string | undefined };
 
-/** One table may hold several queues. Each write is compared with all gaps. */
+/**
+ * A table may hold several queues, each with its own gap. Every write is compared with all gaps.
+ */
 const MAX_GAPS = 32;
 
 export class PendingTable implements TableView {
@@ -34,14 +39,20 @@ export class PendingTable implements TableView {
   readonly #committed: RecordTable;
   /** The latest pending write of each key. */
   #writes = new Map<string, PendingWrite>();
-  /** Made by the first scan after a commit. May also hold keys of calls that were rolled back. */
+  /**
+   * The keys of `#writes` in order, built by the first scan after a commit. It may also hold keys
+   * whose write was rolled back.
+   */
   #sortedKeys: SortedKeys | undefined;
-  /** The latest look-up in the committed table: a `set` mostly follows a `get` of its key. */
+  /**
+   * Caches the latest lookup in the committed table, because a `set` usually follows a `get` of the
+   * same key.
+   */
   #lastKey: string | undefined;
   #lastRecord: StoredRecord | undefined;
   /**
-   * What the latest scans have passed over, oldest first. Without it, each call that takes the head
-   * of a queue would walk over the deletions of all pending calls before it.
+   * The empty ranges that the latest scans have found, oldest first. Without them, each call that
+   * takes the head of a queue would walk over the deletions of all pending calls before it.
    */
   #gaps: readonly Gap[] = [];
 
@@ -65,7 +76,10 @@ export class PendingTable implements TableView {
     return this.#lastRecord;
   }
 
-  /** The command may write between two steps. The scan includes the keys that it adds ahead. */
+  /**
+   * Yields the records from `firstKey` (inclusive) in ascending order. The command may write during
+   * the scan, and the scan includes the keys that are added ahead of it.
+   */
   *from(firstKey: string): Generator<StoredRecord> {
     const known = this.#gaps.find((gap) => isInGap(firstKey, gap));
     if (known !== undefined && known.end === undefined) return;
@@ -73,8 +87,8 @@ export class PendingTable implements TableView {
     const head = records.next();
     const end = head.done === true ? undefined : head.value.key;
     if (end !== firstKey) {
-      const others = this.#gaps.filter((gap) => gap !== known).slice(1 - MAX_GAPS);
-      this.#gaps = [...others, { first: firstKey, end }];
+      const others = this.#gaps.filter((gap) => gap !== known);
+      this.#gaps = [...others, { first: firstKey, end }].slice(-MAX_GAPS);
     }
     if (head.done === true) return;
     yield head.value;
@@ -85,7 +99,7 @@ export class PendingTable implements TableView {
     return this.#writes.get(key);
   }
 
-  /** Makes the write the latest of its key. */
+  /** Stores a write as the latest write of its key. */
   put(write: PendingWrite): void {
     const { key, record } = write;
     if (record !== undefined && this.#gaps.some((gap) => isInGap(key, gap))) {
@@ -108,7 +122,7 @@ export class PendingTable implements TableView {
   }
 
   /**
-   * Forgets the pending writes and all that was read. Call it for every table at each commit: a
+   * Forgets the pending writes and the cached lookup. Call it for every table at each commit. A
    * record is a view of memory that all tables share, so a write to another table may move it.
    */
   reset(): void {
@@ -120,11 +134,13 @@ export class PendingTable implements TableView {
     this.#lastRecord = undefined;
   }
 
-  /** Adds a write again that is still pending after `reset`. Call it for the oldest write first. */
+  /** Puts back a write that is still pending after `reset`. Call it for the oldest write first. */
   keep(write: PendingWrite): void {
     this.#writes.set(write.key, write);
   }
 
+  // Merges the committed records with the pending writes. A pending write hides the committed
+  // record of its key.
   *#merge(firstKey: string): Generator<StoredRecord> {
     const committed = this.#committed.from(firstKey)[Symbol.iterator]();
     let next = committed.next();

@@ -1,7 +1,8 @@
-// Runs a query on the committed records. Pending writes may still be lost, so it never sees them.
+// Runs a query on the committed records. A query never sees pending writes, because a change of the
+// leader can still undo them.
 
 import type { EngineContext } from "@quorate/contracts";
-import { transientData } from "../data/plain-data.ts";
+import { copyData } from "../data/plain-data.ts";
 import type { Context } from "../definition/definition.ts";
 import type { RecordStore } from "../store/record-store.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
@@ -23,9 +24,9 @@ export function runQuery({ run, tables }: UserFunction, input: unknown, reading:
     opened[alias] = new QueryTable(reading.store.table(name), scope);
   }
   try {
-    const returned = run(opened, transientData(input), contextOf(reading));
+    const returned = run(opened, copyData(input), contextOf(reading));
     checkSynchronous(returned, "the query");
-    return transientData(returned);
+    return copyData(returned);
   } finally {
     scope.isOpen = false;
   }
@@ -33,10 +34,11 @@ export function runQuery({ run, tables }: UserFunction, input: unknown, reading:
 
 function contextOf({ context, observer }: Reading): Context {
   const { revision, now, elapsedMs } = context;
-  // Getters cost more than most queries, so only watches get them.
+  // A watch must notice that its query reads the time, so it gets getters. Other reads get plain
+  // properties, because creating getters takes longer than most queries.
   if (observer === undefined) return { revision, now, elapsedMs };
   return {
-    // Any write changes the revision, so the watch polls it as it polls the time.
+    // Any write changes the revision, so the watch polls the revision like the time.
     get revision() {
       observer.onTime();
       return revision;

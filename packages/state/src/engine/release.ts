@@ -1,7 +1,10 @@
-// The functions of this member's release, by their paths. Other members may run another release.
+// Checks the state that the user has passed, and indexes its functions by path. The result is
+// called the release, because during a rolling update other members run other versions of the same
+// functions.
 
 import { QuorateError } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
+import { interned } from "../data/name-cache.ts";
 import type { Data } from "../data/plain-data.ts";
 import {
   type Context,
@@ -10,9 +13,8 @@ import {
   type Migration,
   type State,
 } from "../definition/definition.ts";
-import { interned } from "../data/encoding.ts";
-import type { Tables, WritableTable } from "../definition/table.ts";
 import { isReservedName } from "../definition/reserved-names.ts";
+import type { Tables, WritableTable } from "../definition/table.ts";
 
 /** The tables of one run, by the names that the function uses. */
 export type OpenTables = Record<string, WritableTable<Data>>;
@@ -46,7 +48,9 @@ export type Release = {
 /** Quorate's own tables and commands begin with this name and a dot. */
 const RESERVED_NAME = "quorate";
 
-/** Throws `QUORATE_STATE_INVALID` unless all names of the state are unambiguous. */
+/**
+ * Throws `QUORATE_STATE_INVALID` if a definition is malformed, or a name is invalid or ambiguous.
+ */
 export function releaseOf(state: State): Release {
   const hint = "name each definition, as in { counters: defineState(…), locks: locks.state }";
   const code = "QUORATE_STATE_INVALID";
@@ -106,12 +110,14 @@ function stepsOf(definitionName: string, { tables, migrations }: Definition): St
 
 function checkNames(name: string, { tables, commands, queries, migrations }: Definition): void {
   if (name === RESERVED_NAME) throw invalid(`the name "${name}" of a definition is reserved`);
-  for (const each of [name, ...[commands, queries, migrations].flatMap(Object.keys)]) {
+  const functionNames = [commands, queries, migrations].flatMap(Object.keys);
+  for (const each of [name, ...functionNames]) {
     if (each === "" || each.includes(".") || !each.isWellFormed()) {
       throw invalid(`"${each}" in definition "${name}" is empty, malformed or has a dot`);
     }
   }
-  const reserved = [name, ...[tables, commands, queries].flatMap(Object.keys)].find(isReservedName);
+  const callerNames = [tables, commands, queries].flatMap(Object.keys);
+  const reserved = [name, ...callerNames].find(isReservedName);
   if (reserved !== undefined) {
     const hint = "rename it: loggers, test runners or frameworks look for it on every object";
     throw invalid(`the name "${reserved}" in definition "${name}" is reserved`, hint);
@@ -122,7 +128,8 @@ function checkTables(definitions: readonly Definition[], steps: readonly Step[])
   const declared = new Map<string, Tables[string]>();
   for (const table of definitions.flatMap(({ tables }) => Object.values(tables))) {
     checkTableName(table.name);
-    if ((declared.get(table.name) ?? table) !== table) {
+    const earlier = declared.get(table.name);
+    if (earlier !== undefined && earlier !== table) {
       throw invalid(`two different tables are called "${table.name}"`);
     }
     declared.set(table.name, table);
@@ -140,7 +147,8 @@ function checkTableName(name: string): void {
   if (name.startsWith(`${RESERVED_NAME}.`)) {
     throw invalid(`the name "${name}" of a table has the reserved prefix "${RESERVED_NAME}."`);
   }
-  // The log would carry another name than the leader uses.
+  // UTF-8 cannot encode such a name, so the followers would write to a different table than the
+  // leader.
   if (!name.isWellFormed()) throw invalid(`the table "${name}" has half a surrogate pair`);
 }
 

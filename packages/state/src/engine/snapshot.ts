@@ -1,11 +1,16 @@
-// The pieces of a snapshot. The first byte of a piece is its kind.
+// Writes and loads a snapshot of the committed state. A snapshot is a series of pieces in this
+// order, and the first byte of a piece is its kind:
 //
 //   records …   a piece of the record store
-//   feed …      the header of a chunk of the change feed. The next piece is its items, uncopied.
+//   feed …      the header of a chunk of the change feed
 //   end         summary of the feed · checksum of all records
+//
+// Each feed header is followed by a piece with the items of its chunk. That piece has no kind, so
+// that the items need not be copied.
 
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import { DataReader, DataWriter } from "../data/encoding.ts";
+import { DataReader } from "../data/reader.ts";
+import { DataWriter } from "../data/writer.ts";
 import { isSameChecksum } from "../store/checksum.ts";
 import type { Chunk, ChunkHeader } from "./change-feed.ts";
 import type { CommittedState } from "./committed-state.ts";
@@ -13,7 +18,7 @@ import { describeChecksum, readChecksum, writeChecksum } from "./effects.ts";
 
 const kinds = { records: 1, feed: 2, end: 3 } as const;
 
-/** Captures the state of this moment. The pieces are made on demand. */
+/** Captures the current state. The pieces are built on demand, while writes continue. */
 export function takeSnapshot({ store, feed }: CommittedState): Iterable<Uint8Array> {
   const end = new DataWriter();
   end.byte(kinds.end);
@@ -24,7 +29,8 @@ export function takeSnapshot({ store, feed }: CommittedState): Iterable<Uint8Arr
   const iterator: IterableIterator<Uint8Array> = {
     [Symbol.iterator]: () => iterator,
     next: () => pieces.next(),
-    // A generator that has not started would not tell the store to stop copying on write.
+    // A generator that has not started runs no cleanup. So the store's snapshot is released here,
+    // or the store would copy every changed record forever.
     return: () => {
       records.return?.();
       return pieces.return(undefined);
@@ -71,7 +77,7 @@ function* piecesOf(
 class Loader {
   hasEnded = false;
   readonly #state: CommittedState;
-  /** Present if the next piece has the items of this chunk. */
+  /** Present if the next piece holds the items of the chunk with this header. */
   #header: ChunkHeader | undefined;
 
   constructor(state: CommittedState) {
@@ -89,12 +95,15 @@ class Loader {
     const kind = reader.byte();
     switch (kind) {
       case kinds.records:
-        return this.#state.store.load(reader.rest());
+        this.#state.store.load(reader.rest());
+        break;
       case kinds.feed:
         this.#header = { lastRevision: reader.wholeNumber(0), start: reader.wholeNumber(0) };
-        return reader.end();
+        reader.end();
+        break;
       case kinds.end:
-        return this.#loadEnd(reader);
+        this.#loadEnd(reader);
+        break;
       default:
         throw unknownKind(kind);
     }

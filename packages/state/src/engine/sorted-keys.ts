@@ -1,5 +1,5 @@
-// A set of keys in ascending order. It is split into short lists, so that adding a key moves few
-// others.
+// A set of keys in ascending order, with which a scan finds the pending writes of a table. The set
+// is split into short lists, so that an insertion moves only a few keys.
 
 const LIST_KEYS = 256;
 

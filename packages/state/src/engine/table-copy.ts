@@ -1,6 +1,8 @@
-// The first copy of a table for a reader of the change feed. It comes in parts while writes go on,
-// and holds no memory between them. Each part first repeats the latest writes of the keys that were
-// already sent. So after the last part, the reader has exactly the table of one revision.
+// The initial copy of a table for a reader of the change feed. The copy is read in parts while
+// writes continue, and the member stores nothing between two parts.
+//
+// Each part begins with the new writes to the keys that the reader already has. So after the last
+// part, the reader has exactly the table of one revision.
 
 import { sizeOfChange, type StoredChange } from "./change-feed.ts";
 import type { CommittedState } from "./committed-state.ts";
@@ -18,7 +20,7 @@ export type CopyRequest = {
 };
 
 export type CopyPart = {
-  /** Apply them in order. They can repeat or delete the keys of earlier parts. */
+  /** Apply the writes in order. They can replace or delete the keys of earlier parts. */
   readonly writes: readonly StoredChange[];
   /** After the last part, continue with the changes after this revision. */
   readonly revision: number;
@@ -26,14 +28,17 @@ export type CopyPart = {
   readonly next: CopyPosition | undefined;
 };
 
-/** Throws `QUORATE_CURSOR_EXPIRED` if the feed no longer reaches back to the previous part. */
+/**
+ * Returns the next part of a copy. Throws `QUORATE_CURSOR_EXPIRED` if the feed has dropped a write
+ * that followed the previous part.
+ */
 export function copyPart({ store, feed }: CommittedState, request: CopyRequest): CopyPart {
   const { table, maxBytes, position = { nextKey: "", revision: feed.lastRevision } } = request;
   const { nextKey } = position;
   const { items, revision } = feed.changesAfter({ table, revision: position.revision, maxBytes });
   const writes = items.flatMap((item) => item.writes.filter(({ key }) => key < nextKey));
-  // Records may be added only at the revision of the store. The reader can be behind it, or ahead
-  // of it if the previous part came from another member.
+  // The store has only its latest records, so they can be added only if the reader is at the same
+  // revision. The reader can be behind, or ahead if its previous part came from another member.
   if (revision !== feed.lastRevision) return { writes, revision, next: { nextKey, revision } };
 
   let recordBytes = 0;

@@ -1,9 +1,10 @@
-// Tables as an engine. The leader runs commands on `PendingState` and seals their writes into
-// effects. Every member, the leader too, copies committed effects into `CommittedState`.
+// The port `Engine` for tables, and the entry to this folder. The leader runs commands on
+// `PendingState` and seals their writes into effects. Every member, including the leader, copies
+// the committed effects into `CommittedState`.
 
 import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@quorate/contracts";
-import { type Call, emptyQuery } from "../protocol/call.ts";
 import type { State } from "../definition/definition.ts";
+import { type Call, emptyQuery } from "../protocol/call.ts";
 import { rejection } from "../protocol/outcome.ts";
 import { type Checksum, isSameChecksum } from "../store/checksum.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
@@ -31,16 +32,19 @@ export type TableEngineOptions = RunnerOptions & {
 export type ChangeListener = {
   /** Called in the middle of a commit, so it must not read the state. */
   onWrite?(table: string, key: string): void;
-  /** Called after each commit that has written. */
+  /** Called after each commit that contains writes. */
   onCommit?(): void;
   /** Called when every answer may have changed: after a snapshot, or if the release is outdated. */
   onReplaced?(): void;
 };
 
-/** The committed records. `bytes` is the size that `maxStateBytes` limits. */
+/** The size of the committed records. `maxStateBytes` limits `bytes`. */
 export type StateSize = { readonly keys: number; readonly bytes: number };
 
-/** The methods without a comment are described by the port `Engine`. */
+/**
+ * Runs the commands and queries of a state. The port `Engine` documents the methods that have no
+ * comment here.
+ */
 export class TableEngine implements Engine<Call> {
   readonly #release: Release;
   readonly #options: TableEngineOptions;
@@ -48,13 +52,13 @@ export class TableEngine implements Engine<Call> {
   readonly #runner: CommandRunner;
   #listeners: readonly ChangeListener[] = [];
   #committed = new CommittedState();
-  /** Made on demand, so a follower has none. */
+  /** Created on demand, so a follower has no pending state. */
   #pendingState: PendingState | undefined;
-  /** Computed on demand after each change of the progress. */
+  /** Caches `migrations`. A write to the table of their progress clears it. */
   #migrations: MigrationStatus | undefined;
   #divergence: QuorateError | undefined;
 
-  /** Throws `QUORATE_STATE_INVALID` for names that clash. */
+  /** Throws `QUORATE_STATE_INVALID` if a name in the state is invalid or ambiguous. */
   constructor(state: State, options: TableEngineOptions) {
     this.#release = releaseOf(state);
     this.#options = options;
@@ -130,7 +134,10 @@ export class TableEngine implements Engine<Call> {
     return takeSnapshot(this.#committed);
   }
 
-  /** Drops the old state first, so the memory never holds both. After an error, restore again. */
+  /**
+   * Drops the old state first, so that the memory never holds two states. After an error, the
+   * engine is unusable until another `restore` succeeds.
+   */
   async restore(pieces: AsyncIterable<Uint8Array>): Promise<void> {
     this.undo();
     this.#committed = new CommittedState();
@@ -145,7 +152,10 @@ export class TableEngine implements Engine<Call> {
     return describeChecksum(this.#committed.store.checksum);
   }
 
-  /** `QUORATE_STATE_DIVERGED` as long as the checksum differs from that in the last effects. */
+  /**
+   * The error `QUORATE_STATE_DIVERGED`, as long as this member's checksum differs from the leader's
+   * checksum in the latest effects.
+   */
   get divergence(): QuorateError | undefined {
     return this.#divergence;
   }
@@ -167,7 +177,7 @@ export class TableEngine implements Engine<Call> {
   get isFull(): boolean {
     const { sizeBytes } = this.#committed.store;
     const freeBytes = this.#options.limits.maxStateBytes - sizeBytes;
-    // One oversized write does not make a half-empty state full.
+    // A state that is half empty is not full, even if it has refused one oversized write.
     const hasRefused = sizeBytes === this.#runner.sizeBytesAtRefusal && freeBytes < sizeBytes;
     return freeBytes <= 0 || hasRefused;
   }

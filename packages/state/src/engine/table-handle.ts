@@ -1,9 +1,10 @@
-// The tables that the functions of a user get. Each run has its own, and they end with it.
+// The table objects that commands and queries get as their first argument. They check the user's
+// keys and values. Each run gets new objects, which throw if they are used after that run.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { type Data, isWellFormed, transientData } from "../data/plain-data.ts";
-import { DataReader, decodeValue } from "../data/encoding.ts";
+import { type Data, isWellFormed, copyData } from "../data/plain-data.ts";
+import { DataReader, decodeValue } from "../data/reader.ts";
 import { maxKeyLength, maxPageEntries } from "../definition/table.ts";
 import type { Page, PageRequest, SetOptions, WritableTable } from "../definition/table.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
@@ -20,7 +21,7 @@ export type Scope = {
 };
 
 const MAX_PAGE_BYTES = 1024 * 1024;
-/** 30,000 years. A deadline stays an exact whole number. */
+/** About 30,000 years. With this limit, a deadline is always a safe integer. */
 const MAX_TTL_MS = 1e15;
 
 const optionsShape = shape.is(
@@ -35,7 +36,9 @@ const ttlShape = shape.is(
   (ttlMs) => typeof ttlMs === "number" && ttlMs >= 0 && ttlMs <= MAX_TTL_MS,
 );
 
-/** A table in a query. */
+/**
+ * A table in a query. It has `set` and `delete` only to give a clear error to code without types.
+ */
 export class QueryTable implements WritableTable<Data> {
   readonly #view: TableView;
   readonly #scope: Scope;
@@ -102,7 +105,7 @@ export class QueryTable implements WritableTable<Data> {
 
   #find(key: string): ReturnType<TableView["get"]> {
     checkOpen(this.#scope, this.#view);
-    // The input of a query may be anything.
+    // A query may pass on any input as a key. An impossible key is absent, and not an error.
     if (!isPossibleKey(key)) return undefined;
     this.#scope.observer?.onKey(this.#view.name, key);
     return this.#view.get(key);
@@ -129,8 +132,9 @@ export class CommandTable extends QueryTable {
     checkOpen(this.#transaction, this.#table);
     if (!isPossibleKey(key)) throw invalidKey(key);
     const deadlineMs = deadlineOf(options, this.#transaction.elapsedMs);
-    // Getters of the value run here, before any shared buffer is in use.
-    const data = transientData(value);
+    // The copy runs the getters of the value. They may write too, so they must run before the
+    // shared writer is in use.
+    const data = copyData(value);
     if (data === undefined) throw undefinedValue();
     this.#transaction.set(this.#table, key, { data, deadlineMs });
   }
@@ -164,12 +168,13 @@ function rangeOf(request: PageRequest): { first: string; prefix: string; limit: 
     throw invalidPage("the request is not an object");
   }
   const { prefix = "", after, limit = 100 } = request;
-  if (typeof prefix !== "string") throw invalidPage("prefix is not text");
-  if (after !== undefined && typeof after !== "string") throw invalidPage("after is not text");
+  if (typeof prefix !== "string") throw invalidPage("prefix is not a string");
+  if (after !== undefined && typeof after !== "string") throw invalidPage("after is not a string");
   if (!Number.isInteger(limit) || limit < 1 || limit > maxPageEntries) {
     throw invalidPage("limit is out of range");
   }
-  return { first: after === undefined || after < prefix ? prefix : keyAfter(after), prefix, limit };
+  const first = after === undefined || after < prefix ? prefix : keyAfter(after);
+  return { first, prefix, limit };
 }
 
 function invalidPage(problem: string): QuorateError {
@@ -184,7 +189,8 @@ function invalidPage(problem: string): QuorateError {
 
 function invalidKey(key: unknown): QuorateError {
   const code = "QUORATE_DATA_INVALID";
-  // A long key usually comes from the caller, so the caller gets this code.
+  // A long key usually comes from the caller's input. So the caller gets this code instead of
+  // `QUORATE_COMMAND_FAILED`.
   if (typeof key === "string" && key.length > maxKeyLength) {
     const message = `the key has ${key.length} code units, and the limit is ${maxKeyLength}`;
     return new Rejected(code, message, { maxKeyLength });

@@ -1,7 +1,8 @@
-// The writes of one call, checked against the limits.
+// Checks each write of one call against the limits, encodes its value, and passes it to
+// `PendingState`.
 
 import type { Data } from "../data/plain-data.ts";
-import { encodeValue } from "../data/encoding.ts";
+import { encodeValue } from "../data/writer.ts";
 import { recordChecksum, recordSize } from "../store/record-store.ts";
 import { stateFull, tooLarge } from "./failures.ts";
 import type { PendingState } from "./pending-state.ts";
@@ -14,7 +15,7 @@ export type Allowance = {
   readonly usedEffectBytes: number;
 };
 
-/** For writes that must succeed in a full state too. */
+/** The allowance for writes that must succeed even if the state is full. */
 export const unlimited: Allowance = {
   maxStateBytes: Infinity,
   maxEffectBytes: Infinity,
@@ -23,12 +24,13 @@ export const unlimited: Allowance = {
 
 type NewRecord = { readonly data: Data; readonly deadlineMs: number | undefined };
 
-/** Each of the four parts of a write has at least one byte besides its contents. */
+/** The least bytes that a write needs besides its table name, key and value. */
 const WRITE_HEADER_BYTES = 4;
 
 /**
- * Encoded values share buffers, and a small value keeps its whole buffer in memory. After a call
- * has overwritten this much of its own writes, which no limit counts, each value gets its own.
+ * Encoded values share buffers, so a small value keeps its overwritten neighbours in memory. No
+ * limit counts overwritten values. Once a call has overwritten this many bytes of its own writes,
+ * each further value is copied into a buffer of its own.
  */
 const MAX_OVERWRITTEN_BYTES = 1024 * 1024;
 
@@ -36,9 +38,12 @@ export class Transaction {
   readonly pending: PendingState;
   readonly elapsedMs: number;
   readonly allowance: Allowance;
-  /** False once the command has ended: its tables then throw. */
+  /** False once the command has ended. Its tables then throw. */
   isOpen = true;
-  /** A lower bound, which ends a command before its writes exhaust the memory. */
+  /**
+   * A lower bound on the size of the call's effects. Checking it at each write stops a command
+   * before its writes exhaust the memory.
+   */
   #effectBytes = 0;
   #overwrittenBytes = 0;
 
@@ -48,7 +53,9 @@ export class Transaction {
     this.allowance = allowance;
   }
 
-  /** Throws `QUORATE_STATE_FULL` or `QUORATE_TOO_LARGE`, and then has no effect. */
+  /**
+   * Writes a record. Throws `QUORATE_STATE_FULL` or `QUORATE_TOO_LARGE` before it changes anything.
+   */
   set(table: PendingTable, key: string, { data, deadlineMs }: NewRecord): void {
     const encoded = encodeValue(data);
     const value = this.#overwrittenBytes > MAX_OVERWRITTEN_BYTES ? encoded.slice() : encoded;

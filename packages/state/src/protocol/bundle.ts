@@ -1,9 +1,13 @@
-// The bytes of a bundle: independent calls that share one request, one number and one answer.
+// The bytes of a bundle: independent calls that share one request, one sequence number and one
+// answer. `callers/bundler.ts` decides which calls are bundled.
 //
-//   body     number of calls · block with the body of each call
-//   answer   the outcomes of the first calls, as one value of bytes. The other calls did not run.
+//   body     number of calls · a block with the body of each call
+//   answer   the outcomes of the calls that ran, as one value of bytes
+//
+// The leader may run only the first calls of a bundle. The others then have no outcome.
 
-import { bytesOf, DataReader } from "../data/encoding.ts";
+import { DataReader } from "../data/reader.ts";
+import { bytesOf } from "../data/writer.ts";
 
 export const maxBundleCalls = 64;
 

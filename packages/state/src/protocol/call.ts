@@ -1,17 +1,16 @@
-// Calls of commands and queries, and their bytes. The bytes are the body of a request.
+// Calls of commands and queries, and their bytes, which are the body of a request.
 //
-//   0 · definition.command · input
-//   the number of calls in a batch · command and input of each
-
-import { checkArgument, shape } from "@quorate/contracts/internal";
-import { type Data, maxDataBytes, transientData } from "../data/plain-data.ts";
-import { bytesOf, DataReader, type DataWriter } from "../data/encoding.ts";
+//   single call   0 · path · input
+//   batch         number of calls · path and input of each call
+import { type Data, maxDataBytes, copyData } from "../data/plain-data.ts";
+import { DataReader } from "../data/reader.ts";
+import { bytesOf, type DataWriter } from "../data/writer.ts";
 
 /** A call of a command or query. */
 export type Call = {
   /** The definition's name in the state, a dot, and the command or query: `counters.add`. */
   readonly path: string;
-  /** Plain data. */
+  /** Must be plain data. */
   readonly input?: unknown;
 };
 
@@ -21,45 +20,45 @@ export type PlainCall = { readonly path: string; readonly input: Data | undefine
 /** The most calls in a batch. The leader runs them without a pause. */
 export const maxBatchCalls = 1000;
 
-/** A query that reads nothing: it only confirms how recent the state of a server is. */
+/** A query that reads nothing. Its result only shows how recent the state of a member is. */
 export const emptyQuery: Call = { path: "" };
 
 const SINGLE_CALL = 0;
 
-const callShape = shape.is(
-  "a call or an array of calls",
-  (call) => typeof call === "object" && call !== null && ("path" in call || Array.isArray(call)),
-);
-
 /** Returns a call that later changes of its input do not affect. Throws `QUORATE_DATA_INVALID`. */
 export function copyCall(call: Call): Call {
-  checkArgument(callShape, "call", call);
   return typeof call.input === "object" ? plainCall(call) : call;
 }
 
-/** Like `copyCall`, for a call or a batch. Also checks inputs that need no copy. */
+/**
+ * Copies a call or a batch for `writeBody`. Unlike `copyCall`, it also checks inputs that are not
+ * objects. Throws `QUORATE_DATA_INVALID`.
+ */
 export function copyCallOrBatch(call: Call | readonly Call[]): PlainCall | readonly PlainCall[] {
-  checkArgument(callShape, "call", call);
   return "path" in call ? plainCall(call) : call.map(plainCall);
 }
 
 /** Returns the bytes of a call or a batch. Throws `QUORATE_DATA_INVALID`. */
 export function encodeBody(call: Call | readonly Call[]): Uint8Array {
+  // The copy runs the getters of the input. They may encode a call too, so they must not run inside
+  // of `bytesOf`.
   const plain = copyCallOrBatch(call);
   return bytesOf((writer) => writeBody(writer, plain));
 }
 
 export function writeBody(writer: DataWriter, call: PlainCall | readonly PlainCall[]): void {
-  writer.value("path" in call ? SINGLE_CALL : call.length);
-  for (const { path, input } of "path" in call ? [call] : call) {
-    writer.value(path);
-    writer.value(input);
+  if ("path" in call) {
+    writer.value(SINGLE_CALL);
+    writeCall(writer, call);
+    return;
   }
+  writer.value(call.length);
+  for (const each of call) writeCall(writer, each);
 }
 
-/** Reads what `encodeBody` wrote. Throws `QUORATE_BYTES_MALFORMED`. */
+/** Reads the bytes of `encodeBody`. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodeBody(body: Uint8Array): PlainCall | readonly PlainCall[] {
-  // A megabyte of empty objects would otherwise take 64 MB of the leader's heap.
+  // Without the limit, one megabyte of empty objects would take 64 MB of the leader's heap.
   const reader = new DataReader(body, maxDataBytes);
   const count = reader.wholeNumber(0);
   if (count > maxBatchCalls) reader.fail(`a batch of more than ${maxBatchCalls} calls`);
@@ -71,10 +70,15 @@ export function decodeBody(body: Uint8Array): PlainCall | readonly PlainCall[] {
   return call;
 }
 
+function writeCall(writer: DataWriter, { path, input }: PlainCall): void {
+  writer.value(path);
+  writer.value(input);
+}
+
 function readCall(reader: DataReader): PlainCall {
   return { path: reader.name(), input: reader.value() };
 }
 
 function plainCall({ path, input }: Call): PlainCall {
-  return { path, input: transientData(input) };
+  return { path, input: copyData(input) };
 }

@@ -1,19 +1,21 @@
-// The requests that callers send to the leader, and their bytes. They do not enter the log.
+// The requests that callers send to the leader, and their bytes. Requests are not written to the
+// log. The parts in brackets are optional.
 //
-//   kind and flags of a call · engine · [session · secret · sequence · acknowledged] · [key] · body
-//   kind of a session request · [session · secret] · [acknowledged]
+//   call      kind and flags · engine · [session · secret · sequence · acknowledged] · [key] · body
+//   session   kind · [session · secret] · [acknowledged]
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { shape } from "@quorate/contracts/internal";
+import { DataReader } from "../data/reader.ts";
+import { bytesOf, type DataWriter } from "../data/writer.ts";
 import { decodeBundle } from "./bundle.ts";
 import { type Call, copyCallOrBatch, decodeBody, writeBody } from "./call.ts";
-import { bytesOf, DataReader, type DataWriter } from "../data/encoding.ts";
 
-/** A session, and the proof that the caller has opened it. */
+/** The id of a session, and the secret that proves that the caller has opened it. */
 export type SessionName = { readonly session: number; readonly secret: string };
 
-/** A number in the caller's session. Its answer is kept until the caller acknowledges it. */
+/** The number of a call in its session. The answer is stored until the caller acknowledges it. */
 export type NumberedCall = SessionName & {
-  /** From 1 on. */
+  /** The first call of a session has the number 1. */
   readonly sequence: number;
   /** The first sequence number whose answer the caller still needs. */
   readonly acknowledgedBelow: number;
@@ -25,11 +27,14 @@ export type CallName = {
   /** An idempotency key of 1 to 128 bytes. Its answer is kept for the time `keyWindowMs`. */
   readonly key?: string | undefined;
   /**
-   * True if an earlier attempt may have reached a leader that did not answer. The call itself may
-   * have stopped that leader, so the next one runs it with precautions.
+   * True if an earlier attempt may have reached a leader that did not respond. The call itself may
+   * have stopped that leader, so the next leader runs it with a time limit.
    */
   readonly isRetry?: boolean;
-  /** True if two attempts got no answer. Only then may a leader abandon the call without a run. */
+  /**
+   * True if two attempts got no response. Only then may a leader abandon the call without running
+   * it.
+   */
   readonly wasLostTwice?: boolean;
 };
 
@@ -38,7 +43,7 @@ export type CallRequest = CallName & {
   readonly type: "call";
   readonly engine: number;
   readonly body: Uint8Array;
-  /** True if `body` holds the bodies of several calls: see `bundle.ts`. */
+  /** True if `body` is a bundle of several calls, as `bundle.ts` describes. */
   readonly isBundle?: boolean | undefined;
 };
 
@@ -54,23 +59,22 @@ export const TABLES = 0;
 const MAX_KEY_BYTES = 128;
 
 const kinds = { call: 0x40, openSession: 0x20, keepSession: 0x21, closeSession: 0x22 } as const;
-/** Added to the kind of a call. */
+/** The bits that are added to the kind of a call. */
 const flags = { numbered: 1, keyed: 2, retry: 4, bundle: 8, lostTwice: 16, all: 31 } as const;
 
 const utf8 = new TextEncoder();
 
+/** Accepts an idempotency key. Nodes and clients check the keys of their users with it. */
 export const keyShape: shape.Shape = shape.is(
   `a string of 1 to ${MAX_KEY_BYTES} bytes`,
   (key) => typeof key === "string" && isKey(key),
 );
-const nameShape = shape.object({ key: shape.optional(keyShape) });
 
 /**
- * Returns the bytes of a request for a call, or for a batch of calls. Without a name, a repetition
- * takes effect again. Throws `QUORATE_DATA_INVALID` or `QUORATE_ARGUMENT_INVALID`.
+ * Returns the bytes of a request for a call or a batch. Without a number or a key in `name`, a
+ * repetition takes effect again. Throws `QUORATE_DATA_INVALID`.
  */
 export function encodeCall(call: Call | readonly Call[], name: CallName = {}): Uint8Array {
-  checkArgument(nameShape, "name", name);
   const plain = copyCallOrBatch(call);
   return bytesOf((writer) => {
     writeCallHeader(writer, TABLES, name);
@@ -78,22 +82,20 @@ export function encodeCall(call: Call | readonly Call[], name: CallName = {}): U
   });
 }
 
-/** Reads a single call, such as that of a query. Throws `QUORATE_BYTES_MALFORMED`. */
+/** Reads a request with a single call, such as a query. Throws `QUORATE_BYTES_MALFORMED`. */
 export function decodeCall(bytes: Uint8Array): Call {
-  const call = decodeCallOrBatch(bytes);
-  return "path" in call ? call : new DataReader(bytes).fail("a single call expected");
-}
-
-/** Returns the call or the batch that `encodeCall` was given. Throws `QUORATE_BYTES_MALFORMED`. */
-export function decodeCallOrBatch(bytes: Uint8Array): Call | readonly Call[] {
   const request = decodeRequest(bytes);
   if (request.type === "call" && request.engine === TABLES && !request.isBundle) {
-    return decodeBody(request.body);
+    const call = decodeBody(request.body);
+    if ("path" in call) return call;
   }
-  return new DataReader(bytes).fail("a call expected");
+  return new DataReader(bytes).fail("expected a single call");
 }
 
-/** Returns the calls in a request: one, several, or none. Throws `QUORATE_BYTES_MALFORMED`. */
+/**
+ * Returns all calls to tables that a request contains, which may be none. Throws
+ * `QUORATE_BYTES_MALFORMED`.
+ */
 export function decodeCalls(bytes: Uint8Array): readonly Call[] {
   const request = decodeRequest(bytes);
   if (request.type !== "call" || request.engine !== TABLES) return [];
@@ -107,7 +109,7 @@ export function isBundleRequest(bytes: Uint8Array): boolean {
 }
 
 /**
- * Returns the bytes of the same request with `isRetry`. Other requests than calls are unchanged.
+ * Returns the bytes of the same call, marked as a retry. A session request is returned unchanged.
  */
 export function markRetry(bytes: Uint8Array, wasLostTwice: boolean): Uint8Array {
   const [first = 0] = bytes;
@@ -163,9 +165,10 @@ function writeCallHeader(
 function readCallRequest(reader: DataReader, first: number): CallRequest {
   const engine = reader.wholeNumber(0);
   const numbered = (first & flags.numbered) === 0 ? undefined : readNumber(reader);
-  const key = (first & flags.keyed) === 0 ? undefined : reader.text();
-  if (key !== undefined && !isKey(key))
-    reader.fail(`a key of 1 to ${MAX_KEY_BYTES} bytes expected`);
+  const key = (first & flags.keyed) === 0 ? undefined : reader.string();
+  if (key !== undefined && !isKey(key)) {
+    reader.fail(`expected a key of 1 to ${MAX_KEY_BYTES} bytes`);
+  }
   const isRetry = (first & flags.retry) !== 0;
   const isBundle = (first & flags.bundle) !== 0;
   const wasLostTwice = (first & flags.lostTwice) !== 0;
@@ -176,7 +179,7 @@ function readCallRequest(reader: DataReader, first: number): CallRequest {
 function readNumber(reader: DataReader): NumberedCall {
   return {
     session: reader.wholeNumber(1),
-    secret: reader.text(),
+    secret: reader.string(),
     sequence: reader.wholeNumber(1),
     acknowledgedBelow: reader.wholeNumber(1),
   };
@@ -190,11 +193,11 @@ function readSessionRequest(reader: DataReader, kind: number): Request {
       return {
         type: "keepSession",
         session: reader.wholeNumber(1),
-        secret: reader.text(),
+        secret: reader.string(),
         acknowledgedBelow: reader.wholeNumber(1),
       };
     case kinds.closeSession:
-      return { type: "closeSession", session: reader.wholeNumber(1), secret: reader.text() };
+      return { type: "closeSession", session: reader.wholeNumber(1), secret: reader.string() };
     default:
       return reader.fail(`unknown kind of request ${kind}`);
   }
@@ -206,6 +209,6 @@ function isCall(first: number): boolean {
 
 function isKey(key: string): boolean {
   if (key === "" || !key.isWellFormed()) return false;
-  // A code unit takes at most three bytes.
+  // A code unit takes at most three bytes, so a short key need not be encoded to be measured.
   return 3 * key.length <= MAX_KEY_BYTES || utf8.encode(key).length <= MAX_KEY_BYTES;
 }

@@ -1,9 +1,13 @@
-// The result of a call, and its bytes on the way to a caller.
+// The result of a call: its outcome and its place in the log. A caller in another process receives
+// the bytes of a result, or those of a failure if the call has no result.
+//
+//   result    0, or 1 if replayed · index · term · outcome
+//   failure   4 · the properties of the error
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
-import { transientData } from "../data/plain-data.ts";
-import { bytesOf, DataReader } from "../data/encoding.ts";
+import { copyData } from "../data/plain-data.ts";
+import { DataReader } from "../data/reader.ts";
+import { bytesOf } from "../data/writer.ts";
 import { type CallOutcome, errorOf, readOutcome, writeOutcome } from "./outcome.ts";
 
 /** The entry of the log in which a call took effect, or was refused. */
@@ -12,16 +16,11 @@ export type Place = { readonly index: number; readonly term: number };
 /** The committed outcome of a call. */
 export type CallResult = CallOutcome &
   Place & {
-    /** True if this call had ended before: this is its first result again. */
+    /** True if the call is a repetition, and this is the stored result of its first attempt. */
     readonly replayed: boolean;
   };
 
-const resultShape = shape.is(
-  "a result",
-  (result) => typeof result === "object" && result !== null && "type" in result,
-);
-
-// The first byte on the way to a caller.
+// The values of the first byte.
 const FIRST_TIME = 0;
 const REPLAYED = 1;
 const FAILURE = 4;
@@ -35,16 +34,13 @@ export function resultOf(
   return { type: "answered", index, term, replayed, answer: outcome.answer };
 }
 
-/** Returns the answer of a call. Throws an error with the refusal's code otherwise. */
+/** Returns the answer of a call. If the call was refused, throws an error with that code. */
 export function answerOf(result: CallResult): unknown {
-  checkArgument(resultShape, "result", result);
   if (result.type === "answered") return result.answer;
   throw errorOf(result);
 }
 
-/** Returns the bytes of a result, for a caller on another machine. */
 export function encodeResult(result: CallResult): Uint8Array {
-  checkArgument(resultShape, "result", result);
   return bytesOf((writer) => {
     writer.byte(result.replayed ? REPLAYED : FIRST_TIME);
     writer.value(result.index);
@@ -53,27 +49,29 @@ export function encodeResult(result: CallResult): Uint8Array {
   });
 }
 
-/** Returns the bytes of an error that took the place of a result, such as that of a server that does not lead. */
+/** Returns the bytes of an error that prevented a result, such as `QUORATE_NOT_LEADER`. */
 export function encodeFailure(error: unknown): Uint8Array {
-  const { message, hint, retryable, outcome, details } = isQuorateError(error)
-    ? error
-    : unexpected(error);
+  const failure = isQuorateError(error) ? error : unexpected(error);
+  const { message, hint, retryable, outcome, details } = failure;
   const facts = { code: codeOf(error) ?? "QUORATE_CALL_FAILED", message, hint, retryable, outcome };
-  const data = transientData({ ...facts, details: plainDetails(details) });
+  const data = copyData({ ...facts, details: plainDetails(details) });
   return bytesOf((writer) => {
     writer.byte(FAILURE);
     writer.value(data);
   });
 }
 
-/** Reads what `encodeResult` wrote. Throws the error of `encodeFailure`, and `QUORATE_BYTES_MALFORMED` for other bytes. */
+/**
+ * Reads the bytes of `encodeResult`. For the bytes of `encodeFailure`, it throws the encoded error.
+ * For any other bytes, it throws `QUORATE_BYTES_MALFORMED`.
+ */
 export function decodeResult(bytes: Uint8Array): CallResult {
   const reader = new DataReader(bytes);
-  if (bytes[0] === FAILURE) {
-    reader.byte();
-    throw new QuorateError(reader.value() as ConstructorParameters<typeof QuorateError>[0]); // written by `encodeFailure`
-  }
   const flag = reader.byte();
+  if (flag === FAILURE) {
+    // `encodeFailure` has written the argument of the constructor.
+    throw new QuorateError(reader.value() as ConstructorParameters<typeof QuorateError>[0]);
+  }
   if (flag > REPLAYED) reader.fail(`unknown kind of result ${flag}`);
   const place = { index: reader.wholeNumber(0), term: reader.wholeNumber(0) };
   const result = resultOf(readOutcome(reader), place, flag === REPLAYED);
@@ -93,10 +91,13 @@ function unexpected(cause: unknown): QuorateError {
   });
 }
 
-/** Details are for programs on this server as well, so some are not plain data. */
+/**
+ * Returns the details of an error, or an empty object if they are not plain data and so cannot be
+ * sent.
+ */
 function plainDetails(details: unknown): unknown {
   try {
-    return transientData(details);
+    return copyData(details);
   } catch {
     return {};
   }

@@ -1,5 +1,6 @@
-// The checksum of a record: two lanes in the manner of MurmurHash3. It reveals accidents, not
-// attacks. Snapshots and batches contain checksums, so a change here is a change of their format.
+// The checksum of a record: two 32-bit lanes, mixed in the manner of MurmurHash3. It detects
+// accidental damage, not attacks. Snapshots and effects contain checksums, so a change of this
+// function changes their format.
 
 /** Two 32-bit integers. A sum of checksums wraps around in each lane. */
 export type Checksum = readonly [number, number];
@@ -41,9 +42,9 @@ class Hash {
     this.#second = mixSecond(this.#second, word);
   }
 
-  addString(text: string): void {
-    this.add(text.length);
-    for (let index = 0; index < text.length; index++) this.add(text.charCodeAt(index));
+  addString(value: string): void {
+    this.add(value.length);
+    for (let index = 0; index < value.length; index++) this.add(value.charCodeAt(index));
   }
 
   addBytes(bytes: Uint8Array): void {
@@ -57,7 +58,7 @@ class Hash {
   }
 
   addScratch(sizeBytes: number): void {
-    // Local variables stay in registers, and fields do not.
+    // The loop uses local variables, which stay in registers, instead of the fields.
     let first = this.#first;
     let second = this.#second;
     let offset = 0;

@@ -1,22 +1,28 @@
-// Holds the bulk of a large value in a linked list of chunks. A buffer for each large value could
-// not reuse the pages that small records have left, and only the garbage collector could free it.
+// Stores most of a large value in a linked list of chunks, which lie in ordinary slots. A separate
+// buffer for each large value could not reuse the pages that small records have freed, and only the
+// garbage collector could release it.
 
 import { type Address, NONE, type Pages, startOf } from "./pages.ts";
 import { Slots } from "./slots.ts";
 
-/** A record has this field too, and so is the head of its list. */
+/**
+ * The offset of the link to the next chunk. A record has its link at the same offset, so it is the
+ * head of its own list.
+ */
 const NEXT_CHUNK = 0;
 const PREVIOUS = 4;
 const PAYLOAD = 8;
 export const CHUNK_BYTES = 8192;
 const PAYLOAD_BYTES = CHUNK_BYTES - PAYLOAD;
 
-/** Only full chunks exist. */
+/** Returns the number of chunks of a value. Every chunk is full. */
 export function chunkCount(valueBytes: number): number {
   return Math.floor(valueBytes / PAYLOAD_BYTES);
 }
 
-/** Returns the length of the end of a value, which fills no chunk and stays in the record. */
+/**
+ * Returns the length of the tail: the end of a value that fills no chunk and stays in the record.
+ */
 export function tailBytes(valueBytes: number): number {
   return valueBytes % PAYLOAD_BYTES;
 }
@@ -54,7 +60,9 @@ export class Chunks {
     }
   }
 
-  /** Moves other chunks, but changes the address of no record. */
+  /**
+   * Frees the chunks of a record. This may move other chunks, but no record changes its address.
+   */
   free(record: Address): void {
     for (let chunk = this.#next(record); chunk !== NONE; chunk = this.#next(record)) {
       this.#link(record, this.#next(chunk));
@@ -62,7 +70,7 @@ export class Chunks {
     }
   }
 
-  /** Points the successor of a record or chunk that has moved to the new address. */
+  /** Updates the backward link of the next chunk after a record or chunk has moved. */
   adopt(moved: Address): void {
     this.#link(moved, this.#next(moved));
   }

@@ -1,5 +1,5 @@
-// Keeps records, their two indexes and their sums in step: one tree for each table, by key, and one
-// tree of all records that have a deadline.
+// The records with their indexes, and the sums of their sizes and checksums. Each table has a tree
+// by key. One further tree orders all records that have a deadline.
 
 import type { Checksum } from "./checksum.ts";
 import { field } from "./layout.ts";
@@ -9,7 +9,7 @@ import { type RecordContent, Records } from "./records.ts";
 import { type Order, Tree } from "./tree.ts";
 
 export type TableIndex = {
-  /** Local to this process: members number their tables differently. */
+  /** Valid only in this process, because members number their tables differently. */
   readonly id: number;
   readonly name: string;
   readonly byKey: Tree;
@@ -22,7 +22,10 @@ const atEnd: Order = () => 1;
 export class IndexedRecords {
   readonly records: Records;
   readonly byDeadline: Tree;
-  /** A new key gets this generation, and keeps it until it is deleted. */
+  /**
+   * The generation of new keys, which each snapshot increments. A key keeps its generation until it
+   * is deleted, so a snapshot can recognise the keys that were added after it began.
+   */
   generation = 0;
   size = 0;
   sizeBytes = 0;
@@ -53,7 +56,10 @@ export class IndexedRecords {
     return table;
   }
 
-  /** Returns all tables by name, empty ones included. The list never changes afterwards. */
+  /**
+   * Returns all tables in the order of their names, including empty tables. The returned list never
+   * changes.
+   */
   tables(): readonly TableIndex[] {
     if (this.#sortedTables.length < this.#tablesById.length) {
       const added = this.#tablesById.slice(this.#sortedTables.length);
@@ -85,24 +91,25 @@ export class IndexedRecords {
     this.#add(table, content, this.records.atKey(content.key));
   }
 
-  /** Adds a record whose key is behind all keys of the table. */
+  /** Adds a record whose key is greater than all keys of the table. */
   append(table: TableIndex, content: RecordContent): void {
     this.#add(table, content, atEnd);
   }
 
   /** Replaces the content of a record. The key must be the same. */
   update(old: Address, content: RecordContent): void {
-    this.#withdraw(old);
+    this.#unregister(old);
     if (this.records.canOverwrite(old, content)) {
       this.records.overwrite(old, content);
-      this.#enter(old);
+      this.#register(old);
       return;
     }
-    // The old record is freed last: that moves records, and the new value may be a view of one.
+    // The old record is freed last. Freeing moves other records, and the new value may be a view of
+    // such a record.
     const table = this.tableOf(old);
     const record = this.records.create(table.id, content);
     table.byKey.replace(record, this.records.atKey(content.key));
-    this.#enter(record);
+    this.#register(record);
     this.#free(old);
   }
 
@@ -110,7 +117,7 @@ export class IndexedRecords {
     const table = this.tableOf(record);
     table.byKey.remove(this.records.atKeyOf(record));
     table.size -= 1;
-    this.#withdraw(record);
+    this.#unregister(record);
     this.#free(record);
   }
 
@@ -123,17 +130,17 @@ export class IndexedRecords {
     const record = this.records.create(table.id, content);
     table.byKey.insert(record, position, this.generation);
     table.size += 1;
-    this.#enter(record);
+    this.#register(record);
   }
 
   /** Adds a record to the sums and to the index of deadlines. */
-  #enter(record: Address): void {
+  #register(record: Address): void {
     this.#count(record, 1);
     const position = this.#atDeadlineOf(record);
     if (position !== undefined) this.byDeadline.insert(record, position, 0);
   }
 
-  #withdraw(record: Address): void {
+  #unregister(record: Address): void {
     this.#count(record, -1);
     const position = this.#atDeadlineOf(record);
     if (position !== undefined) this.byDeadline.remove(position);

@@ -1,7 +1,8 @@
-// The bytes of a key: each UTF-16 code unit on its own in the scheme of UTF-8 (known as CESU-8).
-// These bytes sort like JavaScript's `<`. Real UTF-8 does not: it puts emoji behind U+FFFF.
+// The bytes of a key. Each UTF-16 code unit is encoded on its own in the scheme of UTF-8, which is
+// known as CESU-8. These bytes sort like strings under JavaScript's `<`. Real UTF-8 does not,
+// because it sorts emoji after U+FFFF.
 
-export const MAX_KEY_LENGTH = 4096;
+import { maxKeyLength } from "../definition/table.ts";
 
 export function keyBytesOf(key: string): number {
   let sizeBytes = key.length;
@@ -12,7 +13,7 @@ export function keyBytesOf(key: string): number {
   return sizeBytes;
 }
 
-/** Returns the offset behind the written key. */
+/** Writes a key at `start`, and returns the offset after it. */
 export function writeKey(bytes: Uint8Array, start: number, key: string): number {
   let offset = start;
   for (let index = 0; index < key.length; index++) {
@@ -31,7 +32,7 @@ export function writeKey(bytes: Uint8Array, start: number, key: string): number 
   return offset;
 }
 
-/** `end` is exclusive. Damaged bytes give some other key, which the checksum reveals. */
+/** Reads a key. `end` is exclusive. Damaged bytes yield a wrong key, which the checksum detects. */
 export function readKey(bytes: Uint8Array, start: number, end: number): string {
   let key = "";
   let units: number[] = [];
@@ -46,7 +47,7 @@ export function readKey(bytes: Uint8Array, start: number, end: number): string {
     }
     units.push(unit);
     // Too many arguments would overflow the stack.
-    if (units.length === MAX_KEY_LENGTH) {
+    if (units.length === maxKeyLength) {
       key += String.fromCharCode(...units);
       units = [];
     }
@@ -54,19 +55,22 @@ export function readKey(bytes: Uint8Array, start: number, end: number): string {
   return key + String.fromCharCode(...units);
 }
 
-/** The encoded key that a search looks for. One instance is reused, to allocate nothing. */
+/**
+ * The encoded key that a search looks for. The store reuses one instance, so that a search
+ * allocates nothing.
+ */
 export class SearchKey {
-  readonly #bytes = new Uint8Array(3 * (MAX_KEY_LENGTH + 1));
+  readonly #bytes = new Uint8Array(3 * (maxKeyLength + 1));
   readonly #view = new DataView(this.#bytes.buffer);
   #sizeBytes = 0;
 
   set(key: string): void {
     // Code units beyond this length cannot change the order relative to a stored key.
-    const relevant = key.length > MAX_KEY_LENGTH ? key.slice(0, MAX_KEY_LENGTH + 1) : key;
+    const relevant = key.length > maxKeyLength ? key.slice(0, maxKeyLength + 1) : key;
     this.#sizeBytes = writeKey(this.#bytes, 0, relevant);
   }
 
-  /** Takes a key that is encoded already. */
+  /** Like `set`, for a key that is already encoded. */
   copy(encoded: Uint8Array): void {
     this.#bytes.set(encoded);
     this.#sizeBytes = encoded.length;

@@ -5,7 +5,10 @@ import { CHUNK_BYTES, chunkCount, tailBytes } from "./chunks.ts";
 import { keyBytesOf } from "./keys.ts";
 import { slotBytesFor } from "./slots.ts";
 
-/** Offsets in a slot, behind the link to the first chunk. A field has 4 bytes unless noted. */
+/**
+ * The offsets in a slot. The first 4 bytes link to the first chunk. A field has 4 bytes unless
+ * noted.
+ */
 export const field = {
   tableId: 4,
   valueBytes: 8,
@@ -13,7 +16,7 @@ export const field = {
   checksum: 12,
   /** 2 bytes. */
   keyBytes: 20,
-  /** 1 byte: the offset of the key, which also tells whether the record has a deadline. */
+  /** 1 byte: the offset of the key. It also shows whether the record has a deadline. */
   headerBytes: 22,
   /** 17 bytes: see `tree.ts`. */
   keyNode: 23,
@@ -34,7 +37,9 @@ export function recordSlotBytes(key: string, valueBytes: number, hasDeadline: bo
   return slotBytesFor(headerBytesOf(hasDeadline) + keyBytesOf(key) + tailBytes(valueBytes));
 }
 
-/** Returns the bytes of memory that a record takes, indexes included. Equal on every member. */
+/**
+ * Returns the memory that a record takes, including its indexes. All members get the same result.
+ */
 export function recordSize(key: string, valueBytes: number, hasDeadline: boolean): number {
   return recordSlotBytes(key, valueBytes, hasDeadline) + chunkCount(valueBytes) * CHUNK_BYTES;
 }

@@ -1,12 +1,17 @@
-// Memory outside of the JavaScript heap, in pages of one size, so that a page that small records
-// have left can hold large ones. Pages are cut from blocks and lie without gaps: the last page
-// moves into the place of a freed one. Otherwise a few pages could keep every block resident.
+// Memory outside of the JavaScript heap. All pages have the same size, so a page that held small
+// records can later hold large records.
+//
+// Pages are cut from large blocks and lie without gaps: when a page is freed, the last page moves
+// into its place. Otherwise a few scattered pages could keep all blocks in memory.
 
 export const PAGE_BYTES: number = 64 * 1024;
 const SLOT_BITS = 11;
 const SLOT_MASK = (1 << SLOT_BITS) - 1;
 const MAX_PAGES = 2 ** (31 - SLOT_BITS);
-/** Allocators return memory of this size to the operating system, but may keep smaller pieces. */
+/**
+ * The system's allocator returns a block of this size to the operating system, but may keep smaller
+ * blocks.
+ */
 const MAX_BLOCK_BYTES = 32 * 1024 * 1024;
 
 /** The id of a page and the number of a slot in it. Moving a page changes no address. */
@@ -23,7 +28,7 @@ export type Page = {
   bytes: Uint8Array;
   view: DataView;
   start: number;
-  /** Its position among all pages. */
+  /** The position of the page among all pages. */
   place: number;
 };
 
@@ -36,11 +41,14 @@ export function startOf(page: Page, address: Address): number {
   return page.start + (address & SLOT_MASK) * page.slotBytes;
 }
 
-/** Reuses freed blocks until the garbage collector takes them, so that they do not pile up. */
+/**
+ * Reuses freed blocks until the garbage collector takes them. Otherwise a store that shrinks and
+ * grows would allocate new blocks while the old blocks still occupy memory.
+ */
 export class BlockPool {
   readonly #bySize = new Map<number, WeakRef<Block>[]>();
 
-  /** The content of the block is arbitrary. */
+  /** Returns a block with arbitrary content. */
   take(sizeBytes: number): Block {
     const freed = this.#bySize.get(sizeBytes) ?? [];
     while (freed.length > 0) {
@@ -113,7 +121,7 @@ export class Pages {
     if (emptiesBlock) this.#removeBlock();
   }
 
-  /** Gives up all memory at once. The pages cannot be used afterwards. */
+  /** Releases all memory at once. The pages cannot be used afterwards. */
   close(): void {
     this.#byId.length = 0;
     this.#byPlace.length = 0;

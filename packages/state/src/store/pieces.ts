@@ -8,8 +8,9 @@
 // (4 bytes). Numbers are big-endian, and strings are encoded as in `keys.ts`.
 
 import { QuorateError } from "@quorate/contracts";
+import { maxKeyLength } from "../definition/table.ts";
 import { type Checksum, isSameChecksum, recordChecksum } from "./checksum.ts";
-import { keyBytesOf, MAX_KEY_LENGTH, readKey, writeKey } from "./keys.ts";
+import { keyBytesOf, readKey, writeKey } from "./keys.ts";
 import type { RecordContent } from "./records.ts";
 
 /** A piece ends with the record that reaches this size. */
@@ -59,9 +60,9 @@ export class PieceWriter {
     this.#length += 4;
   }
 
-  #string(text: string): void {
+  #string(value: string): void {
     const start = this.#length + 4;
-    const end = writeKey(this.#bytes, start, text);
+    const end = writeKey(this.#bytes, start, value);
     this.#integer(end - start);
     this.#length = end;
   }
@@ -96,7 +97,7 @@ export function readPiece(
     const checksum: Checksum = [reader.integer(), reader.integer()];
     const key = reader.string();
     const value = reader.bytes();
-    if (key.length > MAX_KEY_LENGTH) throw corruptSnapshot("a key is too long");
+    if (key.length > maxKeyLength) throw corruptSnapshot("a key is too long");
     if (!isSameChecksum(checksum, recordChecksum(table, key, value, deadlineMs))) {
       throw corruptSnapshot("a record does not match its checksum");
     }
@@ -108,7 +109,7 @@ export function corruptSnapshot(reason: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `the tables in the snapshot are damaged: ${reason}`,
-    hint: "Rebuild this member from the other members, or restore a backup.",
+    hint: "rebuild this member from the other members, or restore a backup",
   });
 }
 
@@ -148,7 +149,7 @@ class PieceReader {
     return this.#bytes.subarray(start, this.#offset);
   }
 
-  /** Returns the offset of the bytes that it passes. */
+  /** Moves past `sizeBytes` bytes, and returns the offset at which they begin. */
   #advance(sizeBytes: number): number {
     const start = this.#offset;
     if (sizeBytes < 0 || start + sizeBytes > this.#bytes.length) {

@@ -1,14 +1,18 @@
-// The addresses of the records that were found lately. A write searches its key twice on the
-// leader, when the command runs and when it commits, and each search passes 10 to 25 records.
+// A cache of the addresses of recently found records. On the leader, a write looks up its key
+// twice: when the command runs, and when it commits. Each search in the tree compares 10 to 25
+// records.
 
 import { type Address, NONE } from "./pages.ts";
 
 const PLACES = 4096;
 
-/** A direct-mapped cache. Keys share places, so the caller must compare the key of a result. */
+/**
+ * A direct-mapped cache. Different keys share a place, so the caller must compare the key of the
+ * record that it gets.
+ */
 export class RecentRecords {
   readonly #addresses = new Int32Array(PLACES);
-  /** The epoch in which each address was stored. Only those of the present epoch are valid. */
+  /** The epoch in which each address was stored. Only addresses of the current epoch are valid. */
   readonly #epochs = new Float64Array(PLACES);
   #epoch = 1;
 
@@ -22,7 +26,10 @@ export class RecentRecords {
     this.#epochs[place] = this.#epoch;
   }
 
-  /** Call it when a record is freed, which may move any other record. */
+  /**
+   * Invalidates all addresses. Call it when a record is freed, because that may move any other
+   * record.
+   */
   clear(): void {
     this.#epoch += 1;
   }

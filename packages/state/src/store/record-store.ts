@@ -8,9 +8,9 @@
 //
 // The pages in use exceed `sizeBytes` by at most one page for each size of slot, about 4 MiB.
 
+import { maxKeyLength } from "../definition/table.ts";
 import { type Checksum, recordChecksum } from "./checksum.ts";
 import { atStart, IndexedRecords, type TableIndex } from "./indexes.ts";
-import { MAX_KEY_LENGTH } from "./keys.ts";
 import { BlockPool, NONE } from "./pages.ts";
 import { corruptSnapshot, readPiece } from "./pieces.ts";
 import type { StoredRecord } from "./records.ts";
@@ -24,11 +24,14 @@ export type RecordTable = {
   readonly name: string;
   readonly size: number;
   get(key: string): StoredRecord | undefined;
-  /** Copies the value. The key has at most 4,096 code units. */
+  /** Stores a copy of the value. The key must not be longer than `maxKeyLength`. */
   set(key: string, value: Uint8Array, deadlineMs: number | undefined): void;
-  /** Returns false if the key did not exist. */
+  /** Returns true if the key existed. */
   delete(key: string): boolean;
-  /** Yields records from `firstKey` (inclusive) in the order of `<`. Do not write meanwhile. */
+  /**
+   * Yields the records from `firstKey` (inclusive) in ascending order. The store must not change
+   * during the iteration.
+   */
   from(firstKey: string): Iterable<StoredRecord>;
 };
 
@@ -72,13 +75,16 @@ export class RecordStore {
     return table;
   }
 
-  /** Returns the tables that have records, by name. */
+  /** Returns the tables that have records, in the order of their names. */
   tables(): readonly RecordTable[] {
     const filled = this.#live.tables().filter(({ size }) => size > 0);
     return filled.map(({ name }) => this.table(name));
   }
 
-  /** Yields the records that have a deadline, by deadline, table, key. Do not write meanwhile. */
+  /**
+   * Yields the records that have a deadline, ordered by deadline, table and key. The store must not
+   * change during the iteration.
+   */
   *byDeadline(): Iterable<Deadline> {
     const { records, byDeadline } = this.#live;
     for (const record of byDeadline.ascending(atStart)) {
@@ -91,9 +97,11 @@ export class RecordStore {
   }
 
   /**
-   * Returns the state at this call in pieces of about 64 KiB; a record is never split. Equal states
-   * give equal pieces. Writes may go on. Read to the end or call `return`: until then, writes save
-   * copies for the snapshot. `next` throws `QUORATE_STATE_CORRUPT` if a record is damaged.
+   * Returns the current state in pieces of about 64 KiB. A record is never split, and equal states
+   * give equal pieces.
+   *
+   * Writes may continue, and save copies of the old records for the snapshot. So read the iterator
+   * to its end, or call `return`. `next` throws `QUORATE_STATE_CORRUPT` if a record is damaged.
    */
   snapshot(): IterableIterator<Uint8Array> {
     const snapshot: Snapshot = new Snapshot(this.#live, this.#pool, () => {
@@ -104,15 +112,18 @@ export class RecordStore {
   }
 
   /**
-   * Adds the next piece of a snapshot to a store that has had no other writes. Throws
-   * `QUORATE_SNAPSHOT_CORRUPT`; discard the store then. Compare `checksum` to detect lost pieces.
+   * Adds the next piece of a snapshot to a store that has had no other writes. The caller must
+   * compare `checksum` at the end, to detect a lost piece.
+   *
+   * Throws `QUORATE_SNAPSHOT_CORRUPT`. The store must then be discarded.
    */
   load(piece: Uint8Array): void {
     readPiece(piece, (table, record) => {
       const { key } = record;
       const last = this.#lastLoaded;
-      if (last !== undefined && (table === last.table ? key <= last.key : table < last.table)) {
-        throw corruptSnapshot("the records are out of order");
+      if (last !== undefined) {
+        const isInOrder = table === last.table ? key > last.key : table > last.table;
+        if (!isInOrder) throw corruptSnapshot("the records are out of order");
       }
       this.#live.append(this.#live.table(table), record);
       this.#lastLoaded = { table, key };
@@ -143,8 +154,8 @@ class Table implements RecordTable {
   }
 
   set(key: string, value: Uint8Array, deadlineMs: number | undefined): void {
-    if (key.length > MAX_KEY_LENGTH) {
-      throw new RangeError(`a key has ${key.length} code units; the limit is ${MAX_KEY_LENGTH}`);
+    if (key.length > maxKeyLength) {
+      throw new RangeError(`a key has ${key.length} code units; the limit is ${maxKeyLength}`);
     }
     const checksum = recordChecksum(this.name, key, value, deadlineMs);
     const content = { key, value, deadlineMs, checksum };

@@ -34,7 +34,7 @@ export class Records {
     });
   }
 
-  /** Stores a record that is in no index yet. Moves nothing. */
+  /** Stores a record, without adding it to an index. No other record moves. */
   create(tableId: number, content: RecordContent): Address {
     const { key, value, deadlineMs } = content;
     const hasDeadline = deadlineMs !== undefined;
@@ -73,13 +73,13 @@ export class Records {
     if (deadlineMs !== undefined) page.view.setFloat64(start + field.deadlineMs, deadlineMs, true);
   }
 
-  /** Frees a record that is in no index any more. May move any other record. */
+  /** Frees a record that was removed from the indexes. This may move any other record. */
   free(record: Address): void {
     this.#chunks.free(record);
     this.#slots.free(record);
   }
 
-  /** A caller that has the key passes it, which saves decoding it. */
+  /** Reads a record. Pass `key` if you have it, to save decoding it. */
   read(record: Address, key: string = this.keyOf(record)): StoredRecord {
     return {
       key,
@@ -114,7 +114,10 @@ export class Records {
     return [this.pages.get(record, field.checksum), this.pages.get(record, field.checksum + 4)];
   }
 
-  /** Returns the position of a key. It is valid until any store asks for another position. */
+  /**
+   * Returns the position of a key, for a search in a tree. All stores share one search key, so the
+   * result is valid only until the next call of `atKey` or `atKeyOf`.
+   */
   atKey(key: string): Order {
     searchKey.set(key);
     return this.#compareWithSearchKey;

@@ -1,12 +1,13 @@
-// An allocator without fragmentation. A page holds slots of one size, and the slots of each size
-// lie without gaps: the last slot moves into the place of a freed one. So the memory in use
-// depends on the content alone, not on its history, and no compaction is ever due.
+// An allocator without fragmentation. Each page holds slots of one size, and the slots of each size
+// lie without gaps: when a slot is freed, the last slot moves into its place. So the memory in use
+// depends only on the current records, and the store never needs a compaction.
 
 import { type Address, addressOf, PAGE_BYTES, type Page, type Pages, startOf } from "./pages.ts";
 
 /** Returns the size of the slot that holds `sizeBytes`, which must be 32 to `PAGE_BYTES`. */
 export function slotBytesFor(sizeBytes: number): number {
-  // Eight sizes for each power of two, because every size in use has one partly empty page.
+  // There are only eight sizes for each power of two, because every size in use costs one partly
+  // empty page.
   const step = Math.max(8, 1 << (28 - Math.clz32(sizeBytes)));
   const rounded = Math.ceil(sizeBytes / step) * step;
   const slotsInPage = Math.floor(PAGE_BYTES / rounded);
@@ -15,7 +16,10 @@ export function slotBytesFor(sizeBytes: number): number {
 
 type SizeClass = { readonly pages: Page[]; readonly slotsInPage: number; count: number };
 
-/** Redirects every pointer to a slot. During the call, both addresses hold its content. */
+/**
+ * Called when a slot moves, to update every pointer to it. During the call, both addresses hold the
+ * content.
+ */
 export type OnMove = (from: Address, to: Address) => void;
 
 export class Slots {
@@ -28,7 +32,7 @@ export class Slots {
     this.#onMove = onMove;
   }
 
-  /** Returns a slot with arbitrary content. Moves nothing. */
+  /** Returns a slot with arbitrary content. No other slot moves. */
   allocate(slotBytes: number): Address {
     const sizeClass = this.#classOf(slotBytes);
     const slot = sizeClass.count % sizeClass.slotsInPage;
@@ -41,7 +45,10 @@ export class Slots {
     return addressOf(page, slot);
   }
 
-  /** May move another slot and a page: addresses and views that the caller holds become invalid. */
+  /**
+   * Frees a slot. This may move another slot and a page, so all addresses and views that the caller
+   * holds become invalid.
+   */
   free(address: Address): void {
     const page = this.#pages.of(address);
     const sizeClass = this.#classOf(page.slotBytes);

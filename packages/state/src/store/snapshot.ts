@@ -1,6 +1,6 @@
-// Reads the state of one moment while writes go on. A cursor moves through the live records by
-// table and key. Before a write changes a record ahead of the cursor, the snapshot saves a copy,
-// and frees the copy when the cursor passes it. Keys that were added later are skipped.
+// Reads the records of one moment while writes continue. A cursor moves through the live records by
+// table and key, and skips the keys that were added later. Before a write changes a record ahead of
+// the cursor, the snapshot saves a copy. It frees the copy when the cursor passes it.
 //
 // So the extra memory is the size of the unread records that have changed, each counted once. It
 // never exceeds the unread part of the snapshot, however many writes there are.
@@ -14,7 +14,10 @@ import type { RecordContent } from "./records.ts";
 
 export class Snapshot implements IterableIterator<Uint8Array> {
   readonly #live: IndexedRecords;
-  /** Has pages of its own: freeing a copy must not move a live record that a reader has in view. */
+  /**
+   * The saved copies. They have their own pages, because freeing a copy must not move a live record
+   * of which a query or command holds a view.
+   */
   readonly #saved: IndexedRecords;
   readonly #generation: number;
   readonly #tables: readonly TableIndex[];
@@ -32,9 +35,13 @@ export class Snapshot implements IterableIterator<Uint8Array> {
     live.generation += 1;
   }
 
-  /** Must be called before a live record is changed or deleted. */
+  /**
+   * Saves a copy of a live record if the snapshot still needs it. Call it before the record is
+   * changed or deleted.
+   */
   preserve(table: TableIndex, key: string, record: Address): void {
-    if (table.byKey.generationOf(record) > this.#generation || !this.#isUnread(table, key)) return;
+    const wasAddedLater = table.byKey.generationOf(record) > this.#generation;
+    if (wasAddedLater || !this.#isUnread(table, key)) return;
     const savedTable = this.#saved.table(table.name);
     if (this.#saved.find(savedTable, key) !== NONE) return;
     this.#saved.insert(savedTable, this.#live.records.read(record, key));
@@ -121,12 +128,15 @@ export class Snapshot implements IterableIterator<Uint8Array> {
   }
 }
 
-/** Without this check, damaged memory would reach the disk and other members. */
+/**
+ * Throws `QUORATE_STATE_CORRUPT` for a damaged record. Otherwise a fault of the memory would spread
+ * to the disk and to other members.
+ */
 function verify(table: string, { key, value, deadlineMs, checksum }: RecordContent): void {
   if (isSameChecksum(checksum, recordChecksum(table, key, value, deadlineMs))) return;
   throw new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
     message: `a record of the table ${JSON.stringify(table)} does not match its checksum in memory`,
-    hint: "Restart this member. If the error returns, check the memory of its machine.",
+    hint: "restart this member; if the error returns, check the memory of its machine",
   });
 }

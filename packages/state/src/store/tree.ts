@@ -1,8 +1,8 @@
-// An AVL tree whose nodes lie inside of the records. Unlike a hash table, it is never rebuilt, and
-// no choice of keys degrades it: its height stays below 1.45 × log2 of its size.
+// An AVL tree whose nodes lie inside of the records. Unlike a hash table, it never pauses to be
+// rebuilt, and no choice of keys makes it slow. Its height stays below 1.45 × log2 of its size.
 //
-// Each node also has a generation, and stores the oldest generation in its subtree. A snapshot can
-// so pass over any number of newer records in one step, instead of stalling on them.
+// Each node also stores its generation and the oldest generation in its subtree. With these, a
+// snapshot skips a whole subtree of newer records in one step.
 
 import { type Address, NONE, type Pages, startOf } from "./pages.ts";
 
@@ -22,7 +22,10 @@ export class Tree {
   /** The offset of this tree's node in a slot. */
   readonly #field: number;
   #root: Address = NONE;
-  /** True once a change has reached a node whose ancestors it cannot affect. Saves their repair. */
+  /**
+   * True once an insertion or removal has left a subtree's top, height and oldest generation
+   * unchanged. The ancestors of that subtree then need no repair.
+   */
   #isSettled = false;
 
   constructor(pages: Pages, field: number) {
@@ -93,11 +96,17 @@ export class Tree {
     this.#set(node, LEFT, this.#get(old, LEFT));
     this.#set(node, RIGHT, this.#get(old, RIGHT));
     this.#summarize(node);
-    if (parent === NONE) this.#root = node;
-    else this.#set(parent, side, node);
+    if (parent === NONE) {
+      this.#root = node;
+    } else {
+      this.#set(parent, side, node);
+    }
   }
 
-  /** `path` holds the nodes that are still due together with their right subtrees. */
+  /**
+   * Walks in order. `path` is a stack of the nodes that must still be visited, each followed by its
+   * right subtree.
+   */
   *#walk(path: Address[], maxGeneration: number): IterableIterator<Address> {
     for (let node = path.pop(); node !== undefined; node = path.pop()) {
       if (this.#get(node, GENERATION) <= maxGeneration) yield node;

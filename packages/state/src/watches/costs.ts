@@ -1,5 +1,6 @@
-// What the steps of a watch are charged, in ms. A virtual clock stands still during a turn, so a
-// budget that relied on measurements alone would never run out in a simulation.
+// The costs in ms that the steps of a watch charge to the budget of `work-queue.ts`. Estimates are
+// needed besides measurements, because a virtual clock stands still during a turn. In a simulation,
+// a measured budget would never run out.
 
 import type { ReadSet } from "./read-set.ts";
 
@@ -25,8 +26,9 @@ export function costOfRun(run: {
 }
 
 /**
- * Returns at least an estimate, with any clock. A watcher usually only resolves a promise, and the
- * answer is encoded and sent after the measurement, but in the same turn.
+ * Returns the measured time of a delivery, but at least an estimate. A watcher usually only
+ * resolves a promise. Its answer is then encoded and sent in the same turn, but after the
+ * measurement.
  */
 export function costOfDelivery(delivery: {
   readonly measuredMs: number;

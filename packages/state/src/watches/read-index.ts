@@ -1,5 +1,6 @@
-// Finds the readers of a written key. The cost does not depend on the number of readers: one lookup
-// for the key, and one for each length of prefix that is in use in its table.
+// Finds the watches that have read a written key. The cost does not depend on the number of
+// watches. It is one lookup for the key, and one lookup for each length of prefix that is watched
+// in its table.
 
 import type { Read } from "./read-set.ts";
 
@@ -20,26 +21,27 @@ export class ReadIndex<Reader> {
     this.#onWritten = onWritten;
   }
 
-  add(reader: Reader, { table, text, isPrefix }: Read): void {
+  add(reader: Reader, { table, key, isPrefix }: Read): void {
     const index = ensure(this.#tables, table, () => ({
       keys: new Map(),
       prefixesByLength: new Map(),
     }));
     const readers = isPrefix
-      ? ensure(index.prefixesByLength, text.length, (): Readers<Reader> => new Map())
+      ? ensure(index.prefixesByLength, key.length, (): Readers<Reader> => new Map())
       : index.keys;
-    ensure(readers, text, () => new Set<Reader>()).add(reader);
+    const readersOfKey = ensure(readers, key, () => new Set<Reader>());
+    readersOfKey.add(reader);
   }
 
-  delete(reader: Reader, { table, text, isPrefix }: Read): void {
+  delete(reader: Reader, { table, key, isPrefix }: Read): void {
     const index = this.#tables.get(table);
     if (index === undefined) return;
     const { keys, prefixesByLength } = index;
-    const readers = isPrefix ? prefixesByLength.get(text.length) : keys;
+    const readers = isPrefix ? prefixesByLength.get(key.length) : keys;
     if (readers === undefined) return;
-    readers.get(text)?.delete(reader);
-    if (readers.get(text)?.size === 0) readers.delete(text);
-    if (isPrefix && readers.size === 0) prefixesByLength.delete(text.length);
+    readers.get(key)?.delete(reader);
+    if (readers.get(key)?.size === 0) readers.delete(key);
+    if (isPrefix && readers.size === 0) prefixesByLength.delete(key.length);
     if (keys.size === 0 && prefixesByLength.size === 0) this.#tables.delete(table);
   }
 
@@ -56,14 +58,15 @@ export class ReadIndex<Reader> {
     }
   }
 
-  #notify(readers: Readers<Reader>, text: string): void {
-    const found = readers.get(text);
+  #notify(readers: Readers<Reader>, key: string): void {
+    const found = readers.get(key);
     if (found === undefined) return;
-    readers.delete(text);
+    readers.delete(key);
     for (const reader of found) this.#onWritten(reader);
   }
 }
 
+// Returns the value of a key, and creates the value if the map has none.
 function ensure<Key, Value>(map: Map<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
   let value = map.get(key);
   if (value === undefined) {

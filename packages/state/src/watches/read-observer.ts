@@ -1,4 +1,4 @@
-// How a running query reports what it reads.
+// The interface through which a running query reports its reads to a watch.
 
 /** Receives the reads of one run of a query. */
 export type ReadObserver = {

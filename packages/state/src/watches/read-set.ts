@@ -1,22 +1,28 @@
-// The reads of one run of a query, in bounded memory. A read set may cover more than the query
-// read, which costs a needless run. It never covers less, which would hide a change.
+// The reads of one run of a query, in bounded memory. A read set may cover more keys than the query
+// has read, which only costs a needless run. It never covers fewer keys, because the watch would
+// then miss a change.
 
 import type { ReadObserver } from "./read-observer.ts";
 
-/** One key, or all keys with a prefix. */
-export type Read = { readonly table: string; readonly text: string; readonly isPrefix: boolean };
+/** A read of one key. If `isPrefix` is true, it covers all keys that begin with `key`. */
+export type Read = { readonly table: string; readonly key: string; readonly isPrefix: boolean };
 
 type TableReads = {
   readonly keys: Set<string>;
   readonly prefixes: Set<string>;
-  /** Replaces keys and prefixes when they become too many: the prefix that they all have. */
+  /**
+   * The common prefix of all reads. It replaces `keys` and `prefixes` when they become too many.
+   */
   sharedPrefix: string | undefined;
 };
 
 /** The most keys and prefixes that are kept for one table. */
 export const maxReadsPerTable = 1024;
-/** A longer key or prefix is cut. This also bounds the lookups for one written key. */
-const MAX_TEXT_LENGTH = 256;
+/**
+ * A longer key or prefix is cut, and counts as a prefix. This also limits the lookups in
+ * `ReadIndex` for one written key.
+ */
+const MAX_READ_LENGTH = 256;
 
 /** Collects the reads of one run. */
 export class ReadSet implements ReadObserver {
@@ -28,12 +34,12 @@ export class ReadSet implements ReadObserver {
 
   onKey(table: string, key: string): void {
     this.lookups += 1;
-    this.#add({ table, text: key, isPrefix: key.length > MAX_TEXT_LENGTH });
+    this.#add({ table, key, isPrefix: key.length > MAX_READ_LENGTH });
   }
 
   onScan(table: string, prefix: string): void {
     this.scans += 1;
-    this.#add({ table, text: prefix, isPrefix: true });
+    this.#add({ table, key: prefix, isPrefix: true });
   }
 
   onTime(): void {
@@ -44,23 +50,26 @@ export class ReadSet implements ReadObserver {
   list(): Read[] {
     const reads: Read[] = [];
     for (const [table, { keys, prefixes, sharedPrefix }] of this.#tables) {
-      for (const text of keys) reads.push({ table, text, isPrefix: false });
-      for (const text of prefixes) reads.push({ table, text, isPrefix: true });
-      if (sharedPrefix !== undefined) reads.push({ table, text: sharedPrefix, isPrefix: true });
+      for (const key of keys) reads.push({ table, key, isPrefix: false });
+      for (const key of prefixes) reads.push({ table, key, isPrefix: true });
+      if (sharedPrefix !== undefined) reads.push({ table, key: sharedPrefix, isPrefix: true });
     }
     return reads;
   }
 
   #add(read: Read): void {
     const reads = this.#readsOf(read.table);
-    const text = read.text.slice(0, MAX_TEXT_LENGTH);
+    const key = read.key.slice(0, MAX_READ_LENGTH);
     if (reads.sharedPrefix !== undefined) {
-      reads.sharedPrefix = commonPrefix(reads.sharedPrefix, text);
+      reads.sharedPrefix = commonPrefix(reads.sharedPrefix, key);
       return;
     }
     const { keys, prefixes } = reads;
-    if (read.isPrefix) prefixes.add(text);
-    else keys.add(text);
+    if (read.isPrefix) {
+      prefixes.add(key);
+    } else {
+      keys.add(key);
+    }
     if (keys.size + prefixes.size <= maxReadsPerTable) return;
     reads.sharedPrefix = [...keys, ...prefixes].reduce(commonPrefix);
     keys.clear();

@@ -1,10 +1,11 @@
-// One query with one input, and all its watchers. It alternates between a run and the deliveries
-// of that run's result, so frequent writes cannot starve the watchers at the end of the list.
+// One query with one input, shared by all its watchers. The query runs again only after its
+// previous result has reached every watcher. Otherwise frequent writes could starve the watchers at
+// the end of the list.
 
 import type { Clock } from "@quorate/contracts";
+import { type Data, copyData } from "../data/plain-data.ts";
+import { bytesOf } from "../data/writer.ts";
 import { type Call, copyCall } from "../protocol/call.ts";
-import { type Data, transientData } from "../data/plain-data.ts";
-import { bytesOf } from "../data/encoding.ts";
 import { costOfDelivery, costOfRun, maxCheapRunMs } from "./costs.ts";
 import { fingerprintOf } from "./fingerprint.ts";
 import type { ReadIndex } from "./read-index.ts";
@@ -15,8 +16,8 @@ import type { Job, WorkQueue } from "./work-queue.ts";
 /** Receives the answers of a watched query. */
 export type Watcher = {
   /**
-   * Called with the first answer, and with later ones that differ from the one before. The watcher
-   * owns `answer`. `index` is the last entry that was applied when the query ran.
+   * Called with the first answer, and with each later answer that differs from the previous answer.
+   * The watcher may modify `answer`. `index` is the last entry that was applied when the query ran.
    */
   onAnswer(answer: unknown, index: number): void;
   /** Called when the query or `onAnswer` has thrown. The watch has ended. */
@@ -33,7 +34,7 @@ export type WatchedState = {
   canRead(): boolean;
 };
 
-/** What all watches of a state have in common. */
+/** The parts that all watches of a state share. */
 export type WatchContext = {
   readonly state: WatchedState;
   readonly readers: ReadIndex<SharedWatch>;
@@ -41,7 +42,7 @@ export type WatchContext = {
   readonly queues: Readonly<Record<"new" | "cheap" | "expensive", WorkQueue>>;
 };
 
-/** One call of `Watches.add`. */
+/** The watcher of one call of `Watches.add`, and the function that removes it. */
 export type Subscription = Watcher & { end(): void };
 
 type Result = { readonly sizeBytes: number } & (
@@ -49,7 +50,10 @@ type Result = { readonly sizeBytes: number } & (
   | { readonly error: unknown }
 );
 
-/** A query that scans would run after most writes, and one that reads the time without a pause. */
+/**
+ * The least time between two runs of a query that scans a table or reads the time. Without it, a
+ * scan would run after most writes, and a query that reads the time would run continuously.
+ */
 export const rerunIntervalMs = 100;
 
 /** Runs a query whenever its answer may have changed, and delivers the answers. */
@@ -57,17 +61,20 @@ export class SharedWatch implements Job {
   readonly #call: Call;
   readonly #context: WatchContext;
   readonly #subscriptions = new Set<Subscription>();
-  /** They wait for the next run: an earlier result may lack a write that they have seen. */
-  #newcomers = new Set<Subscription>();
-  /** The latest result, until all its recipients have it. */
+  /**
+   * The subscriptions that wait for their first answer. They need a new run, because an earlier
+   * result may lack a write that was acknowledged before they began.
+   */
+  #newSubscriptions = new Set<Subscription>();
+  /** The latest result, and the subscriptions that have not received it yet. */
   #delivery: { readonly result: Result; readonly recipients: Set<Subscription> } | undefined;
   #fingerprint: string | undefined;
   #reads: readonly Read[] = [];
   #queue: WorkQueue;
   #isDue = false;
-  /** The earliest time at which a write causes another run. Undefined: at once. */
-  #restsUntilMs: number | undefined;
-  #cancelRest: (() => void) | undefined;
+  /** The earliest time of the next run after a write. Undefined if the query may run at once. */
+  #throttledUntilMs: number | undefined;
+  #cancelThrottle: (() => void) | undefined;
 
   constructor(call: Call, context: WatchContext) {
     this.#call = call;
@@ -81,35 +88,35 @@ export class SharedWatch implements Job {
 
   add(subscription: Subscription): void {
     this.#subscriptions.add(subscription);
-    this.#newcomers.add(subscription);
+    this.#newSubscriptions.add(subscription);
     this.runSoon();
   }
 
   delete(subscription: Subscription): void {
     this.#subscriptions.delete(subscription);
-    this.#newcomers.delete(subscription);
+    this.#newSubscriptions.delete(subscription);
     this.#delivery?.recipients.delete(subscription);
     if (!this.isEmpty) return;
-    this.#cancelRest?.();
+    this.#cancelThrottle?.();
     this.#queue.delete(this);
     this.#replaceReads([]);
   }
 
   /** Plans a run, because the answer may have changed. */
   invalidate(): void {
-    if (this.#isDue || this.#cancelRest !== undefined) return;
+    if (this.#isDue || this.#cancelThrottle !== undefined) return;
     const { clock } = this.#context.state;
-    if (this.#restsUntilMs === undefined || this.#restsUntilMs <= clock.now()) {
+    if (this.#throttledUntilMs === undefined || this.#throttledUntilMs <= clock.now()) {
       this.runSoon();
       return;
     }
-    this.#cancelRest = clock.schedule(this.#restsUntilMs, () => this.runSoon());
+    this.#cancelThrottle = clock.schedule(this.#throttledUntilMs, () => this.runSoon());
   }
 
   /** Queues a run, without regard to `rerunIntervalMs`. */
   runSoon(): void {
-    this.#cancelRest?.();
-    this.#cancelRest = undefined;
+    this.#cancelThrottle?.();
+    this.#cancelThrottle = undefined;
     this.#isDue = true;
     this.#queue.add(this);
   }
@@ -139,7 +146,7 @@ export class SharedWatch implements Job {
 
     const endedAtMs = state.clock.now();
     const isBroad = reads.readsTime || this.#reads.some((read) => read.isPrefix);
-    this.#restsUntilMs = isBroad ? endedAtMs + rerunIntervalMs : undefined;
+    this.#throttledUntilMs = isBroad ? endedAtMs + rerunIntervalMs : undefined;
     if (reads.readsTime) this.invalidate();
 
     const measuredMs = endedAtMs - startedAtMs;
@@ -152,7 +159,7 @@ export class SharedWatch implements Job {
     const { state } = this.#context;
     try {
       // The query gets a copy, because it may change its input.
-      const answer = transientData(state.query(copyCall(this.#call), reads));
+      const answer = copyData(state.query(copyCall(this.#call), reads));
       const bytes = bytesOf((writer) => writer.value(answer));
       const fingerprint = fingerprintOf(bytes);
       return { answer, index: state.lastApplied(), fingerprint, sizeBytes: bytes.length };
@@ -171,10 +178,10 @@ export class SharedWatch implements Job {
   #planDelivery(result: Result): void {
     const fingerprint = "error" in result ? undefined : result.fingerprint;
     const isUnchanged = fingerprint !== undefined && fingerprint === this.#fingerprint;
-    const recipients = isUnchanged ? this.#newcomers : new Set(this.#subscriptions);
+    const recipients = isUnchanged ? this.#newSubscriptions : new Set(this.#subscriptions);
     this.#delivery = { result, recipients };
     this.#fingerprint = fingerprint;
-    this.#newcomers = new Set();
+    this.#newSubscriptions = new Set();
   }
 
   /** Returns the cost in ms. */
@@ -193,7 +200,7 @@ export class SharedWatch implements Job {
       fail(recipient, result.error);
     } else {
       // Each watcher may change its answer, so only the last one gets the original.
-      const answer = isLast ? result.answer : transientData(result.answer);
+      const answer = isLast ? result.answer : copyData(result.answer);
       deliver(recipient, answer, result.index);
     }
     return costOfDelivery({ measuredMs: clock.now() - startedAtMs, sizeBytes: result.sizeBytes });
@@ -213,6 +220,7 @@ function fail(subscription: Subscription, error: unknown): void {
   try {
     subscription.onError(error);
   } catch {
-    // The watcher has no further way to be told, and its error must not stop the other watches.
+    // There is no other way to report to this watcher, and its error must not stop the other
+    // watches.
   }
 }

@@ -1,9 +1,10 @@
-// Watches on queries. A query runs again when a key that it read is written.
+// The watches of one member, and the entry to this folder. A watched query runs again when a key
+// that it has read is written.
 //
-//   read-set.ts      what one run has read
-//   read-index.ts    which watches a written key concerns
-//   shared-watch.ts  the runs and deliveries of equal watches
-//   work-queue.ts    the budget for each turn of the event loop
+//   read-set.ts      the keys that one run has read
+//   read-index.ts    finds the watches that have read a written key
+//   shared-watch.ts  runs one query, and delivers its answers to all equal watches
+//   work-queue.ts    limits the time that watches use in each turn of the event loop
 
 import { type Call, copyCall, encodeBody } from "../protocol/call.ts";
 import { ReadIndex } from "./read-index.ts";
@@ -43,7 +44,8 @@ export class Watches {
 
   /**
    * Starts a watch, and returns the function that ends it. The first answer comes in a later turn,
-   * and includes everything that is applied now. Throws `QUORATE_DATA_INVALID` for a bad input.
+   * and includes every write that is applied now. Throws `QUORATE_DATA_INVALID` if the input is not
+   * plain data.
    */
   add(call: Call, watcher: Watcher): () => void {
     if (this.#isClosed) return () => {};

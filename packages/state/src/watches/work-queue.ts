@@ -1,5 +1,6 @@
-// A queue of work with a budget. Raft shares the event loop with watches: without a budget, one
-// write that concerns many watches would delay heartbeats until the followers start an election.
+// A queue of work with a time budget. Raft shares the event loop with the watches. Without a
+// budget, one write that concerns many watches would delay the heartbeats until a follower starts
+// an election.
 
 import type { Clock } from "@quorate/contracts";
 
@@ -13,7 +14,10 @@ export type Job = {
 export const turnBudgetMs = 4;
 /** The share of the time that a queue may use in the long run. */
 export const timeShare = 0.25;
-/** A process that is suspended during a step measures a cost that the step did not have. */
+/**
+ * Limits the pause after an expensive step. If the process is suspended during a step, the measured
+ * cost is far too high.
+ */
 const MAX_PAUSE_MS = 2000;
 
 /** Runs the steps of jobs in the order of their arrival. The budget is a token bucket. */
@@ -23,6 +27,7 @@ export class WorkQueue {
   /** Negative after a step that cost more than was left. */
   #budgetMs = turnBudgetMs;
   #refilledAtMs = Number.NEGATIVE_INFINITY;
+  /** True while a turn is scheduled or running. */
   #hasTurn = false;
   #cancelPause: (() => void) | undefined;
 
@@ -30,7 +35,10 @@ export class WorkQueue {
     this.#clock = clock;
   }
 
-  /** Queues the next step of a job. It never runs at once: the caller may be applying a batch. */
+  /**
+   * Queues the next step of a job. The step never runs at once, because the caller may be in the
+   * middle of a commit.
+   */
   add(job: Job): void {
     this.#jobs.add(job);
     if (this.#hasTurn) return;

@@ -153,7 +153,7 @@ function loaded(pieces: readonly Uint8Array[]): RecordStore {
   return store;
 }
 
-/** Returns a function that tells the bytes of the pages that were taken since, and not freed. */
+/** Returns a function that returns the bytes of the pages that were taken since, and not freed. */
 function watchPageBytes(): () => number {
   const allocate = vi.spyOn(Pages.prototype, "allocate");
   const free = vi.spyOn(Pages.prototype, "free");

@@ -183,7 +183,7 @@ export class MemberCalls implements CallOwner {
     }
     call.session = session;
     if (task.type === "keepSession") return session.keepRequest();
-    const numbered = call.numbered === undefined ? session.next() : session.again(call.numbered);
+    const numbered = call.numbered === undefined ? session.next() : session.forRetry(call.numbered);
     call.numbered = numbered;
     if (numbered === undefined) {
       call.reject(busy("calls of this member"));

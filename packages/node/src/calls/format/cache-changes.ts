@@ -72,7 +72,7 @@ export class CacheChanges {
     }
     for (const session of reader.list(() => reader.wholeNumber(1))) changes.ended.add(session);
     for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
-      const key = reader.text();
+      const key = reader.string();
       changes.keys.set(key, readAnswer(reader));
     }
     for (const repetition of reader.list(() => readRepetition(reader))) {
@@ -126,7 +126,7 @@ export function writeOpened(writer: DataWriter, opened: OpenedSession): void {
 export function readOpened(reader: DataReader): OpenedSession {
   return {
     session: reader.wholeNumber(1),
-    secret: reader.text(),
+    secret: reader.string(),
     maxInFlight: reader.wholeNumber(1),
     timeoutMs: reader.wholeNumber(1),
   };
@@ -147,5 +147,5 @@ export function readAnswer(reader: DataReader): CachedAnswer {
 }
 
 function readRepetition(reader: DataReader): Repetition {
-  return { session: reader.wholeNumber(1), sequence: reader.wholeNumber(1), key: reader.text() };
+  return { session: reader.wholeNumber(1), sequence: reader.wholeNumber(1), key: reader.string() };
 }

@@ -112,7 +112,7 @@ function encodePosition(state: CommittedState): Uint8Array {
 
 function loadPosition(state: CommittedState, piece: Uint8Array): void {
   const reader = new DataReader(piece);
-  const format = reader.text();
+  const format = reader.string();
   if (format !== FORMAT) throw versionUnknown(`a snapshot in the format "${format}"`);
   state.lastBatch = readName(reader);
   state.revision = reader.wholeNumber(0);
@@ -171,7 +171,7 @@ function loadAnswers(answers: AnswerCache, piece: Uint8Array): void {
       answers.save(session, reader.wholeNumber(1), readPlacedAnswer(reader));
     } else if (kind === records.keyedAnswer) {
       answers.keys.add({
-        key: reader.text(),
+        key: reader.string(),
         windowMs: reader.wholeNumber(1),
         keptUntilMs: reader.wholeNumber(0),
         answer: readPlacedAnswer(reader),
