@@ -1,6 +1,7 @@
 // Several calls in one request: each has its own result, and together they take effect once.
 import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
+import { batchCaller } from "../src/callers/batch.ts";
 import { checked, type Data, defineState, localState, refusal, table } from "../src/index.ts";
 import { Member } from "./member.ts";
 import { counters } from "./service-state.ts";
@@ -101,4 +102,16 @@ test.each([
 test("the leader refuses more than 1,000 calls from a client that does not check", () => {
   const outcome = new Member(state).runBody(Array.from({ length: 1001 }, () => add));
   expect(outcome).toMatchObject({ code: "QUORATE_BYTES_MALFORMED" });
+});
+
+test.each([
+  ["is not bytes", "ok"],
+  ["lacks an outcome", new Uint8Array()],
+])("a batch whose answer %s has an unknown outcome", async (_problem, answer) => {
+  const result = { type: "answered", answer, index: 1, term: 1, replayed: false } as const;
+  const batch = batchCaller<object, never>({}, () => Promise.resolve(result));
+  await expect(batch(() => [{ path: "counters.add" }])).rejects.toMatchObject({
+    code: "QUORATE_ANSWER_INVALID",
+    outcome: "unknown",
+  });
 });
