@@ -51,7 +51,7 @@ export const leaseMutants: readonly Mutant[] = [
     edits: [
       {
         package: "contracts",
-        file: "lease-clock.ts",
+        file: "internal/lease-clock.ts",
         find: "const missedMs = this.#clock.wallTime() - nowMs - this.#offsetMs;",
         replace: "const missedMs = 0;",
       },
