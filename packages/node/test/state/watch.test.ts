@@ -235,6 +235,9 @@ test("an open watch does not keep a node in memory that was dropped, as by a cra
   // A weak reference keeps its target until the end of the turn.
   await nextTurn();
   setFlagsFromString("--expose-gc");
-  runInNewContext("gc()");
-  expect(state.deref()).toBeUndefined();
+  // The runtime may hold an object briefly, for example while it compiles a function.
+  await vi.waitFor(() => {
+    runInNewContext("gc()");
+    expect(state.deref()).toBeUndefined();
+  }, 10_000);
 });
