@@ -20,7 +20,6 @@ export {
 export { answerKind, decodeRequest, encodeRequest, watchKind } from "./protocol/requests.ts";
 export type {
   ClientRequest,
-  Consistency,
   EncodedRequest,
   ReadConditions,
 } from "./protocol/requests.ts";

@@ -1,14 +1,14 @@
 // The options of `connect` and of each kind of call, with their checks and defaults.
 
 import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, consistencies, shape } from "@quorate/contracts/internal";
 import type { ChangesOptions, WatchOptions } from "@quorate/state";
 import { type CallResult, keyShape } from "@quorate/state/internal";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
 import { baseOf, type FetchFunction, isClientPort } from "./links/link.ts";
 import { socketDial, type TlsOptions } from "./links/sockets.ts";
 import type { Dial } from "./protocol/channel.ts";
-import { consistencies, type ReadConditions } from "./protocol/requests.ts";
+import type { ReadConditions } from "./protocol/requests.ts";
 
 /** Options of `connect`. */
 export type ConnectOptions = Credentials & {

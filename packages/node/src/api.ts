@@ -2,7 +2,10 @@
 // events and the status.
 
 import type { SnapshotStore, TransportEvent } from "@quorate/contracts";
+import type { Consistency } from "@quorate/contracts/internal";
 import type { ChangeRequest, Configuration, NodeId, RaftEvent, RaftStatus } from "@quorate/core";
+
+export type { Consistency };
 
 /** A position in the log. Pass its index as `minIndex` to read your own write on another node. */
 export type LogPosition = {
@@ -28,18 +31,6 @@ export type Transferred = {
   readonly leaderId: NodeId;
   readonly term: number;
 };
-
-/** How fresh a read must be. */
-export type Consistency =
-  /** Sees every write that was acknowledged before the read began. Thesis 6.4. */
-  | "linearizable"
-  /**
-   * Like `linearizable`, but relies on the leader's lease instead of messages. No clock may drift
-   * by more than `maxClockDrift`. Without a valid lease, the read is `linearizable`. Thesis 6.4.1.
-   */
-  | "lease"
-  /** Reads this node's state, which may be old. Waits only for a batch that is being applied. */
-  | "stale";
 
 /** An answer, and the position of the state from which it was computed. */
 export type Queried<Answer> = LogPosition & {

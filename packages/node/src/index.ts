@@ -1,6 +1,31 @@
-// Runs one Raft core against a storage, a transport, a state machine and a clock.
+// Runs a member of a Raft cluster inside your program. Begin with `startNode`, or with
+// `RaftNode.start` if you have a state machine of your own.
 
+// A member with a replicated state
+export { startNode } from "./start-node.ts";
+export type { CloseHook, CloseOptions } from "./state/closing.ts";
+export type { EphemeralNodeOptions } from "./ephemeral/options.ts";
+export type { ReplicatedState, StateSize } from "./state/replicated-state.ts";
+export type { StartNodeOptions } from "./options.ts";
+export type { StateCallOptions, StateNode } from "./state-node.ts";
+export type { StateRaft } from "./state/state-raft.ts";
+export type { AdapterModule, WorkerNodeOptions, WorkerOptions } from "./worker/options.ts";
+
+// A member with a state machine of your own
+export { RaftNode } from "./raft/raft-node.ts";
+export type { PeerCalls } from "./raft/peer-calls.ts";
+export type { NodeLimits, RaftNodeOptions, RaftTuning } from "./raft/options.ts";
+export {
+  asStreaming,
+  type StreamingStateMachine,
+  withSnapshots,
+} from "./raft/snapshots/streaming-machine.ts";
+
+// Options and results of calls, events and the status
 export type { Configuration, MembershipChange, ServerRecord } from "@quorate/core";
+export type * from "./api.ts";
+
+// Members and their addresses
 export type { Advertised } from "./members/peers/addresses.ts";
 export {
   AddressBook,
@@ -8,12 +33,13 @@ export {
   encodeAddress,
   type MemberAddress,
 } from "./members/peers/addresses.ts";
-export type * from "./api.ts";
-export type { CloseHook, CloseOptions } from "./state/closing.ts";
-export type { EphemeralNodeOptions } from "./ephemeral/options.ts";
 export { formingPermission, type Permission } from "./members/forming/form-until.ts";
 export type { Leaving } from "./members/hellos/hello.ts";
 export { clusterIdInNotes } from "./members/identity/notes.ts";
+export type { PeersOptions } from "./members/peers/peer-options.ts";
+export { isInPlace } from "./members/changes/readiness.ts";
+
+// Tools for the stores of stopped servers
 export {
   clusterDataFromSnapshot,
   copyStores,
@@ -21,23 +47,8 @@ export {
   writeNewCluster,
 } from "./restore/new-cluster.ts";
 export type { ClusterData, Founder, SnapshotSource, Stores } from "./restore/new-cluster.ts";
-export type { PeerCalls } from "./raft/peer-calls.ts";
-export type { PeersOptions } from "./members/peers/peer-options.ts";
-export { RaftNode } from "./raft/raft-node.ts";
-export { isInPlace } from "./members/changes/readiness.ts";
-export type { ReplicatedState, StateSize } from "./state/replicated-state.ts";
-export type { NodeLimits, RaftNodeOptions, RaftTuning } from "./raft/options.ts";
-export type { StartNodeOptions } from "./options.ts";
-export { startNode } from "./start-node.ts";
-export type { StateCallOptions, StateNode } from "./state-node.ts";
-export type { StateRaft } from "./state/state-raft.ts";
-export {
-  asStreaming,
-  type StreamingStateMachine,
-  withSnapshots,
-} from "./raft/snapshots/streaming-machine.ts";
-export type { AdapterModule, WorkerNodeOptions, WorkerOptions } from "./worker/options.ts";
 
+// Events, health and metrics
 export type { ElectionCompleted } from "./monitor/elections.ts";
 export type { RecordedEvent } from "./monitor/event-history.ts";
 export type { Notice } from "./monitor/event-kinds.ts";

@@ -24,8 +24,8 @@ import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
 import { transportShape } from "./raft/arguments.ts";
-import { limitFields, raftFields, tuningFields } from "./raft/options.ts";
 import { checkPeerOptions, listenAddress, noTransport } from "./members/peers/peer-options.ts";
+import { checkOptionNames, limitFields, raftFields, tuningFields } from "./raft/options.ts";
 import { RaftNode } from "./raft/raft-node.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
 import { StateNode } from "./state-node.ts";
@@ -54,6 +54,7 @@ export async function startNode<S extends State>(
   options: StartNodeOptions<S> | WorkerNodeOptions<S> | EphemeralNodeOptions<S>,
 ): Promise<StateNode<S>> {
   checkRuntime();
+  checkOptionNames("startNode", options, optionNames().names);
   if (isEphemeral<S>(options)) return startEphemeralNode(options, startMember);
   return startMember(options, new AbortController());
 }

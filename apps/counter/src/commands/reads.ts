@@ -1,5 +1,6 @@
 // The options with which a command selects the consistency of its read. READS.md explains them.
 
+import { consistencies } from "@quorate/contracts/internal";
 import { type ReadingClient, UsageError, wholeNumber } from "@quorate/cli";
 import type { ClientReadOptions } from "@quorate/client";
 import { type Command, Option } from "commander";
@@ -19,7 +20,7 @@ export function addReadOptions(command: Command): Command {
     "consistency of the read (default: linearizable)",
   );
   return command
-    .addOption(consistency.choices(["linearizable", "lease", "stale"]))
+    .addOption(consistency.choices(consistencies))
     .option(
       "--max-age-ms <ms>",
       "maximum age of the value; only with --consistency stale",

@@ -8,6 +8,7 @@ import {
   startNode,
   type StateNode,
 } from "@quorate/node";
+import { optionNames } from "@quorate/node/internal";
 import { type RunningService as ServedNode, serve, type ServeOptions } from "@quorate/server";
 import type { CommandFailure, State } from "@quorate/state";
 
@@ -46,7 +47,7 @@ export async function startService<S extends State>(
   const limits = { maxCommandBytes: MAX_COMMAND_BYTES, ...options.limits };
   const onCommandFailed = ({ path, error }: CommandFailure): void =>
     onDefect(new Error(`the command ${path} has thrown`, { cause: error }));
-  const node = await startNode({ onCommandFailed, ...options, limits, state });
+  const node = await startNode({ onCommandFailed, ...optionsOfNode(options), limits, state });
   try {
     const served = await serve(node, {
       // The monitor of the node records every notice, so `serve` must not print them too.
@@ -61,4 +62,12 @@ export async function startService<S extends State>(
     await node.close();
     throw error;
   }
+}
+
+/** Drops the options that are only for `serve`, because `startNode` rejects unknown options. */
+function optionsOfNode<Options extends object>(options: Options): Options {
+  const { names } = optionNames();
+  const known = Object.entries(options).filter(([name]) => names.includes(name));
+  // The caller uses only the options of `startNode`, and all of them are kept.
+  return Object.fromEntries(known) as Options;
 }

@@ -2,19 +2,7 @@
 // calls inside them, and also every answer (`decodeResult`).
 
 import { QuorateError } from "@quorate/contracts";
-
-/** The consistency levels. The position of a level is its code on the wire, so only append. */
-export const consistencies = ["linearizable", "lease", "stale"] as const;
-
-/**
- * How fresh the answer to a query must be.
- *
- * - `linearizable`: the query sees every command that ended before it began.
- * - `lease`: the same, as long as clock drift stays within the configured bound. It saves a round
- *   trip.
- * - `stale`: any node answers at once from its state, which may be old.
- */
-export type Consistency = (typeof consistencies)[number];
+import { type Consistency, consistencies } from "@quorate/contracts/internal";
 
 /** The conditions that the state must meet before a node answers a query. */
 export type ReadConditions = {

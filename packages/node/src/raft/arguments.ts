@@ -1,7 +1,7 @@
 // The shapes of the values that a user passes to a node: adapters, and the arguments of calls.
 // They protect programs without a type checker. A wrong value is rejected before it has any effect.
 
-import { check, shape } from "@quorate/contracts/internal";
+import { check, consistencies, shape } from "@quorate/contracts/internal";
 import type { Configuration, MembershipChange } from "@quorate/core";
 import type { CallOptions, ChangeOptions, QueryOptions } from "../api.ts";
 
@@ -81,7 +81,7 @@ export const optionsOf: Readonly<Record<"call" | "query" | "change" | "close", s
   call: optional(exactObject<CallOptions>(callFields)),
   query: exactObject<QueryOptions>({
     ...callFields,
-    consistency: optional(oneOf("linearizable", "lease", "stale")),
+    consistency: optional(oneOf(...consistencies)),
     forward: optional(flag),
     minIndex: optional(count),
     maxAgeMs: optional(duration),

@@ -215,9 +215,10 @@ const nodeFields = {
   forwardsChanges: optional(flag),
 };
 
-const noStore = is("absent, because a durableStateMachine has its own", (store) => {
-  return store === undefined;
-});
+const noStore = is(
+  "absent, because a durableStateMachine has its own",
+  (store) => store === undefined,
+);
 const durableNodeFields = {
   ...nodeFields,
   snapshots: optional(object<SnapshotOptions>({ store: noStore, ...tuningFields })),
@@ -226,7 +227,7 @@ const durableNodeFields = {
 /** Throws `QUORATE_OPTIONS_INVALID` for the first option of `RaftNode.start` that is wrong. */
 export function checkNodeOptions(options: AnyNodeOptions): void {
   const checked = { name: "", value: options, hint: "correct this option" };
-  check(object({}), checked);
+  checkOptionNames("RaftNode.start", options, Object.keys(nodeFields));
   const hasDurableMachine = options.durableStateMachine !== undefined;
   const hasPlainMachine = options.stateMachine !== undefined;
   check(object(hasDurableMachine ? durableNodeFields : nodeFields), checked);
@@ -240,6 +241,22 @@ export function checkNodeOptions(options: AnyNodeOptions): void {
       details: { option: "stateMachine" },
     });
   }
+}
+
+/**
+ * Throws `QUORATE_OPTIONS_INVALID` unless `options` is an object with only known properties. A
+ * misspelled option would be ignored: `peer` for `peers` would start one cluster for each instance.
+ */
+export function checkOptionNames(caller: string, options: object, known: readonly string[]): void {
+  check(object({}), { name: "", value: options, hint: `pass an object to ${caller}` });
+  const option = Object.keys(options).find((name) => !known.includes(name));
+  if (option === undefined) return;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `${caller} has no option ${option}`,
+    hint: `use one of ${known.toSorted().join(", ")}`,
+    details: { option },
+  });
 }
 
 /** Returns the options for the core of a node. */

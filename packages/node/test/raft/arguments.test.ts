@@ -171,6 +171,7 @@ describe("a start with a wrong option", () => {
       "snapshots.store must be a snapshot store with the methods",
     ],
     [{ onEvent: "log" }, 'onEvent must be a function, not "log".'],
+    [{ snapshot: {} }, "RaftNode.start has no option snapshot"],
   ])("%j is refused", async (wrong, message) => {
     const started = RaftNode.start({ ...correct(), ...wrong });
     await expect(started).rejects.toMatchObject({ code: "QUORATE_OPTIONS_INVALID" });
@@ -224,6 +225,7 @@ describe("a node for replicated state", () => {
     [{ transport: undefined }, "transport must be a transport"],
     [{ formUntil: "tomorrow" }, "formUntil must be a date and time with a zone"],
     [{ onEvent: "log" }, "onEvent must be a function"],
+    [{ peer: "app.internal:7100" }, "startNode has no option peer"],
   ])("does not start with wrong option %#", async (wrong, message) => {
     await expect(startNode({ ...correct(), ...wrong })).rejects.toThrow(message);
   });

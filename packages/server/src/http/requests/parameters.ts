@@ -1,5 +1,6 @@
 // The headers and query parameters that many routes share: of reads, writes, watches and pages.
 
+import { consistencies } from "@quorate/contracts/internal";
 import type { QueryOptions } from "@quorate/node";
 import { maxPageEntries } from "@quorate/state";
 import type { CallName } from "@quorate/state/internal";
@@ -19,10 +20,7 @@ import { requestError } from "../responses/problem.ts";
 
 type Field<Value> = v.GenericSchema<string | undefined, Value | undefined>;
 
-const levels = v.picklist(
-  ["linearizable", "lease", "stale"],
-  "must be linearizable, lease or stale",
-);
+const levels = v.picklist(consistencies, `must be one of ${consistencies.join(", ")}`);
 const readQuery = {
   consistency: optional(levels, "Default: linearizable."),
   forward: optional(flag, "A follower answers instead of redirecting. Not for stale reads."),

@@ -1,0 +1,15 @@
+// The consistency levels of reads. Nodes, servers, clients and the command line derive their checks
+// from this list. `run` in raft/reads.ts of `@quorate/node` implements the levels.
+
+/** The position of a level is its code on the wire, so only append to this list. */
+export const consistencies = ["linearizable", "lease", "stale"] as const;
+
+/**
+ * How fresh the answer to a query must be.
+ *
+ * - `linearizable` sees every write that was acknowledged before the read began. Thesis 6.4.
+ * - `lease` gives the same guarantee and saves a round trip, as long as no clock drifts by more
+ *   than `maxClockDrift`. Without a valid lease, the read is `linearizable`. Thesis 6.4.1.
+ * - `stale` is answered by any node from its own state, which may be old.
+ */
+export type Consistency = (typeof consistencies)[number];
