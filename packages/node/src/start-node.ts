@@ -6,31 +6,31 @@ import { check } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import type { State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
+import type { NodeEvent, NodeWarning } from "./api.ts";
+import { type TimeLimit, vmTimeLimit } from "./calls/leader/time-limit.ts";
+import { warmUp } from "./calls/warm-up.ts";
+import { startEphemeralNode } from "./ephemeral/ephemeral-node.ts";
+import { type EphemeralNodeOptions, isEphemeral } from "./ephemeral/options.ts";
+import { secureRandom } from "./members/identity/random-id.ts";
 import {
   AddressBook,
   encodeAddress,
   type MemberAddress,
   peerAddressIn,
 } from "./members/peers/addresses.ts";
-import type { NodeEvent, NodeWarning } from "./api.ts";
-import { type TimeLimit, vmTimeLimit } from "./calls/leader/time-limit.ts";
-import { warmUp } from "./calls/warm-up.ts";
-import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
-import { startEphemeralNode } from "./ephemeral/ephemeral-node.ts";
-import { type EphemeralNodeOptions, isEphemeral } from "./ephemeral/options.ts";
-import { printCommandFailure, printProblem } from "./raft/events.ts";
-import { secureRandom } from "./members/identity/random-id.ts";
-import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
+import { checkPeerOptions, listenAddress, noTransport } from "./members/peers/peer-options.ts";
 import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
 import { transportShape } from "./raft/arguments.ts";
-import { checkPeerOptions, listenAddress, noTransport } from "./members/peers/peer-options.ts";
+import { printCommandFailure, printProblem } from "./raft/events.ts";
 import { checkOptionNames, limitFields, raftFields, tuningFields } from "./raft/options.ts";
 import { RaftNode } from "./raft/raft-node.ts";
-import { ReplicatedState } from "./state/replicated-state.ts";
-import { StateNode } from "./state-node.ts";
-import type { CommonSetup, RaftSetup, StateRaft } from "./state/state-raft.ts";
 import { withSnapshots } from "./raft/snapshots/streaming-machine.ts";
+import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
+import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
+import { ReplicatedState } from "./state/replicated-state.ts";
+import type { CommonSetup, RaftSetup, StateRaft } from "./state/state-raft.ts";
+import { StateNode } from "./state-node.ts";
 import {
   checkWorkerOptions,
   DEFAULT_HANG_MS,

@@ -23,26 +23,27 @@ import {
   queryWatchers,
   TABLES,
 } from "@quorate/state/internal";
-import type { AddressBook } from "./members/peers/addresses.ts";
 import type { CallOptions, Proposed, QueryOptions } from "./api.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
-import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
-import { LeaderChanges } from "./raft/leader-changes.ts";
+import { untilInPlace } from "./members/changes/readiness.ts";
+import type { AddressBook } from "./members/peers/addresses.ts";
 import { migrate } from "./migrations/migrate.ts";
 import { stepAsideIfOutdated } from "./migrations/outdated-member.ts";
 import { ownSteps } from "./migrations/releases.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
-import type { SnapshotSource } from "./restore/new-cluster.ts";
 import { checkCommand, optionsOf } from "./raft/arguments.ts";
+import { LeaderChanges } from "./raft/leader-changes.ts";
 import { callTypes } from "./raft/peer-calls.ts";
-import { untilInPlace } from "./members/changes/readiness.ts";
-import type { ReplicatedState } from "./state/replicated-state.ts";
+import { repeat } from "./raft/repeat.ts";
 import { chunksOf } from "./raft/snapshots/bytes.ts";
 import { ChecksumReader } from "./raft/snapshots/checksum.ts";
+import { DEFAULT_TIMEOUT_MS } from "./raft/waiting.ts";
+import type { SnapshotSource } from "./restore/new-cluster.ts";
+import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
 import type { Member } from "./state/member.ts";
+import type { ReplicatedState } from "./state/replicated-state.ts";
 import type { StateRaft } from "./state/state-raft.ts";
-import { DEFAULT_TIMEOUT_MS, repeat } from "./raft/waiting.ts";
 import { queryWatcher } from "./state/watch.ts";
 
 /** Options of a call. */

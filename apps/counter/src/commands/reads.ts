@@ -1,8 +1,8 @@
 // The options with which a command selects the consistency of its read. READS.md explains them.
 
-import { consistencies } from "@quorate/contracts/internal";
 import { type ReadingClient, UsageError, wholeNumber } from "@quorate/cli";
 import type { ClientReadOptions } from "@quorate/client";
+import { consistencies } from "@quorate/contracts/internal";
 import { type Command, Option } from "commander";
 import type { ServiceState } from "../state/service-state.ts";
 import type { Context } from "./arguments.ts";

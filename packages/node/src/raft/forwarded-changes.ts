@@ -6,9 +6,9 @@ import { shape } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
 import { failureOf, notLeader, outcomeUnknown } from "../errors.ts";
+import { changesShape, configurationShape } from "./arguments.ts";
 import type { PendingChanges } from "./changes.ts";
 import { decodeJson, encodeJson } from "./json.ts";
-import { changesShape, configurationShape } from "./arguments.ts";
 import { callTypes, type PeerCalls } from "./peer-calls.ts";
 import { DEFAULT_TIMEOUT_MS } from "./waiting.ts";
 

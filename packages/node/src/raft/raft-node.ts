@@ -26,10 +26,18 @@ import {
   Raft,
   type Ready,
 } from "@quorate/core";
-import type { CallOptions, ChangeOptions, NodeEvent, NodeStatus, QueryOptions } from "../api.ts";
-import type { NodeLimits, RaftNodeOptions } from "./options.ts";
-import type { Changed, LogPosition, Proposed, Queried, Transferred } from "../api.ts";
-import { PendingChanges } from "./changes.ts";
+import type {
+  CallOptions,
+  Changed,
+  ChangeOptions,
+  LogPosition,
+  NodeEvent,
+  NodeStatus,
+  Proposed,
+  Queried,
+  QueryOptions,
+  Transferred,
+} from "../api.ts";
 import {
   aborted,
   closeAfter,
@@ -40,15 +48,11 @@ import {
   stopped,
   storageFull,
 } from "../errors.ts";
-import { Broadcast, endlessLog, printProblem } from "./events.ts";
-import { ForwardedChanges } from "./forwarded-changes.ts";
-import { LogWork } from "./log-work.ts";
-import type { Input, Loop } from "./loop.ts";
-import { Turns } from "./turns.ts";
 import { parseFormUntil } from "../members/forming/form-until.ts";
 import type { Leaving } from "../members/hellos/hello.ts";
-import { Members } from "../members/members.ts";
 import { secureRandom } from "../members/identity/random-id.ts";
+import { Members } from "../members/members.ts";
+import { checkDiscovery } from "../members/peers/peer-options.ts";
 import { measure, type Measurements, type Operation } from "../monitor/measurements.ts";
 import { SlownessWarnings } from "../monitor/slowness-warnings.ts";
 import {
@@ -58,16 +62,21 @@ import {
   leavingShape,
   optionsOf,
 } from "./arguments.ts";
-import { checkNodeOptions, coreOptions } from "./options.ts";
+import { PendingChanges } from "./changes.ts";
+import { Broadcast, endlessLog, printProblem } from "./events.ts";
+import { ForwardedChanges } from "./forwarded-changes.ts";
+import { LogWork } from "./log-work.ts";
+import type { Input, Loop } from "./loop.ts";
+import { checkNodeOptions, coreOptions, type NodeLimits, type RaftNodeOptions } from "./options.ts";
 import { callTypes, PeerCalls } from "./peer-calls.ts";
-import { checkDiscovery } from "../members/peers/peer-options.ts";
 import { ownBytes, type Proposal, Proposals } from "./proposals.ts";
 import { PendingReads } from "./reads.ts";
 import { recover, type Recovered } from "./recovery.ts";
 import { Replica } from "./replica.ts";
 import { SnapshotWork } from "./snapshots/snapshots.ts";
-import { explainRunningNode, reportedStatus, StatusFeed } from "./status.ts";
 import { durableMachineOf } from "./snapshots/streaming-machine.ts";
+import { explainRunningNode, reportedStatus, StatusFeed } from "./status.ts";
+import { Turns } from "./turns.ts";
 import { Waiting } from "./waiting.ts";
 
 /** The interval between two checks of the deadlines of pending calls. */

@@ -11,11 +11,11 @@ import {
   type StoreIdentity,
 } from "@quorate/contracts";
 import type { EntryId, LogSummary, RestoredState } from "@quorate/core";
-import type { AnyNodeOptions } from "./options.ts";
 import { storeOutdated, writesLost } from "../errors.ts";
 import { clusterIdInNotes, type Notes, parseNotes } from "../members/identity/notes.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";
 import { withNewRun } from "../members/identity/store-history.ts";
+import type { AnyNodeOptions } from "./options.ts";
 import { outlastEarlierPromise } from "./vote-promise.ts";
 
 /** The stored state from which a node continues. */

@@ -10,18 +10,25 @@
 // Both write the identity last. No node starts from data without an identity, so a partly written
 // store is refused. With the identity first, a node could start without its entries or its vote.
 
-import { QuorateError, type Random } from "@quorate/contracts";
-import type {
-  LogStorage,
-  SnapshotStore,
-  StoredSnapshot,
-  StoredState,
-  StoreIdentity,
+import {
+  type LogStorage,
+  QuorateError,
+  type Random,
+  type SnapshotStore,
+  type StoredSnapshot,
+  type StoredState,
+  type StoreIdentity,
 } from "@quorate/contracts";
 import { alreadyInitialised } from "@quorate/contracts/adapter-kit";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { decodeConfiguration, encodeConfiguration } from "@quorate/core";
-import type { Configuration, Entry, EntryId, NodeId } from "@quorate/core";
+import {
+  type Configuration,
+  decodeConfiguration,
+  encodeConfiguration,
+  type Entry,
+  type EntryId,
+  type NodeId,
+} from "@quorate/core";
 import { encodeEntry } from "../calls/format/entries.ts";
 import type { Notes } from "../members/identity/notes.ts";
 import { randomId, secureRandom } from "../members/identity/random-id.ts";

@@ -3,8 +3,8 @@
 import { isQuorateError } from "@quorate/contracts";
 import type { WatchOptions } from "@quorate/state";
 import type { Call } from "@quorate/state/internal";
-import { CurrentWatches, type CurrentWatchesParts } from "./current-watches.ts";
 import { DEFAULT_TIMEOUT_MS } from "../raft/waiting.ts";
+import { CurrentWatches, type CurrentWatchesParts } from "./current-watches.ts";
 
 type WatchParts = CurrentWatchesParts & {
   /** Ends all watches. If its reason is a `QuorateError`, they throw it. */

@@ -4,10 +4,9 @@
 import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { SnapshotTuning } from "../api.ts";
-import { startFields } from "../options.ts";
-import { tuningFields } from "../raft/options.ts";
 import { peersFields } from "../members/peers/peer-options.ts";
-import type { StartNodeOptions } from "../options.ts";
+import { startFields, type StartNodeOptions } from "../options.ts";
+import { tuningFields } from "../raft/options.ts";
 
 /** Names a function that makes an adapter. The worker imports it and calls it with `options`. */
 export type AdapterModule = {

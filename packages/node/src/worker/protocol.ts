@@ -10,10 +10,10 @@
 import type { CommittedCommand, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type * as api from "../api.ts";
-import type { AnyNodeOptions, NodeLimits } from "../raft/options.ts";
 import type { Leaving } from "../members/hellos/hello.ts";
-import type { NodeMonitor, Observation } from "../monitor/monitor.ts";
 import type { PeersOptions } from "../members/peers/peer-options.ts";
+import type { NodeMonitor, Observation } from "../monitor/monitor.ts";
+import type { AnyNodeOptions, NodeLimits } from "../raft/options.ts";
 import type { StoreMethods } from "./remote-store.ts";
 import type { EncodedError } from "./thrown.ts";
 

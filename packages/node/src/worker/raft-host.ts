@@ -9,9 +9,9 @@ import {
   type SnapshotStore,
   type Transport,
 } from "@quorate/contracts";
-import { peerAddressIn } from "../members/peers/addresses.ts";
 import type { QueryOptions } from "../api.ts";
 import { failureOf } from "../errors.ts";
+import { peerAddressIn } from "../members/peers/addresses.ts";
 import { RaftNode } from "../raft/raft-node.ts";
 import { Channel, type Message, type Port, withOwnBuffer } from "./channel.ts";
 import type * as protocol from "./protocol.ts";

@@ -6,14 +6,14 @@ import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId } from "@quorate/core";
 import type { Call } from "@quorate/state/internal";
 import type * as api from "../api.ts";
-import type { NodeLimits } from "../raft/options.ts";
 import { aborted, failedEvent, failureOf, stopped } from "../errors.ts";
-import { Broadcast } from "../raft/events.ts";
 import type { Leaving } from "../members/hellos/hello.ts";
 import { measure } from "../monitor/measurements.ts";
 import { changesShape, checkCommand, leavingShape, optionsOf } from "../raft/arguments.ts";
-import type { StateRaft } from "../state/state-raft.ts";
+import { Broadcast } from "../raft/events.ts";
+import type { NodeLimits } from "../raft/options.ts";
 import { withSnapshots } from "../raft/snapshots/streaming-machine.ts";
+import type { CommonSetup, StateRaft } from "../state/state-raft.ts";
 import { ActiveTime } from "./active-time.ts";
 import { Channel, type Port, scalarsOf, withOwnBuffer } from "./channel.ts";
 import { LocalReplica } from "./local-replica.ts";
@@ -21,7 +21,6 @@ import { Mirror } from "./mirror.ts";
 import type * as protocol from "./protocol.ts";
 import { remoteStore } from "./remote-store.ts";
 import { encodeError } from "./thrown.ts";
-import type { CommonSetup } from "../state/state-raft.ts";
 
 /** A thread in which a `RaftHost` runs. */
 export type Thread = Port & {

@@ -1,14 +1,14 @@
 // Lets the application's thread use the snapshot store, which is in the worker. Only one chunk of
 // each writer or reader is in flight, so a snapshot is never whole in memory.
 
-import type {
-  SnapshotPosition,
-  SnapshotReader,
-  SnapshotStore,
-  SnapshotWriter,
-  StoredSnapshot,
+import {
+  QuorateError,
+  type SnapshotPosition,
+  type SnapshotReader,
+  type SnapshotStore,
+  type SnapshotWriter,
+  type StoredSnapshot,
 } from "@quorate/contracts";
-import { QuorateError } from "@quorate/contracts";
 import { type Channel, withOwnBuffer } from "./channel.ts";
 
 type Expected = Parameters<SnapshotWriter["commit"]>[0];

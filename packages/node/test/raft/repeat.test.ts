@@ -3,7 +3,7 @@ import { QuorateError, systemClock } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { LeaderChanges } from "../../src/raft/leader-changes.ts";
-import { repeat } from "../../src/raft/waiting.ts";
+import { repeat } from "../../src/raft/repeat.ts";
 import { rejectionOf } from "../support/cluster.ts";
 
 const options = { clock: systemClock, isOpen: () => true, leaderChanges: new LeaderChanges() };

@@ -19,7 +19,8 @@ import {
 import type { CallOptions } from "../../api.ts";
 import { aborted, busy, failureOf, outcomeUnknown } from "../../errors.ts";
 import type { Operation } from "../../monitor/measurements.ts";
-import { DEFAULT_TIMEOUT_MS, pauseMsAfter } from "../../raft/waiting.ts";
+import { DEFAULT_TIMEOUT_MS } from "../../raft/waiting.ts";
+import { pauseMsAfter } from "../../raft/repeat.ts";
 import type { CallLayer } from "../call-layer.ts";
 import { OVERHEAD_BYTES } from "../format/cache-changes.ts";
 import { callsIn, type EncodedResult } from "../submission.ts";

@@ -10,7 +10,7 @@ import type {
   Request,
 } from "@quorate/state/internal";
 import { aborted, outcomeUnknown } from "../../errors.ts";
-import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../raft/waiting.ts";
+import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../raft/repeat.ts";
 import type { EncodedResult } from "../submission.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
 import type { Wakeable } from "./shared-timer.ts";

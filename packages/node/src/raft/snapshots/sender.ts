@@ -3,8 +3,12 @@
 // next.
 
 import type { SnapshotReader, SnapshotStore } from "@quorate/contracts";
-import { encodeConfiguration } from "@quorate/core";
-import type { NodeId, SnapshotRequest, SnapshotResponse } from "@quorate/core";
+import {
+  encodeConfiguration,
+  type NodeId,
+  type SnapshotRequest,
+  type SnapshotResponse,
+} from "@quorate/core";
 import type { Loop } from "../loop.ts";
 import { ChecksumReader, type ChunkContent } from "./checksum.ts";
 import { SnapshotWindow } from "./window.ts";

@@ -15,8 +15,8 @@ import {
   systemClock,
 } from "@quorate/contracts";
 import { applyBatch, checkArgument, shape } from "@quorate/contracts/internal";
-import type { RaftNodeOptions } from "../options.ts";
 import { clockShape, snapshotStoreShape, stateMachineShape } from "../arguments.ts";
+import type { RaftNodeOptions } from "../options.ts";
 import { chunksOf, restoreFailed, SLICE_BYTES, SnapshotSlices } from "./bytes.ts";
 
 /**

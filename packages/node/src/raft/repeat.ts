@@ -1,0 +1,73 @@
+// Repeats a request after temporary failures, such as an election or a lost message. Reads use
+// `repeat`. The call layer has a loop of its own, with the same timing.
+
+import { type Clock, isQuorateError } from "@quorate/contracts";
+import type { CallOptions } from "../api.ts";
+import { aborted, outcomeUnknown } from "../errors.ts";
+import type { LeaderChanges } from "./leader-changes.ts";
+import { DEFAULT_TIMEOUT_MS } from "./waiting.ts";
+
+/** The time for the first attempt. It doubles after each attempt that has used all of it. */
+export const FIRST_ATTEMPT_MS = 500;
+/** The most time for one attempt. A lost message delays a call by the time of one attempt. */
+export const MAX_ATTEMPT_MS = 8_000;
+const FIRST_PAUSE_MS = 10;
+const MAX_PAUSE_MS = 200;
+
+/** Returns the pause before the next attempt, after this many earlier pauses. */
+export function pauseMsAfter(pauses: number): number {
+  return Math.min(FIRST_PAUSE_MS * 2 ** pauses, MAX_PAUSE_MS);
+}
+
+/** Where and how long to repeat. `isOpen` returns false when further attempts are useless. */
+type RepeatOptions = CallOptions & {
+  readonly clock: Clock;
+  readonly isOpen: () => boolean;
+  readonly leaderChanges: LeaderChanges;
+};
+
+/**
+ * Repeats an attempt until it succeeds, fails with an error that is not retryable, or the deadline
+ * passes. Rejects with the last error. The outcome of that error is `unknown` if an earlier attempt
+ * may have taken effect.
+ */
+export async function repeat<T>(
+  { clock, isOpen, leaderChanges, timeoutMs = DEFAULT_TIMEOUT_MS, signal }: RepeatOptions,
+  attempt: (options: CallOptions) => Promise<T>,
+): Promise<T> {
+  const deadlineMs = clock.now() + timeoutMs;
+  let mayHaveEffect = false;
+  let attemptMs = FIRST_ATTEMPT_MS;
+  for (let tries = 0; ; tries += 1) {
+    if (isAborted(signal)) {
+      throw aborted(signal?.reason, mayHaveEffect ? "unknown" : "none");
+    }
+    const startMs = clock.now();
+    // The deadline may have passed while the process was stalled.
+    const leftMs = Math.min(Math.max(0, deadlineMs - startMs), attemptMs);
+    const leadersBefore = leaderChanges.count;
+    try {
+      return await attempt({ timeoutMs: leftMs, ...(signal !== undefined && { signal }) });
+    } catch (error) {
+      if (!isQuorateError(error)) throw error;
+      mayHaveEffect ||= error.outcome === "unknown";
+      if (clock.now() >= startMs + attemptMs) {
+        attemptMs = Math.min(2 * attemptMs, MAX_ATTEMPT_MS);
+      }
+      // The first refusal may name the leader, which can be asked at once.
+      const hasNewLeader = tries === 0 || leaderChanges.count !== leadersBefore;
+      const pauseMs = hasNewLeader ? 0 : pauseMsAfter(tries);
+      const isLast =
+        !error.retryable || !isOpen() || isAborted(signal) || clock.now() + pauseMs >= deadlineMs;
+      if (isLast) {
+        const hidesEffect = mayHaveEffect && error.outcome === "none";
+        throw hidesEffect ? outcomeUnknown(error.message) : error;
+      }
+      await leaderChanges.pause(clock, pauseMs, signal);
+    }
+  }
+}
+
+function isAborted(signal: AbortSignal | undefined): boolean {
+  return signal?.aborted === true;
+}
