@@ -3,3 +3,4 @@
 
 export { addressOf, incarnationOf, isJoint, membersOf, votersOf } from "./data/configuration.ts";
 export * from "./data/message-fields.ts";
+export { type OptionRules, optionRules } from "./data/options.ts";

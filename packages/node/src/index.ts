@@ -14,7 +14,8 @@ export type { AdapterModule, WorkerNodeOptions, WorkerOptions } from "./worker/o
 // A member with a state machine of your own
 export { RaftNode } from "./raft/raft-node.ts";
 export type { PeerCalls } from "./raft/peer-calls.ts";
-export type { NodeLimits, RaftNodeOptions, RaftTuning } from "./raft/options.ts";
+export type { RaftNodeOptions } from "./raft/options.ts";
+export type { NodeLimits, RaftTuning } from "./raft/core-options.ts";
 export {
   asStreaming,
   type StreamingStateMachine,

@@ -22,8 +22,9 @@ import { checkPeerOptions, listenAddress, noTransport } from "./members/peers/pe
 import { NodeMonitor } from "./monitor/monitor.ts";
 import { checkStartOptions, startFields, type StartNodeOptions } from "./options.ts";
 import { transportShape } from "./raft/arguments.ts";
+import { checkCoreOptions, coreRules } from "./raft/core-options.ts";
 import { printCommandFailure, printProblem } from "./raft/events.ts";
-import { checkOptionNames, limitFields, raftFields, tuningFields } from "./raft/options.ts";
+import { checkOptionNames, tuningFields } from "./raft/options.ts";
 import { RaftNode } from "./raft/raft-node.ts";
 import { withSnapshots } from "./raft/snapshots/streaming-machine.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
@@ -49,6 +50,14 @@ type AnyOptions<S extends State> = StartNodeOptions<S> | WorkerNodeOptions<S>;
  * The node then owns `storage` and `transport`: `close()` closes them, and so does a failed start.
  * Rejects like `RaftNode.start`. With the option `worker`, it may also reject with
  * `QUORATE_WORKER_MISSING` or `QUORATE_WORKER_FAILED`.
+ *
+ * @example
+ * const members = { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" };
+ * const transport = tcp({ codec: msgpackCodec() });
+ * const place = { id: "a", members, transport, ...files("./data") };
+ * await using node = await startNode({ cluster: "shop", state: { counters }, ...place });
+ * await node.ready();
+ * const hits = await node.call.counters.add({ name: "hits", by: 1 });
  */
 export async function startNode<S extends State>(
   options: StartNodeOptions<S> | WorkerNodeOptions<S> | EphemeralNodeOptions<S>,
@@ -64,9 +73,10 @@ export function optionNames(): {
   readonly names: readonly string[];
   readonly groups: Readonly<Record<string, readonly string[]>>;
 } {
+  const { raft, limits } = coreRules();
   const groups = {
-    raft: Object.keys(raftFields),
-    limits: Object.keys(limitFields),
+    raft: Object.keys(raft),
+    limits: Object.keys(limits),
     snapshots: ["store", ...Object.keys(tuningFields)],
     stateLimits: Object.keys(resolveLimits({})),
     worker: Object.keys(workerFields),
@@ -85,11 +95,7 @@ async function startMember<S extends State>(
   options: AnyOptions<S>,
   ending: AbortController,
 ): Promise<StateNode<S>> {
-  if (usesWorker(options)) {
-    checkWorkerOptions(options);
-  } else {
-    checkStartOptions(options);
-  }
+  checkOptions(options);
   const { cluster, state, members = {} } = options;
   const address = checkedListenAddress(options);
   const { onEvent = printProblem, clock = systemClock, wallClock = Date.now } = options;
@@ -151,6 +157,15 @@ async function startMember<S extends State>(
   // The warm-up only saves the time for compiling, which a virtual clock does not count.
   if (clock === systemClock) warmUpWhenLeaderIsLost(stateNode, timeLimit);
   return stateNode;
+}
+
+function checkOptions<S extends State>(options: AnyOptions<S>): void {
+  if (usesWorker(options)) {
+    checkWorkerOptions(options);
+  } else {
+    checkStartOptions(options);
+  }
+  checkCoreOptions(options);
 }
 
 /**

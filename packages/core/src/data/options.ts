@@ -206,6 +206,20 @@ export type CompleteOptions = Pick<RaftOptions, "id" | "configuration" | "random
   readonly checkInvariants: boolean;
 };
 
+/** The rules of all options by group. A node checks its own options with them. */
+export const optionRules: Readonly<
+  Record<"timing" | "protection" | "reads" | "membership" | "limits", OptionRules>
+> = {
+  timing: timingRules,
+  protection: protectionRules,
+  reads: readRules,
+  membership: membershipRules,
+  limits: limitRules,
+};
+
+/** The rules of a group, by the names of its options. */
+export type OptionRules = Readonly<Record<string, Rule<unknown>>>;
+
 /** Fills in the defaults. Throws a {@link RaftOptionsError} if an option is invalid. */
 export function completeOptions(options: RaftOptions): CompleteOptions {
   checkRequired(options);

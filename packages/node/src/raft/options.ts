@@ -1,5 +1,4 @@
-// The options of `RaftNode.start`: their types, their check, and the options of the core that
-// follow from them.
+// The options of `RaftNode.start`, and their check. `raft` and `limits` are in core-options.ts.
 
 import {
   type Clock,
@@ -8,21 +7,10 @@ import {
   QuorateError,
   type Random,
   type StateMachine,
-  type StoreIdentity,
   type Transport,
 } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
-import {
-  type Configuration,
-  defaultLimits,
-  type LimitOptions,
-  type MembershipOptions,
-  type NodeId,
-  type ProtectionOptions,
-  type RaftOptions,
-  type ReadOptions,
-  type TimingOptions,
-} from "@quorate/core";
+import type { Configuration, NodeId } from "@quorate/core";
 import type { NodeEvent, PeerAddress, SnapshotOptions, SnapshotTuning } from "../api.ts";
 import { formUntilShape } from "../members/forming/form-until.ts";
 import { checkPeerOptions, peersFields, type PeersOptions } from "../members/peers/peer-options.ts";
@@ -35,6 +23,7 @@ import {
   storageShape,
   transportShape,
 } from "./arguments.ts";
+import { checkCoreOptions, type NodeLimits, type RaftTuning } from "./core-options.ts";
 
 /** The options of `RaftNode.start`. */
 export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
@@ -121,56 +110,12 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
 /** The options of a node with any state machine. */
 export type AnyNodeOptions = RaftNodeOptions<never, unknown, unknown>;
 
-/** The core's options in one flat object. Each option but `adaptive` has the core's default. */
-export type RaftTuning = Partial<
-  TimingOptions & ProtectionOptions & Omit<ReadOptions, "lease"> & MembershipOptions
-> & {
-  /** Answers lease reads from the leader's clock: the option `reads.lease` of the core. */
-  readonly leaseReads?: ReadOptions["lease"];
-};
-
-/**
- * The limits of a node's queues and messages, with the core's defaults. The node lowers
- * `maxCommandBytes` to the size that fits into a message of the transport.
- */
-export type NodeLimits = Partial<
-  Omit<LimitOptions, "maxAppendBytes" | "maxApplyBytes" | "maxCachedBytes">
->;
-
 type Fields<Name extends string> = Readonly<Record<Name, shape.Shape>>;
 
-/** The room that a message needs around the entries that it carries. */
-const MESSAGE_OVERHEAD_BYTES = 4 * 1024;
-
-const { callback, duration, flag, is, object, oneOf, optional, port, text, wholeNumber } = shape;
+const { callback, flag, is, object, optional, port, text, wholeNumber } = shape;
 
 const fromZero = optional(wholeNumber({ from: 0 }));
 const fromOne = optional(wholeNumber({ from: 1 }));
-
-/** Types alone: bounds, and which values go together, are checked by the core. */
-export const raftFields: Readonly<Record<keyof RaftTuning, shape.Shape>> = {
-  electionTimeoutMs: optional(
-    is("[minimum, maximum] in milliseconds", (value) => Array.isArray(value) && value.length === 2),
-  ),
-  heartbeatMs: optional(duration),
-  diskStallMs: optional(duration),
-  adaptive: optional(flag),
-  preVote: optional(flag),
-  leaderLease: optional(flag),
-  checkQuorum: optional(flag),
-  leaseReads: optional(flag),
-  maxClockDrift: optional(is("a share from 0 to below 1", (value) => typeof value === "number")),
-  readmission: optional(oneOf("automatic", "manual")),
-};
-
-export const limitFields: Readonly<Record<keyof NodeLimits, shape.Shape>> = {
-  maxCommandBytes: fromOne,
-  maxUncommittedBytes: fromOne,
-  maxPendingReads: fromOne,
-  maxInflightMessages: fromOne,
-  maxInflightBytes: fromOne,
-  maxPromotionLag: fromOne,
-};
 
 export const tuningFields: Fields<keyof SnapshotTuning> = {
   everyEntries: fromOne,
@@ -190,8 +135,8 @@ export const sharedFields: Fields<string> & Fields<"raft" | "limits"> = {
   snapshots: optional(object<SnapshotOptions>({ store: snapshotStoreShape, ...tuningFields })),
   onEvent: optional(callback),
   monitor: optional(port("a NodeMonitor", "attach", "onEvent")),
-  raft: optional(object(raftFields)),
-  limits: optional(object(limitFields)),
+  raft: optional(object({})),
+  limits: optional(object({})),
   clock: optional(clockShape),
   random: optional(callback),
 };
@@ -231,6 +176,7 @@ export function checkNodeOptions(options: AnyNodeOptions): void {
   const hasDurableMachine = options.durableStateMachine !== undefined;
   const hasPlainMachine = options.stateMachine !== undefined;
   check(object(hasDurableMachine ? durableNodeFields : nodeFields), checked);
+  checkCoreOptions(options);
   checkPeerOptions(options, { nodeId: options.nodeId, configuration: options.configuration });
   if (hasDurableMachine === hasPlainMachine) {
     const found = hasDurableMachine ? "both stateMachine and" : "neither stateMachine nor";
@@ -257,33 +203,4 @@ export function checkOptionNames(caller: string, options: object, known: readonl
     hint: `use one of ${known.toSorted().join(", ")}`,
     details: { option },
   });
-}
-
-/** Returns the options for the core of a node. */
-export function coreOptions(
-  options: AnyNodeOptions,
-  { nodeId, incarnation }: StoreIdentity,
-): RaftOptions {
-  // Each group of the core gets the whole flat object, and picks its own options from it.
-  const tuning = options.raft ?? {};
-  const hasDefaultTimeouts =
-    tuning.electionTimeoutMs === undefined && tuning.heartbeatMs === undefined;
-  const { maxCommandBytes = defaultLimits.maxCommandBytes } = options.limits ?? {};
-  const roomBytes = options.transport.maxMessageBytes - MESSAGE_OVERHEAD_BYTES;
-  return {
-    id: nodeId,
-    incarnation,
-    // With `peers`, the founders replace this before the first election.
-    configuration: options.configuration ?? { voters: [nodeId], learners: [] },
-    random: options.random ?? Math.random,
-    timing: { ...tuning, adaptive: tuning.adaptive ?? hasDefaultTimeouts },
-    protection: tuning,
-    reads: { ...tuning, lease: tuning.leaseReads ?? false },
-    membership: tuning,
-    limits: {
-      ...options.limits,
-      maxCommandBytes: Math.min(maxCommandBytes, roomBytes),
-      maxAppendBytes: Math.min(defaultLimits.maxAppendBytes, roomBytes),
-    },
-  };
 }

@@ -6,7 +6,8 @@
 
 import { type StoreIdentity, systemClock } from "@quorate/contracts";
 import { Raft } from "@quorate/core";
-import { type AnyNodeOptions, coreOptions } from "./options.ts";
+import type { AnyNodeOptions } from "./options.ts";
+import { coreOptions } from "./core-options.ts";
 
 /**
  * Waits for the part of the previous run's promise that the present settings do not cover. Resolves

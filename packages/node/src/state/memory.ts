@@ -2,7 +2,7 @@
 
 import { defaultLimits } from "@quorate/core";
 import type { Memory } from "@quorate/state/internal";
-import type { NodeLimits } from "../raft/options.ts";
+import type { NodeLimits } from "../raft/core-options.ts";
 
 type NodeProcess = {
   constrainedMemory?(): number | undefined;

@@ -13,7 +13,8 @@ import type * as api from "../api.ts";
 import type { Leaving } from "../members/hellos/hello.ts";
 import type { PeersOptions } from "../members/peers/peer-options.ts";
 import type { NodeMonitor, Observation } from "../monitor/monitor.ts";
-import type { AnyNodeOptions, NodeLimits } from "../raft/options.ts";
+import type { AnyNodeOptions } from "../raft/options.ts";
+import type { NodeLimits } from "../raft/core-options.ts";
 import type { StoreMethods } from "./remote-store.ts";
 import type { EncodedError } from "./thrown.ts";
 

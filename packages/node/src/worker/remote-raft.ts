@@ -11,7 +11,7 @@ import type { Leaving } from "../members/hellos/hello.ts";
 import { measure } from "../monitor/measurements.ts";
 import { changesShape, checkCommand, leavingShape, optionsOf } from "../raft/arguments.ts";
 import { Broadcast } from "../raft/events.ts";
-import type { NodeLimits } from "../raft/options.ts";
+import type { NodeLimits } from "../raft/core-options.ts";
 import { withSnapshots } from "../raft/snapshots/streaming-machine.ts";
 import type { CommonSetup, StateRaft } from "../state/state-raft.ts";
 import { ActiveTime } from "./active-time.ts";

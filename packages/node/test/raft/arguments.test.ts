@@ -149,18 +149,9 @@ describe("a start with a wrong option", () => {
       { configuration: { voters: "n1", learners: [] } },
       'configuration.voters must be an array, not "n1".',
     ],
-    [
-      { raft: { electionTimeoutMs: 5 } },
-      "raft.electionTimeoutMs must be [minimum, maximum] in milliseconds, not 5.",
-    ],
-    [
-      { raft: { readmission: "never" } },
-      'raft.readmission must be "automatic" or "manual", not "never".',
-    ],
-    [
-      { limits: { maxPendingReads: 0 } },
-      "limits.maxPendingReads must be a whole number of at least 1, not 0.",
-    ],
+    [{ raft: { electionTimeoutMs: 5 } }, "raft.electionTimeoutMs is 5, which is invalid"],
+    [{ raft: { readmission: "never" } }, 'raft.readmission is "never", which is invalid'],
+    [{ limits: { maxPendingReads: 0 } }, "limits.maxPendingReads is 0, which is invalid"],
     [{ storage: undefined }, "storage must be a log storage with the methods"],
     [
       { stateMachine: { apply: () => [] } },
@@ -225,6 +216,7 @@ describe("a node for replicated state", () => {
     [{ transport: undefined }, "transport must be a transport"],
     [{ formUntil: "tomorrow" }, "formUntil must be a date and time with a zone"],
     [{ onEvent: "log" }, "onEvent must be a function"],
+    [{ raft: { leaseReads: "yes" } }, 'raft.leaseReads is "yes", which is invalid'],
     [{ peer: "app.internal:7100" }, "startNode has no option peer"],
   ])("does not start with wrong option %#", async (wrong, message) => {
     await expect(startNode({ ...correct(), ...wrong })).rejects.toThrow(message);
