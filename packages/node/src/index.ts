@@ -29,8 +29,7 @@ export type * from "./api.ts";
 // Members and their addresses
 export type { Advertised } from "./members/peers/addresses.ts";
 export {
-  AddressBook,
-  decodeAddress,
+  type AddressBook,
   encodeAddress,
   type MemberAddress,
 } from "./members/peers/addresses.ts";

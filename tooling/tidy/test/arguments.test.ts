@@ -1,5 +1,6 @@
-// Callers without a type checker. Calls every function, class and static method that a published package exports with wrong
-// arguments. Each must reject some of them, and only with an error that has a code and the outcome "none".
+// Callers without a type checker. Calls every function, class and static method that a published
+// package exports with wrong arguments. Each must reject some of them, and only with an error that
+// has a code and the outcome "none".
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -53,7 +54,6 @@ const acceptingAnything = [
   "contracts isQuorateError",
   "contracts rootCauseOf",
   "contracts messageOf",
-  "node decodeAddress",
   "state isRefusal",
   "state refusalOf",
 ];
@@ -72,7 +72,8 @@ type Export = {
 // Only Quorate's own typed code calls the exports of an entry point named `internal`.
 const forUsers = entryPoints().filter(({ entry }) => !entry.endsWith("/internal"));
 const exported = (await Promise.all(forUsers.map(exportsOf))).flat();
-// The package `quorate` exports functions of the others again. They are called under their first name.
+// The package `quorate` exports functions of the others again. They are called under their first
+// name.
 const isOfOther = ({ entry }: Export) => !/^quorate\b/.test(entry);
 const ofOthers = new Set(exported.filter(isOfOther).map(({ value }) => value));
 const all = exported.filter((each) => isOfOther(each) || !ofOthers.has(each.value));

@@ -1,5 +1,5 @@
-// A node without Raft: it applies what is proposed at once, or fails as it is told. Lets tests meet every answer of the HTTP
-// interface without sockets, clocks or elections.
+// A node without Raft: it applies what is proposed at once, or fails as it is told. Lets tests meet
+// every answer of the HTTP interface without sockets, clocks or elections.
 
 import {
   type ChecksummedSnapshot,
@@ -8,7 +8,6 @@ import {
   systemClock,
 } from "@quorate/contracts";
 import {
-  AddressBook,
   type CallOptions,
   type MembershipChange,
   NodeMonitor,
@@ -16,6 +15,7 @@ import {
   type QueryOptions,
   type SnapshotSource,
 } from "@quorate/node";
+import { AddressBook } from "@quorate/node/internal";
 import { InstantState } from "@quorate/node/test/support/instant-state.ts";
 import type { RefusalsOf, StateLimits } from "@quorate/state";
 import type { Call } from "@quorate/state/internal";
@@ -176,8 +176,9 @@ export class FakeService {
         const asked = options?.consistency ?? "linearizable";
         const consistency = asked === "lease" && !this.hasLease ? "linearizable" : asked;
         if (this.failure !== undefined && consistency !== "stale") throw this.failure;
-        if ((options?.minIndex ?? 0) > this.state.index)
+        if ((options?.minIndex ?? 0) > this.state.index) {
           throw indexNotReached(options?.minIndex, this.state.index);
+        }
         return { index: this.state.index, term: 2, answer: this.machine.query(query), consistency };
       },
       changeMembership: async (changes: readonly MembershipChange[], options: object) => {

@@ -1,7 +1,7 @@
 // The status of a node for clients and operators.
 
 import type { ServerStatus } from "@quorate/client";
-import { decodeAddress } from "@quorate/node";
+import { decodeAddress } from "@quorate/node/internal";
 import type { ServiceNode } from "../http/service.ts";
 
 /** Returns the status of this moment: plain data. */

@@ -1,7 +1,7 @@
 // The addresses of a member: for peers, for HTTP, and for clients. The log stores them as one JSON
 // string for each member.
 
-import { check, checkArgument, shape } from "@quorate/contracts/internal";
+import { check, shape } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 
 /** The addresses of one member. */
@@ -94,12 +94,6 @@ export class AddressBook {
   readonly #known: AddressSources;
 
   constructor(known: AddressSources) {
-    const expected = shape.object({
-      members: shape.anyObject,
-      id: shape.text,
-      configuration: shape.callback,
-    });
-    checkArgument(expected, "known", known);
     this.#known = known;
   }
 
