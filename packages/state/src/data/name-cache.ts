@@ -2,7 +2,10 @@
 // tables, commands and properties occur in every request, and finding a name here is faster than
 // building a new string. Each name has one possible slot, and replaces the name that was there.
 
-import { SHORT_STRING_LIMIT } from "./format.ts";
+import * as format from "./format.ts";
+
+// V8 inlines the value of a local constant, but loads an imported constant at each use.
+const { SHORT_STRING_LIMIT } = format;
 
 const SLOTS = 256;
 

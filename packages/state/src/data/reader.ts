@@ -2,10 +2,13 @@
 // checks every length and limits the nesting.
 
 import { QuorateError } from "@quorate/contracts";
-import { SHORT_STRING_LIMIT, tag } from "./format.ts";
+import * as format from "./format.ts";
 import { cacheName, findName } from "./name-cache.ts";
 import { type Data, heapBytes, maxDataDepth, setProperty } from "./plain-data.ts";
 import { readUtf8 } from "./utf8.ts";
+
+// V8 inlines the value of a local constant, but loads an imported constant at each use.
+const { SHORT_STRING_LIMIT, tag } = format;
 
 /** Numbers are copied here to be read, which is faster than a new `DataView` for each reader. */
 const scratch = new DataView(new ArrayBuffer(8));

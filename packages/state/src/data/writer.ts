@@ -1,9 +1,12 @@
 // Writes plain data in the format of `format.ts`. Every write of a command passes through here.
 
 import { BytePool } from "@quorate/contracts/internal";
-import { SHORT_COUNT_LIMIT, SHORT_STRING_LIMIT, tag } from "./format.ts";
+import * as format from "./format.ts";
 import type { Data } from "./plain-data.ts";
 import { writeUtf8 } from "./utf8.ts";
+
+// V8 inlines the value of a local constant, but loads an imported constant at each use.
+const { SHORT_COUNT_LIMIT, SHORT_STRING_LIMIT, tag } = format;
 
 const INITIAL_BYTES = 1024;
 /** `clear` releases a buffer that has grown beyond this size. */

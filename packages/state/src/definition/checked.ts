@@ -3,6 +3,7 @@
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Answer, Context } from "./definition.ts";
+
 /** A schema as Standard Schema version 1 describes it: https://standardschema.dev */
 export type StandardSchema<Input = unknown, Output = Input> = {
   readonly "~standard": {

@@ -2,7 +2,7 @@
 // table. Each call also writes the progress of the step. So a repeated or concurrent call continues
 // with the next slice, and no record is migrated twice.
 
-import { type Data, copyData } from "../data/plain-data.ts";
+import { copyData, type Data } from "../data/plain-data.ts";
 import { decodeValue } from "../data/reader.ts";
 import type { RecordStore, StoredRecord } from "../store/record-store.ts";
 import { checkSynchronous, describeError } from "./failures.ts";

@@ -3,7 +3,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { type Data, isWellFormed, copyData } from "../data/plain-data.ts";
+import { copyData, type Data, isWellFormed } from "../data/plain-data.ts";
 import { DataReader, decodeValue } from "../data/reader.ts";
 import { maxKeyLength, maxPageEntries } from "../definition/table.ts";
 import type { Page, PageRequest, SetOptions, WritableTable } from "../definition/table.ts";

@@ -2,7 +2,8 @@
 //
 //   single call   0 · path · input
 //   batch         number of calls · path and input of each call
-import { type Data, maxDataBytes, copyData } from "../data/plain-data.ts";
+
+import { copyData, type Data, maxDataBytes } from "../data/plain-data.ts";
 import { DataReader } from "../data/reader.ts";
 import { bytesOf, type DataWriter } from "../data/writer.ts";
 

@@ -63,8 +63,9 @@ export function decodeOutcome(bytes: Uint8Array): CallOutcome {
  */
 export function decodeOutcomes(answer: unknown, minCount: number): CallOutcome[] {
   try {
-    if (!(answer instanceof Uint8Array))
+    if (!(answer instanceof Uint8Array)) {
       throw new TypeError("the answer does not consist of bytes");
+    }
     const reader = new DataReader(answer);
     const outcomes: CallOutcome[] = [];
     while (!reader.isAtEnd || outcomes.length < minCount) outcomes.push(readOutcome(reader));

@@ -10,9 +10,7 @@ export type Read = { readonly table: string; readonly key: string; readonly isPr
 type TableReads = {
   readonly keys: Set<string>;
   readonly prefixes: Set<string>;
-  /**
-   * The common prefix of all reads. It replaces `keys` and `prefixes` when they become too many.
-   */
+  /** The common prefix of all reads. It replaces both sets when they become too large. */
   sharedPrefix: string | undefined;
 };
 
@@ -26,7 +24,7 @@ const MAX_READ_LENGTH = 256;
 
 /** Collects the reads of one run. */
 export class ReadSet implements ReadObserver {
-  /** The number of lookups, repeated ones included. */
+  /** The number of lookups, including repeated lookups. */
   lookups = 0;
   scans = 0;
   readsTime = false;

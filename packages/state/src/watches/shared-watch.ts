@@ -3,7 +3,7 @@
 // the end of the list.
 
 import type { Clock } from "@quorate/contracts";
-import { type Data, copyData } from "../data/plain-data.ts";
+import { copyData, type Data } from "../data/plain-data.ts";
 import { bytesOf } from "../data/writer.ts";
 import { type Call, copyCall } from "../protocol/call.ts";
 import { costOfDelivery, costOfRun, maxCheapRunMs } from "./costs.ts";
