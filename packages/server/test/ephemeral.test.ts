@@ -6,7 +6,7 @@ import { startNode } from "@quorate/node";
 import { expect, onTestFinished, test } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
 import { formatHostPort } from "../src/sockets/addresses.ts";
-import type { DeclareRoutes } from "../src/http/routes.ts";
+import type { DeclareRoutes } from "../src/http/operation.ts";
 import { serve } from "../src/index.ts";
 import { nodeService } from "../src/http/http-service.ts";
 import { listenClients } from "../src/client-port/listener.ts";

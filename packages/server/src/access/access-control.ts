@@ -1,9 +1,9 @@
 // Identifies clients by token or certificate, and enforces their roles and limits. Both ports of a node share one instance.
 
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
-import type { State } from "@quorate/state";
-import { type Call, migratePath } from "@quorate/state/internal";
-import { plainJson } from "../http/requests/json-value.ts";
+import type { Call, State } from "@quorate/state";
+import { migratePath } from "@quorate/state/internal";
+import { plainJson } from "../json/json-value.ts";
 import { type Authorization, Permissions } from "./authorization.ts";
 import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
 import type { Access, AccessLimits, ExposedPort, Grant, Role } from "./rules.ts";

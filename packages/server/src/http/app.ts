@@ -39,7 +39,7 @@ import { pathOf, problemResponse } from "./responses/problem.ts";
 import { healthCheckAt, livenessResponse, ReadinessRoute } from "./routes/probes.ts";
 import { readableRefusal } from "./middleware/cors.ts";
 import { Router } from "./router.ts";
-import { builtIn, type BuiltInAnswer, type Route } from "./routes.ts";
+import { builtIn, type BuiltInAnswer, type Route } from "./operation.ts";
 import { SnapshotRoute, takeSnapshot } from "./routes/snapshot.ts";
 import { statusResponse } from "./routes/status.ts";
 

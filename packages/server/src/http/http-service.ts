@@ -14,7 +14,7 @@ import { defaultHttpLimits } from "./listener/limits.ts";
 import { metricsRoute } from "./routes/metrics.ts";
 import { migrationsRoute } from "./routes/migrations.ts";
 import { originReporter } from "./middleware/cors.ts";
-import { type DeclareRoutes, routesOf } from "./routes.ts";
+import { type DeclareRoutes, routesOf } from "./operation.ts";
 import { MembershipMonitor } from "../node/membership-monitor.ts";
 import { NodeAnswers } from "../client-port/node-answers.ts";
 import type { Service } from "./service.ts";

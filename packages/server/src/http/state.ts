@@ -19,7 +19,7 @@ import { type AnswerFacts, headersOf, jsonParts, streamHeaders } from "./respons
 import { checkMembers, type JsonObject, parseJson, readValue, storable } from "./requests/body.ts";
 import { type ChangesView, problemEvent } from "./streams/change-streams.ts";
 import { deferredResponse, responseOf } from "./listener/lazy-response.ts";
-import type { JsonValue } from "./requests/json-value.ts";
+import type { JsonValue } from "../json/json-value.ts";
 import { nameInPath } from "./requests/names.ts";
 import { callNameOf, lastEventIdOf, readRequestOf } from "./requests/parameters.ts";
 

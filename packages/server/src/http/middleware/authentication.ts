@@ -8,7 +8,7 @@ import { earlyProblem } from "../responses/early-problems.ts";
 import { type Arrival, Exchange, type RouteContext } from "../state.ts";
 import { healthCheckAt } from "../routes/probes.ts";
 import { pathOf } from "../responses/problem.ts";
-import type { Answer } from "../routes.ts";
+import type { Answer } from "../operation.ts";
 import type { Caller, ClientRefusal } from "../../access/access-control.ts";
 import { type Action, adminActions } from "../../access/authorization.ts";
 

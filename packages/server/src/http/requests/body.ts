@@ -1,9 +1,9 @@
 // Request bodies: JSON of at most 1 MiB, read with its limit enforced before everything is in memory.
 
 import * as v from "valibot";
-import { refuseInexactIntegers } from "./exact-integers.ts";
-import { jsonErrorPosition } from "./json-position.ts";
-import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "./json-value.ts";
+import { refuseInexactIntegers } from "../../json/exact-integers.ts";
+import { jsonErrorPosition } from "../../json/json-position.ts";
+import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
 import { requestError } from "../responses/problem.ts";
 
 /** The members of a JSON object. */

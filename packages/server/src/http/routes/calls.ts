@@ -2,10 +2,10 @@
 
 import * as v from "valibot";
 import type { Exchange } from "../state.ts";
-import { plainJson } from "../requests/json-value.ts";
+import { plainJson } from "../../json/json-value.ts";
 import { type Operation, optional } from "../requests/validators.ts";
 import { answerSchema } from "../responses/schemas.ts";
-import { checkedRoute, type Route } from "../routes.ts";
+import { checkedRoute, type Route } from "../operation.ts";
 
 const result = { answer: v.optional(v.unknown()) };
 const responses = { 200: answerSchema(result) };

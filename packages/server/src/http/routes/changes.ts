@@ -1,9 +1,9 @@
 // The change feed of every table of a state. Needs no route of the application.
 
 import * as v from "valibot";
-import { plainJson } from "../requests/json-value.ts";
+import { plainJson } from "../../json/json-value.ts";
 import { optional } from "../requests/validators.ts";
-import { checkedRoute, type Route } from "../routes.ts";
+import { checkedRoute, type Route } from "../operation.ts";
 
 type Text = v.GenericSchema<string | undefined, string | undefined>;
 

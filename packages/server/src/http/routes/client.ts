@@ -17,7 +17,7 @@ import { streamHeaders } from "../responses/answers.ts";
 import { readStream, refuseContentCoding } from "../requests/body.ts";
 import { earlyProblem } from "../responses/early-problems.ts";
 import type { Exchange } from "../state.ts";
-import { checkedRoute, type Route } from "../routes.ts";
+import { checkedRoute, type Route } from "../operation.ts";
 import { defaultClientLimits } from "../../client-port/limits.ts";
 import { type NodeAnswers, requireRole } from "../../client-port/node-answers.ts";
 import { WatchStreams } from "../streams/watch-streams.ts";

@@ -6,7 +6,7 @@ import { jsonAnswer } from "../responses/answers.ts";
 import { optional, refuseHeaders } from "../requests/validators.ts";
 import { detailOf, leaderOf, problemResponse } from "../responses/problem.ts";
 import { newLeader } from "../responses/schemas.ts";
-import { builtIn, type BuiltInAnswer } from "../routes.ts";
+import { builtIn, type BuiltInAnswer } from "../operation.ts";
 
 const maxIdBytes = 256;
 

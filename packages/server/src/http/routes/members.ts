@@ -30,7 +30,7 @@ import {
 } from "../responses/problem.ts";
 import { readRequestOf } from "../requests/parameters.ts";
 import { members } from "../responses/schemas.ts";
-import { builtIn, type BuiltInAnswer } from "../routes.ts";
+import { builtIn, type BuiltInAnswer } from "../operation.ts";
 
 const idRule = "must be 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit";
 const anId = v.pipe(v.string(idRule), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, idRule));

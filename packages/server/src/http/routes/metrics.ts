@@ -3,7 +3,7 @@
 // The library of Prometheus is not used: it is CommonJS, and fails in a bundle of ES modules.
 
 import { type MetricTable, metricsOf, type MetricValues, type MonitoredNode } from "@quorate/node";
-import { checkedRoute, type Route } from "../routes.ts";
+import { checkedRoute, type Route } from "../operation.ts";
 
 const processMetrics: MetricTable = {
   process_cpu_seconds_total: [

@@ -3,7 +3,7 @@
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import * as v from "valibot";
-import { checkedRoute, type Route } from "../routes.ts";
+import { checkedRoute, type Route } from "../operation.ts";
 
 /** The request fails if no slice succeeds for this long, in ms. A repetition continues the step. */
 const PROGRESS_TIMEOUT_MS = 10_000;

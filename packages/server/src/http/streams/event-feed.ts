@@ -8,7 +8,7 @@ import { comments, liveStream } from "./event-streams.ts";
 import { flag, optional } from "../requests/validators.ts";
 import { lastEventIdOf } from "../requests/parameters.ts";
 import * as responses from "../responses/schemas.ts";
-import { checkedRoute, type Route } from "../routes.ts";
+import { checkedRoute, type Route } from "../operation.ts";
 
 type EventsDropped = Pick<RecordedEvent, "sequence" | "timeMs" | "level" | "text"> & {
   readonly type: "eventsDropped";

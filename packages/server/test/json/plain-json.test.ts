@@ -1,7 +1,7 @@
 // Data that JSON lacks has a form of its own in answers.
 
 import { expect, test } from "vitest";
-import { plainJson } from "../../src/http/requests/json-value.ts";
+import { plainJson } from "../../src/json/json-value.ts";
 
 test("bigints become digits, bytes base64, and numbers beyond JSON null", () => {
   const data = {

@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { isDeeperThan, whyUnstorable } from "../../src/http/requests/json-value.ts";
+import { isDeeperThan, whyUnstorable } from "../../src/json/json-value.ts";
 
 test("the depth of a text is that of its value: brackets in strings do not count", () => {
   const values = fc

@@ -1,6 +1,6 @@
 // Finds integers that change when JavaScript reads them. Owners of locks are often 64-bit numbers: rounded, two of them look alike.
 
-import { requestError } from "../responses/problem.ts";
+import { requestError } from "../http/responses/problem.ts";
 
 /** An integer, where it begins (in UTF-16 code units, from 0), and the number that it would become. */
 export type InexactInteger = {

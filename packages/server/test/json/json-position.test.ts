@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { jsonErrorPosition } from "../../src/http/requests/json-position.ts";
+import { jsonErrorPosition } from "../../src/json/json-position.ts";
 
 test.each([
   ["", 0],

@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { findInexactInteger } from "../../src/http/requests/exact-integers.ts";
+import { findInexactInteger } from "../../src/json/exact-integers.ts";
 
 test.each([
   ["9007199254740993", 0],
