@@ -207,6 +207,9 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 15.1.0
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.19
       node-forge:
         specifier: 'catalog:'
         version: 1.4.3
@@ -387,6 +390,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.19
       quorate:
         specifier: workspace:^
         version: link:../packages/quorate

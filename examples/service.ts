@@ -5,30 +5,32 @@ import { connect } from "@quorate/client";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { serve } from "@quorate/server";
+import { answer, callersOf } from "@quorate/server/http";
+import { Hono } from "hono";
 import { freeAddresses } from "./free-addresses.ts";
 import { shop } from "./shop.ts";
 
-const [a, b, c] = await freeAddresses(3);
+const [first, second, third] = await freeAddresses(3);
 const members = {
-  a: { http: `http://${a}` },
-  b: { http: `http://${b}` },
-  c: { http: `http://${c}` },
+  a: { http: `http://${first}` },
+  b: { http: `http://${second}` },
+  c: { http: `http://${third}` },
 };
 const network = memoryNetwork();
+
+// The routes of the shop are an ordinary Hono app.
+const { call } = callersOf(shop);
+const routes = new Hono().post("/v1/counters/:name/increments", async (c) => {
+  const name = c.req.param("name");
+  const value = await call.counters.add({ name, by: 1 }, c);
+  return answer(c, { name, value });
+});
 
 const start = async ([id, { http }]: [string, { http: string }]) => {
   const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
   const node = await startNode({ cluster: "shop", state: shop, ...place });
   await node.ready();
-  return serve(node, {
-    http: Number(new URL(http).port),
-    client: 0,
-    routes: (routes, call) =>
-      routes.post("/v1/counters/:name/increments", async (exchange) => {
-        const name = exchange.parameter("name");
-        return exchange.answer({ name, value: await call.counters.add({ name, by: 1 }, exchange) });
-      }),
-  });
+  return serve(node, { http: Number(new URL(http).port), client: 0, routes });
 };
 const services = await Promise.all(Object.entries(members).map(start));
 

@@ -2,3 +2,4 @@
 // without ports does not load the HTTP server.
 
 export * from "@quorate/server";
+export * from "@quorate/server/http";

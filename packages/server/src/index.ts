@@ -1,10 +1,11 @@
 // Makes a running node with any replicated state a service: over HTTP, and at a port for clients.
 
 export { serve } from "./serve.ts";
-export type { HttpPort, RunningService, ServeOptions } from "./serve.ts";
-export type { HttpHandler } from "./http/app.ts";
+export type { RunningService } from "./serve.ts";
+export type { HttpPort, ServeOptions } from "./options.ts";
+
 export { listenHttp } from "./http/listener/listener.ts";
-export type { HttpListener } from "./http/listener/listener.ts";
+export type { HttpHandler, HttpListener } from "./http/listener/listener.ts";
 export type { Notice } from "@quorate/node";
 
 export type { AccessOptions, AuditRecord } from "./access/access-control.ts";

@@ -1,103 +1,74 @@
-// Makes a running node a service that can be operated: its ports from the first request to the last.
+// `serve` opens the HTTP port and the client port of a running node, and closes them in order.
 
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { check, shape } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
-import { AccessControl, type AccessOptions } from "./access/access-control.ts";
-import { type Authorization, authorizationShape, type User } from "./access/authorization.ts";
-import { credentialsOf, tlsShape } from "./sockets/port-tls.ts";
-import type { Access } from "./access/rules.ts";
-import { formatHostPort, type HostPort, isLoopback, urlOf } from "./sockets/addresses.ts";
-import type { ListedRoute } from "./http/app.ts";
-import type { HostRules } from "./http/middleware/other-sites.ts";
-import { type HttpLimits, httpLimits } from "./http/listener/limits.ts";
+import { AccessControl } from "./access/access-control.ts";
+import type { User } from "./access/authorization.ts";
+import type { Access, Role } from "./access/rules.ts";
+import { type ClientListener, listenClients } from "./client-port/listener.ts";
+import { type HttpService, startHttpService } from "./http/http-service.ts";
 import { type HttpListener, listenHttp } from "./http/listener/listener.ts";
-import { clientLimits } from "./client-port/limits.ts";
-import { type AnswerOptions, nodeService, printDefect } from "./http/http-service.ts";
-import {
-  type ClientListener,
-  type ClientPortOptions,
-  listenClients,
-} from "./client-port/listener.ts";
-
-/** The port of the HTTP interface. Port 0 lets the system choose. */
-export type HttpPort = HostPort & {
-  /** Host names of proxies in front of this node, and of pages that may change its state. Default: none. */
-  readonly hosts?: readonly string[];
-  readonly limits?: Partial<HttpLimits>;
-  /** PEM texts for HTTPS. `ca`: the authorities of client certificates. Default: plain HTTP. */
-  readonly tls?: CertificateSet;
-};
-
-type HostsAlone = Required<Pick<HttpPort, "hosts">>;
-
-/** Options of `serve`. A port alone is one of 127.0.0.1: other machines reach it only with a host, such as `0.0.0.0`. */
-export type ServeOptions<S extends State, U extends User = User> = AnswerOptions<S> &
-  AccessOptions & {
-    /** Default: no port. `handle` answers HTTP requests in either case; `{ hosts }` alone sets its hosts and opens no port. */
-    readonly http?: number | HttpPort | HostsAlone;
-    /** Decides about each call, query, watch and feed, on both ports. Default: roles alone. */
-    readonly authorize?: Authorization<U> | undefined;
-    /** Default: no port. */
-    readonly client?: number | ClientPortOptions;
-  };
+import type { HostRules } from "./http/middleware/other-sites.ts";
+import { checkServeOptions, portsOf, type ServeOptions } from "./options.ts";
+import { formatHostPort, isLoopback, urlOf } from "./sockets/addresses.ts";
+import { credentialsOf } from "./sockets/port-tls.ts";
 
 /** A node that is served. */
 export type RunningService = AsyncDisposable & {
-  /** Where the HTTP interface listens, such as `http://127.0.0.1:8080`; undefined without a port. */
+  /** The address of the HTTP port, such as `http://127.0.0.1:8080`. Undefined without that port. */
   readonly url: string | undefined;
-  /** Where clients connect, such as `tcp://127.0.0.1:8201`; undefined without a port. */
+  /**
+   * The address of the client port, such as `tcp://127.0.0.1:8201`. Undefined without that port.
+   */
   readonly clientUrl: string | undefined;
-  /** Answers HTTP requests; use it with any server that supports `Request` and `Response`. */
+  /**
+   * Answers an HTTP request. Use it to mount the service in any server that has `Request` and
+   * `Response`.
+   */
   readonly handle: (request: Request) => Response | Promise<Response>;
   /** All HTTP routes, with the roles that they need. */
-  readonly routes: readonly ListedRoute[];
+  readonly routes: readonly {
+    readonly method: string;
+    readonly path: string;
+    readonly role: Role;
+  }[];
   /**
-   * Replaces tokens, certificate names and limits, also for open connections and watches. Throws `QUORATE_OPTIONS_INVALID`, and changes
-   * nothing, if the rules are not valid or switch between open and restricted access.
+   * Replaces the tokens, certificate names and limits, even for open connections and watches.
+   *
+   * Throws `QUORATE_OPTIONS_INVALID`, and changes nothing, if the rules are invalid or switch
+   * between open and restricted access.
    */
   setAccess(access: Access | undefined): void;
-  /** Replaces certificate and authorities of the HTTP port. Throws `QUORATE_TLS_UNUSABLE`, and then changes nothing. */
+  /**
+   * Replaces the certificate and the authorities of the HTTP port. Throws `QUORATE_TLS_UNUSABLE`,
+   * and then changes nothing.
+   */
   setHttpTls(tls: CertificateSet): void;
   /**
-   * The same for the client port. Open connections stay, unless the authority of the client's certificate was removed. Whether clients
-   * need certificates does not change.
+   * Replaces the certificate and the authorities of the client port. Throws `QUORATE_TLS_UNUSABLE`,
+   * and then changes nothing.
+   *
+   * A connection stays open unless the authority of its client's certificate was removed. This
+   * method cannot change whether clients need certificates.
    */
   setClientTls(tls: CertificateSet): void;
   /**
-   * From now on the node reports that it is not ready. It hands over its leadership and its vote
-   * (`node.handOver`), so that writes go on. Resolves when that is done or has failed. Idempotent.
+   * Makes `/readyz` fail, and hands over the node's leadership and vote with `node.handOver`, so
+   * that writes continue. Resolves when the handover is complete or has failed. Idempotent.
    */
   drain(): Promise<void>;
-  /** Drains the node, answers the requests under way for at most 3 s, then closes ports and node. Idempotent. */
+  /**
+   * Drains the node, waits at most 3 s for the requests in flight, and then closes the ports and
+   * the node. Idempotent.
+   */
   close(): Promise<void>;
 };
 
-const { callback, listOf, object, optional, text, wholeNumber } = shape;
-const port = wholeNumber({ from: 0, to: 65_535 });
-const place = { host: text, port, tls: tlsShape };
-const httpPort = portOr(
-  object<HttpPort>({ ...place, hosts: optional(listOf(text)), limits: optional(httpLimits) }),
-);
-const hostsAlone = object<HostsAlone>({ hosts: listOf(text) });
-const serveOptions = object<
-  Pick<ServeOptions<State>, "http" | "client" | "routes" | "onAudit" | "authorize">
->({
-  onAudit: optional(callback),
-  authorize: optional(authorizationShape),
-  http: (value, path) => (isHostsAlone(value) ? hostsAlone : httpPort)(value, path),
-  client: portOr(
-    object<ClientPortOptions>({
-      ...place,
-      limits: optional(clientLimits),
-      onDisconnected: optional(callback),
-    }),
-  ),
-  routes: optional(callback),
-});
 const aNode = shape.port("a node", "propose", "openSnapshot");
 
+/** How long `close` waits for the requests in flight. */
 const GRACE_MS = 3000;
 
 /**
@@ -111,64 +82,102 @@ const GRACE_MS = 3000;
  */
 export async function serve<S extends State, U extends User = User>(
   node: StateNode<S>,
-  options: ServeOptions<S, U> = {},
+  options: ServeOptions<U> = {},
 ): Promise<RunningService> {
-  checkArguments(node, options);
-  const http: HttpPort | undefined = isHostsAlone(options.http) ? undefined : atHost(options.http);
-  const client: ClientPortOptions | undefined = atHost(options.client);
-  const { limits = {} } = http ?? {};
-  const hostRules = hostRulesOf(options.http, http);
-  const ports = [http, client].filter((each) => each !== undefined);
+  const hint = "pass the result of await start(…) or await startNode(…)";
+  check(aNode, { name: "node", value: node, hint, code: "QUORATE_ARGUMENT_INVALID" });
+  checkServeOptions(options);
+  const { http, client } = portsOf(options);
+  const { onDefect = printDefect } = options;
+
+  // Spreading the options would drop inherited properties, such as the getters of a class.
   const access = new AccessControl({
     access: options.access,
     onAudit: options.onAudit,
     authorize: options.authorize,
-    onDefect: options.onDefect ?? printDefect,
+    onDefect,
     state: node.state,
-    ports,
+    ports: [http, client].filter((port) => port !== undefined),
   });
-  const service = nodeService(node, options, { hostRules, access, limits });
-  let requests: HttpListener | undefined;
-  let clients: ClientListener | undefined;
-  try {
-    const { handle: handler, onDefect } = service;
-    const parts = { limits, tls: http?.tls, handler, onDefect };
-    requests = http && (await listenHttp({ ...parts, listen: http }));
-    clients = client && (await listenClients(node, client, { access }));
-  } catch (error) {
-    await requests?.close(0);
-    service.close();
-    throw error;
-  }
+  const service = startHttpService(node, {
+    routes: options.routes,
+    beforeAuthentication: options.beforeAuthentication,
+    metrics: options.metrics,
+    version: options.version,
+    describeRefusal: options.describeRefusal,
+    onNotice: options.onNotice,
+    onDefect,
+    hostRules: hostRulesOf(options),
+    access,
+    limits: http?.limits ?? {},
+  });
+
+  const { httpListener, clientListener } = await listen(node, {
+    http,
+    client,
+    access,
+    service,
+    onDefect,
+  });
   recordCertificates(node, "http", http?.tls);
   recordCertificates(node, "client", client?.tls);
   const close = closerOf(node, async () => {
     await service.drain();
-    await Promise.all([requests?.close(GRACE_MS), clients?.close(GRACE_MS)]);
+    await Promise.all([httpListener?.close(GRACE_MS), clientListener?.close(GRACE_MS)]);
     service.close();
   });
-  const scheme = client?.tls === undefined ? "tcp" : "tls";
+  const clientScheme = client?.tls === undefined ? "tcp" : "tls";
   return {
-    url: requests && urlOf({ ...requests.address, ...(http?.tls && { isTls: true }) }),
-    clientUrl: clients && `${scheme}://${formatHostPort(clients.address)}`,
+    url: httpListener && urlOf({ ...httpListener.address, isTls: http?.tls !== undefined }),
+    clientUrl: clientListener && `${clientScheme}://${formatHostPort(clientListener.address)}`,
     handle: (request) => service.handle(request),
-    routes: service.handle.routes,
+    routes: service.routes.map(({ method, path, role }) => ({ method, path, role })),
     setAccess(next) {
       access.replace(next);
-      clients?.checkClients();
+      clientListener?.checkClients();
     },
     setHttpTls(tls) {
-      requests?.setTls(tls);
-      recordCertificates(node, "http", requests && tls);
+      if (httpListener === undefined) return;
+      httpListener.setTls(tls);
+      recordCertificates(node, "http", tls);
     },
     setClientTls(tls) {
-      clients?.setTls(tls);
-      recordCertificates(node, "client", clients && tls);
+      if (clientListener === undefined) return;
+      clientListener.setTls(tls);
+      recordCertificates(node, "client", tls);
     },
     drain: service.drain,
     close,
     [Symbol.asyncDispose]: close,
   };
+}
+
+type ListenParts = ReturnType<typeof portsOf> & {
+  readonly access: AccessControl;
+  readonly service: HttpService;
+  readonly onDefect: (error: unknown) => void;
+};
+
+/** Opens the ports. If one of them fails, closes the other port and the service. */
+async function listen<S extends State>(
+  node: StateNode<S>,
+  { http, client, access, service, onDefect }: ListenParts,
+) {
+  let httpListener: HttpListener | undefined;
+  let clientListener: ClientListener | undefined;
+  try {
+    if (http !== undefined) {
+      const { tls, limits = {} } = http;
+      const handler = service.handle;
+      httpListener = await listenHttp({ listen: http, tls, limits, handler, onDefect });
+    }
+    if (client !== undefined) clientListener = await listenClients(node, client, { access });
+    return { httpListener, clientListener };
+  } catch (error) {
+    await httpListener?.close(0);
+    service.close();
+    throw error;
+  }
 }
 
 /** Returns an idempotent `close`. Requests in progress still need the node, so it stops last. */
@@ -180,7 +189,8 @@ function closerOf<S extends State>(
   let closing: Promise<void> | undefined;
   const stop = (): Promise<void> => (stopping ??= stopServing());
   const end = async (): Promise<void> => {
-    // As a hook, it shares the time limit of the node. A node that has failed runs no hooks.
+    // As a hook, `stop` shares the node's time limit for closing. A failed node runs no hooks, so
+    // `stop` is also called afterwards.
     node.beforeClose(stop);
     try {
       await node.close();
@@ -191,14 +201,9 @@ function closerOf<S extends State>(
   return () => (closing ??= end());
 }
 
-function checkArguments(node: unknown, options: unknown): void {
-  const hint = "pass the result of await start(…) or await startNode(…)";
-  check(aNode, { name: "node", value: node, hint, code: "QUORATE_ARGUMENT_INVALID" });
-  check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
-}
-
-function hostRulesOf(given: ServeOptions<State>["http"], http: HostPort | undefined): HostRules {
-  const { hosts = [] } = typeof given === "object" ? given : {};
+function hostRulesOf(options: Pick<ServeOptions, "http">): HostRules {
+  const { hosts = [] } = typeof options.http === "object" ? options.http : {};
+  const { http } = portsOf(options);
   // On loopback, a foreign host name is a sign of DNS rebinding. Elsewhere the valid names are
   // unknown, unless the options list them.
   const isOnLoopback = http !== undefined && isLoopback(http.host);
@@ -214,16 +219,6 @@ function recordCertificates<S extends State>(
   if (tls !== undefined) node.monitor.certificates.set(use, credentialsOf(tls).loaded);
 }
 
-function isHostsAlone(http: unknown): http is HostsAlone {
-  return Object.keys(http ?? {}).join() === "hosts";
-}
-
-function portOr(options: shape.Shape): shape.Shape {
-  return optional((value, path) => (typeof value === "number" ? port : options)(value, path));
-}
-
-function atHost<Port extends HostPort>(
-  given: number | Port | undefined,
-): Port | HostPort | undefined {
-  return typeof given === "number" ? { host: "127.0.0.1", port: given } : given;
+function printDefect(error: unknown): void {
+  console.error("QUORATE_INTERNAL: a request has failed because of a defect:", error);
 }

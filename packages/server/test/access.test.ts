@@ -8,6 +8,9 @@ import { fetchWith } from "@quorate/client/internal";
 import { VirtualClock } from "@quorate/memory";
 import { migratePath } from "@quorate/state/internal";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { Hono } from "hono";
+import { answer, requireRole } from "../src/http/index.ts";
+import { call } from "./support/callers.ts";
 import { AccessControl, type Caller } from "../src/access/access-control.ts";
 import {
   type AccessLimits,
@@ -31,7 +34,7 @@ const watchPath = '/v1/watch/counters/get?input="hits"';
 const loopback = { host: "127.0.0.1", port: 0 };
 const patiently = { timeout: 20_000 };
 
-async function start(options: ServeOptions<Shop> = {}) {
+async function start(options: ServeOptions = {}) {
   const audit: AuditRecord[] = [];
   const node = await singleMember();
   onTestFinished(() => node.close());
@@ -206,12 +209,9 @@ test("HEAD of an event stream leaves no watch open", async () => {
 
 test("routes of the application get no request without a token, and no command with the role read", async () => {
   const { ask } = await start({
-    routes: (http, call) => {
-      http.get("/add", async (exchange) =>
-        exchange.answer({ value: await call.counters.add(hit, exchange) }),
-      );
-      http.get("/*", () => new Response("a secret of the application"), { role: "admin" });
-    },
+    routes: new Hono()
+      .get("/add", async (c) => answer(c, { value: await call.counters.add(hit, c) }))
+      .get("/*", requireRole("admin"), (c) => c.text("a secret of the application")),
   });
   expect((await ask("viewer-token", "/add")).status).toBe(403);
   expect((await ask("app-token", "/other")).status).toBe(403);
@@ -272,7 +272,7 @@ test.each([
   [{ access: {} }, "must list"],
   [{ access: null }, "access must be"],
 ])("serve refuses %j", async (options, message) => {
-  await expect(start(options as ServeOptions<Shop>)).rejects.toThrow(message);
+  await expect(start(options as ServeOptions)).rejects.toThrow(message);
 });
 
 test("neither a reload nor a port of its own opens a node by accident", async () => {

@@ -4,7 +4,10 @@ import { connect } from "@quorate/client";
 import { VirtualClock } from "@quorate/memory";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
-import { answerCaller } from "../src/http/middleware/authentication.ts";
+import { Hono } from "hono";
+import { openScope, scopeOf } from "../src/http/context.ts";
+import { countResponse } from "../src/http/middleware/usage.ts";
+import { read } from "./support/callers.ts";
 import { type Authorization, hashToken, serve, type ServeOptions } from "../src/index.ts";
 import { Cluster, type Shop } from "./support/cluster.ts";
 import { singleMember } from "./support/single-member.ts";
@@ -23,7 +26,7 @@ const ownCounters: Authorization = {
 const forbidden = { code: "QUORATE_FORBIDDEN", outcome: "none", retryable: false };
 const addTo = (name: string) => ({ name, by: 1 });
 
-async function start(options: ServeOptions<Shop> = {}) {
+async function start(options: ServeOptions = {}) {
   const node = await singleMember();
   const service = await serve(node, { http: 0, client: 0, authorize: ownCounters, ...options });
   onTestFinished(() => service.close());
@@ -103,10 +106,7 @@ test.each<[string, unknown?]>([
   ["GET /all"],
 ])("%s is refused for another user, although access is open", async (line, body) => {
   const { ask } = await start({
-    routes: (http, _call, read) =>
-      http.get("/all", async (exchange) =>
-        Response.json(await read.counters.all(undefined, exchange)),
-      ),
+    routes: new Hono().get("/all", async (c) => c.json(await read.counters.all(undefined, c))),
   });
   expect(await (await ask("ann", line, body)).json()).toMatchObject(forbidden);
 });
@@ -145,15 +145,17 @@ test("server-sent events end when their permission does", async () => {
     undefined,
   );
   const events = new ReadableStream({ pull: (stream) => stream.enqueue(Uint8Array.of(1)) });
-  const route = {
-    role: "read",
-    answer(exchange: { followed: object[] }) {
-      exchange.followed.push({ type: "query", path: "counters.all" });
-      return new Response(events, { headers: { "content-type": "text/event-stream" } });
-    },
-  };
-  const arrival = { caller, request: new Request("http://a") };
-  const reader = (await answerCaller(route as never, arrival as never)).body?.getReader();
+  const app = new Hono();
+  app.use(async (c, next) => {
+    openScope(c, undefined as never, caller as never);
+    await next();
+    countResponse(c);
+  });
+  app.get("/", (c) => {
+    scopeOf(c).streamedActions.push({ type: "query", path: "counters.all", input: undefined });
+    return c.body(events, 200, { "content-type": "text/event-stream" });
+  });
+  const reader = (await app.request("/")).body?.getReader();
   expect((await reader?.read())?.done).toBe(false);
   await clock.run(10_000);
   expect((await reader?.read())?.done).toBe(true);

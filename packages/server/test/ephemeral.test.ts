@@ -6,9 +6,11 @@ import { startNode } from "@quorate/node";
 import { expect, onTestFinished, test } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
 import { formatHostPort } from "../src/sockets/addresses.ts";
-import type { DeclareRoutes } from "../src/http/operation.ts";
+import { Hono } from "hono";
+import { answer } from "../src/http/index.ts";
+import { call, read } from "./support/callers.ts";
 import { serve } from "../src/index.ts";
-import { nodeService } from "../src/http/http-service.ts";
+import { startHttpService } from "../src/http/http-service.ts";
 import { listenClients } from "../src/client-port/listener.ts";
 import { hit, shop, type Shop } from "./support/cluster.ts";
 
@@ -87,17 +89,15 @@ async function startPausing(place: "authorize" | "elsewhere") {
     paused.resolve();
     return replaced.promise;
   };
-  const routes: DeclareRoutes<Shop> = (http, call, read) => {
-    http.post("/double", async (exchange) => {
-      const by = (await read.counters.get("hits", exchange)) ?? 1;
-      await pause();
-      return exchange.answer({ hits: await call.counters.add({ ...hit, by }, exchange) });
-    });
-  };
+  const routes = new Hono().post("/double", async (c) => {
+    const by = (await read.counters.get("hits", c)) ?? 1;
+    await pause();
+    return answer(c, { hits: await call.counters.add({ ...hit, by }, c) });
+  });
   // This clock stands still, so a decision has no time limit.
   const authorize = place === "authorize" ? { allow: pause } : undefined;
   const access = new AccessControl({ authorize, clock: new VirtualClock({ idleTurns: 12 }) });
-  const service = nodeService(node, { routes }, { access });
+  const service = startHttpService(node, { routes, access, onDefect: console.error });
   const port = await listenClients(node, { host: "127.0.0.1", port: 0 }, { access });
   onTestFinished(async () => {
     service.close();

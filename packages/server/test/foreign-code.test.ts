@@ -1,7 +1,10 @@
 // Vue wraps the objects in its state in proxies, through which private fields cannot be read.
 
 import { connect } from "@quorate/client";
+import { Hono } from "hono";
 import { expect, test } from "vitest";
+import { answer, type ServiceEnv } from "../src/http/index.ts";
+import { call } from "./support/callers.ts";
 import { serve } from "../src/index.ts";
 import { hit, type Shop } from "./support/cluster.ts";
 import { singleMember } from "./support/single-member.ts";
@@ -29,18 +32,16 @@ test("a service, its client, a watch and a feed work in the state of Vue", async
   await Promise.all([watch.return?.(), feed.return?.()]);
 });
 
-test("the exchange of a route and its caller work in the state of Vue", async () => {
+test("the caller of a route works in the state of Vue", async () => {
   await using service = await serve(await singleMember(), {
     authorize: { allow: () => true },
-    routes: (http, call) =>
-      http.post("/hit", async (given) => {
-        const exchange = reactive(given);
-        const caller = reactive(exchange.caller);
-        const user = await reactive(caller.permissions)?.user();
-        const hits = await call.counters.add(hit, exchange);
-        const { isOpen } = reactive(caller.control);
-        return exchange.answer({ hits, name: caller.name, user, isOpen });
-      }),
+    routes: new Hono<ServiceEnv>().post("/hit", async (c) => {
+      const caller = reactive(c.var.caller);
+      const user = await reactive(caller.permissions)?.user();
+      const hits = await call.counters.add(hit, c);
+      const { isOpen } = reactive(caller.control);
+      return answer(c, { hits, name: caller.name, user, isOpen });
+    }),
   });
   const response = await service.handle(new Request("http://localhost/hit", { method: "POST" }));
   expect(await response.json()).toMatchObject({ hits: 1, name: "anonymous", isOpen: true });

@@ -9,6 +9,9 @@ import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode, type StateNode } from "@quorate/node";
 import { defineState } from "@quorate/state";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
+import { Hono } from "hono";
+import { answer, streamWatch } from "../src/http/index.ts";
+import { call } from "./support/callers.ts";
 import { createToken, serve, type ServeOptions } from "../src/index.ts";
 import { Cluster, type Shop } from "./support/cluster.ts";
 import { singleMember } from "./support/single-member.ts";
@@ -20,7 +23,7 @@ beforeEach(async () => {
   return () => node.close();
 });
 
-async function start(options: ServeOptions<Shop>) {
+async function start(options: ServeOptions) {
   const service = await serve(node, options);
   onTestFinished(() => service.close());
   return service;
@@ -57,11 +60,10 @@ test("a port on loopback refuses the host name of another site", async () => {
 test("an application adds routes that call its state", async () => {
   const { url } = await start({
     http: 0,
-    routes: (http, call) =>
-      http.post("/shops/:shop/visits", async (exchange) => {
-        const name = exchange.parameter("shop");
-        return exchange.answer({ visits: await call.counters.add({ name, by: 1 }, exchange) });
-      }),
+    routes: new Hono().post("/shops/:shop/visits", async (c) => {
+      const name = c.req.param("shop");
+      return answer(c, { visits: await call.counters.add({ name, by: 1 }, c) });
+    }),
   });
   const visit = () =>
     fetch(`${url}/shops/caf%C3%A9/visits`, { method: "POST", headers: { "idempotency-key": "k" } });
@@ -175,23 +177,31 @@ test("a client's watch has the input of its beginning", async () => {
   expect((await watch.next()).value).toBe(1);
 });
 
-test("a route can read and change the response of its exchange", async () => {
+test("a route can read and change the response of answer", async () => {
   const seen: unknown[] = [];
   const { url } = await start({
     http: 0,
-    routes: (http, call) =>
-      http.post("/visits", async (exchange) => {
-        const visits = await call.counters.add({ name: "visits", by: 1 }, exchange);
-        const response = exchange.answer({ visits }, 201);
-        seen.push(response instanceof Response, response.status, await response.clone().json());
-        response.headers.set("x-shop", "open");
-        return response;
-      }),
+    routes: new Hono().post("/visits", async (c) => {
+      const visits = await call.counters.add({ name: "visits", by: 1 }, c);
+      const response = answer(c, { visits }, 201);
+      seen.push(response instanceof Response, response.status, await response.clone().json());
+      response.headers.set("x-shop", "open");
+      return response;
+    }),
   });
   const response = await fetch(`${url}/visits`, { method: "POST" });
   expect(seen).toMatchObject([true, 201, { visits: 1 }]);
   expect(response.headers.get("x-shop")).toBe("open");
   expect(await response.json()).toMatchObject({ visits: 1 });
+});
+
+test("an unknown option is refused, because a misspelled one would leave the node open", async () => {
+  await using member = await singleMember();
+  const options = { http: 0, authorise: { allow: () => false } };
+  await expect(serve(member, options)).rejects.toMatchObject({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: expect.stringContaining("authorise"),
+  });
 });
 
 test("handle returns a real Response, as other HTTP servers require", async () => {
@@ -214,8 +224,7 @@ test("a route that cannot make an event from an answer ends its stream, and is r
   };
   const { handle } = await start({
     onDefect: (error) => defects.push(error),
-    routes: (http) =>
-      http.get("/all", (exchange) => exchange.events({ path: "counters.all" }, membersOf)),
+    routes: new Hono().get("/all", (c) => streamWatch(c, { path: "counters.all" }, membersOf)),
   });
   expect(await (await handle(new Request("http://a.test/all"))).text()).not.toContain("data");
   expect(defects).toEqual([defect]);

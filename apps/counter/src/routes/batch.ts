@@ -1,13 +1,18 @@
-// The route that takes many writes in one request. They run in order, and each has its own result.
+// `POST /v1/batch`: many writes in one request. They run in order, and each has its own result.
 
 import {
+  answer,
   answerSchema,
+  type Call,
+  callBatch,
+  operation,
   optional,
   refusalMembers,
-  type RouteTable,
   storableJson,
+  validateJson,
 } from "@quorate/server/http";
-import type { Call } from "@quorate/state/internal";
+
+import { Hono } from "hono";
 import * as v from "valibot";
 import { isName, nameRule } from "../state/inputs.ts";
 import type { Written } from "../state/registers.ts";
@@ -64,23 +69,28 @@ const result = v.looseObject({
   code: optional(v.string(), "Present if this write was refused, and had no effect."),
   detail: v.optional(v.string()),
 });
-const operation = {
-  summary: "Make many writes in order. A refused write does not undo the others.",
-  kind: "write",
-  body: { writes },
-  responses: { 200: answerSchema({ results: v.array(result) }) },
-} as const;
+export const batchRoutes: Hono = new Hono();
 
-export function batchRoute(http: RouteTable): void {
-  http.post("/v1/batch", operation, async (exchange, { writes: all }) => {
-    const settled = await exchange.batch(all.map(callOf));
-    const results = all.map((each, position) => {
-      const end = settled[position];
-      return end?.status === "fulfilled" ? resultOf(each, end.value) : refusalMembers(end?.reason);
+batchRoutes.post(
+  "/",
+  operation({
+    summary: "Make many writes in order. A refused write does not undo the others.",
+    kind: "write",
+    responses: { 200: answerSchema({ results: v.array(result) }) },
+  }),
+  validateJson({ writes }),
+  async (c) => {
+    const requested = c.req.valid("json").writes;
+    const outcomes = await callBatch(c, requested.map(callOf));
+    const results = requested.map((each, position) => {
+      const outcome = outcomes[position];
+      return outcome?.status === "fulfilled"
+        ? resultOf(each, outcome.value)
+        : refusalMembers(outcome?.reason);
     });
-    return exchange.answer({ results });
-  });
-}
+    return answer(c, { results });
+  },
+);
 
 /** A misspelled condition must not be ignored, so unknown members are refused. */
 function writeOf<Type extends string, Members extends v.ObjectEntries>(
@@ -112,13 +122,13 @@ function callOf(each: Write): Call {
   }
 }
 
-function resultOf({ type }: Write, answer: unknown): object {
+function resultOf({ type }: Write, returned: unknown): object {
   switch (type) {
     case "increment":
-      return { status: 200, value: answer };
+      return { status: 200, value: returned };
     case "put":
     case "compare-and-set": {
-      const { revision, created } = answer as Written; // the answer of both commands
+      const { revision, created } = returned as Written; // both commands return this type
       return { status: created ? 201 : 200, revision };
     }
     case "delete":

@@ -1,20 +1,29 @@
-// The route that follows every write of registers.
+// `GET /v1/changes/registers`: the feed of every write to a register.
 
-import { changeMembers, changesQuery, type RouteTable } from "@quorate/server/http";
+import {
+  changeMembers,
+  changesQuery,
+  operation,
+  streamChanges,
+  validateQuery,
+} from "@quorate/server/http";
+import { Hono } from "hono";
 import * as v from "valibot";
 import type { Register } from "../state/registers.ts";
 import { registerWrite } from "./registers.ts";
 
-const operation = {
-  summary: "Follow every write of the registers with a prefix, without a gap",
-  kind: "changes",
-  query: changesQuery,
-  responses: { 200: v.object({ ...changeMembers, writes: v.array(registerWrite) }) },
-} as const;
+export const changeRoutes: Hono = new Hono();
 
-export function changesRoute(http: RouteTable): void {
-  const membersOf = (register: unknown) => register as Register; // the value of this table
-  http.get("/v1/changes/registers", operation, (exchange, query) =>
-    exchange.changes("registers.registers", { ...query, membersOf }),
-  );
-}
+changeRoutes.get(
+  "/registers",
+  operation({
+    summary: "Follow every write of the registers with a prefix, without a gap",
+    kind: "changes",
+    responses: { 200: v.object({ ...changeMembers, writes: v.array(registerWrite) }) },
+  }),
+  validateQuery(changesQuery),
+  (c) => {
+    const membersOf = (value: unknown) => value as Register; // the type of this table's values
+    return streamChanges(c, "registers.registers", { ...c.req.valid("query"), membersOf });
+  },
+);

@@ -1,8 +1,20 @@
 // The routes that list locks and jobs.
 
-import type { ListOptions, LocksState } from "@quorate/locks";
-import { answerSchema, type DeclareRoutes, optional, pageQuery } from "@quorate/server/http";
+import type { ListOptions } from "@quorate/locks";
+import {
+  answer,
+  answerSchema,
+  callersOf,
+  operation,
+  optional,
+  pageQuery,
+  validateQuery,
+} from "@quorate/server/http";
+import { Hono } from "hono";
 import * as v from "valibot";
+import { serviceState } from "../state/service-state.ts";
+
+const { read } = callersOf(serviceState);
 
 const lock = v.object({
   name: v.string(),
@@ -24,31 +36,37 @@ const job = v.object({
   incomplete: v.array(run),
 });
 
-const list = { kind: "read", query: pageQuery } as const;
 const next = v.nullable(v.string());
-const operations = {
-  locks: {
-    ...list,
-    summary: "List the locks that are held",
-    responses: { 200: answerSchema({ locks: v.array(lock), next }) },
-  },
-  jobs: {
-    ...list,
-    summary: "List the jobs",
-    responses: { 200: answerSchema({ jobs: v.array(job), next }) },
-  },
-} as const;
 
-export const lockRoutes: DeclareRoutes<{ locks: LocksState }> = (http, _call, read) => {
-  http.get("/v1/locks", operations.locks, async (exchange, request) => {
-    const page = await read.locks.list(pageOf(request), exchange);
-    return exchange.answer({ locks: page.locks, next: page.next ?? null });
-  });
-  http.get("/v1/jobs", operations.jobs, async (exchange, request) => {
-    const page = await read.locks.listJobs(pageOf(request), exchange);
-    return exchange.answer({ jobs: page.jobs, next: page.next ?? null });
-  });
-};
+export const lockRoutes: Hono = new Hono();
+
+lockRoutes.get(
+  "/locks",
+  operation({
+    summary: "List the locks that are held",
+    kind: "read",
+    responses: { 200: answerSchema({ locks: v.array(lock), next }) },
+  }),
+  validateQuery(pageQuery),
+  async (c) => {
+    const page = await read.locks.list(pageOf(c.req.valid("query")), c);
+    return answer(c, { locks: page.locks, next: page.next ?? null });
+  },
+);
+
+lockRoutes.get(
+  "/jobs",
+  operation({
+    summary: "List the jobs",
+    kind: "read",
+    responses: { 200: answerSchema({ jobs: v.array(job), next }) },
+  }),
+  validateQuery(pageQuery),
+  async (c) => {
+    const page = await read.locks.listJobs(pageOf(c.req.valid("query")), c);
+    return answer(c, { jobs: page.jobs, next: page.next ?? null });
+  },
+);
 
 /** In a URL, an empty `after` means the first page. */
 function pageOf({ prefix, after, limit }: ListOptions): ListOptions {

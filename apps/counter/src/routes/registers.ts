@@ -1,29 +1,36 @@
-// The routes of registers.
+// The routes below `/v1/registers`. The revision of a register is its ETag.
 
 import { QuorateError } from "@quorate/contracts";
 import {
+  answer,
   answerSchema,
-  conditionHeaders,
+  callersOf,
   conditionsOf,
-  type DeclareRoutes,
-  type Exchange,
+  emptyAnswer,
+  nameParam,
+  operation,
   optional,
   pageQuery,
   requestError,
   storableJson,
   type Tags,
+  validateJson,
+  validateQuery,
 } from "@quorate/server/http";
 import type { Page } from "@quorate/state";
+import { type Context, Hono } from "hono";
 import * as v from "valibot";
 import { maxTtlMs, ttlRule } from "../state/inputs.ts";
-import type {
-  ExpectedRevision,
-  InspectedRegister,
-  Register,
+import {
+  type ExpectedRevision,
+  type InspectedRegister,
+  type Register,
   registers,
-  Revisions,
-  Written,
+  type Revisions,
+  type Written,
 } from "../state/registers.ts";
+
+const { call, read } = callersOf({ registers });
 
 const notTtl = `must be ${ttlRule}`;
 /** The member `ttlMs` of a write. */
@@ -45,82 +52,98 @@ const next = v.nullable(v.string());
 const page = { registers: v.array(inspected), next };
 /** A register after a write. Only `key` is present after its deletion. */
 export const registerWrite = v.partial(stored, ["value", "revision"]);
-/** The members of the events of one register, and of a page. */
+/** The members of a watch's events: for one register, and for a page of registers. */
 export const registerEvents = [registerWrite.entries, { registers: v.array(stored), next }];
 
 const found = answerSchema(inspected.entries);
-const write = { kind: "write", responses: { 200: found, 201: found } } as const;
-const comparison = {
-  expected: optional(storableJson, "If absent, the register must not exist."),
-  value: storableJson,
-  ttlMs: timeToLive,
-};
-const operations = {
-  list: {
-    summary: "List registers",
-    kind: "read",
-    query: pageQuery,
-    responses: { 200: answerSchema(page) },
+const writeResponses = { 200: found, 201: found };
+
+export const registerRoutes: Hono = new Hono();
+
+registerRoutes.get(
+  "/",
+  operation({ summary: "List registers", kind: "read", responses: { 200: answerSchema(page) } }),
+  validateQuery(pageQuery),
+  async (c) => answer(c, registerPage(await read.registers.inspectPage(c.req.valid("query"), c))),
+);
+
+registerRoutes.get(
+  "/:key",
+  operation({ summary: "Read a register", kind: "read", responses: { 200: found } }),
+  async (c) => {
+    const key = nameParam(c, "key");
+    const register = await read.registers.inspect(key, c);
+    if (register === undefined) {
+      throw requestError("QUORATE_NOT_FOUND", "There is no such register.");
+    }
+    return answer(c, { key, ...register }, 200, { etag: etagOf(register.revision) });
   },
-  get: { summary: "Read a register", kind: "read", responses: { 200: found } },
-  set: {
-    ...write,
+);
+
+registerRoutes.put(
+  "/:key",
+  operation({
     summary: "Set a register",
-    headers: conditionHeaders,
-    body: { value: storableJson, ttlMs: timeToLive },
+    kind: "write",
+    evaluatesConditions: true,
+    responses: writeResponses,
+  }),
+  validateJson({ value: storableJson, ttlMs: timeToLive }),
+  async (c) => {
+    const { value, ttlMs } = c.req.valid("json");
+    const input = { key: nameParam(c, "key"), value, ttlMs, ...expectedRevisionOf(c) };
+    const written = await withEtagOnRefusal(c, call.registers.set(input, c));
+    return answerWrite(c, input, written);
   },
-  compare: { ...write, summary: "Set a register if it has the expected value", body: comparison },
-  delete: {
+);
+
+registerRoutes.post(
+  "/:key/compare-and-set",
+  operation({
+    summary: "Set a register if it has the expected value",
+    kind: "write",
+    responses: writeResponses,
+  }),
+  validateJson({
+    expected: optional(storableJson, "If absent, the register must not exist."),
+    value: storableJson,
+    ttlMs: timeToLive,
+  }),
+  async (c) => {
+    const { expected, value, ttlMs } = c.req.valid("json");
+    const input = { key: nameParam(c, "key"), value, ttlMs, expected };
+    const written = await withEtagOnRefusal(c, call.registers.compareAndSet(input, c));
+    return answerWrite(c, input, written);
+  },
+);
+
+registerRoutes.delete(
+  "/:key",
+  operation({
     summary: "Delete a register",
     kind: "write",
-    headers: conditionHeaders,
+    evaluatesConditions: true,
     responses: { 204: null },
+  }),
+  async (c) => {
+    const input = { key: nameParam(c, "key"), ...expectedRevisionOf(c) };
+    await withEtagOnRefusal(c, call.registers.delete(input, c));
+    return emptyAnswer(c);
   },
-} as const;
-
-export const registerRoutes: DeclareRoutes<{ registers: typeof registers }> = (
-  http,
-  call,
-  read,
-) => {
-  http.get("/v1/registers", operations.list, async (exchange, request) =>
-    exchange.answer(registerPage(await read.registers.inspectPage(request, exchange))),
-  );
-  http.get("/v1/registers/:key", operations.get, async (exchange) => {
-    const key = exchange.parameter("key");
-    const register = await read.registers.inspect(key, exchange);
-    if (register === undefined)
-      throw requestError("QUORATE_NOT_FOUND", "There is no such register.");
-    return answer(exchange, key, register);
-  });
-  http.put("/v1/registers/:key", operations.set, (exchange, { value, ttlMs, ...headers }) => {
-    const input = { key: exchange.parameter("key"), value, ttlMs, ...conditionOf(headers) };
-    return written(exchange, input, call.registers.set(input, exchange));
-  });
-  http.post("/v1/registers/:key/compare-and-set", operations.compare, (exchange, body) => {
-    const { expected, value, ttlMs } = body;
-    const input = { key: exchange.parameter("key"), value, ttlMs, expected };
-    return written(exchange, input, call.registers.compareAndSet(input, exchange));
-  });
-  http.delete("/v1/registers/:key", operations.delete, async (exchange, headers) => {
-    const input = { key: exchange.parameter("key"), ...conditionOf(headers) };
-    await withRevision(exchange, call.registers.delete(input, exchange));
-    return exchange.emptyAnswer();
-  });
-};
+);
 
 export function registerPage(listed: Page<InspectedRegister>): object {
   const all = listed.entries.map(([key, register]) => ({ key, ...register }));
   return { registers: all, next: listed.next ?? null };
 }
 
-function conditionOf(headers: Parameters<typeof conditionsOf>[0]): { expected?: ExpectedRevision } {
-  const { match, noneMatch } = conditionsOf(headers);
+/** Converts the headers If-Match and If-None-Match to the member `expected` of a command. */
+function expectedRevisionOf(c: Context): { expected?: ExpectedRevision } {
+  const { match, noneMatch } = conditionsOf(c);
   if (match === undefined && noneMatch === undefined) return {};
-  const expected = {
-    ...(match !== undefined && { oneOf: revisionsOf(match) }),
-    ...(noneMatch !== undefined && { noneOf: revisionsOf(noneMatch) }),
-  };
+  const expected: { oneOf?: Revisions; noneOf?: Revisions } = {};
+  if (match !== undefined) expected.oneOf = revisionsOf(match);
+  if (noneMatch !== undefined) expected.noneOf = revisionsOf(noneMatch);
   return { expected };
 }
 
@@ -131,33 +154,26 @@ function revisionsOf(tags: Tags): Revisions {
   return ofNumbers.map((tag) => Number(tag.slice(1, -1))).filter(Number.isSafeInteger);
 }
 
-async function written(
-  exchange: Exchange,
+function answerWrite(
+  c: Context,
   { key, value, ttlMs }: { key: string; value: Register["value"]; ttlMs: number | undefined },
-  writing: Promise<Written>,
-): Promise<Response> {
-  const { revision, created } = await withRevision(exchange, writing);
-  const expiry = ttlMs !== undefined && { ttlMs };
-  return answer(exchange, key, { value, revision, ...expiry }, created ? 201 : 200);
-}
-
-function answer(
-  exchange: Exchange,
-  key: string,
-  register: InspectedRegister,
-  status?: number,
+  { revision, created }: Written,
 ): Response {
-  exchange.headers["etag"] = `"${register.revision}"`;
-  return exchange.answer({ key, ...register }, status);
+  const status = created ? 201 : 200;
+  return answer(c, { key, value, revision, ttlMs }, status, { etag: etagOf(revision) });
 }
 
-/** The refusal of a write has the present revision in a header, too. */
-async function withRevision<T>(exchange: Exchange, writing: Promise<T>): Promise<T> {
+/** If the write is refused because of a condition, the problem gets the current ETag. */
+async function withEtagOnRefusal<T>(c: Context, writing: Promise<T>): Promise<T> {
   try {
     return await writing;
   } catch (error) {
     const revision = error instanceof QuorateError ? error.details["revision"] : undefined;
-    if (typeof revision === "number") exchange.headers["etag"] = `"${revision}"`;
+    if (typeof revision === "number") c.header("etag", etagOf(revision));
     throw error;
   }
+}
+
+function etagOf(revision: number): string {
+  return `"${revision}"`;
 }

@@ -1,20 +1,17 @@
-// All routes of the service that read or change its state.
+// The Hono app with all routes that read or change the state of the service.
 
-import type { DeclareRoutes } from "@quorate/server/http";
-import type { serviceState } from "../state/service-state.ts";
-import { batchRoute } from "./batch.ts";
-import { changesRoute } from "./changes.ts";
+import { Hono } from "hono";
+import { batchRoutes } from "./batch.ts";
+import { changeRoutes } from "./changes.ts";
 import { counterRoutes } from "./counters.ts";
 import { lockRoutes } from "./locks.ts";
 import { registerRoutes } from "./registers.ts";
-import { watchRoute } from "./watch.ts";
+import { watchRoutes } from "./watch.ts";
 
-/** Counters, registers, watches on both, and the lists of locks and jobs. */
-export const serviceRoutes: DeclareRoutes<typeof serviceState> = (http, call, read) => {
-  counterRoutes(http, call, read);
-  registerRoutes(http, call, read);
-  lockRoutes(http, call, read);
-  batchRoute(http);
-  watchRoute(http);
-  changesRoute(http);
-};
+export const serviceRoutes: Hono = new Hono()
+  .route("/v1/counters", counterRoutes)
+  .route("/v1/registers", registerRoutes)
+  .route("/v1", lockRoutes)
+  .route("/v1/batch", batchRoutes)
+  .route("/v1/watch", watchRoutes)
+  .route("/v1/changes", changeRoutes);

@@ -19,18 +19,14 @@ import { AddressBook } from "@quorate/node/internal";
 import { InstantState } from "@quorate/node/test/support/instant-state.ts";
 import type { RefusalsOf, StateLimits } from "@quorate/state";
 import type { Call } from "@quorate/state/internal";
-import {
-  createHttpHandler,
-  type HttpHandler,
-  type HttpOptions,
-} from "@quorate/server/src/http/app.ts";
 import { NodeAnswers, type ServedNode } from "@quorate/server/src/client-port/node-answers.ts";
-import { clientRoute } from "@quorate/server/src/http/routes/client.ts";
-import { routesOf } from "@quorate/server/http";
+import { clientRoutes } from "@quorate/server/src/http/routes/client.ts";
+import { createHttpApp, type HttpApp, type HttpOptions } from "@quorate/server/src/http/app.ts";
 import { ChangeStreams } from "@quorate/server/src/http/streams/change-streams.ts";
 import { EventStreams } from "@quorate/server/src/http/streams/event-streams.ts";
 import { serviceRoutes } from "../../src/routes/service-routes.ts";
-import type { Service, ServiceNode } from "@quorate/server/src/http/service.ts";
+import type { Service } from "@quorate/server/src/http/service.ts";
+import type { ServiceNode } from "@quorate/server/src/node/service-node.ts";
 import { describeRefusal, serviceState } from "../../src/state/service-state.ts";
 
 /** The id of the cluster of every fake node, unless its `status` has another one. */
@@ -48,7 +44,7 @@ export class FakeService {
   readonly monitor = new NodeMonitor({ id: "n1" });
   readonly defects: unknown[] = [];
   readonly clock: Clock = systemClock;
-  readonly handle: HttpHandler;
+  readonly handle: HttpApp["handle"];
   /** Overrides parts of the status. */
   status: Partial<NodeStatus> = {};
   /** While set, proposals, transfers and linearizable reads end with it. */
@@ -86,15 +82,10 @@ export class FakeService {
     this.#limits = options.limits;
     const service = this.#service();
     // The fake has the parts of a node that calls and queries use.
-    const answers = new NodeAnswers(
-      service.node as unknown as ServedNode,
-      () => undefined,
-      this.clock,
-    );
-    this.handle = createHttpHandler(service, {
-      ...options,
-      routes: [...routesOf(serviceState, serviceRoutes), clientRoute(answers, this.clock)],
-    });
+    const node = service.node as unknown as ServedNode;
+    const answers = new NodeAnswers(node, () => undefined, this.clock);
+    const nodeRoutes = [clientRoutes(answers, this.clock)];
+    this.handle = createHttpApp(service, { ...options, routes: serviceRoutes, nodeRoutes }).handle;
   }
 
   /** Sends a request to the interface. */

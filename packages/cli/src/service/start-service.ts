@@ -17,14 +17,14 @@ export type ServiceDefinition<S extends State> = {
   readonly state: S;
   /** The version of the program, for `--version` and for the status of a node. */
   readonly version: string;
-} & Pick<ServeOptions<S>, "routes" | "describeRefusal">;
+} & Pick<ServeOptions, "routes" | "describeRefusal">;
 
 /** The options of `startNode` and of `serve`, without those in `ServiceDefinition`. */
 export type ServiceOptions<S extends State> = (
   | Omit<StartNodeOptions<S>, "state">
   | Omit<EphemeralNodeOptions<S>, "state">
 ) &
-  Omit<ServeOptions<S>, keyof ServiceDefinition<S>>;
+  Omit<ServeOptions, keyof ServiceDefinition<S>>;
 
 /** A running node of a service. */
 export type RunningService<S extends State> = ServedNode & { readonly node: StateNode<S> };
@@ -42,7 +42,7 @@ export async function startService<S extends State>(
 ): Promise<RunningService<S>> {
   checkArgument(shape.anyObject, "definition", definition);
   checkArgument(shape.anyObject, "options", options);
-  const { state, version, routes, describeRefusal = () => undefined } = definition;
+  const { state, version, routes, describeRefusal } = definition;
   const { onDefect = console.error } = options;
   const limits = { maxCommandBytes: MAX_COMMAND_BYTES, ...options.limits };
   const onCommandFailed = ({ path, error }: CommandFailure): void =>
@@ -50,12 +50,19 @@ export async function startService<S extends State>(
   const node = await startNode({ onCommandFailed, ...optionsOfNode(options), limits, state });
   try {
     const served = await serve(node, {
+      http: options.http,
+      client: options.client,
+      access: options.access,
+      authorize: options.authorize,
+      beforeAuthentication: options.beforeAuthentication,
+      metrics: options.metrics,
+      onAudit: options.onAudit,
+      onDefect: options.onDefect,
       // The monitor of the node records every notice, so `serve` must not print them too.
-      onNotice: () => {},
-      ...options,
+      onNotice: options.onNotice ?? (() => {}),
       version,
+      routes,
       describeRefusal,
-      ...(routes && { routes }),
     });
     return { ...served, node };
   } catch (error) {

@@ -1,8 +1,9 @@
-// Identifies clients by token or certificate, and enforces their roles and limits. Both ports of a node share one instance.
+// Identifies clients by token or certificate, and enforces their roles and limits. Both ports of a
+// node share one `AccessControl`.
 
 import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
-import type { Call, State } from "@quorate/state";
-import { migratePath } from "@quorate/state/internal";
+import type { State } from "@quorate/state";
+import { type Call, migratePath } from "@quorate/state/internal";
 import { plainJson } from "../json/json-value.ts";
 import { type Authorization, Permissions } from "./authorization.ts";
 import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
@@ -10,7 +11,7 @@ import type { Access, AccessLimits, ExposedPort, Grant, Role } from "./rules.ts"
 
 /** An administrative request that has ended. */
 export type AuditRecord = {
-  /** The name of its token or certificate; `anonymous` with open access. */
+  /** The name of the client's token or certificate, or `anonymous` with open access. */
   readonly client: string;
   readonly address: string | undefined;
   /** For example `DELETE /v1/cluster/members/n3`. */
@@ -21,11 +22,17 @@ export type AuditRecord = {
   readonly result: string;
 };
 
-/** Options of every function that serves clients. */
+/** The options of `serve` that control access. */
 export type AccessOptions = {
-  /** The clients that may use the node. Default: `"open"` on loopback addresses; other addresses require this option. */
+  /**
+   * The clients that may use the node. Default: `"open"`. A port beyond loopback addresses requires
+   * this option.
+   */
   readonly access?: Access | undefined;
-  /** Called after each request that needs the role `admin`, unless it has to be repeated at a leader. Must not throw. */
+  /**
+   * Called after each request that needs the role `admin`. A request that is sent on to the leader
+   * is recorded only there. Must not throw.
+   */
   readonly onAudit?: ((record: AuditRecord) => void) | undefined;
 };
 
@@ -39,10 +46,10 @@ export type Remote = {
   readonly certificate?: () => { readonly refusal: string } | { readonly name: string };
 };
 
-/** Why a client is not served: a code, and the reason without a full stop. */
+/** Why a client is refused. `detail` has no final full stop. */
 export type ClientRefusal = { readonly code: string; readonly detail: string };
 
-/** The counts of requests and bytes decrease at the rates of their limits (a leaky bucket). */
+/** A leaky bucket: the counts of requests and bytes decrease at the rates of their limits. */
 type Usage = { requests: number; bytes: number; atMs: number; watches: number };
 type Account = {
   readonly name: string;
@@ -66,6 +73,9 @@ type AccessParts = AccessOptions & {
   readonly onDefect?: (error: unknown) => void;
 };
 
+/** An audit record keeps this many characters of the action and of the input. */
+export const MAX_AUDITED_LENGTH = 1024;
+
 /** The rules of one node, and the usage of its clients. */
 export class AccessControl {
   readonly isOpen: boolean;
@@ -73,12 +83,12 @@ export class AccessControl {
   readonly onAudit: AccessOptions["onAudit"];
   readonly authorization: Authorization | undefined;
   readonly onDefect: (error: unknown) => void;
-  /** Paths such as `locks.revoke`. */
+  /** The paths of the commands that need the role `admin`, such as `locks.revoke`. */
   readonly adminCommands: ReadonlySet<string>;
   readonly #ports: readonly ExposedPort[];
   readonly #anonymous: Account = { name: "anonymous", role: "admin", limits: {}, usage: noUsage() };
   #access: Access | undefined;
-  /** By hash: the duration of a lookup reveals nothing about a token. */
+  /** The keys are hashes, so the duration of a lookup reveals nothing about a token. */
   #tokens: ReadonlyMap<string, Account> = new Map();
   #certificates: ReadonlyMap<string, Account> = new Map();
 
@@ -107,7 +117,10 @@ export class AccessControl {
     return this.#access;
   }
 
-  /** Replaces the rules; clients keep their usage. Throws `QUORATE_OPTIONS_INVALID`, and then changes nothing. */
+  /**
+   * Replaces the rules, and keeps the usage of each client. Throws `QUORATE_OPTIONS_INVALID`, and
+   * then changes nothing.
+   */
   replace(access: Access | undefined): void {
     checkAccess(access, this.#ports);
     if (this.isOpen === (typeof access === "object")) {
@@ -130,7 +143,7 @@ export class AccessControl {
     this.#certificates = new Map(certificates.map((grant) => [grant.name, accountOf(grant)]));
   }
 
-  /** Returns the client with this token or, without a token, with the certificate of its connection. */
+  /** Identifies a client by its token. Without a token, uses the certificate of its connection. */
   identify(
     token: string | undefined,
     remote: Remote = {},
@@ -173,8 +186,9 @@ export class Caller {
     this.#account = account;
     const { authorization, clock, onDefect } = control;
     this.permissions =
-      authorization &&
-      new Permissions({ authorization, clock, onDefect, caller: () => this.#facts() });
+      authorization === undefined
+        ? undefined
+        : new Permissions({ authorization, clock, onDefect, caller: () => this.#facts() });
   }
 
   /** Keeps Vue from wrapping this object in a proxy, which cannot read private fields. */
@@ -199,15 +213,23 @@ export class Caller {
     return undefined;
   }
 
-  /** Throws `QUORATE_FORBIDDEN` unless the client has this role or a stronger one. */
+  /** Returns true if the client has this role or a stronger role. */
+  hasRole(required: Role): boolean {
+    return roles.indexOf(this.#account.role) >= roles.indexOf(required);
+  }
+
+  /** Throws `QUORATE_FORBIDDEN` unless the client has this role or a stronger role. */
   require(required: Role): void {
+    if (this.hasRole(required)) return;
     const { name, role } = this.#account;
-    if (roles.indexOf(role) >= roles.indexOf(required)) return;
     const message = `${name} has the role ${role}, but this request needs the role ${required}`;
     throw new QuorateError({ code: "QUORATE_FORBIDDEN", message });
   }
 
-  /** Requires the role `admin`, and records a rejection. Returns the function that records any other result. */
+  /**
+   * Throws `QUORATE_FORBIDDEN`, and audits that, unless the client has the role `admin`. Returns
+   * the function that audits the result of the request.
+   */
   requireAdmin(request: Pick<AuditRecord, "action" | "input">): Audit {
     const audit: Audit = (result) => this.audit({ ...request, result });
     if (this.#account.role !== "admin") audit("QUORATE_FORBIDDEN");
@@ -215,7 +237,10 @@ export class Caller {
     return audit;
   }
 
-  /** Requires the role `write` for these commands, or acts like `requireAdmin` if one of them is administrative. */
+  /**
+   * Requires the role `write`. If one of the commands is administrative, works like `requireAdmin`
+   * instead.
+   */
   requireCommands(calls: readonly Call[]): Audit | undefined {
     const found = calls.filter(({ path }) => this.control.adminCommands.has(path));
     if (found.length === 0) {
@@ -227,8 +252,8 @@ export class Caller {
   }
 
   /**
-   * Throws for a client with a limit of requests. Its calls would otherwise pass in bundles of
-   * many. The error is not retryable, so the client sends each call on its own.
+   * Throws if the client has a limit of requests, which a bundle of many calls would evade. The
+   * error is not retryable, so the client then sends each call on its own.
    */
   checkBundle(): void {
     if ((this.#account.limits.requestsPerSecond ?? Infinity) === Infinity) return;
@@ -251,7 +276,10 @@ export class Caller {
     if (this.hasByteLimit) this.#currentUsage().bytes += bytes;
   }
 
-  /** Counts a watch until the returned function is called, which is idempotent. Throws `QUORATE_RATE_LIMITED`. */
+  /**
+   * Counts a watch, and returns the idempotent function that releases it. Throws
+   * `QUORATE_RATE_LIMITED`.
+   */
   countWatch(): () => void {
     const { usage, limits } = this.#account;
     if (usage.watches >= (limits.maxWatches ?? Infinity))
@@ -267,11 +295,11 @@ export class Caller {
   audit({ action, input, result }: Pick<AuditRecord, "action" | "input" | "result">): void {
     // The leader records the request when it arrives there.
     if (result === "QUORATE_NOT_LEADER" || result === "QUORATE_NO_LEADER") return;
-    const request = { action: action.slice(0, 1024), input: input.slice(0, 1024) };
     this.control.onAudit?.({
       client: this.#account.name,
       address: this.#credentials.remote.address,
-      ...request,
+      action: action.slice(0, MAX_AUDITED_LENGTH),
+      input: input.slice(0, MAX_AUDITED_LENGTH),
       result,
     });
   }
@@ -297,11 +325,6 @@ export class Caller {
     const message = `${this.#account.name} has reached its limit of ${limit}`;
     return new QuorateError({ code: "QUORATE_RATE_LIMITED", message });
   }
-}
-
-/** Returns a client that may do everything. */
-export function anonymousCaller(): Caller {
-  return new AccessControl().identify(undefined) as Caller; // open access rejects no client
 }
 
 function noUsage(): Usage {

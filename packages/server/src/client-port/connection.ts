@@ -29,7 +29,7 @@ import { permitted, watchAs } from "./permitted-requests.ts";
 import type { ClientLimits } from "./limits.ts";
 import {
   type NodeAnswers,
-  requireRole,
+  checkRole,
   type SingleRequest,
   tooLarge,
   type WatchRequest,
@@ -282,11 +282,11 @@ export class ClientConnection {
     }
     const expectedClusterId = this.#expectedClusterId;
     try {
-      // If it is limited, `requireRole` refuses a bundle, and its calls arrive one by one.
+      // If it is limited, `checkRole` refuses a bundle, and its calls arrive one by one.
       if (request.type !== "write" || !isBundleRequest(request.request)) caller.countRequest();
       caller.countBytes(content.length);
       answers.checkCluster(request, expectedClusterId);
-      const audit = requireRole(caller, request);
+      const audit = checkRole(caller, request);
       this.#checkUser();
       if (request.type === "watch") {
         return this.#watch(id, { ...request, expectedClusterId }, caller);

@@ -11,7 +11,7 @@ import { addressOf as remoteAddressOf, PortTls } from "../sockets/port-tls.ts";
 import type { HostPort } from "../sockets/addresses.ts";
 import type { DisconnectedClient } from "./connection.ts";
 import { ClientPort } from "./client-port.ts";
-import { listenAt } from "../http/listener/listener.ts";
+import { listenAt } from "../sockets/listen.ts";
 import { type ClientLimits, defaultClientLimits } from "./limits.ts";
 import type { ServedNode } from "./node-answers.ts";
 

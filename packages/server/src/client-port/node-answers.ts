@@ -50,7 +50,7 @@ const noPlace: Place = { index: 0, term: 0 };
 const MAX_WAIT_MS = 60_000;
 
 /** Returns the audit of an administrative request. Throws `QUORATE_FORBIDDEN` or `QUORATE_BYTES_MALFORMED`. */
-export function requireRole(caller: Caller, request: ClientRequest): Audit | undefined {
+export function checkRole(caller: Caller, request: ClientRequest): Audit | undefined {
   switch (request.type) {
     case "transfer":
       return caller.requireAdmin({ action: "transfer leadership", input: request.to ?? "" });

@@ -1,228 +1,110 @@
-// The HTTP interface: which route does what, and the rules that hold for all of them.
+// The Hono app of a node. A request passes the middleware in the order in which it is listed here,
+// and then the first route that matches.
 
 import { clientPath } from "@quorate/client/internal";
-import { codeOf } from "@quorate/contracts";
-import { pageResponse } from "@quorate/dashboard";
-import * as v from "valibot";
-import { AccessControl, anonymousCaller } from "../access/access-control.ts";
-import type { Remote } from "../access/access-control.ts";
-import type { Role } from "../access/rules.ts";
-import {
-  answerCaller,
-  answerUnidentified,
-  type ServedRoute,
-  tokenOf,
-} from "./middleware/authentication.ts";
-import { checkCluster, expectedClusterOf } from "../node/expected-cluster.ts";
-import type { Service } from "./service.ts";
-import type { Arrival } from "./state.ts";
-import { transferLeadership } from "./routes/leadership.ts";
-import {
-  addMember,
-  changeMember,
-  changeMembers,
-  getMembers,
-  readmitMember,
-  removeMember,
-} from "./routes/members.ts";
-import {
-  corsHeaders,
-  type HostRules,
-  isFromClientInPage,
-  refuseOtherSites,
-} from "./middleware/other-sites.ts";
+import { Hono, type MiddlewareHandler } from "hono";
+import { methodNotAllowed } from "hono/method-not-allowed";
+import { AccessControl } from "../access/access-control.ts";
+import type { ServiceEnv } from "./context.ts";
+import { admission } from "./middleware/admission.ts";
+import { clientCors } from "./middleware/cors.ts";
+import { finishResponse } from "./middleware/finish-response.ts";
+import type { HostRules } from "./middleware/other-sites.ts";
 import { defaultHttpLimits, type HttpLimits } from "./listener/limits.ts";
-import { parametersOf } from "./requests/names.ts";
-import { optional } from "./requests/validators.ts";
-import * as responses from "./responses/schemas.ts";
-import { pathOf, problemResponse } from "./responses/problem.ts";
-import { healthCheckAt, livenessResponse, ReadinessRoute } from "./routes/probes.ts";
-import { readableRefusal } from "./middleware/cors.ts";
-import { Router } from "./router.ts";
-import { builtIn, type BuiltInAnswer, type Route } from "./operation.ts";
-import { SnapshotRoute, takeSnapshot } from "./routes/snapshot.ts";
-import { statusResponse } from "./routes/status.ts";
+import { type ListedRoute, listRoutes, type Routes } from "./route-list.ts";
+import { errorResponse, methodProblem, routeProblem } from "./responses/errors.ts";
+import { callRoutes } from "./routes/calls.ts";
+import { changeRoutes } from "./routes/changes.ts";
+import { leadershipRoutes } from "./routes/leadership.ts";
+import { memberRoutes } from "./routes/members.ts";
+import { openApiRoutes } from "./routes/openapi.ts";
+import { pageRoutes } from "./routes/page.ts";
+import { probeRoutes } from "./routes/probes.ts";
+import { snapshotRoutes } from "./routes/snapshot.ts";
+import { statusRoutes } from "./routes/status.ts";
+import type { Service } from "./service.ts";
 
-/** Answers one request. Never rejects. `body` saves reading the request's body, if all of it has arrived. */
-export type HttpHandler = (
-  request: Request,
-  remote?: Remote,
-  body?: Uint8Array,
-) => Response | Promise<Response>;
-
-/** A route of the application or of every service. */
-export type ListedRoute = Omit<Route, "role"> & { readonly role: Role };
-
-/** The handler of a node, and its routes. */
-export type HttpInterface = HttpHandler & { readonly routes: readonly ListedRoute[] };
-
-/** Options of a node's HTTP interface. */
 export type HttpOptions = {
-  /** The routes of the application. */
-  readonly routes?: readonly Route[];
+  /** The routes of the application. They take precedence over the built-in routes. */
+  readonly routes?: Routes | undefined;
+  /** The middleware of the application that runs before authentication. */
+  readonly beforeAuthentication?: readonly MiddlewareHandler[] | undefined;
+  /** The built-in routes that need more of the node than `Service` has. */
+  readonly nodeRoutes?: readonly Hono[];
   readonly limits?: Partial<HttpLimits>;
-  /** Default: requests by any name are answered, and only pages of this node may change its state. */
+  /** Default: any host name is accepted, and only pages of the members may change the state. */
   readonly hostRules?: HostRules;
-  /** Default: open. */
+  /** Default: open access. */
   readonly access?: AccessControl;
   /** Called for each request that is refused because of the origin of its page. */
   readonly onOriginRefused?: (origin: string) => void;
 };
 
-/** The HTTP interface of a node, as a function from requests to answers. */
-export function createHttpHandler(service: Service, options: HttpOptions = {}): HttpInterface {
-  const { hostRules = { hosts: [], refusesOtherHosts: false }, access = new AccessControl() } =
-    options;
-  const routes = routeTable(service, options);
-  const served = routes.map((route) => ({
-    ...route,
-    service,
-    parameters: parametersOf(route.path),
-  }));
-  const router = new Router(served);
-  // Routes of the application never receive a request without credentials, whatever their paths are.
-  const [common, anonymous] = [new Router(served.slice(options.routes?.length)), anonymousCaller()];
-  const corsRules = { rules: hostRules, isOpen: access.isOpen };
-  const dispatch = (among: Router<ServedRoute>, arrival: Arrival): Response | Promise<Response> => {
-    const route = among.find(arrival.request);
-    return route === undefined
-      ? among.refuse(service, arrival.request)
-      : answerCaller(route, arrival);
-  };
-  const answerAnonymous: HttpHandler = (request) =>
-    dispatch(common, { request, caller: anonymous });
-  const answer: HttpHandler = (request, remote, body) => {
-    const caller = access.identify(tokenOf(request), remote, request.headers);
-    if ("code" in caller) return answerUnidentified(request, caller, answerAnonymous);
-    caller.countRequest();
-    // Load balancers choose any host for their health checks.
-    const path = pathOf(request.url);
-    if (healthCheckAt(path) === undefined) refuseOtherSites(service, request, hostRules);
-    // The route of the client checks the cluster itself, and refuses in its own protocol.
-    if (path !== clientPath) checkCluster(service.node.raft, expectedClusterOf(request));
-    return dispatch(router, { request, caller, body, isFromListener: remote !== undefined });
-  };
-  const reportOrigin = ({ headers }: Request): void =>
-    options.onOriginRefused?.(headers.get("origin") ?? "null");
-  const handle: HttpHandler = async (request, remote, body) => {
-    const cors = corsHeaders(service, request, corsRules);
-    // A browser sends its preflight without credentials.
-    if (cors !== undefined && request.method === "OPTIONS")
-      return new Response(null, { status: 204, headers: cors });
-    // A page of another origin sends a preflight, and its client sends GET if that fails.
-    if (cors === undefined && request.method !== "POST" && isFromClientInPage(request)) {
-      reportOrigin(request);
-      if (request.method === "GET") return readableRefusal();
-    }
-    let response: Response;
-    try {
-      response = await answer(request, remote, body);
-    } catch (error) {
-      if (codeOf(error) === "QUORATE_ORIGIN_REFUSED") reportOrigin(request);
-      response = problemResponse(service, request.url, error);
-    }
-    if (request.method === "HEAD") response = withoutBody(response);
-    // A connection that is kept alive would hold up the shutdown until it is cut.
-    if (service.isDraining()) response = asLastOfConnection(response);
-    if (cors !== undefined)
-      for (const [name, value] of Object.entries(cors)) response.headers.set(name, value);
-    return response;
-  };
-  return Object.assign(handle, { routes });
-}
+export type HttpApp = {
+  /** Answers one request, and never rejects. Only the node's own listener passes `bindings`. */
+  readonly handle: (
+    request: Request,
+    bindings?: ServiceEnv["Bindings"],
+  ) => Response | Promise<Response>;
+  readonly routes: readonly ListedRoute[];
+};
 
-const described = {
-  backup: {
-    summary: "Download the whole state",
-    kind: "read",
-    responses: { 200: "application/octet-stream" },
-  },
-  snapshot: {
-    summary: "Take a snapshot and shorten the log",
-    body: {},
-    responses: { 200: responses.takenSnapshot },
-  },
-  status: { summary: "This node's view of the cluster", responses: { 200: responses.status } },
-  live: { summary: "Fails only if a restart would help", responses: { 200: responses.probe } },
-  ready: {
-    summary: "Fails while this node cannot serve requests",
-    query: {
-      writes: optional(
-        v.picklist(["required", "optional"]),
-        "With optional, refused writes are no failure.",
-      ),
-    },
-    responses: { 200: responses.probe },
-  },
-  page: { summary: "The cluster page", responses: { 200: "text/html" } },
-  openApi: { summary: "This document", responses: { 200: "application/json" } },
-} as const;
-
-/** Returns the routes of the application, followed by those that every service has. */
-function routeTable(
-  service: Service,
-  { routes = [], limits }: HttpOptions,
-): readonly ListedRoute[] {
-  const snapshots = new SnapshotRoute(limits?.maxSnapshots ?? defaultHttpLimits.maxSnapshots);
-  const readiness = new ReadinessRoute();
-  const page = (): Promise<Response> => pageResponse();
-  let document: Promise<object> | undefined;
-  const describe = async (): Promise<Response> => {
-    document ??= import("./routes/openapi.ts").then(({ openApiOf }) =>
-      openApiOf(table, service.version),
-    );
-    return Response.json(await document);
-  };
-  const builtIns: readonly (readonly [method: string, path: string, Role, BuiltInAnswer])[] = [
-    ["POST", "/v1/cluster/leader-transfer", "admin", transferLeadership],
-    ["GET", "/v1/cluster/members", "read", getMembers],
-    ["POST", "/v1/cluster/members", "admin", addMember],
-    ["PATCH", "/v1/cluster/members", "admin", changeMembers],
-    ["PATCH", "/v1/cluster/members/:id", "admin", changeMember],
-    ["DELETE", "/v1/cluster/members/:id", "admin", removeMember],
-    ["POST", "/v1/cluster/members/:id/readmission", "admin", readmitMember],
-    [
-      "GET",
-      "/v1/cluster/snapshot",
-      "admin",
-      builtIn(described.backup, snapshots.get.bind(snapshots)),
-    ],
-    ["POST", "/v1/cluster/snapshot", "admin", builtIn(described.snapshot, takeSnapshot)],
-    ["GET", "/v1/status", "read", builtIn(described.status, statusResponse)],
-    ["GET", "/livez", "read", builtIn(described.live, livenessResponse)],
-    ["GET", "/readyz", "read", builtIn(described.ready, readiness.get.bind(readiness))],
-    ["GET", "/", "read", builtIn(described.page, page)],
-    ["GET", "/openapi.json", "read", builtIn(described.openApi, describe)],
+export function createHttpApp(service: Service, options: HttpOptions = {}): HttpApp {
+  const {
+    routes: ownRoutes = new Hono(),
+    hostRules = { hosts: [], refusesOtherHosts: false },
+    access = new AccessControl(),
+    onOriginRefused = () => {},
+  } = options;
+  const siteRules = { hostRules, onOriginRefused };
+  const publicRoutes = [probeRoutes(service), pageRoutes()];
+  const builtInRoutes = [
+    callRoutes(),
+    changeRoutes(),
+    memberRoutes(service),
+    leadershipRoutes(service),
+    snapshotRoutes(service, options.limits?.maxSnapshots ?? defaultHttpLimits.maxSnapshots),
+    statusRoutes(service),
+    openApiRoutes(service, () => routes),
+    ...(options.nodeRoutes ?? []),
+    ...publicRoutes,
   ];
-  const table: readonly ListedRoute[] = [
-    ...routes.map((route) => ({
-      ...route,
-      path: route.path.replace(/^\/?/, "/"),
-      role: roleOf(route),
-    })),
-    ...builtIns.map(([method, path, role, answerOf]) => ({
-      method,
-      path,
-      role,
-      answer: answerOf(service),
-    })),
-  ];
-  return table;
+  const routes: readonly ListedRoute[] = listRoutes([ownRoutes, ...builtInRoutes]);
+
+  // A separate app, so that no route of the application receives a request without credentials.
+  const publicApp = appWithProblems(service);
+  for (const group of publicRoutes) publicApp.route("/", group);
+
+  const app = appWithProblems(service);
+  app.use(finishResponse(service));
+  for (const middleware of options.beforeAuthentication ?? []) app.use(middleware);
+  app.use(clientPath, clientCors(service, { ...siteRules, isOpen: access.isOpen }));
+  app.use(admission(service, { access, siteRules, routes, publicApp }));
+  mount(app, ownRoutes);
+  for (const group of builtInRoutes) app.route("/", group);
+  // It comes last, so it runs only for requests that no route has answered.
+  app.use(
+    methodNotAllowed({
+      app,
+      onMethodNotAllowed: (c, methods) => methodProblem(c, service, methods),
+    }),
+  );
+
+  return { handle: (request, bindings = {}) => app.fetch(request, bindings), routes };
 }
 
-function roleOf({ role, method }: Route): Role {
-  return role ?? (method === "GET" ? "read" : "write");
+function appWithProblems(service: Service): Hono {
+  return new Hono()
+    .onError((error, c) => errorResponse(c, service, error))
+    .notFound((c) => routeProblem(c, service));
 }
 
-/** Returns a copy: the headers of a response from `fetch` cannot be changed. */
-function asLastOfConnection({ body, status, headers }: Response): Response {
-  const copy = new Headers(headers);
-  copy.set("connection", "close");
-  return new Response(body, { status, headers: copy });
-}
-
-/** Also ends a stream, which would otherwise stay open. */
-function withoutBody({ body, status, headers }: Response): Response {
-  body?.cancel().catch(() => {}); // nobody waits for this body
-  return new Response(null, { status, headers });
+function mount(app: Hono, routes: Routes): void {
+  if (routes instanceof Hono) {
+    app.route("/", routes);
+    return;
+  }
+  // The app comes from another copy of Hono. `route` would mistake that copy's default error
+  // handler for a custom one, and every redirect to the leader would become a plain 500.
+  for (const { method, path, handler } of routes.routes) app.on(method, path, handler);
 }

@@ -1,23 +1,29 @@
-// Parts of the HTTP interface, for the routes of applications and for programs that call them. Loads no server.
+// Helpers for the Hono routes of an application, and the types of the built-in responses.
 
-export type { Exchange } from "./state.ts";
-export { routesOf } from "./operation.ts";
-export type { Answer, DeclareRoutes, Route, RouteOptions, RouteTable } from "./operation.ts";
-export { storableJson } from "./requests/body.ts";
-export type { JsonObject } from "./requests/body.ts";
-export { conditionHeaders, conditionsOf } from "./requests/conditions.ts";
-export type { Conditions, Tags } from "./requests/conditions.ts";
-export { changeMembers, changesQuery } from "./routes/changes.ts";
+export { answer, callBatch, callersOf, emptyAnswer, streamChanges, streamWatch } from "./state.ts";
+export type { Call } from "@quorate/state/internal";
+export type { StateCallers } from "./state.ts";
 export type { ChangesView } from "./streams/change-streams.ts";
-export { refusalMembers, requestError } from "./responses/problem.ts";
-export { decimal, optional } from "./requests/validators.ts";
-export type { Fields, InputOf, Operation } from "./requests/validators.ts";
-export { pageQuery } from "./requests/parameters.ts";
-export { answerSchema } from "./responses/schemas.ts";
+export type { ServiceEnv } from "./context.ts";
 
+export { requireRole } from "./middleware/roles.ts";
+export { operation } from "./operation.ts";
+export type { Operation } from "./operation.ts";
+export type { Fields, Responses } from "./route-list.ts";
+
+export { readJson, storableJson } from "./requests/body.ts";
+export { conditionsOf } from "./requests/conditions.ts";
+export type { Conditions, Tags } from "./requests/conditions.ts";
+export { nameParam } from "./requests/names.ts";
+export { changesQuery, pageQuery } from "./requests/parameters.ts";
+export { decimal, optional } from "./requests/schemas.ts";
+export { validateHeaders, validateJson, validateQuery } from "./requests/validators.ts";
 export type { JsonValue } from "../json/json-value.ts";
 
+export { refusalMembers, requestError } from "./responses/problem.ts";
+export { answerSchema, changeMembers } from "./responses/schemas.ts";
+
 export type { ListedMember } from "./routes/member-list.ts";
+export type { TakenSnapshot } from "./routes/snapshot.ts";
 export type { MemberStatus, NodeStatus } from "./routes/status.ts";
 export type { ServiceEvent } from "./streams/event-feed.ts";
-export type { TakenSnapshot } from "./routes/snapshot.ts";

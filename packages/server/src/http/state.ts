@@ -1,255 +1,206 @@
-// One request to a route of an application: its checked parts, its calls of the state, and its answer.
+// The functions with which a Hono handler calls the replicated state and sends the result. They
+// take the idempotency key, the consistency level and the user from the context of the request.
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { Calls, Reads, State } from "@quorate/state";
 import {
   batchCaller,
   type Call,
   type CallName,
   type CallResult,
+  commandCallers,
   encodeCall,
   errorOf,
+  queryCallers,
 } from "@quorate/state/internal";
-import type { Caller } from "../access/access-control.ts";
+import type { Context } from "hono";
+import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { type Action, callActions, keyOfUser, queryActions } from "../access/authorization.ts";
-import type { Role } from "../access/rules.ts";
-import { checkCluster, clusterHeaderOf, expectedClusterOf } from "../node/expected-cluster.ts";
-import type { Service } from "./service.ts";
+import { clusterHeaderOf } from "../node/expected-cluster.ts";
 import { countedQuery } from "../node/waiting-inputs.ts";
-import { type AnswerFacts, headersOf, jsonParts, streamHeaders } from "./responses/answers.ts";
-import { checkMembers, type JsonObject, parseJson, readValue, storable } from "./requests/body.ts";
+import { type AnswerFacts, checkRequestCluster, scopeOf } from "./context.ts";
+import { callNameOf, lastEventIdOf, queryOptionsOf } from "./requests/parameters.ts";
+import { eventStreamHeaders, headersOf, jsonAnswer } from "./responses/answers.ts";
+import type { Service } from "./service.ts";
 import { type ChangesView, problemEvent } from "./streams/change-streams.ts";
-import { deferredResponse, responseOf } from "./listener/lazy-response.ts";
-import type { JsonValue } from "../json/json-value.ts";
-import { nameInPath } from "./requests/names.ts";
-import { callNameOf, lastEventIdOf, readRequestOf } from "./requests/parameters.ts";
 
-/** The facts that all requests to one route share. `parameters` has their segments in the path. */
-export type RouteContext = {
-  readonly service: Service;
-  readonly path: string;
-  readonly role: Role;
-  readonly parameters: ReadonlyMap<string, number>;
+/** The commands and queries of a state. Each takes its input, and then the context of a request. */
+export type StateCallers<S extends State> = {
+  readonly call: Calls<S, Context>;
+  readonly read: Reads<S, Context>;
 };
 
-/** The request of an identified client. `body` has the bytes of its body, if they have all arrived. */
-export type Arrival = {
-  readonly request: Request;
-  readonly caller: Caller;
-  readonly body?: Uint8Array | undefined;
-  /**
-   * True if the node's own port received the request. Only that port accepts deferred responses.
-   */
-  readonly isFromListener?: boolean;
-};
+/**
+ * Returns the commands and queries of a state as typed functions for Hono handlers.
+ *
+ * @example
+ * const { call } = callersOf({ counters });
+ * app.post("/hits", async (c) => answer(c, { hits: await call.counters.add("hits", c) }));
+ */
+export function callersOf<S extends State>(state: S): StateCallers<S> {
+  checkArgument(shape.anyObject, "state", state);
+  // `scopeOf` rejects a missing context.
+  return {
+    call: commandCallers(state, (call, c?: Context) => callCommand(c as Context, call)),
+    read: queryCallers(state, (call, c?: Context) => readQuery(c as Context, call)),
+  };
+}
 
-/** A request and the way to its answer. Everything here throws errors that become problems. */
-export class Exchange {
-  readonly request: Request;
-  /** The client. `caller.require("admin")` throws `QUORATE_FORBIDDEN` unless it has that role. */
-  readonly caller: Caller;
-  /** Headers of the answer, also if it is a problem. */
-  readonly headers: Record<string, string> = {};
-  /** The watches and feeds of the response. They are authorized again while it is open. */
-  readonly followed: Action[] = [];
-  readonly #route: RouteContext;
-  readonly #arrival: Arrival;
-  #facts: AnswerFacts | undefined;
-  #hasReadBody = false;
+/** Runs a command once for each `Idempotency-Key`. Rejects if the command refuses or fails. */
+export async function callCommand(c: Context, call: Call): Promise<unknown> {
+  const result = await propose(c, call);
+  if (result.type === "refused") throw explainRefusal(scopeOf(c).service, errorOf(result));
+  return result.answer;
+}
 
-  constructor(route: RouteContext, arrival: Arrival) {
-    this.#route = route;
-    this.#arrival = arrival;
-    this.request = arrival.request;
-    this.caller = arrival.caller;
-  }
+/**
+ * Runs 1 to 1,000 commands in order, once for each `Idempotency-Key`. Each command has its own
+ * result, so a refused command does not undo the others. Rejects only if no command has run.
+ */
+export async function callBatch(
+  c: Context,
+  calls: readonly Call[],
+): Promise<readonly PromiseSettledResult<unknown>[]> {
+  const { service } = scopeOf(c);
+  const submit = batchCaller<object, never>({}, (checked) => propose(c, checked));
+  // The types of the commands are unknown here.
+  const results: readonly PromiseSettledResult<unknown>[] = await submit(() => calls as []);
+  return results.map((result) =>
+    result.status === "rejected"
+      ? { ...result, reason: explainRefusal(service, result.reason) }
+      : result,
+  );
+}
 
-  /** Keeps Vue from wrapping this object in a proxy, which cannot read private fields. */
-  get [Symbol.toStringTag](): string {
-    return "Exchange";
-  }
+/** Runs a query at the consistency level of the request. Rejects like `RaftNode.query`. */
+export async function readQuery(c: Context, call: Call): Promise<unknown> {
+  const scope = scopeOf(c);
+  const { raft } = scope.service.node;
+  const options = queryOptionsOf(c);
+  const { permissions } = scope.caller;
+  if (permissions !== undefined) await permissions.require(queryActions(call));
+  checkRequestCluster(c);
+  // Without a valid lease, the node answers a lease read as linearizable and returns that level.
+  const result = await countedQuery(raft, call, options);
+  const { index, term, consistency } = result;
+  const ageMs = options.consistency === "stale" ? raft.currentStatus().stateAgeMs : undefined;
+  scope.facts = { clusterId: raft.clusterId, position: { index, term }, consistency, ageMs };
+  return result.answer;
+}
 
-  /** Returns a parameter of the path, such as `name` of `/v1/counters/:name`, percent-decoded. Throws `QUORATE_NAME_INVALID`. */
-  parameter(name: string): string {
-    const segment = this.#route.parameters.get(name);
-    if (segment === undefined)
-      throw new Error(`the route ${this.#route.path} has no parameter ${name}`);
-    return nameInPath(this.request.url, segment);
-  }
+/**
+ * Responds like `c.json`, and adds the index and term of the latest call or query: to the body,
+ * and as the headers `Raft-Index` and `Raft-Term`.
+ */
+export function answer(
+  c: Context,
+  body: object,
+  status: ContentfulStatusCode = 200,
+  headers: Readonly<Record<string, string>> = {},
+): Response {
+  const facts = latestFacts(c);
+  const { index, term } = facts.position;
+  return jsonAnswer(c, { ...body, index, term }, { facts, status, headers });
+}
 
-  /** Reads the body: a JSON object with some of these members. Throws the errors of `readValue`. */
-  async body(
-    members: readonly string[],
-    options: { readonly mayBeEmpty?: boolean } = {},
-  ): Promise<JsonObject> {
-    return checkMembers(await this.#readBody(options.mayBeEmpty ?? false), members);
-  }
+/** Responds with 204 and the headers `Raft-Index` and `Raft-Term` of the latest call or query. */
+export function emptyAnswer(c: Context): Response {
+  const headers = headersOf(latestFacts(c));
+  return c.body(null, 204, headers);
+}
 
-  /** Reads the body: any JSON value, or undefined if it is empty. Throws the errors of `readValue`. */
-  async value(): Promise<JsonValue | undefined> {
-    const value = await this.#readBody(true);
-    return value === undefined ? undefined : storable(value, "The body");
-  }
+/**
+ * Responds with server-sent events: the answer of a query now, and whenever it changes.
+ * `membersOf` turns an answer into the JSON object of an event, to which the index is added.
+ *
+ * Rejects with `QUORATE_CLUSTER_CHANGED` if `Last-Event-ID` is an event of another cluster.
+ */
+export async function streamWatch(
+  c: Context,
+  call: Call,
+  membersOf: (answer: unknown) => object,
+): Promise<Response> {
+  const { events, node } = scopeOf(c).service;
+  await permitStream(c, queryActions(call));
+  const stream = events.open(call, { lastEvent: lastEventIdOf(c), membersOf });
+  return c.body(stream, 200, {
+    ...eventStreamHeaders,
+    ...clusterHeaderOf(node.raft),
+    "raft-consistency": "stale",
+  });
+}
 
-  /** Returns a query parameter that contains JSON; undefined if it is absent. Throws `QUORATE_JSON_INVALID`, `QUORATE_REQUEST_INVALID`. */
-  valueInUrl(name: string): JsonValue | undefined {
-    const text = new URL(this.request.url).searchParams.get(name);
-    const subject = `The parameter ${name}`;
-    return text === null ? undefined : storable(parseJson(text, subject), subject);
-  }
+/**
+ * Responds with the change feed of a table, such as `shop.orders`, as server-sent events.
+ * `Last-Event-ID` takes precedence over `view.after`. Rejects with the errors of a feed.
+ */
+export async function streamChanges(
+  c: Context,
+  table: string,
+  view: ChangesView,
+): Promise<Response> {
+  const { changes, node } = scopeOf(c).service;
+  await permitStream(c, [{ type: "changes", path: table, input: undefined }]);
+  const lastEventId = c.req.header("last-event-id") || undefined;
+  const after = lastEventId ?? view.after;
+  const body = await changes.open(table, { ...view, after }).catch((error: unknown) => {
+    // A browser never reconnects after an error response, so a temporary error becomes an event.
+    const isTemporary = isQuorateError(error) && error.retryable;
+    if (lastEventId !== undefined && isTemporary) return problemEvent(error);
+    throw error;
+  });
+  return c.body(body, 200, { ...eventStreamHeaders, ...clusterHeaderOf(node.raft) });
+}
 
-  /** Calls a command, once for each `Idempotency-Key`. Rejects with its refusal, or the error of `StateNode.propose`. */
-  async call(call: Call): Promise<unknown> {
-    const result = await this.#propose(call);
-    if (result.type === "refused") throw this.#explained(errorOf(result));
-    return result.answer;
-  }
-
-  /**
-   * Calls 1 to 1,000 commands in order, once for each `Idempotency-Key`. Each has its own result: a
-   * refused command does not undo the others. Rejects like `call` if no command has run.
-   */
-  async batch(calls: readonly Call[]): Promise<readonly PromiseSettledResult<unknown>[]> {
-    const submit = batchCaller<object, never>({}, (checked) => this.#propose(checked));
-    const results = await submit(() => calls as []); // the types of the commands are unknown here
-    return (results as readonly PromiseSettledResult<unknown>[]).map((result) =>
-      result.status === "rejected" ? { ...result, reason: this.#explained(result.reason) } : result,
-    );
-  }
-
-  /** Answers a query at the level that the request asks for. Rejects with the error of `RaftNode.query`. */
-  async read(call: Call): Promise<unknown> {
-    const { raft } = this.#route.service.node;
-    const options = readRequestOf(this.request);
-    const { permissions } = this.caller;
-    if (permissions !== undefined) await permissions.require(queryActions(call));
-    this.#checkCluster();
-    // Without a valid lease, the node answers a lease read as linearizable and returns that level.
-    const { answer, index, term, consistency } = await countedQuery(raft, call, options);
-    const ageMs = options.consistency === "stale" ? raft.currentStatus().stateAgeMs : undefined;
-    this.#facts = { clusterId: raft.clusterId, position: { index, term }, consistency, ageMs };
-    return answer;
-  }
-
-  /** Returns the response with these members, and with index and term of the latest call or query. */
-  answer(body: object, status = 200): Response {
-    const facts = this.#latestFacts();
-    const { index, term } = facts.position;
-    const parts = jsonParts({ ...body, index, term }, facts, { status, headers: this.headers });
-    return this.#arrival.isFromListener === true ? deferredResponse(parts) : responseOf(parts);
-  }
-
-  /** Returns the response without a body. */
-  emptyAnswer(): Response {
-    return new Response(null, {
-      status: 204,
-      headers: Object.assign(headersOf(this.#latestFacts()), this.headers),
-    });
-  }
-
-  /**
-   * Resolves with server-sent events: the answer of a query now, and whenever it changes.
-   * `membersOf` makes the JSON object of an event from an answer; its index is added. Rejects with
-   * `QUORATE_CLUSTER_CHANGED` if `Last-Event-ID` is an event of another cluster.
-   */
-  async events(call: Call, membersOf: (answer: unknown) => object): Promise<Response> {
-    await this.#follow(queryActions(call));
-    const lastEvent = lastEventIdOf(this.request.headers);
-    const stream = this.#route.service.events.open(call, { lastEvent, membersOf });
-    const headers = {
-      "content-type": "text/event-stream",
-      "raft-consistency": "stale",
-      ...clusterHeaderOf(this.#route.service.node.raft),
-      ...streamHeaders,
-    };
-    return new Response(stream, { status: 200, headers });
-  }
-
-  /**
-   * Resolves with the change feed of a table, such as `shop.orders`, as server-sent events.
-   * `Last-Event-ID` takes precedence over `view.after`. Rejects with the errors of a feed.
-   */
-  async changes(table: string, view: ChangesView): Promise<Response> {
-    await this.#follow([{ type: "changes", path: table, input: undefined }]);
-    const { changes, node } = this.#route.service;
-    const lastEventId = this.request.headers.get("last-event-id") || undefined;
-    const after = lastEventId ?? view.after;
-    const body = await changes.open(table, { ...view, after }).catch((error: unknown) => {
-      // A browser never reconnects after an error response.
-      const isTemporary = isQuorateError(error) && error.retryable;
-      if (lastEventId !== undefined && isTemporary) return problemEvent(error);
-      throw error;
-    });
-    const type = { "content-type": "text/event-stream" };
-    const headers = { ...type, ...clusterHeaderOf(node.raft), ...streamHeaders };
-    return new Response(body, { headers });
-  }
-
-  async #follow(actions: readonly Action[]): Promise<void> {
-    await this.caller.permissions?.require(actions);
-    this.#checkCluster();
-    this.followed.push(...actions);
-  }
-
-  async #propose(call: Call | readonly Call[]): Promise<CallResult> {
-    const { node } = this.#route.service;
-    const name = callNameOf(this.request.headers);
-    const calls = "path" in call ? [call] : call;
-    // A route for the role admin has its own audit record.
-    const audit = this.#route.role === "admin" ? undefined : this.caller.requireCommands(calls);
-    const proposal = this.#proposeIfAllowed(call, name);
-    if (audit !== undefined) {
-      proposal.catch((error: unknown) => audit(codeOf(error) ?? "QUORATE_INTERNAL"));
+async function propose(c: Context, call: Call | readonly Call[]): Promise<CallResult> {
+  const scope = scopeOf(c);
+  const { node } = scope.service;
+  const { permissions } = scope.caller;
+  const calls = "path" in call ? [call] : call;
+  let name: CallName = callNameOf(c) ?? {};
+  const audit = scope.isAdminRoute ? undefined : scope.caller.requireCommands(calls);
+  let result: CallResult;
+  try {
+    if (permissions !== undefined) {
+      const user = await permissions.require(callActions(calls));
+      if (name.key !== undefined) name = { ...name, key: keyOfUser(user, name.key) };
     }
-    const { result } = await proposal;
-    audit?.(result.type === "refused" ? result.code : "ok");
-    this.#facts = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
-    if (result.replayed) this.headers["idempotency-replayed"] = "true";
-    return result;
+    checkRequestCluster(c);
+    const proposal = await node.propose(encodeCall(call, name));
+    result = proposal.result;
+  } catch (error) {
+    audit?.(codeOf(error) ?? "QUORATE_INTERNAL");
+    throw error;
   }
+  audit?.(result.type === "refused" ? result.code : "ok");
+  scope.facts = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
+  if (result.replayed) c.header("idempotency-replayed", "true");
+  return result;
+}
 
-  async #proposeIfAllowed(call: Call | readonly Call[], name: CallName = {}) {
-    const { node } = this.#route.service;
-    const { permissions } = this.caller;
-    const calls = "path" in call ? [call] : call;
-    const user = permissions && (await permissions.require(callActions(calls)));
-    this.#checkCluster();
-    if (user === undefined || name.key === undefined) return node.propose(encodeCall(call, name));
-    return node.propose(encodeCall(call, { ...name, key: keyOfUser(user, name.key) }));
-  }
+async function permitStream(c: Context, actions: readonly Action[]): Promise<void> {
+  const { caller, streamedActions } = scopeOf(c);
+  await caller.permissions?.require(actions);
+  checkRequestCluster(c);
+  streamedActions.push(...actions);
+}
 
-  async #readBody(mayBeEmpty: boolean): ReturnType<typeof readValue> {
-    // A second reading would succeed only if the body has arrived together with the headers.
-    if (this.#hasReadBody || this.request.bodyUsed) {
-      throw new Error(`the route ${this.#route.path} reads the body twice`);
-    }
-    this.#hasReadBody = true;
-    const value = await readValue(this.#arrival, mayBeEmpty);
-    this.#checkCluster();
-    return value;
-  }
+function latestFacts(c: Context): AnswerFacts {
+  const { facts } = scopeOf(c);
+  if (facts === undefined) throw new Error("the route answers without a call or query");
+  return facts;
+}
 
-  /** Even without the header, a route must not write to a cluster what it has read from another. */
-  #checkCluster(): void {
-    const expectedId = expectedClusterOf(this.request) ?? this.#facts?.clusterId;
-    checkCluster(this.#route.service.node.raft, expectedId);
+/** Turns the facts of a command's refusal into details, which become members of the problem. */
+function explainRefusal(service: Service, error: QuorateError): QuorateError {
+  if (!("refusal" in error.details)) return error;
+  const { code, message, hint, retryable, outcome } = error;
+  const facts = error.details["refusal"];
+  const details = typeof facts === "object" ? { ...facts } : {};
+  const described = service.describeRefusal(code, facts);
+  if (described !== undefined) {
+    return new QuorateError({ code, message: described, hint: "", details });
   }
-
-  #latestFacts(): AnswerFacts {
-    if (this.#facts === undefined) throw new Error("the route answers without a call or query");
-    return this.#facts;
-  }
-
-  /** The facts of a command's refusal become members of the problem. */
-  #explained(error: QuorateError): QuorateError {
-    if (!("refusal" in error.details)) return error;
-    const { code, message, hint, retryable, outcome } = error;
-    const facts = error.details["refusal"];
-    const details =
-      typeof facts === "object" ? Object.fromEntries(Object.entries(facts ?? {})) : {};
-    const described = this.#route.service.describeRefusal(code, facts);
-    if (described !== undefined) {
-      return new QuorateError({ code, message: described, hint: "", details });
-    }
-    return new QuorateError({ code, message, hint, retryable, outcome, details });
-  }
+  return new QuorateError({ code, message, hint, retryable, outcome, details });
 }

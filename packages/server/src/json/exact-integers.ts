@@ -1,8 +1,10 @@
-// Finds integers that change when JavaScript reads them. Owners of locks are often 64-bit numbers: rounded, two of them look alike.
+// Finds integers in JSON that JavaScript would round. The owner of a lock, for example, is often a
+// 64-bit number, and two rounded owners could be equal.
 
-import { requestError } from "../http/responses/problem.ts";
-
-/** An integer, where it begins (in UTF-16 code units, from 0), and the number that it would become. */
+/**
+ * An integer, its position in UTF-16 code units from 0, and the number to which it would be
+ * rounded.
+ */
 export type InexactInteger = {
   readonly source: string;
   readonly position: number;
@@ -11,12 +13,12 @@ export type InexactInteger = {
 
 /** Shorter integers are exact. */
 const longInteger = /\d{16}/;
-/** Strings are matched to be skipped. Digits of a fraction or beside an exponent are no integer. */
+/** Strings are matched only to skip them. The digits of a fraction or an exponent do not match. */
 const stringOrLongInteger = /"(?:[^"\\]+|\\.)*"|(?<![\w.+-])-?\d{16,}(?![\d.eE])/g;
 
 /**
- * The first integer in a valid JSON text that would not come back as it is written. Numbers with a fraction or an exponent are
- * floating-point numbers by their notation, and always accepted.
+ * Returns the first integer in valid JSON that would not be returned as it is written. Numbers with
+ * a fraction or an exponent are written as floating-point numbers, so they are always accepted.
  */
 export function findInexactInteger(json: string): InexactInteger | undefined {
   if (!longInteger.test(json)) return undefined;
@@ -27,17 +29,11 @@ export function findInexactInteger(json: string): InexactInteger | undefined {
   return undefined;
 }
 
-/** Throws `QUORATE_REQUEST_INVALID` with the position of the first integer that would be changed. */
-export function refuseInexactIntegers(json: string): void {
-  const found = findInexactInteger(json);
-  if (found === undefined) return;
-  throw requestError("QUORATE_REQUEST_INVALID", describeInexact(found), {
-    position: found.position,
-  });
-}
-
-/** The integer, how it would change, and the remedy. */
+/** Returns a message with the integer, its rounded value and the remedy. */
 export function describeInexact(integer: InexactInteger): string {
   const { source, position, becomes } = integer;
-  return `The integer ${source} at position ${position} would be stored as ${becomes}. Write it as a string.`;
+  return (
+    `The integer ${source} at position ${position} would be stored as ${becomes}. ` +
+    "Write it as a string."
+  );
 }

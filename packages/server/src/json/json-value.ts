@@ -1,4 +1,4 @@
-// JSON values: how deep they may be, which of them cannot be stored, and how the plain data of a state becomes JSON.
+// Converts the data of a state to JSON, and finds JSON values that the state cannot store.
 
 /** Any value that JSON can express. */
 export type JsonValue =
@@ -13,8 +13,8 @@ export type JsonValue =
 export const maxNesting = 100;
 
 /**
- * Returns plain data as JSON: bigints as decimal text, bytes as base64, and numbers that JSON lacks (`NaN`, `Infinity`) as `null`.
- * `undefined` remains.
+ * Converts plain data to JSON. Bigints become decimal strings, bytes become base64, and `NaN` and
+ * `Infinity` become null. Undefined stays undefined.
  */
 export function plainJson(data: unknown): JsonValue | undefined {
   switch (typeof data) {
@@ -35,15 +35,15 @@ export function plainJson(data: unknown): JsonValue | undefined {
   }
 }
 
-function plainMember([name, value]: readonly [string, unknown]): readonly (readonly [
-  string,
-  JsonValue,
-])[] {
+function plainMember([name, value]: [string, unknown]): [string, JsonValue][] {
   const json = plainJson(value);
   return json === undefined ? [] : [[name, json]];
 }
 
-/** Returns why a value cannot be stored: a number is too large (`1e999`), or a text is not Unicode (`"\ud800"`). */
+/**
+ * Returns why a value cannot be stored: a number is too large, such as `1e999`, or a string is not
+ * Unicode, such as `"\ud800"`.
+ */
 export function whyUnstorable(value: JsonValue): string | undefined {
   if (typeof value === "number" && !Number.isFinite(value))
     return "a number is too large for a double-precision value";
@@ -58,8 +58,8 @@ export function whyUnstorable(value: JsonValue): string | undefined {
 }
 
 /**
- * Whether a JSON text has more than `levels` levels of arrays and objects. Looks at the text because parsing a deep one takes
- * many times longer than parsing a flat one of the same size.
+ * Returns true if JSON has more than `levels` levels of arrays and objects. It scans the string,
+ * because parsing deep JSON takes many times longer than parsing flat JSON of the same size.
  */
 export function isDeeperThan(levels: number, text: string): boolean {
   if (text.length <= levels) return false;

@@ -3,7 +3,7 @@
 
 import { clusterChanged, clusterIdHeader } from "@quorate/client/internal";
 import { QuorateError } from "@quorate/contracts";
-import type { ServiceNode } from "../http/service.ts";
+import type { ServiceNode } from "./service-node.ts";
 
 type Raft = Pick<ServiceNode["raft"], "clusterId" | "currentStatus">;
 

@@ -2,7 +2,7 @@
 
 import type { ServerStatus } from "@quorate/client";
 import { decodeAddress } from "@quorate/node/internal";
-import type { ServiceNode } from "../http/service.ts";
+import type { ServiceNode } from "./service-node.ts";
 
 /** Returns the status of this moment: plain data. */
 export function serverStatus({

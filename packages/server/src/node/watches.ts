@@ -5,7 +5,7 @@ import { type Clock, QuorateError } from "@quorate/contracts";
 import { CurrentWatches, type WatchPatience } from "@quorate/node/internal";
 import { type Call, decodeCall } from "@quorate/state/internal";
 import { checkCluster } from "./expected-cluster.ts";
-import type { ServiceNode } from "../http/service.ts";
+import type { ServiceNode } from "./service-node.ts";
 import { countInput } from "./waiting-inputs.ts";
 
 export type WatchParts = {

@@ -10,7 +10,7 @@ export type HostPort = { readonly host: string; readonly port: number };
 /** The address of an HTTP interface. */
 export type HttpAddress = HostPort & {
   /** The node, or a proxy in front of it, serves HTTPS. */
-  readonly isTls?: true;
+  readonly isTls?: boolean;
   /** The prefix that a proxy removes, such as `/quorate`. Without a final slash. */
   readonly path?: string;
 };
@@ -19,7 +19,10 @@ const httpAddressParts =
   /^(?:(?<scheme>https?):\/\/)?(?<rest>[^/]*)(?<path>(?:\/(?!\.+(?:\/|$))[\w.~%@:+-]+)*)\/?$/;
 const hostPort = /^(?:\[([0-9a-fA-F:.%]+)\]|([^\s:[\]/@]+)):(\d{1,5})$/;
 
-/** Splits `HOST:PORT` or `[IPV6]:PORT`; undefined if it is neither. `minPort` is 0 where the system may choose. */
+/**
+ * Parses `HOST:PORT` or `[IPV6]:PORT`, and returns undefined for any other string. `minPort` is 0
+ * where the system may choose the port.
+ */
 export function parseHostPort(text: string, minPort: 0 | 1): HostPort | undefined {
   const match = hostPort.exec(text);
   const host = match?.[1] ?? match?.[2];
@@ -34,17 +37,20 @@ export function parseHostPort(text: string, minPort: 0 | 1): HostPort | undefine
 export function parseHttpAddress(text: string): HttpAddress | undefined {
   const { scheme, rest = "", path = "" } = httpAddressParts.exec(text)?.groups ?? {};
   const defaultPort = scheme === "https" ? 443 : 80;
-  const address =
-    parseHostPort(rest, 1) ??
-    (scheme === undefined ? undefined : parseHostPort(`${rest}:${defaultPort}`, 1));
+  let address: HttpAddress | undefined = parseHostPort(rest, 1);
+  if (scheme !== undefined) address ??= parseHostPort(`${rest}:${defaultPort}`, 1);
   if (address === undefined) return undefined;
-  return { ...address, ...(scheme === "https" && { isTls: true }), ...(path !== "" && { path }) };
+  if (scheme === "https") address = { ...address, isTls: true };
+  return path === "" ? address : { ...address, path };
 }
 
-/** The base address of an HTTP interface, in the form in which addresses are compared. */
+/**
+ * Returns the base URL of an HTTP interface, in the normal form in which addresses are compared.
+ */
 export function urlOf(httpAddress: HttpAddress): string {
   const { isTls, path = "", ...address } = httpAddress;
-  return new URL(`${isTls === true ? "https" : "http"}://${formatHostPort(address)}`).origin + path;
+  const scheme = isTls === true ? "https" : "http";
+  return new URL(`${scheme}://${formatHostPort(address)}`).origin + path;
 }
 
 /**
@@ -61,12 +67,15 @@ export function normalAddress(
   return { host: address.host, text: format(address) };
 }
 
-/** True for addresses that never leave the machine. */
+/** Returns true for hosts that only the same machine can reach. */
 export function isLoopback(host: string): boolean {
   return host === "localhost" || host === "::1" || /^127(?:\.\d{1,3}){3}$/.test(host);
 }
 
-/** True for addresses of all interfaces, such as 0.0.0.0: a server can listen on them, but clients cannot connect to them. */
+/**
+ * Returns true for hosts that stand for all interfaces, such as 0.0.0.0. A server can listen on
+ * them, but a client cannot connect to them.
+ */
 export function isWildcard(host: string): boolean {
   return host === "0.0.0.0" || host === "::" || host === "*";
 }

@@ -3,18 +3,19 @@
 import { once } from "node:events";
 import { type IncomingMessage, request as httpRequest } from "node:http";
 import { text } from "node:stream/consumers";
+import { type Context, type Handler, Hono } from "hono";
 import { describe, expect, onTestFinished, test } from "vitest";
-import type { Answer, Exchange } from "../../src/http/index.ts";
+import { nameParam, readJson } from "../../src/http/index.ts";
 import { type AccessLimits, hashToken, serve, type ServeOptions } from "../../src/index.ts";
-import type { Shop } from "../support/cluster.ts";
+
 import { singleMember } from "../support/single-member.ts";
 
 const watchPath = '/v1/watch/counters/get?input="hits"';
-const named = (name: string): Answer => {
+const named = (name: string): Handler => {
   return () => new Response(name);
 };
 
-async function start(options: ServeOptions<Shop>) {
+async function start(options: ServeOptions) {
   const defects: unknown[] = [];
   const service = await serve(await singleMember(), {
     http: 0,
@@ -27,7 +28,7 @@ async function start(options: ServeOptions<Shop>) {
   return { service, defects, ask };
 }
 
-function limitedTo(limits: AccessLimits): ServeOptions<Shop> {
+function limitedTo(limits: AccessLimits): ServeOptions {
   return {
     access: { tokens: [{ name: "app", role: "write", hash: hashToken("secret"), limits }] },
   };
@@ -47,7 +48,7 @@ test("HEAD does not count the bytes that it does not send", async () => {
   const large = named("x".repeat(1_000_000));
   const { ask } = await start({
     ...limitedTo({ bytesPerSecond: 1000 }),
-    routes: (http) => http.get("/large", large),
+    routes: new Hono().get("/large", large),
   });
   await ask("HEAD", "/large");
   expect(await (await ask("GET", "/large")).text()).toHaveLength(1_000_000);
@@ -68,15 +69,14 @@ test.each([
 });
 
 describe("paths of an application", () => {
-  const routes: ServeOptions<Shop>["routes"] = (http) => {
-    http.get("/files/special", named("special"));
-    http.get("/files/*", named("any file"));
-    http.get("/files/late", named("hidden by the wildcard"));
-    http.put("/files/:name", named("put"));
-    http.get("/größe", named("size"));
-    http.get("items/:id", (exchange) => new Response(exchange.parameter("id")));
-    http.get("/v1/status", named("own status"));
-  };
+  const routes = new Hono()
+    .get("/files/special", named("special"))
+    .get("/files/*", named("any file"))
+    .get("/files/late", named("hidden by the wildcard"))
+    .put("/files/:name", named("put"))
+    .get("/größe", named("size"))
+    .get("items/:id", (c) => c.text(nameParam(c, "id")))
+    .get("/v1/status", named("own status"));
 
   test.each([
     ["/files/special?x=1", "special"],
@@ -110,7 +110,7 @@ describe.each(["GET", "HEAD"])("%s", (method) => {
     "of a route that returns %j is a defect that names the route",
     async (returned) => {
       const { ask, defects } = await start({
-        routes: (http) => http.get("/wrong", () => returned as never),
+        routes: new Hono().get("/wrong", () => returned as never),
       });
       expect((await ask(method, "/wrong")).status).toBe(500);
       expect(defects).toEqual([new Error("the route GET /wrong has returned no Response")]);
@@ -120,64 +120,68 @@ describe.each(["GET", "HEAD"])("%s", (method) => {
 
 test("a node that drains passes on a response whose headers cannot be changed", async () => {
   const { service, ask } = await start({
-    routes: (http) => http.get("/passed", () => fetch("data:,passed")),
+    routes: new Hono().get("/passed", () => fetch("data:,passed")),
   });
   await service.drain();
   const response = await ask("GET", "/passed");
   expect([await response.text(), response.headers.get("connection")]).toEqual(["passed", "close"]);
 });
 
-describe.each(["with", "after"])("a body that arrives %s its headers", (when) => {
-  async function send(method: "get" | "post", read: (exchange: Exchange) => Promise<unknown>) {
-    const routed = Promise.withResolvers<void>();
-    const answer: Answer = async (exchange) => {
-      routed.resolve();
-      return Response.json({ read: await read(exchange) });
-    };
-    const { service, defects } = await start({ routes: (http) => http[method]("/body", answer) });
-    const headers = { "content-type": "application/json", "content-length": 7 };
-    const request = httpRequest(`${service.url}/body`, { method, headers, agent: false });
-    const responding = once(request, "response");
-    if (when === "after") {
-      request.flushHeaders();
-      await routed.promise;
-    }
-    request.end('{"a":1}');
-    const response: IncomingMessage = (await responding)[0];
-    return { status: response.statusCode, json: JSON.parse(await text(response)), defects };
-  }
-
-  test.each<[string, (exchange: Exchange) => Promise<unknown>]>([
-    ["the exchange", (exchange) => exchange.value()],
-    ["the request", ({ request }) => request.json()],
-    ["the stream of the request", ({ request }) => new Response(request.body).json()],
-    [
-      "a clone first",
-      (exchange) =>
-        exchange.request
-          .clone()
-          .text()
-          .then(() => exchange.value()),
-    ],
-  ])("is read through %s", async (_way, read) => {
-    expect(await send("post", read)).toMatchObject({ status: 200, json: { read: { a: 1 } } });
-  });
-
-  test.each<[string, (exchange: Exchange) => Promise<unknown>]>([
-    ["the exchange", (exchange) => exchange.body(["a"])],
-    ["the request", ({ request }) => request.text()],
-  ])(
-    "cannot be read again after %s has read it: that is a defect of the route",
-    async (_way, first) => {
-      const reply = await send("post", (exchange) => first(exchange).then(() => exchange.value()));
-      expect(reply).toMatchObject({
-        status: 500,
-        defects: [new Error("the route /body reads the body twice")],
+describe.each(["with", "after", "in chunks after"])(
+  "a body that arrives %s its headers",
+  (when) => {
+    async function send(method: "get" | "post", read: (c: Context) => Promise<unknown>) {
+      const routed = Promise.withResolvers<void>();
+      const routes = new Hono().on(method, "/body", async (c) => {
+        routed.resolve();
+        return Response.json({ read: await read(c) });
       });
-    },
-  );
+      const { service, defects } = await start({ routes });
+      const length =
+        when === "in chunks after" ? { "transfer-encoding": "chunked" } : { "content-length": 7 };
+      const headers = { "content-type": "application/json", ...length };
+      const request = httpRequest(`${service.url}/body`, { method, headers, agent: false });
+      const responding = once(request, "response");
+      if (when !== "with") {
+        request.flushHeaders();
+        await routed.promise;
+      }
+      request.end('{"a":1}');
+      const response: IncomingMessage = (await responding)[0];
+      return { status: response.statusCode, json: JSON.parse(await text(response)), defects };
+    }
 
-  test("is ignored for GET", async () => {
-    expect((await send("get", (exchange) => exchange.value())).json).toEqual({});
-  });
-});
+    test.each<[string, (c: Context) => Promise<unknown>]>([
+      ["readJson", readJson],
+      ["Hono", (c) => c.req.json()],
+      ["the raw request", (c) => c.req.raw.json()],
+      ["the stream of the request", (c) => new Response(c.req.raw.body).json()],
+      [
+        "a clone, and then readJson",
+        (c) =>
+          c.req.raw
+            .clone()
+            .text()
+            .then(() => readJson(c)),
+      ],
+      ["Hono, and then readJson", (c) => c.req.text().then(() => readJson(c))],
+      ])("is read through %s", async (_way, read) => {
+      expect(await send("post", read)).toMatchObject({ status: 200, json: { read: { a: 1 } } });
+    });
+
+    test.each<[string, (c: Context) => Promise<unknown>]>([
+    ["readJson", readJson],
+    ["the raw request", (c) => c.req.raw.text()],
+  ])("cannot be read again after %s has read it, which is a defect", async (_way, first) => {
+    const reply = await send("post", (c) => first(c).then(() => readJson(c)));
+    expect(reply).toMatchObject({
+      status: 500,
+      defects: [{ message: "the route reads the body twice" }],
+    });
+    });
+
+    test("is ignored for GET", async () => {
+      expect((await send("get", readJson)).json).toEqual({});
+    });
+  },
+);

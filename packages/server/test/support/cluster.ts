@@ -12,6 +12,7 @@ import {
 } from "@quorate/memory";
 import { readClusterData, startNode, type StateNode, writeNewCluster } from "@quorate/node";
 import { defineState, refusal, type StateLimits, table } from "@quorate/state";
+import { Hono } from "hono";
 import { ClientPort } from "../../src/client-port/client-port.ts";
 import { AccessControl, type Caller } from "../../src/access/access-control.ts";
 import { tokenOf } from "../../src/http/middleware/authentication.ts";
@@ -236,10 +237,12 @@ export class Cluster {
     });
     const answers = new NodeAnswers(node, addressOf, clock);
     const streams = new WatchStreams(answers, clock);
-    const handle = (request: Request) => {
-      const caller = access.identify(tokenOf(request), {}, request.headers) as Caller;
-      return answerClient({ request, caller }, answers, streams);
-    };
+    const app = new Hono().all("*", (c) => {
+      const caller = access.identify(tokenOf(c.req.raw), {}, c.req.raw.headers) as Caller;
+      return answerClient(c, { caller, answers, streams });
+    });
+    app.onError((error) => Promise.reject(error));
+    const handle = async (request: Request) => app.fetch(request);
     this.members.set(id, { node, disk, port, handle });
     this.#hanging.delete(id);
     // Connections that were opened meanwhile lead to the old process.

@@ -13,7 +13,7 @@ import { type Shop, shop } from "./cluster.ts";
 const ids = ["a", "b", "c"];
 
 /** `${origin}/a` is the member `a`. `${origin}/any` is one running member after the other. */
-export async function proxiedCluster(options: ServeOptions<Shop> = {}, script = "") {
+export async function proxiedCluster(options: ServeOptions = {}, script = "") {
   const services = new Map<string, RunningService>();
   const proxy = createServer(forwardTo(services, script)).listen(0, "127.0.0.1");
   await once(proxy, "listening");

@@ -1,14 +1,18 @@
-// The connections of the HTTP interface: which one makes room for another, and which request is answered when. A client that
-// sends or reads slowly costs a bounded amount of memory, and keeps out neither other clients nor health checks.
+// Tracks the connections of the HTTP server, and decides when each request is passed to the app.
+//
+// A client that sends or reads slowly costs a bounded amount of memory. It cannot keep out other
+// clients or health checks, because its connection is closed to make room for them.
 
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { answerClientError, endWithProblem, sendProblem } from "../responses/early-problems.ts";
 import type { HttpLimits } from "./limits.ts";
-import { isProbe } from "../routes/probes.ts";
 
-/** Only watches, snapshots and reads that wait for an index take longer, in ms. */
-const ordinaryMs = 5000;
+/** Only watches, snapshots and reads that wait for an index take longer. */
+const ORDINARY_REQUEST_MS = 5000;
+
+/** These requests monitor the node, so they are answered even under overload. */
+const probeUrl = /^\/(?:livez|readyz|metrics|v1\/status)(?:[?#]|$)/;
 
 /** Passes a request on to the handler. */
 type Answer = (incoming: IncomingMessage, outgoing: ServerResponse) => void;
@@ -22,7 +26,7 @@ type Connection = {
   sinceMs: number;
   /** Received bytes of the body of the oldest request. */
   bodyBytes: number;
-  /** The handler has received that request. */
+  /** True once the handler has received the oldest request. */
   isHandled: boolean;
 };
 
@@ -32,7 +36,10 @@ export class Connections {
   readonly #answer: Answer;
   readonly #open = new Map<Socket, Connection>();
   #busyCount = 0;
-  /** The requests of this turn of the event loop. Handling them together keeps each step's code in the processor's cache. */
+  /**
+   * The connections whose requests arrived in this turn of the event loop. Handling them together
+   * keeps the code of each step in the processor's cache.
+   */
   #arrived: Connection[] = [];
   #isTurnDue = false;
 
@@ -41,11 +48,14 @@ export class Connections {
     this.#answer = answer;
   }
 
-  /** Takes a new connection. If there are too many, the longest idle one is closed. */
+  /** Adds a connection. If there are too many, closes the connection that has been idle longest. */
   add(socket: Socket): void {
     if (this.#open.size >= this.#limits.maxConnections) {
       const oldest = this.#oldest((other) => !isBusy(other));
-      if (oldest === undefined) return void socket.destroy();
+      if (oldest === undefined) {
+        socket.destroy();
+        return;
+      }
       this.#remove(oldest);
       oldest.socket.destroy();
     }
@@ -60,12 +70,16 @@ export class Connections {
     socket.once("close", () => this.#remove(connection));
   }
 
-  /** Answers a request after those that its connection has sent before. */
+  /** Queues a request behind the earlier requests of its connection. */
   onRequest({ socket }: IncomingMessage, outgoing: ServerResponse): void {
-    // The parser continues to the end of the bytes that arrived together.
+    // The parser still emits the requests that arrived together with the one that closed the
+    // socket.
     if (socket.destroyed) return;
     const connection = this.#open.get(socket);
-    if (connection === undefined) return void socket.destroy();
+    if (connection === undefined) {
+      socket.destroy();
+      return;
+    }
     outgoing.on("close", () => this.#end(connection));
     const waiting = connection.responses.push(outgoing);
     if (waiting === 1) {
@@ -78,14 +92,20 @@ export class Connections {
     }
   }
 
-  /** Nothing was sent or received for a while: ends the connection, unless its client waits for this node. */
+  /**
+   * Closes a connection that has been silent for too long, unless its client waits for this node.
+   */
   onTimeout(socket: Socket): void {
     const connection = this.#open.get(socket);
-    if (connection === undefined || !isBusy(connection) || socket.writableLength > 0)
+    if (connection === undefined || !isBusy(connection) || socket.writableLength > 0) {
       socket.destroy();
+    }
   }
 
-  /** Ends a connection after invalid or late bytes. The client takes the problem for the response to its oldest request. */
+  /**
+   * Closes a connection after invalid or late bytes. The client treats a problem as the response to
+   * its oldest request, so a problem is sent only if that request has had no effect.
+   */
   onClientError(error: Error, socket: Socket): void {
     const connection = this.#open.get(socket);
     if (connection === undefined || canReject(connection)) answerClientError(error, socket);
@@ -97,14 +117,14 @@ export class Connections {
     connection.bodyBytes = 0;
     connection.isHandled = false;
     this.#scheduleTurn();
-    if (isProbe(outgoing.req.url ?? "")) this.#handle(connection);
-    else if (this.#hasRoomFor(connection)) this.#arrived.push(connection);
-    else
-      sendProblem(
-        outgoing,
-        "QUORATE_BUSY",
-        `${this.#busyCount - 1} connections are already waiting for responses.`,
-      );
+    if (probeUrl.test(outgoing.req.url ?? "")) {
+      this.#handle(connection);
+    } else if (this.#makeRoomFor(connection)) {
+      this.#arrived.push(connection);
+    } else {
+      const detail = `${this.#busyCount - 1} connections are already waiting for responses.`;
+      sendProblem(outgoing, "QUORATE_BUSY", detail);
+    }
   }
 
   #handle(connection: Connection): void {
@@ -113,15 +133,10 @@ export class Connections {
     if (outgoing === undefined || !connection.socket.writable) return;
     const incoming = outgoing.req;
     connection.isHandled = true;
-    if (
-      incoming.complete &&
-      incoming.readableLength === Number(incoming.headers["content-length"])
-    ) {
+    if (incoming.complete) {
       connection.bodyBytes = incoming.readableLength;
-      // The adapter takes a body that has arrived from this property, which saves the work of a stream. Its version is pinned.
-      Object.assign(incoming, { rawBody: incoming.read(connection.bodyBytes) });
     } else {
-      // The handler decides whether the body is read; a listener for its data would begin to read it.
+      // A listener for `data` would start reading the body, but that is the handler's decision.
       incoming.once("resume", () => {
         incoming.on("data", ({ length }: Uint8Array) => {
           if (connection.responses[0] === outgoing) connection.bodyBytes += length;
@@ -133,13 +148,14 @@ export class Connections {
   }
 
   /**
-   * Returns whether one more connection may wait for this node. If there are too many, closes the first that waits for its
-   * client, or else the first that waits for longer than an ordinary request takes.
+   * Returns true if one more connection may be busy. At the limit, this closes the oldest
+   * connection that waits for its client, or else the oldest one that has been busy for unusually
+   * long.
    */
-  #hasRoomFor(newest: Connection): boolean {
+  #makeRoomFor(newest: Connection): boolean {
     const { maxConnections, probeConnections } = this.#limits;
     if (this.#busyCount <= maxConnections - probeConnections) return true;
-    const latestMs = performance.now() - ordinaryMs;
+    const latestMs = performance.now() - ORDINARY_REQUEST_MS;
     const found =
       this.#oldest((other) => other !== newest && waitsForClient(other)) ??
       this.#oldest((other) => other !== newest && isBusy(other) && other.sinceMs < latestMs);
@@ -147,17 +163,23 @@ export class Connections {
     return found !== undefined;
   }
 
-  /** The oldest response is complete: begins the next request. */
+  /** Begins the next request of a connection whose oldest response is complete. */
   #end(connection: Connection): void {
     if (!this.#open.has(connection.socket)) return;
     connection.responses.shift();
     const next = connection.responses[0];
-    if (next !== undefined) return this.#begin(connection, next);
+    if (next !== undefined) {
+      this.#begin(connection, next);
+      return;
+    }
     this.#busyCount -= 1;
     connection.sinceMs = performance.now();
   }
 
-  /** Handles the requests that have arrived, and checks the memory of all connections once for all of them. */
+  /**
+   * Schedules one turn that handles all new requests, and then checks the memory of all
+   * connections.
+   */
   #scheduleTurn(): void {
     if (this.#isTurnDue) return;
     this.#isTurnDue = true;
@@ -187,8 +209,9 @@ export class Connections {
   #oldest(matches: (connection: Connection) => boolean): Connection | undefined {
     let oldest: Connection | undefined;
     for (const connection of this.#open.values()) {
-      if (connection.sinceMs < (oldest?.sinceMs ?? Infinity) && matches(connection))
+      if (connection.sinceMs < (oldest?.sinceMs ?? Infinity) && matches(connection)) {
         oldest = connection;
+      }
     }
     return oldest;
   }
@@ -196,12 +219,12 @@ export class Connections {
   #giveUp(connection: Connection): void {
     const { socket, responses } = connection;
     this.#remove(connection);
-    if (responses[0]?.req.complete === true || !canReject(connection)) return void socket.destroy();
-    endWithProblem(
-      socket,
-      "QUORATE_BUSY",
-      "Too many requests are waiting, and this one has not arrived completely.",
-    );
+    if (responses[0]?.req.complete === true || !canReject(connection)) {
+      socket.destroy();
+      return;
+    }
+    const detail = "Too many requests are waiting, and this one has not arrived completely.";
+    endWithProblem(socket, "QUORATE_BUSY", detail);
   }
 
   #remove(connection: Connection): void {
@@ -209,21 +232,14 @@ export class Connections {
   }
 }
 
-/** Returns the body of a request, if all of it had arrived when the request was passed on. A `Request` of GET or HEAD has none. */
-export function arrivedBody(incoming: {
-  readonly method?: string | undefined;
-}): Uint8Array | undefined {
-  if (incoming.method === "GET" || incoming.method === "HEAD") return undefined;
-  return "rawBody" in incoming && incoming.rawBody instanceof Uint8Array
-    ? incoming.rawBody
-    : undefined;
-}
-
 function isBusy({ responses }: Connection): boolean {
   return responses.length > 0;
 }
 
-/** Returns whether the oldest request has no response and no effect: it only reads, or waits for its turn or for its body. */
+/**
+ * Returns true if the oldest request has had no response and no effect. That holds for a GET, and
+ * for a request that waits for its turn or for its body.
+ */
 function canReject({ responses: [oldest], isHandled }: Connection): boolean {
   if (oldest === undefined) return true;
   const { req, headersSent } = oldest;

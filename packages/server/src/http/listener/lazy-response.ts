@@ -1,45 +1,50 @@
-// A `Response` that is constructed only if something reads it.
+// A `Response` that is constructed only if a handler or a middleware reads it.
 //
-// A real `Response` wraps its body in a stream. That nearly doubles the time that the HTTP server
-// needs for a small answer. Most routes only return the answer, so the listener writes its parts.
+// A real `Response` wraps its body in a stream, which nearly doubles the CPU time of a small
+// request. `@hono/node-server` avoids that by replacing the global class, but a library must not
+// change globals. So the listener writes the parts of an untouched response to the socket itself.
 
-/** Everything that a response with a string as its body consists of. */
+import type { ContentfulStatusCode } from "hono/utils/http-status";
+
+/** A response whose body is a string. */
 export type ResponseParts = {
-  readonly status: number;
+  readonly status: ContentfulStatusCode;
   readonly headers: Record<string, string>;
   readonly text: string;
 };
 
-type Deferred = { readonly parts: ResponseParts; real: Response | undefined };
+/** `real` is undefined until the response is read. From then on, `parts` may be outdated. */
+export type LazyState = { readonly parts: ResponseParts; real: Response | undefined };
 
-const deferredKey = Symbol("deferred");
+const stateKey = Symbol("lazy response");
 
-const asResponse: ProxyHandler<Deferred> = {
+const proxyHandler: ProxyHandler<LazyState> = {
   getPrototypeOf: () => Response.prototype,
-  get(deferred, key) {
-    if (key === deferredKey) return deferred;
+  get(state, key) {
+    if (key === stateKey) return state;
     // `await` reads this property of every result.
     if (key === "then") return undefined;
-    deferred.real ??= responseOf(deferred.parts);
-    const value: unknown = Reflect.get(deferred.real, key);
+    const { text, status, headers } = state.parts;
+    state.real ??= new Response(text, { status, headers });
+    const value: unknown = Reflect.get(state.real, key);
     const isMethod = typeof value === "function" && key !== "constructor";
-    return isMethod ? value.bind(deferred.real) : value;
+    return isMethod ? value.bind(state.real) : value;
   },
 };
 
-/** Returns a real `Response`. */
-export function responseOf({ status, headers, text }: ResponseParts): Response {
-  return new Response(text, { status, headers });
+/** Only the node's own listener accepts the result. Other HTTP servers need a real `Response`. */
+export function lazyResponse(parts: ResponseParts): Response {
+  const proxy: unknown = new Proxy({ parts, real: undefined }, proxyHandler);
+  return proxy as Response; // the proxy has every member of a Response
 }
 
-/** Returns a stand-in for `responseOf(parts)`. Other HTTP servers may require a real one. */
-export function deferredResponse(parts: ResponseParts): Response {
-  const standIn: unknown = new Proxy({ parts, real: undefined }, asResponse);
-  return standIn as Response; // the proxy has every member of a Response
+/** Returns undefined for a real `Response`. */
+export function lazyStateOf(response: Response): LazyState | undefined {
+  return Reflect.get(Object(response), stateKey);
 }
 
-/** Returns the parts of a deferred response, unless it was read: it may have been changed then. */
-export function unreadPartsOf(response: Response | undefined): ResponseParts | undefined {
-  const deferred: Deferred | undefined = Reflect.get(Object(response), deferredKey);
-  return deferred?.real === undefined ? deferred?.parts : undefined;
+/** Returns true for a lazy response that has not been read. */
+export function isUntouched(response: Response): boolean {
+  const state = lazyStateOf(response);
+  return state !== undefined && state.real === undefined;
 }

@@ -1,22 +1,27 @@
-// The bounds of the HTTP interface.
+// The limits of the HTTP port.
 
 import { shape } from "@quorate/contracts/internal";
 
-/** Bounds of requests, answers and connections. */
+/** The limits of requests, responses and connections. */
 export type HttpLimits = {
-  /** Open connections. Where there are so many, the one that has been idle for the longest time makes room. Default 1024. */
+  /**
+   * Open connections. Beyond this limit, the connection that has been idle longest is closed.
+   * Default 1024.
+   */
   readonly maxConnections: number;
-  /** Connections of `maxConnections` that only health checks may keep busy. Default 64. */
+  /** The part of `maxConnections` that is reserved for health checks. Default 64. */
   readonly probeConnections: number;
-  /** Requests on one connection without a complete response. Beyond it the connection is closed. Default 16. */
+  /**
+   * Requests in flight on one connection. Beyond this limit, the connection is closed. Default 16.
+   */
   readonly maxPipelined: number;
-  /** Watches at once; beyond it `QUORATE_BUSY`. Default 512. */
+  /** Open watches. Further watches fail with `QUORATE_BUSY`. Default 512. */
   readonly maxWatches: number;
-  /** Snapshots that are being sent at once; beyond it `QUORATE_BUSY`. Default 4. */
+  /** Downloads of snapshots in progress. Further downloads fail with `QUORATE_BUSY`. Default 4. */
   readonly maxSnapshots: number;
   /**
-   * Bytes of request bodies, and of responses that clients have not read yet. Beyond it, connections whose clients send or read
-   * slowly are closed, the longest busy first. Default 128 MiB.
+   * Bytes of request bodies, and of responses that clients have not read yet. Beyond this limit,
+   * the connections of slow clients are closed, the longest busy first. Default 128 MiB.
    */
   readonly maxBufferedBytes: number;
   /** Bytes of a request's URL and headers. Default 16 KiB. */
@@ -31,7 +36,7 @@ export type HttpLimits = {
   readonly keepAliveTimeoutMs: number;
 };
 
-/** The bounds that the service uses. */
+/** The default limits of the HTTP port. */
 export const defaultHttpLimits: HttpLimits = {
   maxConnections: 1024,
   probeConnections: 64,
@@ -48,7 +53,7 @@ export const defaultHttpLimits: HttpLimits = {
 
 const limit = shape.optional(shape.wholeNumber({ from: 0 }));
 
-/** Accepts bounds that can work. */
+/** Checks the option `http.limits`. */
 export const httpLimits: shape.Shape = shape.object(
   Object.fromEntries(Object.keys(defaultHttpLimits).map((name) => [name, limit])),
 );

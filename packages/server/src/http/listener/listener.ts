@@ -1,34 +1,50 @@
-// The HTTP server's sockets: limits and time-outs, errors below HTTP, and an orderly end.
+// The HTTP server of a node. It sets the timeouts and limits of the sockets, answers errors below
+// the level of routes, and shuts down in order.
 
-import { createServer, type Server, type ServerResponse } from "node:http";
+import { createServer, type Server } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
-import type { AddressInfo, Server as SocketServer, Socket } from "node:net";
-import { listenError } from "@quorate/connection/internal";
+import type { Socket } from "node:net";
+
 import type { CertificateSet } from "@quorate/connection/certificates";
-import { getRequestListener } from "@hono/node-server";
+import { getRequestListener, type HttpBindings, RequestError } from "@hono/node-server";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import { addressOf, PortTls } from "../../sockets/port-tls.ts";
 import type { HostPort } from "../../sockets/addresses.ts";
 import { describeProblem } from "../responses/problem-catalogue.ts";
-import type { HttpHandler } from "../app.ts";
-import { arrivedBody, Connections } from "./connections.ts";
-import { unreadPartsOf } from "./lazy-response.ts";
+import { listenAt } from "../../sockets/listen.ts";
+import type { ServiceEnv } from "../context.ts";
+import { Connections } from "./connections.ts";
+import { lazyStateOf } from "./lazy-response.ts";
 import { earlyProblem, sendProblem } from "../responses/early-problems.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 
-/** A server that listens. */
+/** Answers one request, like `fetch` of a Hono app. Must not reject. */
+export type HttpHandler = (
+  request: Request,
+  bindings?: ServiceEnv["Bindings"],
+) => Response | Promise<Response>;
+
+/** An HTTP server that listens. */
 export type HttpListener = {
-  /** Where it really listens. */
+  /** The address with the port that the system chose. */
   readonly address: HostPort;
-  /** Replaces certificate and authorities of a server with TLS. Throws `QUORATE_TLS_UNUSABLE`, and then changes nothing. */
+  /**
+   * Replaces the certificate and the authorities of an HTTPS server. Throws `QUORATE_TLS_UNUSABLE`,
+   * and then changes nothing.
+   */
   setTls(tls: CertificateSet): void;
   /**
-   * Takes no new connections, lets requests in progress end for at most `graceMs`, then closes everything. Idempotent.
-   * The handler should answer with `connection: close` by then, or connections stay open for more requests.
+   * Stops accepting connections, waits at most `graceMs` for the requests in flight, and then
+   * closes all connections. Idempotent.
+   *
+   * The handler should already respond with `connection: close`. Otherwise clients keep sending
+   * requests on their open connections.
    */
   close(graceMs: number): Promise<void>;
 };
+
+const IDLE_CHECK_MS = 20;
 
 type ListenOptions = {
   /** Port 0 lets the system choose. */
@@ -36,11 +52,14 @@ type ListenOptions = {
   readonly handler: HttpHandler;
   readonly onDefect: (error: unknown) => void;
   readonly limits?: Partial<HttpLimits>;
-  /** PEM texts. Default: plain HTTP. */
+  /** PEM strings. Default: plain HTTP. */
   readonly tls?: CertificateSet | undefined;
 };
 
-/** Starts to answer HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE` or `QUORATE_TLS_UNUSABLE`. */
+/**
+ * Starts to answer HTTP requests. Rejects with `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE`
+ * or `QUORATE_TLS_UNUSABLE`.
+ */
 export async function listenHttp(options: ListenOptions): Promise<HttpListener> {
   checkArgument(
     shape.object({ listen: shape.anyObject, handler: shape.callback, onDefect: shape.callback }),
@@ -55,16 +74,15 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
     keepAliveTimeout: limits.keepAliveTimeoutMs,
     maxHeaderSize: limits.maxHeaderBytes,
     connectionsCheckingInterval: Math.ceil(limits.headersTimeoutMs / 4),
-    // A missing host is answered as a problem, like other bad requests.
+    // `requestListener` checks this header, so that the response is a problem.
     requireHostHeader: false,
   };
-  const tls =
-    options.tls &&
-    new PortTls(options.tls, {
-      createServer: (tlsOptions) => createHttpsServer({ ...serverOptions, ...tlsOptions }),
-      maxHandshakes: limits.maxConnections,
-      handshakeMs: limits.headersTimeoutMs,
-    });
+  const tlsParts = {
+    createServer: (tlsOptions: object) => createHttpsServer({ ...serverOptions, ...tlsOptions }),
+    maxHandshakes: limits.maxConnections,
+    handshakeMs: limits.headersTimeoutMs,
+  };
+  const tls = options.tls === undefined ? undefined : new PortTls(options.tls, tlsParts);
   const server: Server = tls?.server ?? createServer(serverOptions);
   const onRequest = requestListener(options, tls);
   const connections = new Connections(
@@ -103,22 +121,24 @@ function requestListener(
   { handler, onDefect }: ListenOptions,
   tls: Pick<PortTls<never>, "remoteOf"> | undefined,
 ): ReturnType<typeof getRequestListener> {
-  // If the host has let the library replace `Response`, the constant is of the library's class,
-  // and the library would send it. A clone is always a real `Response`.
+  // If the host application has let the library replace `Response`, this constant is an instance of
+  // the replacement, and the library would send it. A clone is always a real `Response`.
   const alreadySent = RESPONSE_ALREADY_SENT.clone();
   const answer: Parameters<typeof getRequestListener>[0] = async (request, bindings) => {
-    const { incoming, outgoing } = bindings;
+    // The library also serves HTTP/2, but this server does not.
+    const { incoming, outgoing } = bindings as HttpBindings;
     const { headers, httpVersion, socket } = incoming;
     if (headers.host === undefined && httpVersion !== "1.0") {
       return earlyProblem("QUORATE_REQUEST_INVALID", "The request has no Host header.");
     }
     const remote = tls?.remoteOf(socket) ?? { address: addressOf(socket) };
-    const response = await handler(request, remote, arrivedBody(incoming));
-    const parts = unreadPartsOf(response);
-    if (parts === undefined) return response;
+    const response = await handler(request, { incoming, outgoing, remote, request });
+    const lazy = lazyStateOf(response);
+    if (lazy === undefined) return response;
+    if (lazy.real !== undefined) return lazy.real;
+    const { parts } = lazy;
     parts.headers["content-length"] = String(Buffer.byteLength(parts.text));
-    // The library also serves HTTP/2, but this server does not.
-    (outgoing as ServerResponse).writeHead(parts.status, parts.headers).end(parts.text);
+    outgoing.writeHead(parts.status, parts.headers).end(parts.text);
     return alreadySent;
   };
   return getRequestListener(answer, {
@@ -126,37 +146,22 @@ function requestListener(
     overrideGlobalObjects: false,
     // HTTP/1.0 has no Host header, and health checks of load balancers use it.
     hostname: "localhost",
-    // Only requests that are no valid HTTP requests end here; the handler itself never rejects.
+    // The handler never rejects, so normally only requests with an invalid URL or host arrive here.
     errorHandler: (error) => {
-      if (error instanceof Error && error.name === "RequestError")
+      if (error instanceof RequestError) {
         return earlyProblem("QUORATE_REQUEST_INVALID", error.message);
+      }
       onDefect(error);
       return earlyProblem("QUORATE_INTERNAL", describeProblem("QUORATE_INTERNAL").title);
     },
   });
 }
 
-/** Resolves with the address at which the server listens. `option` names the setting in errors. */
-export async function listenAt(
-  server: SocketServer,
-  { host, port }: HostPort,
-  option: string,
-): Promise<HostPort> {
-  await new Promise<void>((resolve, reject) => {
-    server.once("error", (cause) => reject(listenError(cause, { host, port }, option)));
-    // In a worker of node:cluster, the primary would otherwise share the port with the other workers.
-    server.listen({ host, port, exclusive: true }, resolve);
-  });
-  return { host, port: (server.address() as AddressInfo).port }; // it listens, and not at a pipe
-}
-
-const IDLE_CHECK_MS = 20;
-
 async function stop(server: Server, graceMs: number): Promise<void> {
   if (!server.listening) return;
   const timer = setTimeout(() => server.closeAllConnections(), graceMs);
   const closed = new Promise((resolve) => server.close(resolve));
-  // A stream that ends now leaves an idle connection, which a proxy would keep until the limit.
+  // A stream that ends now leaves an idle connection, which a proxy would keep open for `graceMs`.
   const sweeping = setInterval(() => server.closeIdleConnections(), IDLE_CHECK_MS);
   await closed;
   clearInterval(sweeping);

@@ -1,38 +1,82 @@
-// Reports pages whose origin is refused: to the page, and in the log. A browser hides the reason
-// from the page, so its developer would otherwise search for a failure of the network.
+// CORS for the route of `@quorate/client`, so that a client in a browser can follow the leader.
+//
+// Hono's `cors` does not fit here. It answers the preflight of every origin, whereas a refused
+// page must get the same 401 as any other client without a token.
 
+import { clusterIdHeader, keyWindowHeader } from "@quorate/client/internal";
 import type { Clock } from "@quorate/contracts";
 import type { Notice } from "@quorate/node";
+import type { MiddlewareHandler } from "hono";
 import { earlyProblem } from "../responses/early-problems.ts";
+import type { Service } from "../service.ts";
+import { isFromOwnPage, type SiteRules } from "./other-sites.ts";
 
-/** Any site can send requests, so the log has at most so many origins in each period. */
-const LOG = { maxOrigins: 16, periodMs: 600_000 };
+/** Any site can send requests, so the log has a limited number of origins in each period. */
+const ORIGIN_LOG = { maxOrigins: 16, periodMs: 600_000 };
 
-/** Returns a refusal that every page may read. It has no facts about the cluster. */
-export function readableRefusal(): Response {
-  const response = earlyProblem("QUORATE_ORIGIN_REFUSED", "Pages of this origin are refused.");
-  response.headers.set("access-control-allow-origin", "*");
-  return response;
+/** Adds the CORS headers for pages that may change the state. They permit tokens, not cookies. */
+export function clientCors(
+  service: Service,
+  { hostRules, onOriginRefused, isOpen }: SiteRules & { readonly isOpen: boolean },
+): MiddlewareHandler {
+  return async (c, next) => {
+    const origin = c.req.header("origin");
+    if (origin === undefined) return next();
+    const { method } = c.req;
+    // Requests without credentials get the headers too. With restricted access, only listed hosts
+    // count: headers for the pages of members would confirm the addresses of those members.
+    const isAllowed = isOpen
+      ? isFromOwnPage(service, c.req.raw, hostRules)
+      : hostRules.hosts.some((host) => host === URL.parse(origin)?.hostname);
+    if (!isAllowed) {
+      // `refuseOtherSites` reports a POST.
+      if (method !== "POST") onOriginRefused(origin);
+      return method === "GET" ? readableRefusal() : next();
+    }
+
+    const headers = {
+      "access-control-allow-origin": origin,
+      "access-control-allow-headers": `authorization, content-type, ${clusterIdHeader}`,
+      "access-control-expose-headers": `${clusterIdHeader}, ${keyWindowHeader}`,
+      "access-control-max-age": "600",
+    };
+    // A browser sends its preflight without credentials.
+    if (method === "OPTIONS") return c.body(null, 204, headers);
+    await next();
+    for (const [name, value] of Object.entries(headers)) c.header(name, value);
+  };
 }
 
-/** Returns the function that reports a refused origin, once in each period. */
+/** Returns the function that reports a refused origin as a notice, once in each period. */
 export function originReporter(
   clock: Clock,
   onNotice: (notice: Notice) => void,
 ): (origin: string) => void {
   const reported = new Set<string>();
-  let sinceMs = clock.now();
+  let periodStartMs = clock.now();
   return (given) => {
-    if (clock.now() - sinceMs >= LOG.periodMs) {
+    if (clock.now() - periodStartMs >= ORIGIN_LOG.periodMs) {
       reported.clear();
-      sinceMs = clock.now();
+      periodStartMs = clock.now();
     }
     const origin = JSON.stringify(given.slice(0, 256));
-    if (reported.has(origin) || reported.size >= LOG.maxOrigins) return;
+    if (reported.has(origin) || reported.size >= ORIGIN_LOG.maxOrigins) return;
     reported.add(origin);
     const detail =
       `QUORATE_ORIGIN_REFUSED: refused a page of ${origin}; ` +
       "if the page is yours, add its host name to http.hosts";
     onNotice({ type: "originRefused", detail });
   };
+}
+
+/**
+ * Returns a refusal that every page may read. It has no facts about the cluster.
+ *
+ * A browser hides the reason of a failed preflight, so a developer would suspect the network. The
+ * client therefore sends GET after such a failure, and reports this response.
+ */
+function readableRefusal(): Response {
+  const response = earlyProblem("QUORATE_ORIGIN_REFUSED", "Pages of this origin are refused.");
+  response.headers.set("access-control-allow-origin", "*");
+  return response;
 }

@@ -1,90 +1,24 @@
-// Request bodies: JSON of at most 1 MiB, read with its limit enforced before everything is in memory.
+// Reads the body of a request and parses JSON. The size limit is enforced before the whole body is
+// in memory, and every mistake is reported with its position.
 
+import type { Context } from "hono";
 import * as v from "valibot";
-import { refuseInexactIntegers } from "../../json/exact-integers.ts";
+import { describeInexact, findInexactInteger } from "../../json/exact-integers.ts";
 import { jsonErrorPosition } from "../../json/json-position.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
+import { checkRequestCluster, scopeOf, type ServiceEnv } from "../context.ts";
 import { requestError } from "../responses/problem.ts";
 
-/** The members of a JSON object. */
-export type JsonObject = { readonly [key: string]: JsonValue };
-
-const maxBodyBytes = 1024 * 1024;
+const MAX_BODY_BYTES = 1024 * 1024;
 /** Parsing, checking and encoding a larger body takes milliseconds. */
-const largeBytes = 64 * 1024;
-let latestTurn: Promise<void> = Promise.resolve();
+const LARGE_BODY_BYTES = 64 * 1024;
+
+const BODY_TAKEN_KEY = "quorateBodyTaken";
 
 const unstorable = "contains a value that cannot be stored";
 const decoder = new TextDecoder("utf-8", { fatal: true });
 const jsonType = /^application\/json[ \t]*(?:;[ \t]*charset="?utf-8"?[ \t]*)?;?$/i;
-
-/**
- * Returns the body as any JSON value; undefined if it is empty and `emptyAllowed`.
- *
- * Throws `QUORATE_CONTENT_TYPE`, `QUORATE_TOO_LARGE`, `QUORATE_JSON_INVALID`, `QUORATE_REQUEST_INVALID`.
- */
-export async function readValue(
-  { request, body }: { readonly request: Request; readonly body?: Uint8Array | undefined },
-  emptyAllowed: boolean,
-): Promise<JsonValue | undefined> {
-  const { headers } = request;
-  const contentType = headers.get("content-type");
-  const length = headers.get("content-length");
-  if (length !== null && Number(length) > maxBodyBytes) throw tooLarge(`${length} bytes`);
-  refuseContentCoding(headers);
-  if (contentType !== null && !jsonType.test(contentType)) {
-    throw requestError(
-      "QUORATE_CONTENT_TYPE",
-      `The content type is "${contentType}", expected application/json.`,
-    );
-  }
-  let bytes: Uint8Array | ArrayBuffer | undefined;
-  try {
-    bytes =
-      body ?? (await (length === null ? readStream(request, maxBodyBytes) : request.arrayBuffer()));
-  } catch {
-    // The client is slow or gone: no defect of this node.
-    throw requestError(
-      "QUORATE_REQUEST_INVALID",
-      "The connection was closed before the end of the body.",
-    );
-  }
-  if (bytes === undefined) throw tooLarge(`more than ${maxBodyBytes} bytes`);
-  // The HTTP server may not enforce the announced length.
-  if (bytes.byteLength > maxBodyBytes) throw tooLarge(`${bytes.byteLength} bytes`);
-  if (bytes.byteLength === 0 && emptyAllowed) return undefined;
-  if (contentType === null) {
-    throw requestError(
-      "QUORATE_CONTENT_TYPE",
-      "The request has no content type, expected application/json.",
-    );
-  }
-  if (bytes.byteLength > largeBytes) await ownTurn();
-  return parseJson(textOf(bytes), "The body");
-}
-
-/** Throws `QUORATE_CONTENT_TYPE` if the body is compressed. Its response has `Accept-Encoding`. */
-export function refuseContentCoding(headers: Headers): void {
-  const codings = headers.get("content-encoding");
-  if (codings === null || /^(?:identity|[\t ,])*$/i.test(codings)) return;
-  const contentEncoding = codings.slice(0, 64);
-  const message = `The content encoding "${contentEncoding}" is not supported.`;
-  throw requestError("QUORATE_CONTENT_TYPE", message, { contentEncoding });
-}
-
-/** Returns the members of a body, which must all be in `allowed`. An empty body has none. Throws `QUORATE_REQUEST_INVALID`. */
-export function checkMembers(body: JsonValue | undefined, allowed: readonly string[]): JsonObject {
-  if (body === undefined) return {};
-  if (typeof body !== "object" || body === null || Array.isArray(body)) {
-    throw requestError("QUORATE_REQUEST_INVALID", "The body must be a JSON object.", { field: "" });
-  }
-  const unknown = Object.keys(body).find((name) => !allowed.includes(name));
-  if (unknown === undefined) return body as JsonObject; // checked above: an object, and not an array
-  throw invalidField(
-    unknown.slice(0, 64),
-    `is unknown; known: ${allowed.map((name) => `"${name}"`).join(" and ")}`,
-  );
-}
+let latestTurn: Promise<void> = Promise.resolve();
 
 /** The schema of a member that may be any JSON value that the state can store. */
 export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
@@ -95,40 +29,126 @@ export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
   ),
 );
 
-/** Returns a value that can be stored. Throws `QUORATE_REQUEST_INVALID`; `subject` names the value there. */
-export function storable(value: JsonValue, subject: string): JsonValue {
-  const reason = whyUnstorable(value);
-  if (reason === undefined) return value;
-  throw requestError("QUORATE_REQUEST_INVALID", `${subject} ${unstorable}: ${reason}.`);
+/**
+ * Reads a body of at most 1 MiB as any JSON value that the state can store. Returns undefined for
+ * an empty body. Rejects with `QUORATE_CONTENT_TYPE`, `QUORATE_TOO_LARGE`, `QUORATE_JSON_INVALID`
+ * or `QUORATE_REQUEST_INVALID`.
+ */
+export async function readJson(c: Context): Promise<JsonValue | undefined> {
+  scopeOf(c);
+  const value = await readBody(c, { mayBeEmpty: true });
+  if (value !== undefined) checkStorable(value, "The body");
+  return value;
 }
 
-/** The error for a member that does not have the right type. */
-export function invalidField(field: string, problem: string): Error {
-  return requestError("QUORATE_REQUEST_INVALID", `The member "${field}" ${problem}.`, { field });
+/** Parses a query parameter like `readJson` parses a body. */
+export function jsonInQuery(c: Context, name: string): JsonValue | undefined {
+  const text = c.req.query(name);
+  if (text === undefined) return undefined;
+  const subject = `The parameter ${name}`;
+  const value = parseJson(text, subject);
+  checkStorable(value, subject);
+  return value;
 }
 
-/** Resolves in a turn of the event loop that no other caller gets. Heartbeats and votes are sent between such turns. */
+/** Works like `readJson`, but leaves it to the caller to check that the value can be stored. */
+export async function readBody(
+  c: Context,
+  { mayBeEmpty }: { readonly mayBeEmpty: boolean },
+): Promise<JsonValue | undefined> {
+  const contentType = c.req.header("content-type");
+  const length = c.req.header("content-length");
+  if (Number(length) > MAX_BODY_BYTES) throw tooLarge(`${length} bytes`);
+  refuseContentCoding(c);
+  if (contentType !== undefined && !jsonType.test(contentType)) {
+    const message = `The content type is "${contentType}", expected application/json.`;
+    throw requestError("QUORATE_CONTENT_TYPE", message);
+  }
+
+  const bytes = await readBytes(c, MAX_BODY_BYTES);
+  if (bytes === undefined) throw tooLarge(`more than ${MAX_BODY_BYTES} bytes`);
+  if (bytes.length > LARGE_BODY_BYTES) await ownTurn();
+  // An ephemeral node may have changed its cluster during these waits.
+  checkRequestCluster(c);
+
+  if (bytes.length === 0 && mayBeEmpty) return undefined;
+  if (contentType === undefined) {
+    const message = "The request has no content type, expected application/json.";
+    throw requestError("QUORATE_CONTENT_TYPE", message);
+  }
+  return parseJson(decodeUtf8(bytes), "The body");
+}
+
+/**
+ * Returns the body, or undefined if it exceeds the limit. Rejects with `QUORATE_REQUEST_INVALID` if
+ * the body is cut off. Earlier middleware may have read the body with `c.req.text()` or its
+ * relatives, but later code cannot read it again.
+ *
+ * Hono's `bodyLimit` would construct a real `Request` with a stream for every request.
+ */
+export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Array | undefined> {
+  // Without this check, a second read would see an empty body.
+  if (c.get(BODY_TAKEN_KEY) === true) throw new Error("the route reads the body twice");
+  c.set(BODY_TAKEN_KEY, true);
+  const length = c.req.header("content-length");
+  if (Number(length) > maxBytes) return undefined;
+  const arrived = takeArrivedBody(c, Number(length));
+  if (arrived !== undefined) return arrived;
+
+  const wasRead = c.req.raw.bodyUsed;
+  try {
+    if (!wasRead && length === undefined) return await readStream(c.req.raw, maxBytes);
+    const buffer = await (wasRead ? c.req : c.req.raw).arrayBuffer();
+    // Another HTTP server may not enforce the announced length.
+    return buffer.byteLength > maxBytes ? undefined : new Uint8Array(buffer);
+  } catch (cause) {
+    if (wasRead) throw new Error("the route reads the body twice", { cause });
+    const message = "The connection was closed before the end of the body.";
+    throw requestError("QUORATE_REQUEST_INVALID", message);
+  }
+}
+
+/** Throws `QUORATE_CONTENT_TYPE` if the body is compressed. */
+export function refuseContentCoding(c: Context): void {
+  const codings = c.req.header("content-encoding");
+  if (codings === undefined || /^(?:identity|[\t ,])*$/i.test(codings)) return;
+  const contentEncoding = codings.slice(0, 64);
+  const message = `The content encoding "${contentEncoding}" is not supported.`;
+  throw requestError("QUORATE_CONTENT_TYPE", message, { contentEncoding });
+}
+
+/**
+ * Resolves in a turn of the event loop that no other caller gets. So the node sends heartbeats and
+ * votes between two large bodies.
+ */
 export function ownTurn(): Promise<void> {
   latestTurn = latestTurn.then(() => new Promise((resolve) => setImmediate(resolve)));
   return latestTurn;
 }
 
-/** Buffers a body of unannounced length. Returns undefined as soon as it is too large. */
-export async function readStream(
-  { body }: Request,
-  maxBytes: number,
-): Promise<Uint8Array | undefined> {
-  const parts: Uint8Array[] = [];
-  let sizeBytes = 0;
-  for await (const part of body ?? []) {
-    parts.push(part);
-    sizeBytes += part.length;
-    if (sizeBytes > maxBytes) return undefined;
-  }
-  return Buffer.concat(parts);
+/** Takes a body that has arrived completely from Node's buffer. That saves a stream and a copy. */
+function takeArrivedBody(c: Context<ServiceEnv>, length: number): Uint8Array | undefined {
+  const { incoming, request } = c.env ?? {};
+  if (request !== c.req.raw || incoming?.complete !== true) return undefined;
+  if (request.bodyUsed || incoming.readableLength !== length) return undefined;
+  // A `Request` has no body with these methods, whenever the bytes arrive.
+  if (request.method === "GET" || request.method === "HEAD") return undefined;
+  return length === 0 ? new Uint8Array(0) : incoming.read(length);
 }
 
-function textOf(bytes: Uint8Array | ArrayBuffer): string {
+/** Stops reading as soon as the body is too large. */
+async function readStream({ body }: Request, maxBytes: number): Promise<Uint8Array | undefined> {
+  const chunks: Uint8Array[] = [];
+  let sizeBytes = 0;
+  for await (const chunk of body ?? []) {
+    chunks.push(chunk);
+    sizeBytes += chunk.length;
+    if (sizeBytes > maxBytes) return undefined;
+  }
+  return Buffer.concat(chunks);
+}
+
+function decodeUtf8(bytes: Uint8Array): string {
   try {
     return decoder.decode(bytes);
   } catch {
@@ -136,8 +156,8 @@ function textOf(bytes: Uint8Array | ArrayBuffer): string {
   }
 }
 
-/** Throws `QUORATE_JSON_INVALID` or `QUORATE_REQUEST_INVALID`; `subject` names the text there. */
-export function parseJson(text: string, subject: string): JsonValue {
+/** `subject` names the text in errors. */
+function parseJson(text: string, subject: string): JsonValue {
   // The body is one level around the value.
   if (isDeeperThan(maxNesting + 1, text)) {
     const message = `The value has more than ${maxNesting} levels of arrays and objects.`;
@@ -145,19 +165,28 @@ export function parseJson(text: string, subject: string): JsonValue {
   }
   let value: JsonValue;
   try {
-    value = JSON.parse(text) as JsonValue; // JSON.parse makes nothing else
+    value = JSON.parse(text);
   } catch {
     const position = jsonErrorPosition(text);
-    const found =
-      position < text.length ? `unexpected ${JSON.stringify(text[position])}` : "unexpected end";
-    const message = `${subject} is not JSON: ${found} at position ${position}.`;
+    const found = position < text.length ? JSON.stringify(text[position]) : "end";
+    const message = `${subject} is not JSON: unexpected ${found} at position ${position}.`;
     throw requestError("QUORATE_JSON_INVALID", message, { position });
   }
-  refuseInexactIntegers(text);
+  const inexact = findInexactInteger(text);
+  if (inexact !== undefined) {
+    const { position } = inexact;
+    throw requestError("QUORATE_REQUEST_INVALID", describeInexact(inexact), { position });
+  }
   return value;
 }
 
+function checkStorable(value: JsonValue, subject: string): void {
+  const reason = whyUnstorable(value);
+  if (reason === undefined) return;
+  throw requestError("QUORATE_REQUEST_INVALID", `${subject} ${unstorable}: ${reason}.`);
+}
+
 function tooLarge(found: string): Error {
-  const message = `The body has ${found}; ${maxBodyBytes} are allowed.`;
-  return requestError("QUORATE_TOO_LARGE", message, { limitBytes: maxBodyBytes });
+  const message = `The body has ${found}; ${MAX_BODY_BYTES} are allowed.`;
+  return requestError("QUORATE_TOO_LARGE", message, { limitBytes: MAX_BODY_BYTES });
 }

@@ -1,5 +1,6 @@
-// An index of the log together with the id of its cluster, as in `17@5f0c…`. Browsers and HTTP
-// libraries send event ids and entity tags back by themselves, but no header `Raft-Cluster-Id`.
+// A log index together with the id of its cluster, as in `17@5f0c…`. Event ids and entity tags have
+// this form, because browsers and HTTP libraries send them back without the header
+// `Raft-Cluster-Id`.
 
 /** `clusterId` is undefined if the caller has sent only the index. */
 export type ClusterIndex = { readonly index: number; readonly clusterId: string | undefined };
@@ -11,7 +12,7 @@ export function formatClusterIndex({ index, clusterId }: ClusterIndex): string {
   return clusterId === undefined ? String(index) : `${index}@${clusterId}`;
 }
 
-/** Returns undefined for a text that does not match `clusterIndexPattern`. */
+/** Returns undefined for a string that does not match `clusterIndexPattern`. */
 export function parseClusterIndex(text: string): ClusterIndex | undefined {
   const match = clusterIndexPattern.exec(text);
   return match === null ? undefined : { index: Number(match[1]), clusterId: match[2] };

@@ -1,47 +1,47 @@
 // Conditional requests: the headers If-Match and If-None-Match. RFC 9110, sections 13.1 and 13.2.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { Context, Next } from "hono";
 import * as v from "valibot";
-import { checkHeaders, optional } from "./validators.ts";
+import { scopeOf } from "../context.ts";
+import { replaceResponse } from "../responses/answers.ts";
 import { requestError } from "../responses/problem.ts";
+import { optional } from "./schemas.ts";
+import { checkHeaders } from "./validators.ts";
 
 /** Entity tags with their quotes, such as `"17"`. `any` matches every resource that exists. */
 export type Tags = "any" | readonly string[];
 
 /** The conditions of a request. Both must hold. */
 export type Conditions = {
-  /** The resource must match one of these. An empty list never holds. */
-  readonly match?: Tags;
-  /** The resource must match none of these. */
-  readonly noneMatch?: Tags;
+  /** The resource must match one of these tags. An empty list never holds. */
+  readonly match?: Tags | undefined;
+  /** The resource must match none of these tags. */
+  readonly noneMatch?: Tags | undefined;
 };
 
-type ConditionField = v.GenericSchema<string | undefined>;
+type ConditionHeader = "If-Match" | "If-None-Match";
 
 /** RFC 9110 8.8.3. A tag may contain commas, and a list may have empty elements (5.6.1.2). */
 const tag = String.raw`(?:W/)?"[!#-~\x80-\xff]*"`;
 const starOrList = new RegExp(String.raw`^(?:\*|[\t ,]*${tag}(?:[\t ]*,[\t ,]*${tag})*[\t ,]*)$`);
 const tagList = v.pipe(v.string(), v.regex(starOrList, 'must be * or tags in quotes: "17", "18"'));
 
-/** The `headers` of a write that evaluates conditions. Pass its input to `conditionsOf`. */
-export const conditionHeaders: Record<"If-Match" | "If-None-Match", ConditionField> = {
+export const conditionHeaders: Record<ConditionHeader, v.GenericSchema<string | undefined>> = {
   "If-Match": optional(tagList, "Only if the ETag is one of these. With *, only if it exists."),
   "If-None-Match": optional(tagList, "Only if the ETag is none of these. With *, only if absent."),
 };
 
-/** Returns the conditions in the checked headers of a request. */
-export function conditionsOf(headers: {
-  readonly "If-Match"?: string | undefined;
-  readonly "If-None-Match"?: string | undefined;
-}): Conditions {
-  checkArgument(shape.anyObject, "headers", headers);
-  const { "If-Match": match, "If-None-Match": noneMatch } = headers;
+/** Returns the conditions of a request. Throws `QUORATE_REQUEST_INVALID` if they are malformed. */
+export function conditionsOf(c: Context): Conditions {
+  scopeOf(c);
+  if (!hasConditions(c)) return {};
+  const headers = checkHeaders(c, conditionHeaders);
+  const match = parseTags(headers["If-Match"]);
+  const noneMatch = parseTags(headers["If-None-Match"]);
   // If-Match compares strongly, so a weak tag never matches. If-None-Match ignores the weakness.
-  const strongTags = (text: string) => tagsIn(text).filter((each) => !each.startsWith("W/"));
-  const allTags = (text: string) => tagsIn(text).map(withoutWeakness);
   return {
-    ...(match !== undefined && { match: match === "*" ? "any" : strongTags(match) }),
-    ...(noneMatch !== undefined && { noneMatch: noneMatch === "*" ? "any" : allTags(noneMatch) }),
+    match: match === "any" ? match : match?.filter((each) => !each.startsWith("W/")),
+    noneMatch: noneMatch === "any" ? noneMatch : noneMatch?.map(withoutWeakness),
   };
 }
 
@@ -49,42 +49,46 @@ export function conditionsOf(headers: {
 export function failedCondition(
   { match = "any", noneMatch = [] }: Conditions,
   etag: string,
-): "If-Match" | "If-None-Match" | undefined {
+): ConditionHeader | undefined {
   if (match !== "any" && !match.includes(etag)) return "If-Match";
   if (noneMatch === "any" || noneMatch.includes(withoutWeakness(etag))) return "If-None-Match";
   return undefined;
 }
 
-export function hasConditions({ headers }: Request): boolean {
-  return headers.has("if-match") || headers.has("if-none-match");
-}
-
 /**
- * Answers a read that has conditions: with the response of `read`, or with 304.
- *
- * Rejects with `QUORATE_PRECONDITION` or `QUORATE_REQUEST_INVALID`.
+ * The middleware that compares the conditions of a read with the ETag of its response. It replaces
+ * the response with 304, or rejects with `QUORATE_PRECONDITION`, if a condition does not hold.
  */
-export async function readOnCondition(
-  request: Request,
-  read: () => Response | Promise<Response>,
-): Promise<Response> {
-  const conditions = conditionsOf(checkHeaders(conditionHeaders, request.headers));
-  const response = await read();
+export async function conditionalRead(c: Context, next: Next): Promise<void> {
+  if (!hasConditions(c)) return next();
+  const conditions = conditionsOf(c);
+  await next();
+
+  const response = c.res;
   // RFC 9110 13.2.1: a failure or a redirect takes precedence over the conditions.
-  if (!response.ok) return response;
+  if (!response.ok) return;
   const failed = failedCondition(conditions, response.headers.get("etag") ?? "");
-  if (failed === undefined) return response;
-  // A stream would keep its resources.
+  if (failed === undefined) return;
+  // A stream would otherwise keep its resources.
   await response.body?.cancel();
-  if (failed === "If-Match" || request.method === "POST") {
+  if (failed === "If-Match" || c.req.method === "POST") {
+    // Hono copies the headers of `c.res` to the problem, which must keep only the ETag.
+    const etag = response.headers.get("etag");
+    replaceResponse(c, new Response(null, { headers: etag === null ? {} : { etag } }));
     throw requestError("QUORATE_PRECONDITION", `The condition in ${failed} does not hold.`);
   }
   const headers = [...response.headers].filter(([name]) => !name.startsWith("content-"));
-  return new Response(null, { status: 304, headers });
+  replaceResponse(c, new Response(null, { status: 304, headers }));
 }
 
-function tagsIn(list: string): readonly string[] {
-  return list.match(new RegExp(tag, "g")) ?? [];
+function hasConditions({ req }: Context): boolean {
+  return req.header("if-match") !== undefined || req.header("if-none-match") !== undefined;
+}
+
+function parseTags(header: string | undefined): Tags | undefined {
+  if (header === undefined) return undefined;
+  if (header === "*") return "any";
+  return header.match(new RegExp(tag, "g")) ?? [];
 }
 
 function withoutWeakness(etag: string): string {

@@ -1,57 +1,47 @@
-// Names of things in the replicated state, out of a path that is not trusted.
+// Reads the name of a record, such as a counter or a register, from the path of a request.
 
+import type { Context } from "hono";
+import { routePath } from "hono/route";
+import { scopeOf } from "../context.ts";
 import { pathOf, requestError } from "../responses/problem.ts";
 
 export const maxNameBytes = 256;
 
-/** Returns the segments of the parameters of a route: `name` is 3 in `/v1/counters/:name`. */
-export function parametersOf(path: string): ReadonlyMap<string, number> {
-  return new Map(
-    path
-      .split("/")
-      .flatMap((segment, at) => (segment.startsWith(":") ? [[segment.slice(1), at]] : [])),
-  );
+/**
+ * Works like `c.req.param`, but throws `QUORATE_NAME_INVALID` unless the parameter is 1 to 256
+ * bytes of correctly encoded UTF-8.
+ */
+export function nameParam(c: Context, parameter: string): string {
+  scopeOf(c);
+  const name = c.req.param(parameter);
+  if (name === undefined) {
+    throw new Error(`the route ${routePath(c)} has no parameter ${parameter}`);
+  }
+  if (c.req.url.includes("%")) checkEncoding(c.req.url);
+  return checkName(name);
 }
 
-/** Returns the name in a segment of the path, percent-decoded. Throws `QUORATE_NAME_INVALID`. */
-export function nameInPath(url: string, position: number): string {
-  const segment = segmentAt(pathOf(url), position);
-  // The common case: nothing to decode and too short to be too long.
-  if (segment.length <= maxNameBytes && /^[\w-]+$/.test(segment)) return segment;
-  return checkName(decode(segment));
-}
-
-/** A name that URLs can carry, of 1 to 256 bytes. Throws `QUORATE_NAME_INVALID`. */
+/** Returns a name that URLs can carry. Throws `QUORATE_NAME_INVALID` for any other name. */
 export function checkName(name: string): string {
-  // URLs drop such segments on the way, percent-encoded or not, so most clients could never name them.
-  if (name === "." || name === "..")
+  // URL parsers remove these segments, even if they are percent-encoded.
+  if (name === "." || name === "..") {
     throw requestError("QUORATE_NAME_INVALID", `The name "${name}" cannot be used.`);
+  }
   const sizeBytes = Buffer.byteLength(name);
   if (sizeBytes < 1 || sizeBytes > maxNameBytes) {
-    throw requestError(
-      "QUORATE_NAME_INVALID",
-      `The name has ${sizeBytes} bytes; 1 to ${maxNameBytes} are allowed.`,
-    );
+    const message = `The name has ${sizeBytes} bytes; 1 to ${maxNameBytes} are allowed.`;
+    throw requestError("QUORATE_NAME_INVALID", message);
   }
   return name;
 }
 
-function segmentAt(path: string, position: number): string {
-  // The router has matched the path, so the segment exists.
-  let start = 0;
-  for (let passed = 0; passed < position; passed += 1) start = path.indexOf("/", start) + 1;
-  const rest = path.slice(start);
-  const end = rest.search(/[/?#]/);
-  return end === -1 ? rest : rest.slice(0, end);
-}
-
-function decode(segment: string): string {
+/** Hono leaves a malformed escape as it is, so `%ff` and `%25ff` would name the same record. */
+function checkEncoding(url: string): void {
+  const [path = ""] = pathOf(url).split(/[?#]/, 1);
   try {
-    return decodeURIComponent(segment);
+    decodeURIComponent(path);
   } catch {
-    throw requestError(
-      "QUORATE_NAME_INVALID",
-      "The name in the path is not valid percent-encoded UTF-8.",
-    );
+    const message = "The name in the path is not valid percent-encoded UTF-8.";
+    throw requestError("QUORATE_NAME_INVALID", message);
   }
 }

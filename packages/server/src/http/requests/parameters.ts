@@ -1,22 +1,16 @@
-// The headers and query parameters that many routes share: of reads, writes, watches and pages.
+// The headers and query parameters that all reads, writes, watches, feeds or pages share.
 
 import { consistencies } from "@quorate/contracts/internal";
 import type { QueryOptions } from "@quorate/node";
 import { maxPageEntries } from "@quorate/state";
 import type { CallName } from "@quorate/state/internal";
+import type { Context } from "hono";
 import * as v from "valibot";
-import { type ClusterIndex, clusterIndexPattern, parseClusterIndex } from "./cluster-index.ts";
-import { conditionHeaders } from "./conditions.ts";
-import {
-  checkHeaders,
-  checkQuery,
-  decimal,
-  type Fields,
-  flag,
-  type Operation,
-  optional,
-} from "./validators.ts";
 import { requestError } from "../responses/problem.ts";
+import type { Declaration, Fields } from "../route-list.ts";
+import { type ClusterIndex, clusterIndexPattern, parseClusterIndex } from "./cluster-index.ts";
+import { decimal, flag, optional } from "./schemas.ts";
+import { checkHeaders, checkQuery } from "./validators.ts";
 
 type Field<Value> = v.GenericSchema<string | undefined, Value | undefined>;
 
@@ -26,7 +20,7 @@ const readQuery = {
   forward: optional(flag, "A follower answers instead of redirecting. Not for stale reads."),
   max_age_ms: optional(
     decimal(0),
-    "The longest time since the node had contact to a leader. Only for stale reads.",
+    "The longest time since the node had contact with a leader. Only for stale reads.",
   ),
   max_wait_ms: optional(decimal(1, 60_000), "How long the node may wait until it can answer."),
 };
@@ -39,6 +33,9 @@ const watchHeaders = {
     "The id of the last event that the client received.",
   ),
 };
+const changesHeaders = {
+  "Last-Event-ID": optional(v.string(), "A cursor. It takes precedence over `after`."),
+};
 const idempotencyKey = optional(
   v.pipe(v.string(), v.regex(/^[!-~]{1,128}$/)),
   "A write takes effect once per key.",
@@ -50,8 +47,14 @@ const retryHeaders = {
   ),
 };
 const redirect = optional(v.string(), "With `never`, a follower responds with 421 instead of 307.");
+// An HTML form sends a field even if it is empty.
+const pageLimit = v.pipe(
+  v.string(),
+  v.transform((text) => text || "100"),
+  decimal(1, maxPageEntries),
+);
 
-/** The headers that every route checks. */
+/** The headers that every route evaluates. */
 export const commonHeaders: Fields = {
   "Raft-Cluster-Id": optional(
     v.string(),
@@ -59,31 +62,20 @@ export const commonHeaders: Fields = {
   ),
 };
 
-/** The fields that the functions below check, by the kind of route. */
-export const sharedFields: Record<
-  NonNullable<Operation["kind"]>,
-  { query?: Fields; headers: Fields }
+/** The parameters that the functions in this file evaluate, by the kind of route. */
+export const sharedParameters: Record<
+  "read" | "write" | "watch" | "changes",
+  Pick<Declaration, "query" | "headers">
 > = {
-  read: { query: { ...readQuery, redirect }, headers: { ...readHeaders, ...conditionHeaders } },
+  read: { query: { ...readQuery, redirect }, headers: readHeaders },
   write: { query: { redirect }, headers: { "Idempotency-Key": idempotencyKey, ...retryHeaders } },
   watch: { headers: watchHeaders },
-  changes: {
-    headers: {
-      "Last-Event-ID": optional(v.string(), "A cursor. It takes precedence over `after`."),
-    },
-  },
+  changes: { headers: changesHeaders },
 };
-
-// Forms send empty fields.
-const pageLimit = v.pipe(
-  v.string(),
-  v.transform((text) => text || "100"),
-  decimal(1, maxPageEntries),
-);
 
 /** The query of a route that lists keys. Its values are the argument of a table's `page`. */
 export const pageQuery: { prefix: Field<string>; after: Field<string>; limit: Field<number> } = {
-  prefix: optional(v.string(), "Only keys that begin with this text."),
+  prefix: optional(v.string(), "Only keys that begin with this string."),
   after: optional(v.string(), "Only greater keys: the `next` of the previous page."),
   limit: optional(
     pageLimit,
@@ -91,67 +83,59 @@ export const pageQuery: { prefix: Field<string>; after: Field<string>; limit: Fi
   ),
 };
 
+/** The query of a route that responds with `streamChanges`. */
+export const changesQuery: { after: Field<string>; prefix: Field<string> } = {
+  after: optional(v.string(), "A cursor. Without it, the feed begins with a copy."),
+  prefix: optional(v.string(), "Only keys that begin with this string."),
+};
+
 /**
- * Returns the name that makes a write safe to repeat, if it has one. Throws `QUORATE_KEY_INVALID`
- * or `QUORATE_REQUEST_INVALID`.
+ * Returns the name that makes a write safe to repeat, if the request has an idempotency key.
+ * Throws `QUORATE_KEY_INVALID` or `QUORATE_REQUEST_INVALID`.
  */
-export function callNameOf(headers: Headers): CallName | undefined {
-  const key = idempotencyKeyOf(headers);
-  const isRetry = headers.has("raft-retry") && checkHeaders(retryHeaders, headers)["Raft-Retry"];
+export function callNameOf(c: Context): CallName | undefined {
+  const key = c.req.header("idempotency-key");
+  if (key !== undefined && !v.is(idempotencyKey, key)) {
+    const message = "The Idempotency-Key must be 1 to 128 visible ASCII characters.";
+    throw requestError("QUORATE_KEY_INVALID", message);
+  }
+  const hasRetryHeader = c.req.header("raft-retry") !== undefined;
+  const isRetry = hasRetryHeader && checkHeaders(c, retryHeaders)["Raft-Retry"] === true;
   // The header does not count the lost attempts, so there may have been several.
-  if (key !== undefined) return { key, isRetry: isRetry === true, wasLostTwice: isRetry === true };
-  if (isRetry !== true) return undefined;
+  if (key !== undefined) return { key, isRetry, wasLostTwice: isRetry };
+  if (!isRetry) return undefined;
   const message = "Raft-Retry needs the Idempotency-Key of the earlier attempt.";
   throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Raft-Retry" });
 }
 
-function idempotencyKeyOf(headers: Headers): string | undefined {
-  const key = headers.get("idempotency-key") ?? undefined;
-  if (key === undefined || v.is(idempotencyKey, key)) return key;
-  throw requestError(
-    "QUORATE_KEY_INVALID",
-    "The Idempotency-Key must be 1 to 128 visible ASCII characters.",
-  );
-}
-
 /** Returns the options of a read. Throws `QUORATE_REQUEST_INVALID`. */
-export function readRequestOf({ url, headers }: Request): QueryOptions {
-  const minIndex = checkHeaders(readHeaders, headers)["Raft-Min-Index"];
-  const query = url.includes("?") ? checkQuery(readQuery, url) : undefined;
-  const {
-    consistency = "linearizable",
-    forward,
-    max_age_ms: maxAgeMs,
-    max_wait_ms: timeoutMs,
-  } = query ?? {};
+export function queryOptionsOf(c: Context): QueryOptions {
+  const minIndex = checkHeaders(c, readHeaders)["Raft-Min-Index"];
+  const query = c.req.url.includes("?") ? checkQuery(c, readQuery) : undefined;
+  const consistency = query?.consistency ?? "linearizable";
   const field = consistency === "stale" ? "forward" : "max_age_ms";
   if (query?.[field] !== undefined) {
-    throw requestError(
-      "QUORATE_REQUEST_INVALID",
-      `${field} is not for consistency=${consistency}.`,
-      { field },
-    );
+    const message = `${field} is not for consistency=${consistency}.`;
+    throw requestError("QUORATE_REQUEST_INVALID", message, { field });
   }
-  const waiting = {
-    ...(minIndex !== undefined && { minIndex }),
-    ...(timeoutMs !== undefined && { timeoutMs }),
-  };
-  return {
+  const options: { -readonly [Name in keyof QueryOptions]: QueryOptions[Name] } = {
     consistency,
-    forward: forward === true,
-    ...waiting,
-    ...(maxAgeMs !== undefined && { maxAgeMs }),
+    forward: query?.forward === true,
   };
+  if (minIndex !== undefined) options.minIndex = minIndex;
+  if (query?.max_wait_ms !== undefined) options.timeoutMs = query.max_wait_ms;
+  if (query?.max_age_ms !== undefined) options.maxAgeMs = query.max_age_ms;
+  return options;
 }
 
-/** Returns true if the client routes by itself and requests 421 instead of a redirect. */
-export function refusesRedirect({ url, headers }: Request): boolean {
-  const preferences = headers.get("prefer")?.split(",") ?? [];
+/** Returns true if the client finds the leader by itself, and wants 421 instead of a redirect. */
+export function refusesRedirect(c: Context): boolean {
+  const preferences = c.req.header("prefer")?.split(",") ?? [];
   if (preferences.some((token) => /^\s*redirect\s*=\s*"?never"?\s*(;|$)/i.test(token))) return true;
-  return URL.parse(url)?.searchParams.get("redirect") === "never";
+  return c.req.query("redirect") === "never";
 }
 
 /** Returns the last event that the client has received. Throws `QUORATE_REQUEST_INVALID`. */
-export function lastEventIdOf(headers: Headers): ClusterIndex | undefined {
-  return parseClusterIndex(checkHeaders(watchHeaders, headers)["Last-Event-ID"] ?? "");
+export function lastEventIdOf(c: Context): ClusterIndex | undefined {
+  return parseClusterIndex(checkHeaders(c, watchHeaders)["Last-Event-ID"] ?? "");
 }

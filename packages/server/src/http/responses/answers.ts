@@ -1,51 +1,45 @@
-// The responses to calls: successes with their headers, and for failures a problem or the way to the leader.
+// Builds successful responses with the headers that all of them have.
 
 import { clusterIdHeader } from "@quorate/client/internal";
-import { codeOf, QuorateError } from "@quorate/contracts";
-import type { Consistency, LogPosition } from "@quorate/node";
-import type { Service } from "../service.ts";
-import { responseOf, type ResponseParts } from "../listener/lazy-response.ts";
-import { detailOf, leaderOf, pathOf, problemParts } from "./problem.ts";
-import { refusesRedirect } from "../requests/parameters.ts";
+import type { Context } from "hono";
+import type { ContentfulStatusCode } from "hono/utils/http-status";
+import type { AnswerFacts, ServiceEnv } from "../context.ts";
+import { lazyResponse, type ResponseParts } from "../listener/lazy-response.ts";
 
 type HeaderValues = Readonly<Record<string, string>>;
 
+type AnswerOptions = {
+  readonly facts: AnswerFacts;
+  readonly status?: ContentfulStatusCode;
+  readonly headers?: HeaderValues;
+};
+
 /**
- * Headers of an answer that arrives in parts. Without them a reverse proxy collects the parts, or compresses them, and
- * sends the first ones late or never.
+ * The headers of a response that is sent in chunks. Without them, a reverse proxy collects or
+ * compresses the chunks, and sends the first ones late or never.
  */
 export const streamHeaders: HeaderValues = {
   "cache-control": "no-store, no-transform",
   "x-accel-buffering": "no",
 };
 
-/** Facts in the headers of a successful response. */
-export type AnswerFacts = {
-  /** The cluster whose log has this position; undefined while the node belongs to none. */
-  readonly clusterId: string | undefined;
-  readonly position: LogPosition;
-  readonly consistency: Consistency;
-  /** Only for stale reads: time since the node last had contact to a leader. */
-  readonly ageMs?: number | undefined;
+export const eventStreamHeaders: HeaderValues = {
+  "content-type": "text/event-stream",
+  ...streamHeaders,
 };
 
-/** Returns a success with a JSON object. */
-export function jsonAnswer(...content: Parameters<typeof jsonParts>): Response {
-  return responseOf(jsonParts(...content));
-}
-
-/** Returns the parts of a success with a JSON object. */
-export function jsonParts(
+export function jsonAnswer(
+  c: Context,
   body: object,
-  facts: AnswerFacts,
-  { status = 200, headers }: { readonly status?: number; readonly headers?: HeaderValues } = {},
-): ResponseParts {
-  const own = headersOf(facts);
-  own["content-type"] = "application/json";
-  return { status, headers: Object.assign(own, headers), text: JSON.stringify(body) };
+  { facts, status = 200, headers: ownHeaders }: AnswerOptions,
+): Response {
+  const headers = headersOf(facts);
+  headers["content-type"] = "application/json";
+  Object.assign(headers, ownHeaders);
+  return textResponse(c, { status, headers, text: JSON.stringify(body) });
 }
 
-/** Returns the headers of every success. */
+/** Returns the headers that every answer of the state has. */
 export function headersOf(facts: AnswerFacts): Record<string, string> {
   const { clusterId, position, consistency, ageMs } = facts;
   const headers: Record<string, string> = {
@@ -59,53 +53,20 @@ export function headersOf(facts: AnswerFacts): Record<string, string> {
   return headers;
 }
 
-/** Returns the way to the leader if the call has to be repeated there, else the problem. */
-export function failureParts(
-  service: Service,
-  request: Request,
-  error: unknown,
-  headers: HeaderValues,
-): ResponseParts {
-  const { url } = request;
-  if (codeOf(error) !== "QUORATE_NOT_LEADER") return problemParts(service, url, error, { headers });
-  const { id: nodeId, raft } = service.node;
-  const { role, term, leaderId: knownId } = raft.currentStatus();
-  const namedId = detailOf(error, "leaderId");
-  const leaderId = typeof namedId === "string" ? namedId : knownId;
-  const leader = leaderOf(service, leaderId);
-  if (leader === null && leaderId !== undefined) {
-    const message = `${leaderId} leads, but ${nodeId} does not know the address of its HTTP interface.`;
-    const hint =
-      "Add the address http of every member to the members, or send the request to the leader.";
-    return problemParts(
-      service,
-      url,
-      new QuorateError({ code: "QUORATE_NO_LEADER", message, hint }),
-    );
-  }
-  // This node may have become the leader in the meantime: a redirect to itself would be a loop.
-  if (leader === null || leader.id === nodeId) {
-    const message = `${nodeId} knows no leader in term ${term}.`;
-    const hint =
-      "Retry after a moment. If the error persists, check that a majority of the nodes is running.";
-    const noLeader = new QuorateError({
-      code: "QUORATE_NO_LEADER",
-      message,
-      hint,
-      retryable: true,
-    });
-    return problemParts(service, url, noLeader);
-  }
-  const message = `${nodeId} is a ${role} in term ${term}; the leader is ${leader.id} at ${leader.http}.`;
-  const hint = "Follow the Location header.";
-  const notLeader = new QuorateError({
-    code: "QUORATE_NOT_LEADER",
-    message,
-    hint,
-    retryable: true,
-  });
-  return problemParts(service, url, notLeader, {
-    status: refusesRedirect(request) ? 421 : 307,
-    headers: { location: leader.http + pathOf(url), "raft-leader": leader.id },
-  });
+/** Responds like `c.body`, but with a lazy response where the result is the same. */
+export function textResponse(c: Context<ServiceEnv>, parts: ResponseParts): Response {
+  const isFromListener = c.env.remote !== undefined;
+  if (isFromListener && !hasHeaders(c)) return lazyResponse(parts);
+  return c.body(parts.text, parts.status, parts.headers);
+}
+
+/** Assigning `c.res` directly would copy the headers of the previous response over the new ones. */
+export function replaceResponse(c: Context, response: Response): void {
+  c.res = undefined;
+  c.res = response;
+}
+
+/** Returns true if a handler or a middleware has called `c.header`. */
+function hasHeaders(c: Context): boolean {
+  return c.newResponse(null).headers.keys().next().done !== true;
 }

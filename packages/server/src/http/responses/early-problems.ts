@@ -1,4 +1,5 @@
-// Problems of requests that do not reach the handler: no node is asked, so leader, term and node are not known.
+// Problems for requests that are refused before authentication, or before they reach the Hono app.
+// They have no facts about the cluster: `leader`, `term` and `node` are null.
 
 import type { ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
@@ -6,14 +7,13 @@ import { codeOf } from "@quorate/contracts";
 import { problemHeaders } from "./problem.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
 
-/** A client that has got its last answer has so long to read it and to close the connection. In ms. */
-const lingerMs = 1000;
+/** The time that a client has to read its last response and to close the connection. */
+const LINGER_MS = 1000;
 const clientErrorCodes: Readonly<Record<string, string>> = {
   HPE_HEADER_OVERFLOW: "QUORATE_HEADERS_TOO_LARGE",
   ERR_HTTP_REQUEST_TIMEOUT: "QUORATE_REQUEST_TIMEOUT",
 };
 
-/** The problem as an answer of a handler. */
 export function earlyProblem(code: string, detail: string): Response {
   return new Response(problemText(code, detail), {
     status: describeProblem(code).status,
@@ -21,7 +21,7 @@ export function earlyProblem(code: string, detail: string): Response {
   });
 }
 
-/** Sends the problem in the place of an answer of the handler. */
+/** Sends a problem for a request that is not passed to the Hono app. */
 export function sendProblem(outgoing: ServerResponse, code: string, detail: string): void {
   const text = problemText(code, detail);
   const headers = {
@@ -32,26 +32,37 @@ export function sendProblem(outgoing: ServerResponse, code: string, detail: stri
   outgoing.writeHead(describeProblem(code).status, headers).end(text);
 }
 
-/** Answers bytes that are no request, and ends their connection also if the client does not. */
+/** Answers bytes that are not valid HTTP, and closes the connection even if the client does not. */
 export function answerClientError(error: Error, socket: Duplex): void {
-  if (codeOf(error) === "ECONNRESET" || !socket.writable) return void socket.destroy();
+  if (codeOf(error) === "ECONNRESET" || !socket.writable) {
+    socket.destroy();
+    return;
+  }
   const code = clientErrorCodes[codeOf(error) ?? ""] ?? "QUORATE_REQUEST_INVALID";
   // The parser's own explanation, such as "Invalid character in Content-Length".
   const reason = "reason" in error && typeof error.reason === "string" ? `: ${error.reason}` : "";
   endWithProblem(socket, code, `${describeProblem(code).title}${reason}.`);
 }
 
-/** Sends the problem in the place of all responses that the client still expects, and ends the connection. */
+/**
+ * Sends one problem instead of all responses that the client still expects, and closes the
+ * connection.
+ */
 export function endWithProblem(socket: Duplex, code: string, detail: string): void {
   const { status, title } = describeProblem(code);
   const body = problemText(code, detail);
   // The rest of the request is not read.
   socket.pause();
-  socket.end(
-    `HTTP/1.1 ${status} ${title}\r\nconnection: close\r\n` +
-      `content-type: application/problem+json\r\ncontent-length: ${Buffer.byteLength(body)}\r\n\r\n${body}`,
-  );
-  setTimeout(() => socket.destroy(), lingerMs).unref();
+  const lines = [
+    `HTTP/1.1 ${status} ${title}`,
+    "connection: close",
+    "content-type: application/problem+json",
+    `content-length: ${Buffer.byteLength(body)}`,
+    "",
+    body,
+  ];
+  socket.end(lines.join("\r\n"));
+  setTimeout(() => socket.destroy(), LINGER_MS).unref();
 }
 
 function problemText(code: string, detail: string): string {

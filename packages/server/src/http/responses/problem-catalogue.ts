@@ -1,33 +1,31 @@
-// The HTTP status of every error, with the titles and remedies of those that only HTTP has.
+// The HTTP status of every error code. For codes that only HTTP has, also the title and the hint.
 
 import { errorCatalogue } from "@quorate/contracts";
+import type { ContentfulStatusCode as Status } from "hono/utils/http-status";
 
-/** How an error is described to people, whatever caused it. */
+/** The parts of a problem that depend only on its code. */
 export type ProblemDescription = {
   /** Short and the same for every occurrence. */
   readonly title: string;
-  /** HTTP status. */
-  readonly status: number;
+  readonly status: Status;
   /** The remedy, for errors without a hint. */
   readonly hint: string;
 };
 
-/** An error of the HTTP interface itself. */
-function entry(status: number, title: string, hint: string): ProblemDescription {
+type Entry = Pick<ProblemDescription, "status"> & Partial<ProblemDescription>;
+
+/** Describes an error that only the HTTP interface has. */
+function entry(status: Status, title: string, hint: string): ProblemDescription {
   return { status, title, hint };
 }
 
-/** An error that `errorCatalogue` describes; a hint here names parts of requests. Those without an entry have the status 500. */
-function known(
-  status: number,
-  hint?: string,
-): Pick<ProblemDescription, "status"> & Partial<ProblemDescription> {
-  return { status, ...(hint !== undefined && { hint }) };
+/** Gives a status to an error of `errorCatalogue`. A hint here names headers or parameters. */
+function known(status: Status, hint?: string): Entry {
+  return hint === undefined ? { status } : { status, hint };
 }
 
-const entries: Readonly<
-  Record<string, Pick<ProblemDescription, "status"> & Partial<ProblemDescription>>
-> = {
+/** An error of `errorCatalogue` that is missing here has the status 500. */
+const entries: Readonly<Record<string, Entry>> = {
   QUORATE_NOT_LEADER: known(307),
   QUORATE_NO_LEADER: known(503),
   QUORATE_PROPOSAL_TIMEOUT: known(
@@ -54,14 +52,14 @@ const entries: Readonly<
   QUORATE_STORE_OUTDATED: known(503),
   QUORATE_WRITES_LOST: known(503),
   QUORATE_NOT_READY: entry(503, "The node is not ready", "See the reasons."),
-  // 422 where no waiting helps: the target is not a voter, or there is no other one.
+  // The route responds with 422 if the target is not a voter, or if there is no other voter.
   QUORATE_TRANSFER_REFUSED: known(409),
-  // 504 and not 503, which invites to repeat blindly: writes are refused during each attempt.
+  // Not 503, after which clients repeat the request: the leader refuses writes during each attempt.
   QUORATE_TRANSFER_ABORTED: known(504),
   QUORATE_CHANGE_IN_PROGRESS: known(409),
   QUORATE_WOULD_LOSE_QUORUM: known(422),
   QUORATE_MEMBERS_OUTDATED: known(422),
-  // 404 if there is no such member, 422 if no waiting helps.
+  // The route responds with 404 for an unknown member, and with 422 if waiting does not help.
   QUORATE_CHANGE_REFUSED: known(409),
   // 503 and not 504: another node may answer at once.
   QUORATE_INDEX_NOT_REACHED: known(503),
@@ -153,10 +151,9 @@ const entries: Readonly<
   ),
 };
 
-/** Codes of the application, such as those of refusals by its commands. */
+/** Describes the codes of the application, such as the refusals of its commands. */
 const unlisted = entry(422, "The request was refused", "Correct the request; it had no effect.");
 
-/** The codes in the table. */
 export const problemCodes: readonly string[] = Object.keys(entries);
 
 /** Returns the description of a code, or a general one if it is a code of the application. */
@@ -167,7 +164,7 @@ export function describeProblem(code: string): ProblemDescription {
   return { status: 500, title: described.title, hint: described.hint, ...own };
 }
 
-/** A URI that identifies the kind of error: RFC 9457 `type`. */
+/** Returns the URI for the member `type` of RFC 9457. */
 export function problemType(code: string): string {
   const name = code.replace(/^QUORATE_/, "");
   return `urn:quorate:error:${name.toLowerCase().replaceAll("_", "-")}`;

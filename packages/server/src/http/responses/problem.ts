@@ -1,17 +1,19 @@
-// Errors as HTTP answers: problem details (RFC 9457) with the members that every Quorate error has.
+// Turns errors into problem details (RFC 9457), with the members that every Quorate error has.
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { Context } from "hono";
+import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
-import { responseOf, type ResponseParts } from "../listener/lazy-response.ts";
-import { describeProblem, problemType } from "./problem-catalogue.ts";
 import type { Service } from "../service.ts";
+import { textResponse } from "./answers.ts";
+import { describeProblem, problemType } from "./problem-catalogue.ts";
 
-/** Extra parts of an error answer. */
+/** Overrides for the response to one error. */
 export type ProblemOptions = {
-  /** Instead of the catalogue's status. */
-  readonly status?: number;
-  /** Instead of the error's own. */
+  /** Replaces the status in the catalogue. */
+  readonly status?: ContentfulStatusCode;
+  /** Replaces the hint of the error. */
   readonly hint?: string;
   readonly headers?: Readonly<Record<string, string>>;
 };
@@ -21,25 +23,20 @@ export const problemHeaders = {
   "cache-control": "no-store",
 } as const;
 
-/** The answer for `error`, whatever it is. A defect of the service is reported to it and answered with 500. */
-export function problemResponse(...failure: Parameters<typeof problemParts>): Response {
-  return responseOf(problemParts(...failure));
-}
-
-/** Returns the parts of `problemResponse`. */
-export function problemParts(
+/** Returns the problem for any error. An error without a code is reported as a defect. */
+export function problemResponse(
+  c: Context,
   service: Service,
-  url: string,
   error: unknown,
   options: ProblemOptions = {},
-): ResponseParts {
+): Response {
   const known = asQuorateError(error);
   if (known === undefined) service.onDefect(error);
   const facts = known ?? defect();
   const entry = describeProblem(facts.code);
-  // 503 invites to repeat blindly; an unknown outcome does not, whatever caused it.
-  const refused = facts.outcome === "unknown" && entry.status === 503 ? 504 : entry.status;
-  const status = options.status ?? refused;
+  // Clients and proxies repeat a request after 503. That is unsafe if the outcome is unknown.
+  const usualStatus = facts.outcome === "unknown" && entry.status === 503 ? 504 : entry.status;
+  const status = options.status ?? usualStatus;
   const { leaderId, term } = service.node.raft.currentStatus();
   const body = JSON.stringify({
     ...facts.details,
@@ -47,7 +44,7 @@ export function problemParts(
     title: entry.title,
     status,
     detail: publicMessageOf(facts),
-    instance: pathOf(url),
+    instance: pathOf(c.req.url),
     code: facts.code,
     hint: options.hint ?? (facts.hint === "" ? entry.hint : facts.hint),
     retryable: facts.retryable,
@@ -56,16 +53,15 @@ export function problemParts(
     term,
     node: service.node.id,
   });
-  const retry = (status === 503 || status === 429) && { "retry-after": "1" };
-  // RFC 9110 12.5.3: by this header, a client distinguishes a refused coding from a refused type.
-  const isCodingRefused = status === 415 && "contentEncoding" in facts.details;
-  const codings = isCodingRefused && { "accept-encoding": "identity" };
-  const cluster = clusterHeaderOf(service.node.raft);
-  return {
-    status,
-    text: body,
-    headers: { ...problemHeaders, ...cluster, ...retry, ...codings, ...options.headers },
+  const headers: Record<string, string> = {
+    ...problemHeaders,
+    ...clusterHeaderOf(service.node.raft),
+    ...options.headers,
   };
+  if (status === 503 || status === 429) headers["retry-after"] = "1";
+  // RFC 9110 12.5.3: this header distinguishes a refused coding from a refused media type.
+  if (status === 415 && "contentEncoding" in facts.details) headers["accept-encoding"] = "identity";
+  return textResponse(c, { status, headers, text: body });
 }
 
 /** Returns the members of a problem that describe one refused command of a batch. */
@@ -88,7 +84,10 @@ function publicMessageOf({ code, message, details }: QuorateError): string {
   }
 }
 
-/** An error of the HTTP layer. `details` become members of the problem. */
+/**
+ * Returns an error for a handler to throw. Its code determines the status, and its `details` become
+ * members of the problem.
+ */
 export function requestError(
   code: string,
   message: string,
@@ -102,7 +101,7 @@ export function detailOf(error: unknown, name: string): unknown {
   return asQuorateError(error)?.details[name];
 }
 
-/** The leader as `{ id, http }`, or null while none is known. */
+/** Returns the leader with its HTTP address, or null if either is unknown. */
 export function leaderOf(
   service: Service,
   leaderId: string | undefined,
@@ -111,12 +110,12 @@ export function leaderOf(
   return leaderId === undefined || http === undefined ? null : { id: leaderId, http };
 }
 
-/** Path and query exactly as they arrived. */
+/** Returns the path and the query of a URL, without decoding them. */
 export function pathOf(url: string): string {
   return url.slice(url.indexOf("/", url.indexOf("://") + 3));
 }
 
-/** Recognised by its shape: another copy of the contracts package may have made it. */
+/** Also accepts an error from another copy of `@quorate/contracts`, where `instanceof` fails. */
 function asQuorateError(error: unknown): QuorateError | undefined {
   if (error instanceof QuorateError) return error;
   const isCopy =

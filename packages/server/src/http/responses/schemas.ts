@@ -1,7 +1,8 @@
-// The schemas of the responses that every service has, for the OpenAPI document. Later versions may add members.
+// The schemas of the built-in responses, for the OpenAPI document. Later versions may add members.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import * as v from "valibot";
+import { optional } from "../requests/schemas.ts";
 
 const text = v.string();
 const whole = v.pipe(v.number(), v.integer());
@@ -9,11 +10,17 @@ const leader = v.object({ id: text, http: text });
 const address = v.nullable(text);
 const progress = { matchIndex: v.optional(whole), lastContactMs: v.optional(whole) };
 
-/** Returns the schema of what `exchange.answer` sends: these members, with `index` and `term`. */
+/** Returns the schema of the body that `answer` sends: these members, with `index` and `term`. */
 export function answerSchema(members: v.ObjectEntries): v.GenericSchema {
   checkArgument(shape.anyObject, "members", members);
   return v.object({ ...members, index: whole, term: whole });
 }
+
+/** The members of an event of `streamChanges`, besides `writes`. */
+export const changeMembers: v.ObjectEntries = {
+  beginsCopy: optional(v.literal(true), "The first part of a copy: discard all earlier records."),
+  cursor: optional(v.string(), "Continues after this event. Absent until a copy is complete."),
+};
 
 /** Problems from before routing and authentication have no facts about the cluster. */
 export const problem: v.GenericSchema = v.looseObject({

@@ -1,57 +1,81 @@
-// Every command and query of a state in plain JSON, for people and programs in any language. Needs no route of the application.
+// The routes that offer every command and query of the state in plain JSON, for people and for
+// programs in any language.
 
+import type { Call } from "@quorate/state/internal";
+import { type Context, Hono } from "hono";
 import * as v from "valibot";
-import type { Exchange } from "../state.ts";
 import { plainJson } from "../../json/json-value.ts";
-import { type Operation, optional } from "../requests/validators.ts";
+import { requireRole } from "../middleware/roles.ts";
+import { operation } from "../operation.ts";
+import { jsonInQuery, readJson } from "../requests/body.ts";
+import { nameParam } from "../requests/names.ts";
+import { optional } from "../requests/schemas.ts";
+import { validateQuery } from "../requests/validators.ts";
 import { answerSchema } from "../responses/schemas.ts";
-import { checkedRoute, type Route } from "../operation.ts";
+import { answer, callCommand, readQuery, streamWatch } from "../state.ts";
 
+/** `answer` is absent if the command or query returned undefined. */
 const result = { answer: v.optional(v.unknown()) };
 const responses = { 200: answerSchema(result) };
-const query = { input: optional(v.string(), "The input of the query, as JSON.") };
-const body = "application/json";
-const call: Operation = {
-  summary: "Call any command; the body is its input",
-  kind: "write",
-  body,
-  responses,
-};
-const read: Operation = { summary: "Answer any query", role: "read", kind: "read", responses };
-const events = { 200: v.object({ ...result, index: v.number() }) };
-const watch: Operation = { summary: "Watch any query", kind: "watch", query, responses: events };
+const inputQuery = { input: optional(v.string(), "The input of the query, as JSON.") };
 
-/** The routes of commands, queries and watches, by the names of the state. */
-export const callRoutes: readonly Route[] = [
-  checkedRoute(["POST", "/v1/call/:definition/:command"], call, async (exchange) =>
-    answered(
-      exchange,
-      await exchange.call({ path: pathOf(exchange, "command"), input: await exchange.value() }),
-    ),
-  ),
-  checkedRoute(["POST", "/v1/read/:definition/:query"], { ...read, body }, async (exchange) =>
-    answered(
-      exchange,
-      await exchange.read({ path: pathOf(exchange, "query"), input: await exchange.value() }),
-    ),
-  ),
-  checkedRoute(["GET", "/v1/read/:definition/:query"], { ...read, query }, async (exchange) =>
-    answered(exchange, await exchange.read(queryOf(exchange))),
-  ),
-  checkedRoute(["GET", "/v1/watch/:definition/:query"], watch, (exchange) =>
-    exchange.events(queryOf(exchange), (answer) => ({ answer: plainJson(answer) })),
-  ),
-];
+export function callRoutes(): Hono {
+  const app = new Hono();
 
-function queryOf(exchange: Exchange): { readonly path: string; readonly input: unknown } {
-  return { path: pathOf(exchange, "query"), input: exchange.valueInUrl("input") };
+  app.post(
+    "/v1/call/:definition/:command",
+    operation({
+      summary: "Call any command; the body is its input",
+      kind: "write",
+      body: "application/json",
+      responses,
+    }),
+    async (c) => {
+      const call = { path: callPathOf(c, "command"), input: await readJson(c) };
+      return answer(c, resultOf(await callCommand(c, call)));
+    },
+  );
+
+  app.post(
+    "/v1/read/:definition/:query",
+    requireRole("read"),
+    operation({ summary: "Answer any query", kind: "read", body: "application/json", responses }),
+    async (c) => {
+      const call = { path: callPathOf(c, "query"), input: await readJson(c) };
+      return answer(c, resultOf(await readQuery(c, call)));
+    },
+  );
+
+  app.get(
+    "/v1/read/:definition/:query",
+    operation({ summary: "Answer any query", kind: "read", responses }),
+    validateQuery(inputQuery),
+    async (c) => answer(c, resultOf(await readQuery(c, queryInUrl(c)))),
+  );
+
+  app.get(
+    "/v1/watch/:definition/:query",
+    operation({
+      summary: "Watch any query",
+      kind: "watch",
+      responses: { 200: v.object({ ...result, index: v.number() }) },
+    }),
+    validateQuery(inputQuery),
+    (c) => streamWatch(c, queryInUrl(c), resultOf),
+  );
+
+  return app;
 }
 
-function pathOf(exchange: Exchange, kind: "command" | "query"): string {
-  return `${exchange.parameter("definition")}.${exchange.parameter(kind)}`;
+function queryInUrl(c: Context): Call {
+  return { path: callPathOf(c, "query"), input: jsonInQuery(c, "input") };
 }
 
-/** Without the member `answer` if the command or query returned `undefined`. */
-function answered(exchange: Exchange, answer: unknown): Response {
-  return exchange.answer({ answer: plainJson(answer) });
+/** Returns a path such as `counters.add`. */
+function callPathOf(c: Context, parameter: "command" | "query"): string {
+  return `${nameParam(c, "definition")}.${nameParam(c, parameter)}`;
+}
+
+function resultOf(data: unknown): object {
+  return { answer: plainJson(data) };
 }

@@ -1,41 +1,34 @@
-// The change feed of every table of a state. Needs no route of the application.
+// The route that offers the change feed of every table of the state.
 
+import { Hono } from "hono";
 import * as v from "valibot";
 import { plainJson } from "../../json/json-value.ts";
-import { optional } from "../requests/validators.ts";
-import { checkedRoute, type Route } from "../operation.ts";
-
-type Text = v.GenericSchema<string | undefined, string | undefined>;
-
-/** The query of a route that returns `exchange.changes`. */
-export const changesQuery: { readonly after: Text; readonly prefix: Text } = {
-  after: optional(v.string(), "A cursor. Without it, the feed begins with a copy."),
-  prefix: optional(v.string(), "Only keys that begin with this text."),
-};
-
-/** The members of an event of `exchange.changes`, besides `writes`. */
-export const changeMembers: v.ObjectEntries = {
-  beginsCopy: optional(v.literal(true), "The first part of a copy: discard all earlier records."),
-  cursor: optional(v.string(), "Continues after this event. Absent until a copy is complete."),
-};
+import { operation } from "../operation.ts";
+import { nameParam } from "../requests/names.ts";
+import { changesQuery } from "../requests/parameters.ts";
+import { optional } from "../requests/schemas.ts";
+import { validateQuery } from "../requests/validators.ts";
+import { changeMembers } from "../responses/schemas.ts";
+import { streamChanges } from "../state.ts";
 
 const write = v.object({
   key: v.string(),
   value: optional(v.unknown(), "Absent if the key was deleted or has expired."),
 });
-const operation = {
-  summary: "Follow every write of any table, without a gap",
-  kind: "changes",
-  query: changesQuery,
-  responses: { 200: v.object({ ...changeMembers, writes: v.array(write) }) },
-} as const;
 
-export const changesRoute: Route = checkedRoute(
-  ["GET", "/v1/changes/:definition/:table"],
-  operation,
-  (exchange, query) => {
-    const table = `${exchange.parameter("definition")}.${exchange.parameter("table")}`;
-    const membersOf = (value: unknown) => ({ value: plainJson(value) });
-    return exchange.changes(table, { ...query, membersOf });
-  },
-);
+export function changeRoutes(): Hono {
+  return new Hono().get(
+    "/v1/changes/:definition/:table",
+    operation({
+      summary: "Follow every write of any table, without a gap",
+      kind: "changes",
+      responses: { 200: v.object({ ...changeMembers, writes: v.array(write) }) },
+    }),
+    validateQuery(changesQuery),
+    (c) => {
+      const table = `${nameParam(c, "definition")}.${nameParam(c, "table")}`;
+      const membersOf = (value: unknown) => ({ value: plainJson(value) });
+      return streamChanges(c, table, { ...c.req.valid("query"), membersOf });
+    },
+  );
+}

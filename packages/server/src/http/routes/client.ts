@@ -1,60 +1,71 @@
-// The requests that `connect` sends to `http://` and `https://` endpoints.
+// `POST /v1/client`: the binary protocol of `@quorate/client` over HTTP. PROTOCOL.md specifies it.
 
 import {
   clientPath,
+  type ClientRequest,
   contentType,
   decodeRequest,
   decodeStreamRequest,
   keyWindowHeader,
+  type StreamRequest,
 } from "@quorate/client/internal";
-import type { ClientRequest, StreamRequest } from "@quorate/client/internal";
 import { type Clock, messageOf } from "@quorate/contracts";
 import { encodeFailure } from "@quorate/state/internal";
-import { whileAccepted } from "../middleware/authentication.ts";
+import { type Context, Hono } from "hono";
+import type { Caller } from "../../access/access-control.ts";
+import { defaultClientLimits } from "../../client-port/limits.ts";
+import { checkRole, type NodeAnswers, type SingleRequest } from "../../client-port/node-answers.ts";
 import { permitted } from "../../client-port/permitted-requests.ts";
 import { clusterHeaderOf, expectedClusterOf } from "../../node/expected-cluster.ts";
+import { scopeOf } from "../context.ts";
+import { requireRole } from "../middleware/roles.ts";
+import { operation } from "../operation.ts";
+import { readBytes, refuseContentCoding } from "../requests/body.ts";
 import { streamHeaders } from "../responses/answers.ts";
-import { readStream, refuseContentCoding } from "../requests/body.ts";
 import { earlyProblem } from "../responses/early-problems.ts";
-import type { Exchange } from "../state.ts";
-import { checkedRoute, type Route } from "../operation.ts";
-import { defaultClientLimits } from "../../client-port/limits.ts";
-import { type NodeAnswers, requireRole } from "../../client-port/node-answers.ts";
-import { WatchStreams } from "../streams/watch-streams.ts";
+import { observedResponse } from "../streams/observed-bodies.ts";
+import { type Sender, WatchStreams } from "../streams/watch-streams.ts";
+
+type ClientParts = {
+  readonly caller: Caller;
+  readonly answers: NodeAnswers;
+  readonly streams: WatchStreams;
+};
 
 const { maxRequestBytes } = defaultClientLimits;
 
-export function clientRoute(answers: NodeAnswers, clock: Clock): Route {
-  const summary = "The binary protocol of @quorate/client";
-  const operation = {
-    summary,
-    role: "read",
-    body: contentType,
-    responses: { 200: contentType },
-  } as const;
+export function clientRoutes(answers: NodeAnswers, clock: Clock): Hono {
   const streams = new WatchStreams(answers, clock);
-  return checkedRoute(["POST", clientPath], operation, (exchange) =>
-    answerClient(exchange, answers, streams),
+  return new Hono().post(
+    clientPath,
+    // Writes and transfers need more. `checkRole` enforces that once the body is decoded.
+    requireRole("read"),
+    operation({
+      summary: "The binary protocol of @quorate/client",
+      body: contentType,
+      responses: { 200: contentType },
+    }),
+    (c) => answerClient(c, { caller: scopeOf(c).caller, answers, streams }),
   );
 }
 
 /** Rejects with `QUORATE_CONTENT_TYPE`, `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
 export async function answerClient(
-  { request, caller }: Pick<Exchange, "request" | "caller">,
-  answers: NodeAnswers,
-  streams: WatchStreams,
+  c: Context,
+  { caller, answers, streams }: ClientParts,
 ): Promise<Response> {
-  const asked = await readRequest(request);
-  if ("status" in asked) return asked;
-  const expectedClusterId = expectedClusterOf(request);
-  switch (asked.type) {
+  const request = await readRequest(c);
+  if ("status" in request) return request;
+  const sender = { caller, expectedClusterId: expectedClusterOf(c.req.raw) };
+  switch (request.type) {
     case "open": {
-      const stream = streams.open(asked, { caller, expectedClusterId });
-      return whileAccepted(caller, respond(answers, stream, streamHeaders));
+      const stream = streams.open(request, sender);
+      const response = c.body(stream, 200, { ...headersOf(answers), ...streamHeaders });
+      return observedResponse(response, { mustEnd: () => caller.refresh() !== undefined });
     }
     case "change": {
-      const isDone = streams.change(asked, { caller, expectedClusterId });
-      return respond(answers, Uint8Array.of(Number(isDone)));
+      const isDone = streams.change(request, sender);
+      return c.body(Uint8Array.of(Number(isDone)), 200, headersOf(answers));
     }
     case "watch":
     case "cancel":
@@ -64,30 +75,38 @@ export async function answerClient(
     case "write":
     case "query":
     case "status":
-    case "transfer":
-      break;
+    case "transfer": {
+      const bytes = await answerSingle(answers, request, sender);
+      return c.body(new Uint8Array(bytes), 200, headersOf(answers));
+    }
   }
-  try {
-    answers.checkCluster(asked, expectedClusterId);
-  } catch (error) {
-    return respond(answers, new Uint8Array(encodeFailure(error)));
-  }
-  const audit = requireRole(caller, asked);
-  const { permissions } = caller;
-  const allowed = permissions === undefined ? asked : permitted(permissions, asked);
-  const answer = await answers.answer(allowed, { audit, expectedClusterId });
-  return respond(answers, new Uint8Array(answer));
 }
 
-/** Resolves with the request, or with the response that refuses it. */
-async function readRequest(request: Request): Promise<ClientRequest | StreamRequest | Response> {
-  refuseContentCoding(request.headers);
-  // Pages of other origins can send this type only if the server allows it.
-  if (request.headers.get("content-type") !== contentType) {
+async function answerSingle(
+  answers: NodeAnswers,
+  request: SingleRequest,
+  { caller, expectedClusterId }: Sender,
+): Promise<Uint8Array> {
+  try {
+    answers.checkCluster(request, expectedClusterId);
+  } catch (error) {
+    return encodeFailure(error);
+  }
+  const audit = checkRole(caller, request);
+  const { permissions } = caller;
+  const allowed = permissions === undefined ? request : permitted(permissions, request);
+  return answers.answer(allowed, { audit, expectedClusterId });
+}
+
+/** Resolves with the decoded request, or with the response that refuses it. */
+async function readRequest(c: Context): Promise<ClientRequest | StreamRequest | Response> {
+  refuseContentCoding(c);
+  // A page of another origin can send this type only after a successful preflight.
+  if (c.req.header("content-type") !== contentType) {
     return earlyProblem("QUORATE_CONTENT_TYPE", `Clients send ${contentType}.`);
   }
   try {
-    const body = await readStream(request, maxRequestBytes);
+    const body = await readBytes(c, maxRequestBytes);
     if (body === undefined) {
       return earlyProblem("QUORATE_TOO_LARGE", `The limit is ${maxRequestBytes} bytes.`);
     }
@@ -98,18 +117,11 @@ async function readRequest(request: Request): Promise<ClientRequest | StreamRequ
   }
 }
 
-function respond(
-  answers: NodeAnswers,
-  body: ConstructorParameters<typeof Response>[0],
-  headers: Readonly<Record<string, string>> = {},
-): Response {
-  return new Response(body, {
-    headers: {
-      "content-type": contentType,
-      "cache-control": "no-store",
-      [keyWindowHeader]: String(answers.keyWindowMs),
-      ...clusterHeaderOf(answers),
-      ...headers,
-    },
-  });
+function headersOf(answers: NodeAnswers): Record<string, string> {
+  return {
+    "content-type": contentType,
+    "cache-control": "no-store",
+    [keyWindowHeader]: String(answers.keyWindowMs),
+    ...clusterHeaderOf(answers),
+  };
 }

@@ -1,60 +1,72 @@
-// The route that moves leadership: to a voter that the caller names, or to the one that has most of the log.
+// The route that transfers the leadership: to a voter that the caller names, or to the voter with
+// the most complete log. Thesis 3.10.
 
 import { codeOf } from "@quorate/contracts";
+import { type Context, Hono } from "hono";
 import * as v from "valibot";
+import { requireRole } from "../middleware/roles.ts";
+import { operation } from "../operation.ts";
+import { optional } from "../requests/schemas.ts";
+import { refuseHeaders, validateJson } from "../requests/validators.ts";
 import { jsonAnswer } from "../responses/answers.ts";
-import { optional, refuseHeaders } from "../requests/validators.ts";
-import { detailOf, leaderOf, problemResponse } from "../responses/problem.ts";
-import { newLeader } from "../responses/schemas.ts";
-import { builtIn, type BuiltInAnswer } from "../operation.ts";
+import { detailOf, leaderOf, type ProblemOptions, problemResponse } from "../responses/problem.ts";
+import * as schemas from "../responses/schemas.ts";
+import type { Service } from "../service.ts";
 
-const maxIdBytes = 256;
+const MAX_ID_BYTES = 256;
 
-/** Refusals that hold until the configuration changes; the others are about this moment and end by themselves. */
-const impossible: ReadonlySet<unknown> = new Set(["notAVoter", "noOtherVoter"]);
+/** These refusals hold until the configuration changes. All others end by themselves. */
+const lastingReasons: ReadonlySet<unknown> = new Set(["notAVoter", "noOtherVoter"]);
 
 const sizeRule = ({ received }: { received: string }): string =>
-  `has ${received} bytes; ids have 1 to ${maxIdBytes}`;
-const id = v.pipe(
+  `has ${received} bytes; ids have 1 to ${MAX_ID_BYTES}`;
+const nodeId = v.pipe(
   v.string("must be the id of a node, as a string"),
   v.minBytes(1, sizeRule),
-  v.maxBytes(maxIdBytes, sizeRule),
+  v.maxBytes(MAX_ID_BYTES, sizeRule),
 );
-const transfer = {
-  summary: "Transfer the leadership",
-  body: { to: optional(id, "Default: the voter with the most complete log.") },
-  responses: { 200: newLeader },
-};
 
-/** `POST /v1/cluster/leader-transfer` */
-export const transferLeadership: BuiltInAnswer = builtIn(
-  transfer,
-  async (service, request, { to }) => {
-    // A transfer has no key: repeated, it would move leadership once more.
-    refuseHeaders(request.headers, ["idempotency-key", "if-match", "if-none-match"]);
-    try {
-      const { leaderId, term } = await service.node.raft.transferLeadership(to);
-      const leader = leaderOf(service, leaderId);
-      if (leader === null) throw new Error(`${leaderId} leads, but its address is not known`);
-      const { clusterId, lastApplied } = service.node.raft.currentStatus();
-      const position = { index: lastApplied, term };
-      return jsonAnswer({ leader, term }, { clusterId, position, consistency: "stale" });
-    } catch (error) {
-      if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
-        const hint = "Check the current leader before you repeat the request.";
-        return problemResponse(service, request.url, error, { hint });
+export function leadershipRoutes(service: Service): Hono {
+  return new Hono().post(
+    "/v1/cluster/leader-transfer",
+    requireRole("admin"),
+    operation({ summary: "Transfer the leadership", responses: { 200: schemas.newLeader } }),
+    validateJson({ to: optional(nodeId, "Default: the voter with the most complete log.") }),
+    async (c) => {
+      // The cluster stores no key for a transfer, so a repetition would move the leadership again.
+      refuseHeaders(c, ["idempotency-key", "if-match", "if-none-match"]);
+      try {
+        return await transfer(c, service, c.req.valid("json").to);
+      } catch (error) {
+        const options = problemOptionsOf(service, error);
+        if (options === undefined) throw error;
+        return problemResponse(c, service, error, options);
       }
-      if (codeOf(error) !== "QUORATE_TRANSFER_REFUSED") throw error;
-      const reason = detailOf(error, "reason");
-      const { voters } = service.node.raft.currentStatus().configuration;
-      const hint =
-        reason === "inProgress"
-          ? "Wait until the other transfer has ended: it usually takes less than a second."
-          : `The voters are ${voters.join(", ")}: choose one that does not lead.`;
-      return problemResponse(service, request.url, error, {
-        status: impossible.has(reason) ? 422 : 409,
-        hint,
-      });
-    }
-  },
-);
+    },
+  );
+}
+
+async function transfer(c: Context, service: Service, to: string | undefined): Promise<Response> {
+  const { raft } = service.node;
+  const { leaderId, term } = await raft.transferLeadership(to);
+  const leader = leaderOf(service, leaderId);
+  if (leader === null) throw new Error(`${leaderId} leads, but its address is not known`);
+  const { clusterId, lastApplied: index } = raft.currentStatus();
+  const facts = { clusterId, position: { index, term }, consistency: "stale" } as const;
+  return jsonAnswer(c, { leader, term }, { facts });
+}
+
+/** Returns the status and hint for errors that mean something special in a transfer. */
+function problemOptionsOf(service: Service, error: unknown): ProblemOptions | undefined {
+  if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
+    return { hint: "Check the current leader before you repeat the request." };
+  }
+  if (codeOf(error) !== "QUORATE_TRANSFER_REFUSED") return undefined;
+  const reason = detailOf(error, "reason");
+  const { voters } = service.node.raft.currentStatus().configuration;
+  const hint =
+    reason === "inProgress"
+      ? "Wait until the other transfer has ended: it usually takes less than a second."
+      : `The voters are ${voters.join(", ")}: choose one that does not lead.`;
+  return { status: lastingReasons.has(reason) ? 422 : 409, hint };
+}

@@ -1,36 +1,72 @@
-// The members of the cluster as a node sees them: who votes, who is to, where they are, and how far behind. Only the leader
-// knows the last.
+// The list of members as one node sees it: their roles and addresses. The leader also reports how
+// far each member is behind.
 
-import type { NodeStatus } from "@quorate/node";
+import { keyWindowHeader } from "@quorate/client/internal";
+import type { Consistency, NodeStatus } from "@quorate/node";
+import type { Context } from "hono";
+import { formatClusterIndex } from "../requests/cluster-index.ts";
+import { jsonAnswer } from "../responses/answers.ts";
 import type { Service } from "../service.ts";
 import { leaderOf } from "../responses/problem.ts";
 
-/** One member in words for people and scripts. */
+/** One entry in the response of `GET /v1/cluster/members`. */
 export type ListedMember = {
   readonly id: string;
   readonly role: "voter" | "learner";
-  /** A learner that is given a vote as soon as it has caught up. */
+  /** True for a learner that becomes a voter as soon as it has caught up. */
   readonly promotes: boolean;
-  /** Leaders hand over to voters of a higher one. */
+  /** A leader transfers the leadership to a voter with a higher priority. */
   readonly priority: number;
-  /** A voter that still counts, in the middle of a change that takes it out. */
+  /**
+   * True for a voter that a joint configuration removes. Its vote counts until the change is
+   * complete.
+   */
   readonly leaving: boolean;
-  /** `replaced`: it came back with another store, and does not count until it is readmitted. Only the leader knows. */
+  /**
+   * `replaced` if the member came back with another store. It then does not count until it is
+   * readmitted. Only the leader detects that, so other nodes report `unknown`.
+   */
   readonly store: "current" | "replaced" | "unknown";
   readonly peer: string | null;
   readonly http: string | null;
   readonly client: string | null;
-  /** Only from the leader. */
+  /** The last entry that is known to be durable on the member. Only the leader reports it. */
   readonly matchIndex?: number;
-  /** Entries of the leader's log that are not known to be durable there. */
+  /** The number of entries in the leader's log after `matchIndex`. */
   readonly lagEntries?: number;
-  /** For how long it has lacked something that was committed; missing if that is longer than the leader remembers. */
+  /**
+   * How long the member has lacked a committed entry. Absent if that is longer than the leader's
+   * history of commits.
+   */
   readonly lagMs?: number;
   readonly lastContactMs?: number;
 };
 
-/** The body of every answer about members. */
-export function memberList(service: Service): object {
+/** Returns the response that all routes of the members send after a success. */
+export function memberListResponse(
+  c: Context,
+  service: Service,
+  consistency: Consistency,
+): Response {
+  const { raft, machine } = service.node;
+  const { clusterId, lastApplied: index, term } = raft.currentStatus();
+  const facts = { clusterId, position: { index, term }, consistency };
+  const headers = {
+    etag: memberListEtag(service),
+    [keyWindowHeader]: String(machine.limits.keyWindowMs),
+  };
+  return jsonAnswer(c, memberList(service), { facts, headers });
+}
+
+/**
+ * The tag contains the cluster id, because a restored cluster repeats the indexes of the old one.
+ */
+export function memberListEtag({ node }: Service): string {
+  const { clusterId, configurationIndex: index } = node.raft.currentStatus();
+  return `"${formatClusterIndex({ index, clusterId })}"`;
+}
+
+function memberList(service: Service): object {
   const status = service.node.raft.currentStatus();
   const { configurationIndex, commitIndex, term, leaderId } = status;
   return {
@@ -76,11 +112,6 @@ function progressOf(service: Service, status: NodeStatus, id: string) {
   const lagEntries = Math.max(0, status.lastIndex - matchIndex);
   const lagMs = matchIndex >= status.commitIndex ? 0 : service.committedMsAgo(matchIndex + 1);
   const lastContactMs = Math.round(peer?.lastContactMs ?? 0);
-  return {
-    store,
-    matchIndex,
-    lagEntries,
-    ...(lagMs !== undefined && { lagMs }),
-    lastContactMs,
-  } as const;
+  const progress = { store, matchIndex, lagEntries, lastContactMs } as const;
+  return lagMs === undefined ? progress : { ...progress, lagMs };
 }

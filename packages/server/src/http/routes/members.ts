@@ -1,291 +1,180 @@
-// The routes of the membership: who belongs to the cluster, and changes of that, answered when they are committed.
-// Thesis chapter 4.
+// The routes that list, add, change and remove members. They turn each request into changes of the
+// membership, which `member-changes.ts` commits. Thesis chapter 4.
 
-import { keyWindowHeader } from "@quorate/client/internal";
-import { codeOf } from "@quorate/contracts";
-import { type Consistency, encodeAddress, type MembershipChange } from "@quorate/node";
+import { encodeAddress, type MembershipChange } from "@quorate/node";
 import { emptyQuery } from "@quorate/state/internal";
+import { type Context, Hono, type MiddlewareHandler } from "hono";
 import * as v from "valibot";
 import { isWildcard, normalAddress } from "../../sockets/addresses.ts";
-import { checkCluster } from "../../node/expected-cluster.ts";
+import { requireRole } from "../middleware/roles.ts";
+import { operation } from "../operation.ts";
+import { queryOptionsOf } from "../requests/parameters.ts";
+import { flag, optional } from "../requests/schemas.ts";
+import { invalidMember, validateJson, validateQuery } from "../requests/validators.ts";
+import { requestError } from "../responses/problem.ts";
+import * as schemas from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
-import { jsonAnswer } from "../responses/answers.ts";
-import { invalidField } from "../requests/body.ts";
-import { formatClusterIndex, parseClusterIndex } from "../requests/cluster-index.ts";
-import {
-  conditionHeaders,
-  type Conditions,
-  conditionsOf,
-  failedCondition,
-  type Tags,
-} from "../requests/conditions.ts";
-import { memberList } from "./member-list.ts";
-import { flag, type InputOf, optional } from "../requests/validators.ts";
-import {
-  detailOf,
-  pathOf,
-  type ProblemOptions,
-  problemResponse,
-  requestError,
-} from "../responses/problem.ts";
-import { readRequestOf } from "../requests/parameters.ts";
-import { members } from "../responses/schemas.ts";
-import { builtIn, type BuiltInAnswer } from "../operation.ts";
+import { commitChanges } from "./member-changes.ts";
+import { memberListResponse } from "./member-list.ts";
 
-const idRule = "must be 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit";
-const anId = v.pipe(v.string(idRule), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, idRule));
-const ids = v.optional(v.array(anId, "must be a list of ids"), []);
-const aRole = v.picklist(["voter", "learner"], 'must be "voter" or "learner"');
-const range = "must be a whole number from 0 to 100";
-const aPriority = v.pipe(
-  v.number(range),
-  v.integer(range),
-  v.minValue(0, range),
-  v.maxValue(100, range),
-);
-
-const anyChange = {
-  summary: "Change the members",
-  query: { force: optional(flag, "Makes the change even if the cluster would lose its quorum.") },
-  headers: conditionHeaders,
-  responses: { 200: members },
-};
-
+type MemberRole = "voter" | "learner";
 type Addresses = {
   readonly peer?: string | undefined;
   readonly http: string;
   readonly client?: string | undefined;
 };
 
-/** Refusals that hold until the caller asks for something else; the others are about this moment. */
-const refusalStatuses: Record<string, number> = {
-  unknownServer: 404,
-  noVotersLeft: 422,
-  addressTooLong: 422,
+const idRule = "must be 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit";
+const memberId = v.pipe(v.string(idRule), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, idRule));
+const memberIds = v.optional(v.array(memberId, "must be a list of ids"), []);
+const memberRole = v.picklist(["voter", "learner"], 'must be "voter" or "learner"');
+const priorityRule = "must be a whole number from 0 to 100";
+const memberPriority = v.pipe(
+  v.number(priorityRule),
+  v.integer(priorityRule),
+  v.minValue(0, priorityRule),
+  v.maxValue(100, priorityRule),
+);
+const newMember = {
+  id: memberId,
+  role: v.optional(memberRole, "voter"),
+  peer: v.optional(addressSchema("peer")),
+  http: addressSchema("http"),
+  client: v.optional(addressSchema("client")),
 };
 
-/** `GET /v1/cluster/members` */
-export const getMembers: BuiltInAnswer = builtIn(
-  { summary: "List the members", kind: "read", responses: { 200: members } },
-  async (service, request) => {
-    // Any linearizable read confirms that this node leads, or that its state is up to date.
-    const used = await service.node.raft.query(emptyQuery, readRequestOf(request));
-    return listResponse(service, used.consistency);
-  },
-);
+const responses = { 200: schemas.members };
+const validateForce = validateQuery({
+  force: optional(flag, "Makes the change even if the cluster would lose its quorum."),
+});
 
-/** `POST /v1/cluster/members` */
-export const addMember: BuiltInAnswer = builtIn(
-  {
-    ...anyChange,
-    summary: "Add a member; a voter is a learner until it has caught up",
-    body: {
-      id: anId,
-      role: v.optional(aRole, "voter"),
-      peer: v.optional(addressSchema("peer")),
-      http: addressSchema("http"),
-      client: v.optional(addressSchema("client")),
+export function memberRoutes(service: Service): Hono {
+  return new Hono()
+    .route("/v1/cluster/members", listLevelRoutes(service))
+    .route("/v1/cluster/members/:id", memberLevelRoutes(service));
+}
+
+function listLevelRoutes(service: Service): Hono {
+  const app = new Hono();
+
+  app.get("/", operation({ summary: "List the members", kind: "read", responses }), async (c) => {
+    // Any linearizable read confirms that the configuration of this node is current.
+    const { consistency } = await service.node.raft.query(emptyQuery, queryOptionsOf(c));
+    return memberListResponse(c, service, consistency);
+  });
+
+  app.post(
+    "/",
+    requireRole("admin"),
+    changeOperation("Add a member; a voter is a learner until it has caught up"),
+    validateForce,
+    validateJson(newMember),
+    (c) => {
+      const { id, role, ...addresses } = c.req.valid("json");
+      return commitChanges(c, c.req.valid("query"), () => {
+        const address = encodeNewAddresses(service, id, addresses);
+        return [{ type: "addLearner", id, address, promotes: role === "voter" }];
+      });
     },
-  },
-  (service, request, { id, role, ...input }) =>
-    change(service, request, input, () => [
-      {
-        type: "addLearner",
-        id,
-        address: addressOf(service, id, input),
-        promotes: role === "voter",
-      },
-    ]),
-);
+  );
 
-/** `PATCH /v1/cluster/members/{id}` */
-export const changeMember: BuiltInAnswer = builtIn(
-  {
-    ...anyChange,
-    summary: "Change the role or the priority of a member",
-    body: { role: v.optional(aRole), priority: v.optional(aPriority) },
-  },
-  (service, request, { role, priority, ...input }) => {
-    const id = memberInPath(request);
-    if (role === undefined && priority === undefined) {
-      throw invalidField("role", "or a priority is needed: nothing is to be changed");
-    }
-    return change(service, request, input, () => {
-      const present = checkMember(service, id);
-      const changes: MembershipChange[] = [];
-      if (role !== undefined && role !== present)
-        changes.push({ type: role === "voter" ? "promote" : "demote", id });
-      if (priority !== undefined) changes.push({ type: "prioritize", id, priority });
-      return changes;
-    });
-  },
-);
-
-/** `PATCH /v1/cluster/members`: uses joint consensus if more than one vote comes or goes. */
-export const changeMembers: BuiltInAnswer = builtIn(
-  {
-    ...anyChange,
-    summary: "Change several members in one step",
-    body: { promote: ids, demote: ids, remove: ids },
-  },
-  (service, request, input) => {
-    const types = ["promote", "demote", "remove"] as const;
-    const changes = types.flatMap((type) => input[type].map((id) => ({ type, id })));
-    if (changes.length === 0)
-      throw invalidField("promote", "or demote or remove is needed: nothing is to be changed");
-    return change(service, request, input, () => changes);
-  },
-);
-
-/** `DELETE /v1/cluster/members/{id}` */
-export const removeMember: BuiltInAnswer = builtIn(
-  { ...anyChange, summary: "Remove a member" },
-  (service, request, input) => {
-    const id = memberInPath(request);
-    return change(service, request, input, () => [{ type: "remove", id }]);
-  },
-);
-
-/** `POST /v1/cluster/members/{id}/readmission` */
-export const readmitMember: BuiltInAnswer = builtIn(
-  { ...anyChange, summary: "Readmit a member that lost its disk", body: {} },
-  (service, request, input) => {
-    const id = memberInPath(request);
-    return change(service, request, input, () => {
-      // Only the leader knows the new store.
-      if (service.node.raft.currentStatus().role !== "leader") {
-        throw requestError("QUORATE_NOT_LEADER", "This node does not lead.");
+  // The core uses joint consensus if more than one vote comes or goes.
+  app.patch(
+    "/",
+    requireRole("admin"),
+    changeOperation("Change several members in one step"),
+    validateForce,
+    validateJson({ promote: memberIds, demote: memberIds, remove: memberIds }),
+    (c) => {
+      const ids = c.req.valid("json");
+      const types = ["promote", "demote", "remove"] as const;
+      const changes = types.flatMap((type) => ids[type].map((id) => ({ type, id })));
+      if (changes.length === 0) {
+        throw invalidMember("promote", "or demote or remove is needed: nothing is to be changed");
       }
-      const incarnation = service.node.raft
-        .currentStatus()
-        .peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
-      if (incarnation !== undefined) return [{ type: "readmit", id, incarnation }];
-      checkMember(service, id);
-      const message = `${id} has not contacted the leader with a new store: there is nothing to readmit.`;
-      throw requestError("QUORATE_CHANGE_REFUSED", message, { reason: "notReplaced" });
-    });
-  },
-);
+      return commitChanges(c, c.req.valid("query"), () => changes);
+    },
+  );
 
-/** Makes a change through any member. A follower forwards it to the leader. */
-async function change(
-  service: Service,
-  request: Request,
-  { force, ...headers }: InputOf<typeof anyChange>,
-  changesOf: () => readonly MembershipChange[],
-): Promise<Response> {
-  if (request.headers.has("idempotency-key")) {
-    const message =
-      'The header Idempotency-Key is not supported here; use If-Match: "<configurationIndex>" instead.';
-    throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Idempotency-Key" });
-  }
-  try {
-    const { raft } = service.node;
-    // A follower catches up first, so that the result does not depend on the node.
-    if (raft.currentStatus().role !== "leader") {
-      await raft.query(emptyQuery, { forward: true });
-    }
-    const changes = changesOf();
-    const options = { ...checkConditions(service, conditionsOf(headers)), ...(force && { force }) };
-    if (changes.length > 0) {
-      const { index } = await raft.changeMembership(changes, options);
-      await untilApplied(service, index);
-    }
-    return listResponse(service, "linearizable");
-  } catch (error) {
-    const problem = problemOf(service, error);
-    if (problem === undefined) throw error;
-    return problemResponse(service, request.url, problem.error, problem);
-  }
+  return app;
 }
 
-/** A follower may lack the change that it has forwarded. If it was removed, it may never get it. */
-async function untilApplied({ node: { raft } }: Service, minIndex: number): Promise<void> {
-  const { configurationIndex } = raft.currentStatus();
-  if (configurationIndex < minIndex) {
-    const options = { consistency: "stale", minIndex, timeoutMs: 1000 } as const;
-    await raft.query(emptyQuery, options).catch(() => undefined);
-  }
+function memberLevelRoutes(service: Service): Hono {
+  const app = new Hono();
+
+  app.patch(
+    "/",
+    requireRole("admin"),
+    changeOperation("Change the role or the priority of a member"),
+    validateForce,
+    validateJson({ role: v.optional(memberRole), priority: v.optional(memberPriority) }),
+    (c) => {
+      const id = idInPath(c);
+      const { role, priority } = c.req.valid("json");
+      if (role === undefined && priority === undefined) {
+        throw invalidMember("role", "or a priority is needed: nothing is to be changed");
+      }
+      return commitChanges(c, c.req.valid("query"), () => {
+        const currentRole = requireMember(service, id);
+        const changes: MembershipChange[] = [];
+        if (role !== undefined && role !== currentRole) {
+          changes.push({ type: role === "voter" ? "promote" : "demote", id });
+        }
+        if (priority !== undefined) changes.push({ type: "prioritize", id, priority });
+        return changes;
+      });
+    },
+  );
+
+  app.delete("/", requireRole("admin"), changeOperation("Remove a member"), validateForce, (c) => {
+    const id = idInPath(c);
+    return commitChanges(c, c.req.valid("query"), () => [{ type: "remove", id }]);
+  });
+
+  app.post(
+    "/readmission",
+    requireRole("admin"),
+    changeOperation("Readmit a member that lost its disk"),
+    validateForce,
+    validateJson({}),
+    (c) => {
+      const id = idInPath(c);
+      return commitChanges(c, c.req.valid("query"), () => [readmissionOf(service, id)]);
+    },
+  );
+
+  return app;
 }
 
-/**
- * Throws `QUORATE_CHANGE_REFUSED` unless the conditions hold now. The core checks the returned
- * index again, because another change may reach it first. Throws `QUORATE_CLUSTER_CHANGED` if
- * `If-Match` fails and has a tag of another cluster.
- */
-function checkConditions(service: Service, conditions: Conditions): { expectedIndex?: number } {
-  const { raft } = service.node;
-  const { clusterId, configurationIndex } = raft.currentStatus();
-  const match = withCluster(conditions.match ?? "any", clusterId);
-  const noneMatch = withCluster(conditions.noneMatch ?? [], clusterId);
-  const failed = failedCondition({ match, noneMatch }, etagOf(service));
-  if (failed === "If-Match" && match !== "any") {
-    for (const tag of match) checkCluster(raft, parseClusterIndex(tag.slice(1, -1))?.clusterId);
-  }
-  if (failed !== undefined) {
-    const details = { reason: "configurationChanged" };
-    throw requestError("QUORATE_CHANGE_REFUSED", "A condition does not hold.", details);
-  }
-  const dependsOnIndex = Object.values(conditions).some((tags) => tags !== "any");
-  return dependsOnIndex ? { expectedIndex: configurationIndex } : {};
+function changeOperation(summary: string): MiddlewareHandler {
+  return operation({ summary, evaluatesConditions: true, responses });
 }
 
-/** Contains the cluster id, because a restored cluster repeats the indexes of the lost one. */
-function etagOf({ node }: Service): string {
-  const { clusterId, configurationIndex: index } = node.raft.currentStatus();
-  return `"${formatClusterIndex({ index, clusterId })}"`;
+function idInPath(c: Context): string {
+  const id = c.req.param("id");
+  if (v.is(memberId, id)) return id;
+  throw requestError("QUORATE_NAME_INVALID", `The id of a node ${idRule}.`);
 }
 
-/** A tag that is only a configuration index, such as `"17"`, refers to this cluster. */
-function withCluster(tags: Tags, clusterId: string | undefined): Tags {
-  if (tags === "any") return tags;
-  return tags.map((tag) => tag.replace(/^"(\d+)"$/, `"$1@${clusterId}"`));
-}
-
-/** Returns status and hint of the errors that are particular to changes. */
-function problemOf(
-  service: Service,
-  error: unknown,
-): (ProblemOptions & { readonly error: unknown }) | undefined {
-  if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
-    return {
-      error,
-      hint: "List the members before you repeat the request: the change may have taken effect.",
-    };
-  }
-  if (codeOf(error) !== "QUORATE_CHANGE_REFUSED") return undefined;
-  const reason = String(detailOf(error, "reason"));
-  if (reason !== "configurationChanged") return { error, status: refusalStatuses[reason] ?? 409 };
-  const { configurationIndex } = service.node.raft.currentStatus();
-  const message = `The members are not as expected: the configuration index is ${configurationIndex}.`;
-  const hint = "List the members again, then decide whether to repeat the request.";
-  const failure = requestError("QUORATE_PRECONDITION", message, { configurationIndex });
-  return { error: failure, hint, headers: { etag: etagOf(service) } };
-}
-
-function listResponse(service: Service, consistency: Consistency): Response {
-  const { clusterId, lastApplied: index, term } = service.node.raft.currentStatus();
-  const facts = { clusterId, position: { index, term }, consistency };
-  const { keyWindowMs } = service.node.machine.limits;
-  const headers = { etag: etagOf(service), [keyWindowHeader]: String(keyWindowMs) };
-  return jsonAnswer(memberList(service), facts, { headers });
-}
-
-/** Returns the role of a member. Throws `QUORATE_CHANGE_REFUSED` if there is none with this id. */
-function checkMember(service: Service, id: string): "voter" | "learner" {
+/** Returns the role of a member. Throws `QUORATE_CHANGE_REFUSED` if there is no such member. */
+function requireMember(service: Service, id: string): MemberRole {
   const { voters, learners } = service.node.raft.currentStatus().configuration;
   if (voters.includes(id)) return "voter";
   if (learners.includes(id)) return "learner";
-  throw requestError("QUORATE_CHANGE_REFUSED", `${id} is not a member.`, {
-    reason: "unknownServer",
-    id,
-  });
+  const details = { reason: "unknownServer", id };
+  throw requestError("QUORATE_CHANGE_REFUSED", `${id} is not a member.`, details);
 }
 
-function memberInPath({ url }: Request): string {
-  const id = pathOf(url).split(/[/?]/)[4];
-  if (v.is(anId, id)) return id;
-  throw requestError("QUORATE_NAME_INVALID", `The id of a node ${idRule}.`);
+function readmissionOf(service: Service, id: string): MembershipChange {
+  const { role, peers } = service.node.raft.currentStatus();
+  // Only the leader has seen the incarnation of the new store.
+  if (role !== "leader") throw requestError("QUORATE_NOT_LEADER", "This node does not lead.");
+  const incarnation = peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
+  if (incarnation !== undefined) return { type: "readmit", id, incarnation };
+  requireMember(service, id);
+  const message =
+    `${id} has not contacted the leader with a new store: ` + "there is nothing to readmit.";
+  throw requestError("QUORATE_CHANGE_REFUSED", message, { reason: "notReplaced" });
 }
 
 /** Accepts an address that other nodes can connect to, and returns its normal form. */
@@ -305,22 +194,21 @@ function addressSchema(purpose: keyof Addresses): v.GenericSchema<string> {
   );
 }
 
-/** Encodes the addresses of a member. It needs the same kinds as this node, and none that another member has. */
-function addressOf(service: Service, id: string, given: Addresses): string {
-  const { peer, http, client } = given;
-  const own = service.node.addresses.of(service.node.id);
-  if (peer === undefined && own?.peer !== undefined) throw invalidField("peer", "is missing");
-  const { voters, learners } = service.node.raft.currentStatus().configuration;
-  for (const other of [...voters, ...learners].filter((member) => member !== id)) {
-    for (const field of ["peer", "http", "client"] as const) {
-      if (given[field] === undefined || given[field] !== service.node.addresses.of(other)?.[field])
-        continue;
-      throw invalidField(field, `is the address of ${other}`);
-    }
+/** A new member needs a peer address if this node has one, and no address of another member. */
+function encodeNewAddresses(service: Service, id: string, given: Addresses): string {
+  const { raft, addresses } = service.node;
+  if (given.peer === undefined && addresses.of(service.node.id)?.peer !== undefined) {
+    throw invalidMember("peer", "is missing");
   }
-  return encodeAddress({
-    ...(peer !== undefined && { peer }),
-    http,
-    ...(client !== undefined && { client }),
-  });
+  const { voters, learners } = raft.currentStatus().configuration;
+  const others = [...voters, ...learners].filter((member) => member !== id);
+  const encoded: Partial<Record<keyof Addresses, string>> = {};
+  for (const field of ["peer", "http", "client"] as const) {
+    const address = given[field];
+    if (address === undefined) continue;
+    const owner = others.find((other) => addresses.of(other)?.[field] === address);
+    if (owner !== undefined) throw invalidMember(field, `is the address of ${owner}`);
+    encoded[field] = address;
+  }
+  return encodeAddress(encoded);
 }

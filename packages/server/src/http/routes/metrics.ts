@@ -3,7 +3,8 @@
 // The library of Prometheus is not used: it is CommonJS, and fails in a bundle of ES modules.
 
 import { type MetricTable, metricsOf, type MetricValues, type MonitoredNode } from "@quorate/node";
-import { checkedRoute, type Route } from "../operation.ts";
+import { Hono } from "hono";
+import { operation } from "../operation.ts";
 
 const processMetrics: MetricTable = {
   process_cpu_seconds_total: [
@@ -26,12 +27,15 @@ const headers = {
   "cache-control": "no-store",
 };
 
-export function metricsRoute(node: MonitoredNode, more: MetricTable): Route {
-  const operation = { summary: "Metrics for Prometheus", responses: { 200: "text/plain" } };
-  return checkedRoute(["GET", "/metrics"], operation, async () => {
-    const metrics = metricsOf(node, { ...processMetrics, ...more });
-    return new Response(metricsText(metrics), { headers });
-  });
+export function metricsRoutes(node: MonitoredNode, ownMetrics: MetricTable): Hono {
+  return new Hono().get(
+    "/metrics",
+    operation({ summary: "Metrics for Prometheus", responses: { 200: "text/plain" } }),
+    (c) => {
+      const metrics = metricsOf(node, { ...processMetrics, ...ownMetrics });
+      return c.body(metricsText(metrics), 200, headers);
+    },
+  );
 }
 
 export function metricsText(metrics: readonly MetricValues[]): string {

@@ -2,23 +2,28 @@
 
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
+import { Hono } from "hono";
 import * as v from "valibot";
-import { checkedRoute, type Route } from "../operation.ts";
+import { requireRole } from "../middleware/roles.ts";
+import { operation } from "../operation.ts";
+import { validateJson } from "../requests/validators.ts";
 
-/** The request fails if no slice succeeds for this long, in ms. A repetition continues the step. */
+/** The request fails if no slice succeeds for this long. A repetition continues the step. */
 const PROGRESS_TIMEOUT_MS = 10_000;
 
-const operation = {
-  summary: "Run the migrations of this node's release; each step takes effect once",
-  role: "admin",
-  body: {},
-  responses: { 200: v.object({ steps: v.array(v.string()) }) },
-} as const;
-
-export function migrationsRoute(node: Pick<StateNode<State>, "migrate" | "machine">): Route {
-  return checkedRoute(["POST", "/v1/cluster/migrations"], operation, async () => {
-    await node.migrate({ timeoutMs: PROGRESS_TIMEOUT_MS });
-    const steps = node.machine.tables.migrations.steps.map(({ name }) => name);
-    return Response.json({ steps }, { headers: { "cache-control": "no-store" } });
-  });
+export function migrationRoutes(node: Pick<StateNode<State>, "migrate" | "machine">): Hono {
+  return new Hono().post(
+    "/v1/cluster/migrations",
+    requireRole("admin"),
+    operation({
+      summary: "Run the migrations of this node's release; each step takes effect once",
+      responses: { 200: v.object({ steps: v.array(v.string()) }) },
+    }),
+    validateJson({}),
+    async (c) => {
+      await node.migrate({ timeoutMs: PROGRESS_TIMEOUT_MS });
+      const steps = node.machine.tables.migrations.steps.map(({ name }) => name);
+      return c.json({ steps }, 200, { "cache-control": "no-store" });
+    },
+  );
 }

@@ -1,58 +1,76 @@
-// The probes of supervisors and load balancers: `/livez` asks whether a restart would help, `/readyz` whether requests sent to
-// this node can be answered. A rolling restart waits for `/readyz` before it stops the next node, so a node is not ready
-// before it has caught up with the leader, and its vote counts.
+// The health checks for supervisors and load balancers. `/livez` fails only if a restart would
+// help. `/readyz` fails while this node cannot answer requests.
+//
+// A rolling restart waits for `/readyz` before it stops the next node. So a node is not ready until
+// it has caught up with the leader and its vote counts.
 
 import { codeOf } from "@quorate/contracts";
 import { isInPlace } from "@quorate/node";
 import { emptyQuery } from "@quorate/state/internal";
-import type { Service } from "../service.ts";
+import { type Context, Hono } from "hono";
+import * as v from "valibot";
+import { operation } from "../operation.ts";
+import { optional } from "../requests/schemas.ts";
+import { validateQuery } from "../requests/validators.ts";
 import { problemResponse, requestError } from "../responses/problem.ts";
+import * as schemas from "../responses/schemas.ts";
+import type { Service } from "../service.ts";
 
-/** Time in which a ready node catches up with the leader, in ms. Probes of Kubernetes wait for one second by default. */
-const catchUpMs = 800;
+/** Why the node cannot answer reads, and why it cannot accept writes. Empty if it can. */
+type Readiness = { readonly reads: readonly string[]; readonly writes: readonly string[] };
+
+/** A ready node catches up with the leader in this time. Kubernetes waits for 1 s by default. */
+const CATCH_UP_MS = 800;
 
 const hasFailed = "the node has stopped because of an error, which is in its log";
 
-/** Returns the health check at this path, if there is one. Only these two answer without a token, and to any host name. */
-export function healthCheckAt(path: string): string | undefined {
-  return /^\/(livez|readyz)(?:[?#]|$)/.exec(path)?.[1];
+export function probeRoutes(service: Service): Hono {
+  const app = new Hono();
+  const responses = { 200: schemas.probe };
+
+  app.get(
+    "/livez",
+    operation({ summary: "Fails only if a restart would help", responses }),
+    (c) => {
+      const isFailed = service.node.raft.currentStatus().state === "failed";
+      return probeResponse(c, service, isFailed ? [hasFailed] : []);
+    },
+  );
+
+  // All requests that arrive during a check share its result, so that probes cost little.
+  let check: Promise<Readiness> | undefined;
+  app.get(
+    "/readyz",
+    operation({ summary: "Fails while this node cannot serve requests", responses }),
+    validateQuery({
+      writes: optional(
+        v.picklist(["required", "optional"]),
+        "With optional, refused writes are no failure.",
+      ),
+    }),
+    async (c) => {
+      check ??= readinessOf(service).finally(() => {
+        check = undefined;
+      });
+      const { reads, writes } = await check;
+      const needsWrites = c.req.valid("query").writes !== "optional";
+      return probeResponse(c, service, needsWrites ? [...reads, ...writes] : reads);
+    },
+  );
+
+  return app;
 }
 
-/** Whether a request monitors the node. Such requests must be answered also under overload. */
-export function isProbe(path: string): boolean {
-  return /^\/(?:metrics|v1\/status)(?:[?#]|$)/.test(path) || healthCheckAt(path) !== undefined;
+/** Health checks are answered without a token, and for any host name. */
+export function isHealthCheck(path: string): boolean {
+  return path === "/livez" || path === "/readyz";
 }
 
-/** `GET /livez`: false only if a restart would help. Does not depend on other nodes. */
-export function livenessResponse(service: Service, { url }: Request): Response {
-  return service.node.raft.currentStatus().state === "failed"
-    ? notReady(service, url, [hasFailed])
-    : ok();
-}
-
-/**
- * `GET /readyz`. With `?writes=optional`, a node is ready if it answers reads. One check serves all requests that arrive while it
- * runs, so that probes cost little.
- */
-export class ReadinessRoute {
-  #check: Promise<[reads: readonly string[], writes: readonly string[] | undefined]> | undefined;
-
-  async get(
-    service: Service,
-    { url }: Request,
-    query: { writes: string | undefined },
-  ): Promise<Response> {
-    this.#check ??= Promise.all([reasonsOf(service), service.node.writeRefusals()]).finally(() => {
-      this.#check = undefined;
-    });
-    const [reads, writes = reads.length > 0 ? [] : ["the leader does not respond"]] =
-      await this.#check;
-    const reasons = [
-      ...reads,
-      ...(query.writes === "optional" ? [] : writeReasons(service, writes)),
-    ];
-    return reasons.length === 0 ? ok() : notReady(service, url, reasons);
-  }
+async function readinessOf(service: Service): Promise<Readiness> {
+  const [reads, refusals] = await Promise.all([readReasons(service), service.node.writeRefusals()]);
+  // If reads fail too, their reasons already explain why the leader is silent.
+  const silentLeader = reads.length > 0 ? [] : ["the leader does not respond"];
+  return { reads, writes: writeReasons(service, refusals ?? silentLeader) };
 }
 
 function writeReasons(
@@ -66,7 +84,7 @@ function writeReasons(
 }
 
 /** Returns why the node cannot answer reads. */
-async function reasonsOf(service: Service): Promise<readonly string[]> {
+async function readReasons(service: Service): Promise<readonly string[]> {
   const reasons = knownReasons(service);
   if (reasons.length > 0) return reasons;
   const lag = await lagOf(service);
@@ -76,14 +94,18 @@ async function reasonsOf(service: Service): Promise<readonly string[]> {
   return later.length > 0 ? later : [lag];
 }
 
-/** A member on a new disk answers reads before it votes. The next node must not stop yet. */
+/**
+ * A member with a new disk answers reads before its vote counts. If the next node stopped in that
+ * time, the cluster could lose its quorum.
+ */
 function placeReasons({ node: { raft } }: Service): readonly string[] {
   const reason =
     "its vote does not count yet: it waits for its readmission, its promotion, " +
     "or the commit of a change of the members";
   const status = raft.currentStatus();
-  if (status.isAwaitingVoters)
+  if (status.isAwaitingVoters) {
     return ["it is a learner, and a voter is missing, silent or leaving"];
+  }
   return isInPlace(status) ? [] : [reason];
 }
 
@@ -102,30 +124,34 @@ function knownReasons(service: Service): readonly string[] {
 }
 
 /**
- * Returns why this node cannot answer a linearizable read, which requires everything that the leader has committed by now. The
- * commit index that a follower knows is not sufficient: its leader announces only entries that the follower has.
+ * Returns why this node cannot answer a linearizable read, which needs every committed entry.
+ *
+ * The commit index of a follower is not sufficient for this check. The leader reports only those
+ * entries as committed that the follower already has.
  */
 async function lagOf({ node: { raft } }: Service): Promise<string | undefined> {
   try {
-    await raft.query(emptyQuery, { forward: true, timeoutMs: catchUpMs });
+    await raft.query(emptyQuery, { forward: true, timeoutMs: CATCH_UP_MS });
     return undefined;
   } catch (error) {
     const { incomingSnapshot, lastApplied } = raft.currentStatus();
     if (incomingSnapshot !== undefined) {
       const { index, receivedBytes, sizeBytes } = incomingSnapshot;
       const progress = `${receivedBytes} of ${sizeBytes} bytes have arrived`;
-      return `the node installs a snapshot from the leader that ends with index ${index}: ${progress}`;
+      const snapshot = `a snapshot from the leader that ends with index ${index}`;
+      return `the node installs ${snapshot}: ${progress}`;
     }
     if (codeOf(error) !== "QUORATE_READ_TIMEOUT" && error instanceof Error) return error.message;
-    return `the node has not caught up with the leader: it has applied the log up to index ${lastApplied}`;
+    return (
+      "the node has not caught up with the leader: " +
+      `it has applied the log up to index ${lastApplied}`
+    );
   }
 }
 
-function notReady(service: Service, url: string, reasons: readonly string[]): Response {
-  const message = `${service.node.id} is not ready: ${reasons.map((reason) => reason.replace(/\.$/, "")).join("; ")}.`;
-  return problemResponse(service, url, requestError("QUORATE_NOT_READY", message, { reasons }));
-}
-
-function ok(): Response {
-  return Response.json({ status: "ok" }, { headers: { "cache-control": "no-store" } });
+function probeResponse(c: Context, service: Service, reasons: readonly string[]): Response {
+  if (reasons.length === 0) return c.json({ status: "ok" }, 200, { "cache-control": "no-store" });
+  const list = reasons.map((reason) => reason.replace(/\.$/, "")).join("; ");
+  const message = `${service.node.id} is not ready: ${list}.`;
+  return problemResponse(c, service, requestError("QUORATE_NOT_READY", message, { reasons }));
 }

@@ -1,46 +1,101 @@
-// The route of snapshots: the whole state as of one moment, as a stream that quorate snapshot restore reads, or only stored.
+// The routes of snapshots. GET streams a backup of the whole state, which `quorate snapshot
+// restore` reads. POST stores a snapshot on this node and shortens its log.
 
 import { QuorateError } from "@quorate/contracts";
 import { emptyQuery } from "@quorate/state/internal";
+import { type Context, Hono } from "hono";
 import { encodeHeader } from "../../snapshot-file.ts";
+import { requireRole } from "../middleware/roles.ts";
+import { operation } from "../operation.ts";
+import { queryOptionsOf } from "../requests/parameters.ts";
+import { validateJson } from "../requests/validators.ts";
 import { headersOf, jsonAnswer, streamHeaders } from "../responses/answers.ts";
+import * as schemas from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
-import { readRequestOf } from "../requests/parameters.ts";
 
-/** `GET /v1/cluster/snapshot`, and how many clients are reading one. */
-export class SnapshotRoute {
-  readonly #maxAtOnce: number;
+/** The response to `POST /v1/cluster/snapshot`. */
+export type TakenSnapshot = {
+  readonly node: string;
+  /** The index of the last entry in the snapshot. */
+  readonly index: number;
+  readonly term: number;
+  readonly sizeBytes: number;
+  /** The index at which the node's log now begins. */
+  readonly firstIndex: number;
+};
+
+export function snapshotRoutes(service: Service, maxDownloads: number): Hono {
+  const app = new Hono();
+  const downloads = new Downloads(service, maxDownloads);
+
+  app.get(
+    "/v1/cluster/snapshot",
+    requireRole("admin"),
+    operation({
+      summary: "Download the whole state",
+      kind: "read",
+      responses: { 200: "application/octet-stream" },
+    }),
+    (c) => downloads.start(c),
+  );
+
+  app.post(
+    "/v1/cluster/snapshot",
+    requireRole("admin"),
+    operation({
+      summary: "Take a snapshot and shorten the log",
+      responses: { 200: schemas.takenSnapshot },
+    }),
+    validateJson({}),
+    async (c) => {
+      const { node } = service;
+      const snapshot = await node.takeSnapshot();
+      if (snapshot === undefined) throw noSnapshot(node.id);
+      const { index, term, sizeBytes } = snapshot;
+      const { clusterId, firstIndex } = node.raft.currentStatus();
+      const body: TakenSnapshot = { node: node.id, index, term, sizeBytes, firstIndex };
+      const facts = { clusterId, position: { index, term }, consistency: "stale" } as const;
+      return jsonAnswer(c, body, { facts });
+    },
+  );
+
+  return app;
+}
+
+/** Sends snapshots, and limits how many are sent at once. */
+class Downloads {
+  readonly #service: Service;
+  readonly #maxCount: number;
   #count = 0;
 
-  constructor(maxAtOnce: number) {
-    this.#maxAtOnce = maxAtOnce;
+  constructor(service: Service, maxCount: number) {
+    this.#service = service;
+    this.#maxCount = maxCount;
   }
 
-  /** The snapshot contains every write that was acknowledged before, unless a stale one is asked for. */
-  async get(service: Service, request: Request): Promise<Response> {
-    const { consistency } = await service.node.raft.query(emptyQuery, readRequestOf(request));
-    // A snapshot that nothing reads is not taken.
-    if (request.method === "HEAD") return new Response(null, { status: 200 });
-    if (this.#count >= this.#maxAtOnce) {
-      const message = `${service.node.id} is already sending ${this.#count} snapshots.`;
+  /** The snapshot contains every acknowledged write, unless the request asks for a stale read. */
+  async start(c: Context): Promise<Response> {
+    const { node } = this.#service;
+    const { consistency } = await node.raft.query(emptyQuery, queryOptionsOf(c));
+    // Taking a snapshot is expensive, and HEAD would discard it.
+    if (c.req.method === "HEAD") return c.body(null);
+    if (this.#count >= this.#maxCount) {
+      const message = `${node.id} is already sending ${this.#count} snapshots.`;
       const hint = "Retry after a moment, use another node, or raise http.maxSnapshots.";
       throw new QuorateError({ code: "QUORATE_BUSY", message, hint });
     }
     this.#count += 1;
     try {
-      const { snapshot, chunks } = (await service.node.openSnapshot()) ?? throwNone(service);
-      const header = encodeHeader({
-        ...snapshot,
-        cluster: service.node.cluster,
-        node: service.node.id,
-      });
-      const headers = {
+      const source = await node.openSnapshot();
+      if (source === undefined) throw noSnapshot(node.id);
+      const { snapshot, chunks } = source;
+      const header = encodeHeader({ ...snapshot, cluster: node.cluster, node: node.id });
+      return c.body(streamOf(this.#bytesOf(header, chunks)), 200, {
         "content-type": "application/octet-stream",
         "content-length": String(header.byteLength + snapshot.sizeBytes),
-        ...headersOf({ clusterId: service.node.raft.clusterId, position: snapshot, consistency }),
+        ...headersOf({ clusterId: node.raft.clusterId, position: snapshot, consistency }),
         ...streamHeaders,
-      };
-      return new Response(streamOf(this.#bytesOf(header, chunks)), { headers });
+      });
     } catch (error) {
       this.#count -= 1;
       throw error;
@@ -52,53 +107,44 @@ export class SnapshotRoute {
     chunks: () => AsyncIterable<Uint8Array>,
   ): AsyncGenerator<Uint8Array, void> {
     try {
-      // The header waits for the first chunk: the stored snapshot is closed only by an iteration that has begun.
-      const unsent = [header];
-      for await (const chunk of chunks()) yield* [...unsent.splice(0), chunk];
-      yield* unsent;
+      // The header is yielded inside the loop. If the client left before the loop began, the
+      // stored snapshot would never be closed.
+      let isHeaderSent = false;
+      for await (const chunk of chunks()) {
+        if (!isHeaderSent) yield header;
+        isHeaderSent = true;
+        yield chunk;
+      }
+      if (!isHeaderSent) yield header;
     } finally {
       this.#count -= 1;
     }
   }
 }
 
-/** The response to `POST /v1/cluster/snapshot`. */
-export type TakenSnapshot = {
-  readonly node: string;
-  /** The last entry in it. */
-  readonly index: number;
-  readonly term: number;
-  readonly sizeBytes: number;
-  /** Where the node's log begins now. */
-  readonly firstIndex: number;
-};
-
-/** `POST /v1/cluster/snapshot`: this node, leader or not, stores a snapshot now and shortens its log. */
-export async function takeSnapshot(service: Service): Promise<Response> {
-  const { index, term, sizeBytes } = (await service.node.takeSnapshot()) ?? throwNone(service);
-  const { clusterId, firstIndex } = service.node.raft.currentStatus();
-  const body: TakenSnapshot = { node: service.node.id, index, term, sizeBytes, firstIndex };
-  return jsonAnswer(body, { clusterId, position: { index, term }, consistency: "stale" });
-}
-
-/** Reads the first part at once, unlike `ReadableStream.from`: a generator that has not begun would not run its `finally`. */
-function streamOf(parts: AsyncGenerator<Uint8Array, void>): ReadableStream<Uint8Array> {
+/**
+ * Reads the first chunk at once, unlike `ReadableStream.from`. A generator that is cancelled
+ * before it has begun does not run its `finally` block.
+ */
+function streamOf(chunks: AsyncGenerator<Uint8Array, void>): ReadableStream<Uint8Array> {
   return new ReadableStream({
     async pull(stream) {
-      const next = await parts.next();
+      const next = await chunks.next();
       if (next.done === true) stream.close();
       else stream.enqueue(next.value);
     },
-    cancel: async () => void (await parts.return()),
+    async cancel() {
+      await chunks.return();
+    },
   });
 }
 
-function throwNone({ node }: Service): never {
-  const hint =
-    "A node has no snapshot until it has applied an entry, or if it was started without a snapshot store.";
-  throw new QuorateError<string>({
+function noSnapshot(nodeId: string): Error {
+  return new QuorateError<string>({
     code: "QUORATE_NOT_FOUND",
-    message: `${node.id} has no snapshot.`,
-    hint,
+    message: `${nodeId} has no snapshot.`,
+    hint:
+      "A node has no snapshot until it has applied an entry, " +
+      "or if it was started without a snapshot store.",
   });
 }

@@ -1,4 +1,5 @@
-// `GET /v1/status`: one node's view of itself and of the cluster. Every node answers, with or without a leader.
+// `GET /v1/status`: one node's view of itself and of the cluster. Every node answers, even without
+// a leader.
 
 import type { ServerStatus } from "@quorate/client";
 import type { LoadedCertificate } from "@quorate/contracts";
@@ -9,28 +10,36 @@ import {
   healthOf,
   type MemberHealth,
 } from "@quorate/node";
+import { Hono } from "hono";
+import { operation } from "../operation.ts";
+import * as schemas from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
 import { serverStatus } from "../../node/status.ts";
 import { jsonAnswer } from "../responses/answers.ts";
 import { leaderOf } from "../responses/problem.ts";
 
-/** One member of the cluster as a node sees it. `http` is null for a member without that address. */
+/**
+ * One member of the cluster as a node sees it. `http` is null for a member without that address.
+ */
 export type MemberStatus = MemberHealth & { readonly http: string | null };
 
 /** The body of `GET /v1/status`. */
 export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
   readonly votedFor: string | null;
   readonly leader: { readonly id: string; readonly http: string } | null;
-  /** Not from the leader: the time since the last message of a leader, or since the start. */
+  /** The time since the last message of a leader, or since the start. Absent on the leader. */
   readonly leaderContactMs?: number | undefined;
   readonly members: readonly MemberStatus[];
   readonly broker?: BrokerStatus | undefined;
-  /** By use: `peer`, `http`, `client`. Absent without TLS. */
+  /** The certificates of the ports `peer`, `http` and `client`. Absent without TLS. */
   readonly certificates?: Readonly<Record<string, LoadedCertificate>> | undefined;
   readonly lastElection?: ElectionCompleted | undefined;
-  /** Why this node has no leader or is no member. */
+  /** Why this node has no leader or is not a member. */
   readonly diagnosis?: string | undefined;
-  /** The range in use: longer than the configured one while the leader is idle or a machine is overloaded. */
+  /**
+   * The range in use. It exceeds the configured range while the leader is idle or a machine is
+   * overloaded.
+   */
   readonly electionTimeoutMs: readonly [number, number];
   readonly heartbeatMs: number;
   /** This node's clock, in milliseconds since 1970. */
@@ -38,13 +47,25 @@ export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
   readonly version?: string | undefined;
 };
 
-export function statusResponse(service: Service): Response {
+export function statusRoutes(service: Service): Hono {
+  return new Hono().get(
+    "/v1/status",
+    operation({ summary: "This node's view of the cluster", responses: { 200: schemas.status } }),
+    (c) => {
+      const { clusterId, lastApplied: index, term } = service.node.raft.currentStatus();
+      const facts = { clusterId, position: { index, term }, consistency: "stale" } as const;
+      return jsonAnswer(c, statusOf(service), { facts });
+    },
+  );
+}
+
+function statusOf(service: Service): NodeStatus {
   const { monitor } = service.node;
   const [minTimeoutMs, maxTimeoutMs] = monitor.timing.electionTimeoutMs;
   const status = service.node.raft.currentStatus();
-  const { clusterId, lastApplied, term, role } = status;
+  const { role } = status;
   const { members, ...health } = healthOf(service.node);
-  const body: NodeStatus = {
+  return {
     ...serverStatus(service.node),
     votedFor: status.votedFor ?? null,
     leader: leaderOf(service, status.leaderId),
@@ -70,6 +91,4 @@ export function statusResponse(service: Service): Response {
     timeMs: monitor.wallClock(),
     version: service.version,
   };
-  const position = { index: lastApplied, term };
-  return jsonAnswer(body, { clusterId, position, consistency: "stale" });
 }

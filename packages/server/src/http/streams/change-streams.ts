@@ -1,10 +1,11 @@
-// The change feed as server-sent events. An event is one item, and its id is the item's cursor.
+// Change feeds as server-sent events. Each event is one item of the feed, and its id is the cursor
+// of that item.
 
 import { type Clock, codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import type { Change, Data } from "@quorate/state";
 import { type Call, followChanges } from "@quorate/state/internal";
 import type { OpenWatches } from "../../node/watches.ts";
-import { comments, liveStream } from "./event-streams.ts";
+import { liveStream, sseKeepAlive } from "./live-stream.ts";
 
 type Parts = {
   readonly node: { readonly id: string };
@@ -13,7 +14,7 @@ type Parts = {
   readonly maxStreams: number;
 };
 
-/** Selects the writes of a stream, and gives them their form. */
+/** Selects the writes of a feed, and converts them to JSON. */
 export type ChangesView = {
   /** The cursor after which the stream begins. Without it, the stream begins with a copy. */
   readonly after?: string | undefined;
@@ -30,10 +31,13 @@ const PATIENCE = { startMs: 4000 };
 
 const encoder = new TextEncoder();
 
-/** All change feeds of one node that are streams of events. */
+/** The change feeds of one node that are sent as server-sent events. */
 export class ChangeStreams {
   readonly #parts: Parts;
-  /** The stream of a slow reader has no watch, so the limit of watches does not count it. */
+  /**
+   * The open feeds. The limit of watches is not sufficient, because the feed of a slow reader has
+   * no watch.
+   */
   #count = 0;
 
   constructor(parts: Parts) {
@@ -50,7 +54,9 @@ export class ChangeStreams {
     const ending = new AbortController();
     const { signal } = ending;
     this.#count += 1;
-    signal.addEventListener("abort", () => (this.#count -= 1));
+    signal.addEventListener("abort", () => {
+      this.#count -= 1;
+    });
 
     const accepted = Promise.withResolvers<void>();
     const watch = async function* (call: Call) {
@@ -64,7 +70,7 @@ export class ChangeStreams {
     });
 
     const events = eventsOf(first, items, view);
-    return liveStream(clock, comments, ({ isReady, send, close }) => {
+    return liveStream(clock, sseKeepAlive, ({ isReady, send, close }) => {
       let isSending = false;
       const sendEvents = async (): Promise<void> => {
         isSending = true;
@@ -73,7 +79,8 @@ export class ChangeStreams {
           if (signal.aborted) return;
           if (done === true) {
             ending.abort();
-            return close();
+            close();
+            return;
           }
           send(encoder.encode(value));
         }
@@ -94,7 +101,7 @@ export function problemEvent(error: unknown): string {
   return `event: problem\ndata: ${JSON.stringify({ code, detail: messageOf(error), hint })}\n\n`;
 }
 
-/** Watches until the first answer that has a page. Resolves with undefined at an abort. */
+/** Watches a query until it answers with a page. Resolves with undefined if the signal aborts. */
 function firstPage(
   watches: OpenWatches,
   call: Call,
@@ -129,11 +136,11 @@ async function* eventsOf(first: ReturnType<Items["next"]>, items: Items, view: C
       const { cursor } = next.value;
       const writes = next.value.writes
         .filter(({ key }) => key.startsWith(prefix))
-        .map(({ key, value }) => ({ key, ...(value !== undefined && membersOf(value)) }));
+        .map(({ key, value }) => (value === undefined ? { key } : { key, ...membersOf(value) }));
       const id = cursor === undefined ? "" : `id: ${cursor}\n`;
-      const data = JSON.stringify({ ...(beginsCopy && { beginsCopy }), cursor, writes });
-      // An id alone is no event, but keeps the cursor of a reader with a quiet prefix from
-      // expiring.
+      const data = JSON.stringify(beginsCopy ? { beginsCopy, cursor, writes } : { cursor, writes });
+      // If the prefix selects no write, only the id is sent. It triggers no event in the reader,
+      // but it keeps the reader's cursor from expiring.
       yield writes.length === 0 && !isCopying ? `${id}\n` : `${id}data: ${data}\n\n`;
       beginsCopy = false;
       isCopying = cursor === undefined;

@@ -1,14 +1,9 @@
-// `GET /v1/events`: the recent events of the node as server-sent events, then each new one. A reader has no queue, only a position
-// in the node's history. If it falls behind that history, it receives the number of events that it missed.
+// The streams of `GET /v1/events`. A reader has no queue, only a position in the node's history of
+// events. If it falls behind that history, it receives the number of events that it missed.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { NodeMonitor, RecordedEvent } from "@quorate/node";
-import { streamHeaders } from "../responses/answers.ts";
-import { comments, liveStream } from "./event-streams.ts";
-import { flag, optional } from "../requests/validators.ts";
-import { lastEventIdOf } from "../requests/parameters.ts";
-import * as responses from "../responses/schemas.ts";
-import { checkedRoute, type Route } from "../operation.ts";
+import { liveStream, sseKeepAlive } from "./live-stream.ts";
 
 type EventsDropped = Pick<RecordedEvent, "sequence" | "timeMs" | "level" | "text"> & {
   readonly type: "eventsDropped";
@@ -31,24 +26,20 @@ type Parts = {
 
 const MAX_READERS = 64;
 
-const operation = {
-  summary: "The recent events of this node, then each new one",
-  kind: "watch",
-  query: { follow: optional(flag, "With false, the stream ends after the recent events.") },
-  responses: { 200: responses.event },
-} as const;
+type OpenOptions = {
+  /** The id of the last event that the reader received from an earlier response. */
+  readonly lastEventId: number | undefined;
+  /** Keeps the response open for new events. */
+  readonly follow: boolean;
+};
 
 /** Serves the events of one node. */
 export class EventFeed {
   /** Events that readers missed because they were too slow or away for too long. */
   dropped = 0;
-  readonly route: Route = checkedRoute(
-    ["GET", "/v1/events"],
-    operation,
-    ({ request }, { follow }) => this.#get(request, follow),
-  );
+
   readonly #parts: Parts;
-  /** Ids count from the time of the start, so that those of an earlier process are recognised. */
+  /** Ids count from the start time, so that the ids of an earlier process can be recognised. */
   readonly #firstId: number;
   /** The functions that end the open streams. */
   readonly #readers = new Set<() => void>();
@@ -59,16 +50,13 @@ export class EventFeed {
     this.#firstId = Math.floor(parts.monitor.wallClock()) * 1000;
   }
 
-  /** Throws `QUORATE_BUSY` and `QUORATE_REQUEST_INVALID`. */
-  #get({ headers, method }: Request, follow = true): Response {
-    const follows = follow && method === "GET" && !this.#isClosed;
-    const sequence = (lastEventIdOf(headers)?.index ?? 0) - this.#firstId;
-    const isOwn = sequence > 0 && this.#parts.monitor.history.after(sequence - 1).length > 0;
-    const position = { sequence: isOwn ? sequence : undefined };
-    const body = follows ? this.#open(position) : this.#read(position);
-    return new Response(body, {
-      headers: { "content-type": "text/event-stream", ...streamHeaders },
-    });
+  /** Returns the body of a response. Throws `QUORATE_BUSY` if there are too many readers. */
+  open({ lastEventId = 0, follow }: OpenOptions): ReadableStream<Uint8Array> | string {
+    const sequence = lastEventId - this.#firstId;
+    const isOfThisProcess =
+      sequence > 0 && this.#parts.monitor.history.after(sequence - 1).length > 0;
+    const position = { sequence: isOfThisProcess ? sequence : undefined };
+    return follow && !this.#isClosed ? this.#follow(position) : this.#read(position);
   }
 
   /** Ends all streams. */
@@ -77,7 +65,7 @@ export class EventFeed {
     for (const end of this.#readers) end();
   }
 
-  #open(position: Position): ReadableStream<Uint8Array> {
+  #follow(position: Position): ReadableStream<Uint8Array> {
     const { node, monitor, clock } = this.#parts;
     if (this.#readers.size >= MAX_READERS) {
       const message = `${node.id} already sends its events to ${MAX_READERS} readers.`;
@@ -87,7 +75,7 @@ export class EventFeed {
         hint: "Close a reader, or use ?follow=false.",
       });
     }
-    return liveStream(clock, comments, ({ isReady, send, close }) => {
+    return liveStream(clock, sseKeepAlive, ({ isReady, send, close }) => {
       const resume = (): void => {
         const text = isReady() ? this.#read(position) : "";
         if (text !== "") send(new TextEncoder().encode(text));
@@ -107,7 +95,7 @@ export class EventFeed {
     });
   }
 
-  /** Returns the events after the position as text, and advances it. */
+  /** Returns the events after the position as server-sent events, and advances the position. */
   #read(position: Position): string {
     const events: (RecordedEvent | EventsDropped)[] = [
       ...this.#parts.monitor.history.after(position.sequence),
@@ -117,7 +105,7 @@ export class EventFeed {
     const sequence = first.sequence - 1;
     const count = sequence - (position.sequence ?? sequence);
     const text = `this reader missed ${count} events`;
-    if (count > 0)
+    if (count > 0) {
       events.unshift({
         type: "eventsDropped",
         count,
@@ -126,6 +114,7 @@ export class EventFeed {
         level: "warn",
         text,
       });
+    }
     this.dropped += count;
     position.sequence = events.at(-1)?.sequence;
     return events.map((event) => this.#format(event)).join("");
@@ -133,7 +122,8 @@ export class EventFeed {
 
   #format(event: RecordedEvent | EventsDropped): string {
     const id = String(this.#firstId + event.sequence);
-    // The stack and the details of a failure may contain paths and data of the application. They stay in the log.
+    // The stack and the details of a failure may contain paths and data of the application. They
+    // stay in the log.
     const data = JSON.stringify({
       ...event,
       id,

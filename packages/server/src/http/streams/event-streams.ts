@@ -1,20 +1,12 @@
-// Responses that stay open, and watches as such streams of server-sent events: the present answer of a query first.
+// Watches as server-sent events. The first event is the current answer of the query, and each
+// further event is a changed answer.
 
-import { type Clock, codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state/internal";
 import { checkCluster } from "../../node/expected-cluster.ts";
-import { OpenWatches, type Watch, type WatchParts } from "../../node/watches.ts";
+import { OpenWatches, type WatchParts } from "../../node/watches.ts";
 import { type ClusterIndex, formatClusterIndex } from "../requests/cluster-index.ts";
-
-/** The sending end of a stream. It is not ready while the client has not read everything. */
-export type Outlet = {
-  readonly isReady: () => boolean;
-  readonly send: (bytes: Uint8Array) => void;
-  readonly close: () => void;
-};
-
-/** Bytes without a meaning, for a quiet stream. */
-type KeepAlive = { readonly bytes: Uint8Array; readonly everyMs: number };
+import { liveStream, sseKeepAlive } from "./live-stream.ts";
 
 type EventStreamsParts = WatchParts & {
   readonly maxStreams: number;
@@ -26,49 +18,12 @@ type EventOptions = {
   readonly membersOf: (answer: unknown) => object;
 };
 
-/** How long a new stream waits for a leader. Not every reader reconnects, as browsers do. */
+/** How long a new stream waits for a leader. Unlike browsers, many readers do not reconnect. */
 const FIRST_EVENT_MS = 4000;
 
 const encoder = new TextEncoder();
 
-/** Comments between events: proxies close a stream that is silent for a minute, and lost clients are noticed. */
-export const comments: KeepAlive = { bytes: encoder.encode(":\n\n"), everyMs: 15_000 };
-
-/**
- * Returns a stream of what a source sends. The source is resumed when the client has read, and ended when it has left. It must not
- * close the stream before `open` has returned.
- */
-export function liveStream(
-  clock: Clock,
-  { bytes, everyMs }: KeepAlive,
-  open: (outlet: Outlet) => Watch,
-): ReadableStream<Uint8Array> {
-  let source: Watch;
-  let cancelTimer = (): void => {};
-  return new ReadableStream({
-    start(stream) {
-      const isReady = (): boolean => (stream.desiredSize ?? 0) > 0;
-      const close = (): void => {
-        cancelTimer();
-        stream.close();
-      };
-      const keepAlive = (): void => {
-        if (isReady()) stream.enqueue(bytes);
-        cancelTimer = clock.schedule(clock.now() + everyMs, keepAlive);
-      };
-      source = open({ isReady, send: (part) => stream.enqueue(part), close });
-      // Some proxies forward the headers only with the first byte of the body, and the first answer may take long.
-      keepAlive();
-    },
-    pull: () => source.resume(),
-    cancel() {
-      cancelTimer();
-      source.end();
-    },
-  });
-}
-
-/** All watches of one node that are streams of events. */
+/** The watches of one node that are sent as server-sent events. */
 export class EventStreams extends OpenWatches {
   readonly #parts: EventStreamsParts;
   /** Equal events share their bytes, so a large value that many clients watch is in memory once. */
@@ -80,8 +35,10 @@ export class EventStreams extends OpenWatches {
   }
 
   /**
-   * Opens a stream. After an error it just ends: the client asks again. Throws `QUORATE_BUSY`
-   * beyond `maxStreams`, `QUORATE_CLUSTER_CHANGED`, and the error of the query for a new client.
+   * Opens a stream. After a later error the stream simply ends, and the client reconnects.
+   *
+   * Throws `QUORATE_BUSY` beyond `maxStreams`, `QUORATE_CLUSTER_CHANGED`, and for a new client the
+   * error of the query.
    */
   open(call: Call, { lastEvent, membersOf }: EventOptions): ReadableStream<Uint8Array> {
     const { node, machine, clock, maxStreams, onDefect } = this.#parts;
@@ -93,11 +50,12 @@ export class EventStreams extends OpenWatches {
         hint: "Use another node, or raise http.maxWatches.",
       });
     }
-    // A browser would ask again without end, and never learn of its mistake.
+    // Run the query once, so that an invalid query gets an error response. Otherwise its stream
+    // would end, and a browser would reconnect forever without reporting the mistake.
     if (lastEvent === undefined || lastEvent.index === 0) machine.query(call);
     if (!this.#mayContinue(lastEvent)) return emptyStream();
     const patience = { startMs: lastEvent === undefined ? FIRST_EVENT_MS : 0 };
-    return liveStream(clock, comments, ({ isReady, send, close }) => {
+    return liveStream(clock, sseKeepAlive, ({ isReady, send, close }) => {
       const onAnswer = (answer: unknown, index: number): void => {
         try {
           const data = JSON.stringify({ ...membersOf(answer), index });
@@ -106,7 +64,7 @@ export class EventStreams extends OpenWatches {
           if (this.#latest?.text !== text) this.#latest = { text, bytes: encoder.encode(text) };
           send(this.#latest.bytes);
         } catch (error) {
-          // `membersOf` is code of the application. Here its error would end the process.
+          // `membersOf` is code of the application. Uncaught, its error would end the process.
           watch.end();
           close();
           onDefect(error);
@@ -118,8 +76,9 @@ export class EventStreams extends OpenWatches {
   }
 
   /**
-   * Returns false if this node has no leader of the event's cluster. That must not be an error
-   * response: a browser never asks again after one. Throws `QUORATE_CLUSTER_CHANGED`.
+   * Returns false if this node has no leader of the event's cluster. The stream must then end
+   * without an error status, after which a browser would never reconnect. Throws
+   * `QUORATE_CLUSTER_CHANGED`.
    */
   #mayContinue(lastEvent: ClusterIndex | undefined): boolean {
     try {

@@ -1,5 +1,5 @@
-// The responses that carry all watches of a client over HTTP. For each watch, at most one answer
-// or failure waits for a client that reads slowly.
+// The responses that carry all watches of one `@quorate/client` over HTTP. For each watch, at most
+// one answer or failure waits for a client that reads slowly.
 
 import { hash } from "node:crypto";
 import {
@@ -17,12 +17,12 @@ import type { Clock } from "@quorate/contracts";
 import { DataReader, encodeFailure } from "@quorate/state/internal";
 import type { Caller } from "../../access/access-control.ts";
 import { watchAs } from "../../client-port/permitted-requests.ts";
-import { liveStream, type Outlet } from "./event-streams.ts";
+import { liveStream, type StreamWriter } from "./live-stream.ts";
 import { type NodeAnswers, tooLarge } from "../../client-port/node-answers.ts";
 import type { Watch } from "../../node/watches.ts";
 
 /** The sender of a request, and the cluster that it requires. */
-type Sender = { readonly caller: Caller; readonly expectedClusterId: string | undefined };
+export type Sender = { readonly caller: Caller; readonly expectedClusterId: string | undefined };
 
 const emptyPieces = { bytes: streamPiece(new Uint8Array(0)), everyMs: maxSilenceMs / 3 };
 const unchanged = new Uint8Array(0);
@@ -42,10 +42,11 @@ export class WatchStreams {
   open(request: StreamRequest, sender: Sender): ReadableStream<Uint8Array> {
     const key = keyOf(sender, request.streamId);
     this.#open.get(key)?.close();
-    if (request.replacedId !== undefined)
+    if (request.replacedId !== undefined) {
       this.#open.get(keyOf(sender, request.replacedId))?.close();
-    return liveStream(this.#clock, emptyPieces, (outlet) => {
-      const stream = new WatchStream(this.#answers, outlet, () => this.#open.delete(key));
+    }
+    return liveStream(this.#clock, emptyPieces, (writer) => {
+      const stream = new WatchStream(this.#answers, writer, () => this.#open.delete(key));
       this.#open.set(key, stream);
       stream.change(request, sender);
       return stream;
@@ -60,18 +61,18 @@ export class WatchStreams {
 
 class WatchStream implements Watch {
   readonly #answers: NodeAnswers;
-  readonly #outlet: Outlet;
+  readonly #writer: StreamWriter;
   readonly #onEnd: () => void;
   /** The id in the header of the response. The client attributes all answers to this cluster. */
   readonly #clusterId: string | undefined;
   readonly #watches = new Map<number, Watch>();
-  /** The watches with a piece to send, in order: a busy watch must not hold up the others. */
+  /** The watches that have a piece to send, in order. So a busy watch cannot delay the others. */
   readonly #waiting = new Set<number>();
   #isOver = false;
 
-  constructor(answers: NodeAnswers, outlet: Outlet, onEnd: () => void) {
+  constructor(answers: NodeAnswers, writer: StreamWriter, onEnd: () => void) {
     this.#answers = answers;
-    this.#outlet = outlet;
+    this.#writer = writer;
     this.#onEnd = onEnd;
     this.#clusterId = answers.clusterId;
   }
@@ -83,18 +84,18 @@ class WatchStream implements Watch {
       this.#remove(watch.id);
       this.#start(watch, sender);
     }
-    // `liveStream` does not permit the end of a stream while it opens.
+    // `resume` may close the stream, which `liveStream` does not permit while the stream opens.
     queueMicrotask(() => this.resume());
     return true;
   }
 
   resume(): void {
     for (const id of this.#waiting) {
-      if (!this.#outlet.isReady()) return;
+      if (!this.#writer.isReady()) return;
       this.#waiting.delete(id);
       this.#watches.get(id)?.resume();
     }
-    // Such a stream would hold a connection, and count against no limit of its client.
+    // A stream without watches would hold a connection, and count against no limit of its client.
     if (this.#watches.size === 0) this.close();
   }
 
@@ -108,13 +109,13 @@ class WatchStream implements Watch {
   close(): void {
     if (this.#isOver) return;
     this.end();
-    this.#outlet.close();
+    this.#writer.close();
   }
 
   #start({ id, digest: known, content }: StreamedWatch, sender: Sender): void {
     let sentDigest = known;
     const isReady = (): boolean => {
-      if (this.#outlet.isReady()) return true;
+      if (this.#writer.isReady()) return true;
       this.#waiting.add(id);
       return false;
     };
@@ -134,10 +135,10 @@ class WatchStream implements Watch {
       const digest = digestOf(bytes);
       const answer = digest === sentDigest ? unchanged : bytes;
       sentDigest = digest;
-      this.#outlet.send(streamPiece(encodeWatchPiece({ id, digest, answer })));
+      this.#writer.send(streamPiece(encodeWatchPiece({ id, digest, answer })));
     };
     try {
-      // A copy: a small watch would otherwise keep the whole request in memory.
+      // Without the copy, a small watch would keep the whole request in memory.
       const request = decodeRequest({ kind: watchKind, content: new Uint8Array(content) });
       if (request.type !== "watch") return;
       const answers = this.#answers;
@@ -150,12 +151,12 @@ class WatchStream implements Watch {
     }
   }
 
-  /** A failure keeps the place of its watch until it is sent. That bounds unread failures. */
+  /** A failure counts as a watch until it is sent, which limits the number of unread failures. */
   #fail(id: number, answer: Uint8Array): void {
     this.#remove(id);
     const resume = (): void => {
       this.#watches.delete(id);
-      this.#outlet.send(streamPiece(encodeWatchPiece({ id, digest: undefined, answer })));
+      this.#writer.send(streamPiece(encodeWatchPiece({ id, digest: undefined, answer })));
     };
     this.#watches.set(id, { resume, end: () => {} });
     this.#waiting.add(id);
@@ -168,7 +169,10 @@ class WatchStream implements Watch {
   }
 }
 
-/** A client must not add watches to a stream whose bytes count against another client's limit. */
+/**
+ * The key contains the name of the client. Otherwise a client could add watches to another client's
+ * stream, whose bytes count against the limit of that other client.
+ */
 function keyOf({ caller }: Sender, streamId: string): string {
   return JSON.stringify([caller.name, streamId]);
 }

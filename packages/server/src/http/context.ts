@@ -1,0 +1,80 @@
+// The values that the service keeps in Hono's context during a request.
+
+import type { HttpBindings } from "@hono/node-server";
+import type { Consistency, LogPosition } from "@quorate/node";
+import { QuorateError } from "@quorate/contracts";
+import type { Context } from "hono";
+import type { Caller, Remote } from "../access/access-control.ts";
+import type { Action } from "../access/authorization.ts";
+import { checkCluster, expectedClusterOf } from "../node/expected-cluster.ts";
+import type { Service } from "./service.ts";
+
+/** The type argument of a Hono app whose handlers read `c.env` or `c.var.caller`. */
+export type ServiceEnv = {
+  /** The members are absent if the request came through `handle`. */
+  Bindings: Partial<HttpBindings> & {
+    readonly remote?: Remote;
+    /** The request as it arrived. A middleware may have replaced `c.req.raw`. */
+    readonly request?: Request;
+  };
+  /** The authenticated client. */
+  Variables: { caller: Caller };
+};
+
+/** The facts in the headers of a successful response. */
+export type AnswerFacts = {
+  /** The cluster whose log has this position. Undefined while the node belongs to no cluster. */
+  readonly clusterId: string | undefined;
+  readonly position: LogPosition;
+  readonly consistency: Consistency;
+  /** Only for stale reads: the time since the node last had contact with a leader. */
+  readonly ageMs?: number | undefined;
+};
+
+/** The state of one authenticated request. */
+export type RequestScope = {
+  readonly service: Service;
+  readonly caller: Caller;
+  /** The watches and feeds of the response. They are authorized again while it is open. */
+  readonly streamedActions: Action[];
+  /** The facts of the latest call or query. */
+  facts: AnswerFacts | undefined;
+  /** True once the route has required the role `admin`, and so writes its own audit record. */
+  isAdminRoute: boolean;
+};
+
+const SCOPE_KEY = "quorate";
+
+export function openScope(c: Context, service: Service, caller: Caller): void {
+  const scope: RequestScope = {
+    service,
+    caller,
+    streamedActions: [],
+    facts: undefined,
+    isAdminRoute: false,
+  };
+  c.set(SCOPE_KEY, scope);
+  c.set("caller", caller);
+}
+
+/** Throws `QUORATE_ARGUMENT_INVALID` unless `c` is the context of an authenticated request. */
+export function scopeOf(c: Context | undefined): RequestScope {
+  const scope: RequestScope | undefined = c?.get?.(SCOPE_KEY);
+  if (scope !== undefined) return scope;
+  throw new QuorateError({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message: "the argument c is not the Hono context of an authenticated request",
+    hint: "pass the context of the handler, and give its app to serve as the option routes",
+  });
+}
+
+/**
+ * Throws if the node does not belong to the cluster that the request names in `Raft-Cluster-Id`.
+ *
+ * Without that header, the first result of the request determines the cluster. Otherwise a route
+ * could write to one cluster what it has read from another.
+ */
+export function checkRequestCluster(c: Context): void {
+  const { service, facts } = scopeOf(c);
+  checkCluster(service.node.raft, expectedClusterOf(c.req.raw) ?? facts?.clusterId);
+}

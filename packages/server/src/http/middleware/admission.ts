@@ -1,0 +1,44 @@
+// The middleware that admits a request to the routes. It runs every check that all routes share.
+//
+// The checks are functions, not separate middleware. Each layer keeps several promises alive while
+// a write waits for its commit, which costs measurable time in the garbage collector.
+
+import { clientPath } from "@quorate/client/internal";
+import type { Hono, MiddlewareHandler } from "hono";
+import type { AccessControl } from "../../access/access-control.ts";
+import { checkRequestCluster, openScope, type ServiceEnv } from "../context.ts";
+import type { ListedRoute } from "../route-list.ts";
+import type { Service } from "../service.ts";
+import { answerUnauthenticated, tokenOf } from "./authentication.ts";
+import { refuseOtherSites, type SiteRules } from "./other-sites.ts";
+import { checkDefaultRole } from "./roles.ts";
+import { countRequestBytes, countResponse } from "./usage.ts";
+
+type AdmissionParts = {
+  readonly access: AccessControl;
+  readonly siteRules: SiteRules;
+  readonly routes: readonly ListedRoute[];
+  /** Answers the health checks and serves the cluster page, which need no credentials. */
+  readonly publicApp: Hono;
+};
+
+export function admission(service: Service, parts: AdmissionParts): MiddlewareHandler<ServiceEnv> {
+  const { access, siteRules, routes, publicApp } = parts;
+  return async (c, next) => {
+    const request = c.req.raw;
+    const caller = access.identify(tokenOf(request), c.env.remote, request.headers);
+    if ("code" in caller) return answerUnauthenticated(c, caller, publicApp);
+    caller.countRequest();
+    openScope(c, service, caller);
+
+    refuseOtherSites(c, service, siteRules);
+    // The route of `@quorate/client` checks the cluster itself, and refuses in its own protocol.
+    if (c.req.path !== clientPath) checkRequestCluster(c);
+    checkDefaultRole(c, routes);
+
+    countRequestBytes(c);
+    await next();
+    countResponse(c);
+    return undefined;
+  };
+}

@@ -1,0 +1,92 @@
+// The middleware that enforces the role of a route, and audits the routes for the role `admin`.
+
+import { codeOf } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { Context, MiddlewareHandler, Next } from "hono";
+import { matchedRoutes, routePath } from "hono/route";
+import { MAX_AUDITED_LENGTH } from "../../access/access-control.ts";
+import { adminActions } from "../../access/authorization.ts";
+import { type Role, roles } from "../../access/rules.ts";
+import { checkRequestCluster, scopeOf } from "../context.ts";
+import { pathOf } from "../responses/problem.ts";
+import { declaring, defaultRoleOf, type ListedRoute } from "../route-list.ts";
+import { observeRequestBody } from "../streams/observed-bodies.ts";
+
+/**
+ * Returns the middleware that refuses clients below a role with `QUORATE_FORBIDDEN`. Without it, a
+ * route needs `read` for GET and `write` for other methods. A command always needs `write`.
+ *
+ * With `admin`, the request is also passed to the options `authorize` and `onAudit`.
+ */
+export function requireRole(role: Role): MiddlewareHandler {
+  checkArgument(shape.oneOf(...roles), "role", role);
+  return declaring<MiddlewareHandler>({ role }, (c, next) => {
+    if (role === "admin") return requireAdmin(c, next);
+    scopeOf(c).caller.require(role);
+    return next();
+  });
+}
+
+/** Requires the role `write` for all methods but GET, unless the route has `requireRole`. */
+export function checkDefaultRole(c: Context, routes: readonly ListedRoute[]): void {
+  const { caller } = scopeOf(c);
+  const role = defaultRoleOf(c.req.method);
+  if (caller.hasRole(role)) return;
+  // `app.use` and `app.all` both have the method ALL, but only middleware takes `next`.
+  const matched = matchedRoutes(c).find(
+    ({ method, handler }) => method !== "ALL" || handler.length < 2,
+  );
+  const route = routes.find(
+    ({ method, path }) => method === matched?.method && path === matched.path,
+  );
+  if (route?.declared.role === undefined) caller.require(role);
+}
+
+async function requireAdmin(c: Context, next: Next): Promise<void> {
+  const scope = scopeOf(c);
+  const { caller } = scope;
+  const needsAudit = caller.control.onAudit !== undefined && !scope.isAdminRoute;
+  scope.isAdminRoute = true;
+  if (!needsAudit) {
+    await permitAdmin(c);
+    await next();
+    return;
+  }
+
+  const action = `${c.req.method} ${pathOf(c.req.url)}`;
+  let input = "";
+  observeRequestBody(c, (bytes) => {
+    if (input.length >= MAX_AUDITED_LENGTH) return;
+    input += Buffer.from(bytes.subarray(0, MAX_AUDITED_LENGTH)).toString();
+  });
+  let result = "QUORATE_INTERNAL";
+  try {
+    await permitAdmin(c);
+    await next();
+    result = await resultOf(c.res);
+  } catch (error) {
+    result = codeOf(error) ?? result;
+    throw error;
+  } finally {
+    caller.audit({ action, input, result });
+  }
+}
+
+async function permitAdmin(c: Context): Promise<void> {
+  const { caller } = scopeOf(c);
+  caller.require("admin");
+  if (caller.permissions === undefined) return;
+  const method = c.req.method === "HEAD" ? "GET" : c.req.method;
+  await caller.permissions.require(adminActions(`${method} ${routePath(c)}`));
+  checkRequestCluster(c);
+}
+
+/** Returns `ok`, or the code in the problem. */
+async function resultOf(response: Response): Promise<string> {
+  if (response.ok) return "ok";
+  const problem: unknown = await response
+    .clone()
+    .json()
+    .catch(() => undefined);
+  return codeOf(problem) ?? `status ${response.status}`;
+}

@@ -1,0 +1,68 @@
+// Counts the bytes and the event streams of a request against the limits of its client. An event
+// stream also ends when the client loses its access.
+
+import type { Context } from "hono";
+import { routePath } from "hono/route";
+import { scopeOf } from "../context.ts";
+import { isUntouched } from "../listener/lazy-response.ts";
+import { replaceResponse } from "../responses/answers.ts";
+import { observeRequestBody, observedResponse } from "../streams/observed-bodies.ts";
+
+export function countRequestBytes(c: Context): void {
+  const { caller } = scopeOf(c);
+  if (caller.hasByteLimit) observeRequestBody(c, (bytes) => caller.countBytes(bytes.length));
+}
+
+/** Throws `QUORATE_RATE_LIMITED` if the response would be one watch too many. */
+export function countResponse(c: Context): void {
+  // A lazy response has a JSON body, and these checks would construct a real response.
+  if (!c.finalized || !isUntouched(c.res)) {
+    checkIsResponse(c);
+    if (isRestrictedStream(c)) countWatch(c);
+  }
+  const { caller } = scopeOf(c);
+  if (!caller.hasByteLimit) return;
+  const onBytes = (bytes: Uint8Array): void => caller.countBytes(bytes.length);
+  replaceResponse(c, observedResponse(c.res, { onBytes }));
+}
+
+/** Hono accepts any value as a response, and the listener would then fail without a problem. */
+function checkIsResponse(c: Context): void {
+  // `instanceof` would fail in a host that has replaced the global class.
+  if (c.finalized && typeof c.res.arrayBuffer === "function") return;
+  c.res = undefined;
+  const method = c.req.method === "HEAD" ? "GET" : c.req.method;
+  throw new Error(`the route ${method} ${routePath(c)} has returned no Response`);
+}
+
+function isRestrictedStream(c: Context): boolean {
+  const { control, permissions } = scopeOf(c).caller;
+  if (c.req.method === "HEAD" || (control.isOpen && permissions === undefined)) return false;
+  return c.res.headers.get("content-type")?.startsWith("text/event-stream") === true;
+}
+
+function countWatch(c: Context): void {
+  const { caller, streamedActions } = scopeOf(c);
+  const response = c.res;
+  let release: () => void;
+  try {
+    release = caller.countWatch();
+  } catch (error) {
+    void response.body?.cancel();
+    // Otherwise Hono copies the headers of the stream to the problem.
+    c.res = undefined;
+    throw error;
+  }
+
+  let isAllowed = true;
+  const permissions = streamedActions.length > 0 ? caller.permissions : undefined;
+  const stopChecking = permissions?.keepChecking(streamedActions, () => {
+    isAllowed = false;
+  });
+  const onEnd = (): void => {
+    release();
+    stopChecking?.();
+  };
+  const mustEnd = (): boolean => !isAllowed || caller.refresh() !== undefined;
+  replaceResponse(c, observedResponse(response, { onEnd, mustEnd }));
+}

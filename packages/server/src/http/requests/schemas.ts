@@ -1,0 +1,33 @@
+// Building blocks for the valibot schemas of query parameters, headers and body members.
+
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import * as v from "valibot";
+
+/** Returns the schema of an optional field with a description for the OpenAPI document. */
+export function optional<Input, Output>(
+  schema: v.GenericSchema<Input, Output>,
+  description: string,
+): v.GenericSchema<Input | undefined, Output | undefined> {
+  checkArgument(shape.object({ "~standard": shape.anyObject }), "schema", schema);
+  checkArgument(shape.string, "description", description);
+  return v.optional(v.pipe(schema, v.description(description)));
+}
+
+/** Returns the schema of a whole number in a query parameter or header. Bounds are inclusive. */
+export function decimal(
+  from: number,
+  to: number = Number.MAX_SAFE_INTEGER,
+): v.GenericSchema<string, number> {
+  checkArgument(shape.number, "from", from);
+  checkArgument(shape.number, "to", to);
+  const rule = `must be a whole number from ${from} to ${to}`;
+  const bounded = v.pipe(v.number(), v.integer(rule), v.minValue(from, rule), v.maxValue(to, rule));
+  return v.pipe(v.string(), v.digits(rule), v.transform(Number), bounded);
+}
+
+/** The schema of `true` or `false` in a query parameter or header. */
+export const flag: v.GenericSchema<string, boolean> = v.pipe(
+  v.picklist(["true", "false"], "must be true or false"),
+  v.transform((text) => text === "true"),
+  v.boolean(),
+);

@@ -1,0 +1,75 @@
+// The error handlers of the Hono app. Most errors become problems, but `QUORATE_NOT_LEADER`
+// becomes a redirect to the leader.
+
+import { codeOf, QuorateError } from "@quorate/contracts";
+import type { Context } from "hono";
+import type { HTTPException } from "hono/http-exception";
+import { refusesRedirect } from "../requests/parameters.ts";
+import type { Service } from "../service.ts";
+import { detailOf, leaderOf, pathOf, problemResponse, requestError } from "./problem.ts";
+
+/** Returns the response for any value that a handler or a middleware has thrown. */
+export function errorResponse(c: Context, service: Service, error: unknown): Response {
+  if (isHttpException(error)) {
+    const response = error.getResponse();
+    return c.newResponse(response.body, response);
+  }
+  if (codeOf(error) === "QUORATE_NOT_LEADER") return redirectToLeader(c, service, error);
+  return problemResponse(c, service, error);
+}
+
+export function routeProblem(c: Context, service: Service): Response {
+  const error = requestError("QUORATE_ROUTE_NOT_FOUND", "There is no such route.");
+  return problemResponse(c, service, error);
+}
+
+export function methodProblem(c: Context, service: Service, allowed: readonly string[]): Response {
+  const allow = allowed.toSorted().join(", ");
+  const message = `${c.req.method} is not allowed here; allowed: ${allow}.`;
+  const error = requestError("QUORATE_METHOD_NOT_ALLOWED", message);
+  return problemResponse(c, service, error, { headers: { allow } });
+}
+
+function redirectToLeader(c: Context, service: Service, error: unknown): Response {
+  const { id: nodeId, raft } = service.node;
+  const { role, term, leaderId: knownId } = raft.currentStatus();
+  const namedId = detailOf(error, "leaderId");
+  const leaderId = typeof namedId === "string" ? namedId : knownId;
+  const leader = leaderOf(service, leaderId);
+
+  if (leader === null && leaderId !== undefined) {
+    const noAddress = new QuorateError({
+      code: "QUORATE_NO_LEADER",
+      message: `${leaderId} leads, but ${nodeId} does not know the address of its HTTP interface.`,
+      hint: "Add the address http of every member to the members, or send the request to the leader.",
+    });
+    return problemResponse(c, service, noAddress);
+  }
+  // This node may have become the leader in the meantime, and a redirect to itself is a loop.
+  if (leader === null || leader.id === nodeId) {
+    const noLeader = new QuorateError({
+      code: "QUORATE_NO_LEADER",
+      message: `${nodeId} knows no leader in term ${term}.`,
+      hint:
+        "Retry after a moment. " +
+        "If the error persists, check that a majority of the nodes is running.",
+      retryable: true,
+    });
+    return problemResponse(c, service, noLeader);
+  }
+  const notLeader = new QuorateError({
+    code: "QUORATE_NOT_LEADER",
+    message: `${nodeId} is a ${role} in term ${term}; the leader is ${leader.id} at ${leader.http}.`,
+    hint: "Follow the Location header.",
+    retryable: true,
+  });
+  return problemResponse(c, service, notLeader, {
+    status: refusesRedirect(c) ? 421 : 307,
+    headers: { location: leader.http + pathOf(c.req.url), "raft-leader": leader.id },
+  });
+}
+
+/** Hono's middleware throws these errors. They may come from another copy of Hono. */
+function isHttpException(error: unknown): error is HTTPException {
+  return error instanceof Error && "getResponse" in error;
+}

@@ -1,0 +1,29 @@
+// `GET /v1/events`: the recent events of the node as server-sent events, then each new event.
+
+import { Hono } from "hono";
+import { operation } from "../operation.ts";
+import { lastEventIdOf } from "../requests/parameters.ts";
+import { flag, optional } from "../requests/schemas.ts";
+import { validateQuery } from "../requests/validators.ts";
+import { eventStreamHeaders } from "../responses/answers.ts";
+import * as schemas from "../responses/schemas.ts";
+import type { EventFeed } from "../streams/event-feed.ts";
+
+export function eventRoutes(feed: EventFeed): Hono {
+  return new Hono().get(
+    "/v1/events",
+    operation({
+      summary: "The recent events of this node, then each new one",
+      kind: "watch",
+      responses: { 200: schemas.event },
+    }),
+    validateQuery({
+      follow: optional(flag, "With false, the stream ends after the recent events."),
+    }),
+    (c) => {
+      const follow = c.req.valid("query").follow !== false && c.req.method !== "HEAD";
+      const body = feed.open({ lastEventId: lastEventIdOf(c)?.index, follow });
+      return c.body(body, 200, eventStreamHeaders);
+    },
+  );
+}

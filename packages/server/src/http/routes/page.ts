@@ -1,0 +1,16 @@
+// `GET /`: the cluster page of `@quorate/dashboard`.
+
+import { pageResponse } from "@quorate/dashboard";
+import { Hono } from "hono";
+import { operation } from "../operation.ts";
+
+export function pageRoutes(): Hono {
+  return new Hono().get(
+    "/",
+    operation({ summary: "The cluster page", responses: { 200: "text/html" } }),
+    async (c) => {
+      const page = await pageResponse();
+      return c.newResponse(page.body, page);
+    },
+  );
+}

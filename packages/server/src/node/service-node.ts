@@ -1,0 +1,14 @@
+// The part of a node that the server uses. Tests replace it, to run without sockets and Raft.
+
+import type { StateNode } from "@quorate/node";
+import type { State } from "@quorate/state";
+
+type Node = StateNode<State>;
+
+export type ServiceNode = Pick<Node, "id" | "cluster" | "addresses" | "machine" | "monitor"> &
+  Pick<Node, "propose" | "takeSnapshot" | "openSnapshot" | "writeRefusals"> & {
+    readonly raft: Pick<
+      Node["raft"],
+      "query" | "changeMembership" | "transferLeadership" | "currentStatus" | "clusterId"
+    >;
+  };

@@ -1,0 +1,121 @@
+// The options of `serve`, and their checks.
+
+import type { CertificateSet } from "@quorate/connection/certificates";
+import { check, shape } from "@quorate/contracts/internal";
+import type { MetricTable, Notice } from "@quorate/node";
+import type { MiddlewareHandler } from "hono";
+import type { AccessOptions } from "./access/access-control.ts";
+import { type Authorization, authorizationShape, type User } from "./access/authorization.ts";
+import { clientLimits } from "./client-port/limits.ts";
+import type { ClientPortOptions } from "./client-port/listener.ts";
+import { type HttpLimits, httpLimits } from "./http/listener/limits.ts";
+import type { Routes } from "./http/route-list.ts";
+import type { HostPort } from "./sockets/addresses.ts";
+import { tlsShape } from "./sockets/port-tls.ts";
+
+/** The HTTP port. With port 0, the system chooses a free port. */
+export type HttpPort = HostPort & {
+  /**
+   * The host names of proxies in front of this node, and of pages that may change its state.
+   * Default: none.
+   */
+  readonly hosts?: readonly string[];
+  readonly limits?: Partial<HttpLimits>;
+  /** PEM strings for HTTPS. `ca` has the authorities of client certificates. Default: plain HTTP. */
+  readonly tls?: CertificateSet;
+};
+
+type HostsAlone = Required<Pick<HttpPort, "hosts">>;
+
+/**
+ * The options of `serve`. A port without a host listens on 127.0.0.1. For other machines, give it
+ * a host such as `0.0.0.0`.
+ */
+export type ServeOptions<U extends User = User> = AccessOptions & {
+  /**
+   * The HTTP port. Default: none. `{ hosts }` alone opens no port, and sets the host names for the
+   * requests that you pass to `handle`.
+   */
+  readonly http?: number | HttpPort | HostsAlone | undefined;
+  /** The port for `@quorate/client`. Default: none. */
+  readonly client?: number | ClientPortOptions | undefined;
+  /** Decides about each call, query, watch and feed, on both ports. Default: only roles decide. */
+  readonly authorize?: Authorization<U> | undefined;
+  /**
+   * A Hono app with the routes and middleware of the application. It receives only authenticated
+   * requests, and its routes take precedence over the built-in routes.
+   */
+  readonly routes?: Routes | undefined;
+  /** Hono middleware that runs first, for every HTTP request, even without credentials. */
+  readonly beforeAuthentication?: readonly MiddlewareHandler[] | undefined;
+  /** Further metrics for `GET /metrics`, such as `{ shop_carts: ["Open carts", countCarts] }`. */
+  readonly metrics?: MetricTable | undefined;
+  /** The version of the program, for `GET /v1/status`. */
+  readonly version?: string | undefined;
+  /** Explains the refusal of a command to people. Default: its code and facts. */
+  readonly describeRefusal?: ((code: string, facts: unknown) => string | undefined) | undefined;
+  /** Called with every error that is a defect. Must not throw. Default: prints the error. */
+  readonly onDefect?: ((error: unknown) => void) | undefined;
+  /**
+   * Called when the node's membership changes, and when it refuses the origin of a page. Must not
+   * throw. Default: prints refused origins.
+   */
+  readonly onNotice?: ((notice: Notice) => void) | undefined;
+};
+
+const { anyObject, callback, exactObject, listOf, object, optional, text, wholeNumber } = shape;
+const port = wholeNumber({ from: 0, to: 65_535 });
+const address = { host: text, port, tls: tlsShape };
+const httpPort = portOr(
+  object<HttpPort>({ ...address, hosts: optional(listOf(text)), limits: optional(httpLimits) }),
+);
+const hostsAlone = object<HostsAlone>({ hosts: listOf(text) });
+const clientPort = portOr(
+  object<ClientPortOptions>({
+    ...address,
+    limits: optional(clientLimits),
+    onDisconnected: optional(callback),
+  }),
+);
+const serveOptions = exactObject<ServeOptions>({
+  http: (value, path) => (isHostsAlone(value) ? hostsAlone : httpPort)(value, path),
+  client: clientPort,
+  // `checkAccess` checks this option without quoting it, because it may contain a token.
+  access: () => undefined,
+  onAudit: optional(callback),
+  authorize: optional(authorizationShape),
+  routes: optional(shape.port("a Hono app", "fetch", "route")),
+  beforeAuthentication: optional(listOf(callback)),
+  metrics: optional(anyObject),
+  version: optional(shape.string),
+  describeRefusal: optional(callback),
+  onDefect: optional(callback),
+  onNotice: optional(callback),
+});
+
+/** Throws `QUORATE_OPTIONS_INVALID`, also for an unknown option such as a misspelled `access`. */
+export function checkServeOptions(options: unknown): void {
+  check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
+}
+
+/** Returns the ports that the options ask for, each with its host. */
+export function portsOf({ http, client }: Pick<ServeOptions, "http" | "client">): {
+  readonly http: HttpPort | undefined;
+  readonly client: ClientPortOptions | undefined;
+} {
+  return { http: isHostsAlone(http) ? undefined : withHost(http), client: withHost(client) };
+}
+
+function isHostsAlone(http: unknown): http is HostsAlone {
+  return Object.keys(http ?? {}).join() === "hosts";
+}
+
+function portOr(options: shape.Shape): shape.Shape {
+  return optional((value, path) => (typeof value === "number" ? port : options)(value, path));
+}
+
+function withHost<Port extends HostPort>(
+  given: number | Port | undefined,
+): Port | HostPort | undefined {
+  return typeof given === "number" ? { host: "127.0.0.1", port: given } : given;
+}

@@ -1,0 +1,194 @@
+// An application's Hono app and middleware inside the service: their order, roles and errors.
+
+import { Hono, type MiddlewareHandler } from "hono";
+import { setCookie } from "hono/cookie";
+import { cors } from "hono/cors";
+import { etag } from "hono/etag";
+import { HTTPException } from "hono/http-exception";
+import { Hono as OtherHono } from "hono/quick";
+import { requestId } from "hono/request-id";
+import { secureHeaders } from "hono/secure-headers";
+import * as v from "valibot";
+import { expect, onTestFinished, test } from "vitest";
+import {
+  answer,
+  decimal,
+  operation,
+  requestError,
+  requireRole,
+  type ServiceEnv,
+  validateHeaders,
+  validateJson,
+} from "../../src/http/index.ts";
+import { type AuditRecord, hashToken, serve, type ServeOptions } from "../../src/index.ts";
+import { call } from "../support/callers.ts";
+import { hit } from "../support/cluster.ts";
+import { singleMember } from "../support/single-member.ts";
+
+/** Each role has a token of the same name. */
+const tokens = (["read", "write", "admin"] as const).map((role) => ({
+  name: role,
+  role,
+  hash: hashToken(role),
+}));
+
+async function start(options: ServeOptions) {
+  const service = await serve(await singleMember(), { http: 0, access: { tokens }, ...options });
+  onTestFinished(() => service.close());
+  return (token: string, line: string, init: { headers?: object; body?: string } = {}) => {
+    const [method = "", path = ""] = line.split(" ");
+    const headers = { authorization: `Bearer ${token}`, ...init.headers };
+    return fetch(`${service.url}${path}`, { ...init, method, headers });
+  };
+}
+
+function withHitRoute(app: Hono): Hono {
+  return app.post("/hit", async (c) => answer(c, { hits: await call.counters.add(hit, c) }));
+}
+
+test.each([
+  ["write", "POST /hit", ["before: nobody", "after: write", "after: 200", "before: 200"]],
+  ["write", "GET /v1/status", ["before: nobody", "after: write", "after: 200", "before: 200"]],
+  ["write", "GET /nothing", ["before: nobody", "after: write", "after: 404", "before: 404"]],
+  ["read", "POST /hit", ["before: nobody", "before: 403"]],
+  ["wrong", "POST /hit", ["before: nobody", "before: 401"]],
+  ["wrong", "GET /livez", ["before: nobody", "before: 200"]],
+])("with the token %s, %s passes the middleware as %j", async (token, line, expected) => {
+  const seen: string[] = [];
+  const recorder =
+    (name: string): MiddlewareHandler =>
+    async (c, next) => {
+      seen.push(`${name}: ${c.get("caller")?.name ?? "nobody"}`);
+      await next();
+      seen.push(`${name}: ${c.res.status}`);
+    };
+  const routes = withHitRoute(new Hono().use(recorder("after")));
+  const ask = await start({ beforeAuthentication: [recorder("before")], routes });
+  await ask(token, line);
+  expect(seen).toEqual(expected);
+});
+
+test.each([
+  ["write", "POST /hit", 200],
+  ["write", "GET /v1/read/counters/unknown", 404],
+  ["read", "GET /", 200],
+  ["wrong", "POST /hit", 401],
+])("with the token %s, %s has the headers of Hono's middleware", async (token, line, status) => {
+  const ask = await start({
+    beforeAuthentication: [requestId()],
+    routes: withHitRoute(new Hono()),
+  });
+  const response = await ask(token, line, { headers: { "x-request-id": "r1" } });
+  expect([response.status, response.headers.get("x-request-id")]).toEqual([status, "r1"]);
+});
+
+test("middleware can read and change an answer", async () => {
+  const routes = new Hono().use(secureHeaders(), etag(), async (c, next) => {
+    setCookie(c, "a", "1");
+    setCookie(c, "b", "2");
+    await next();
+  });
+  const ask = await start({ routes: withHitRoute(routes) });
+  const response = await ask("read", "GET /v1/read/counters/all");
+  expect(response.headers.get("x-frame-options")).toBe("SAMEORIGIN");
+  expect(response.headers.get("etag")).toMatch(/^"\w+"$/);
+  expect(response.headers.getSetCookie()).toEqual(["a=1; Path=/", "b=2; Path=/"]);
+  expect(await response.json()).toMatchObject({ answer: {} });
+});
+
+test("cors before authentication answers a preflight without a token", async () => {
+  const origin = "https://shop.example";
+  const ask = await start({ beforeAuthentication: [cors({ origin })] });
+  const { status, headers } = await ask("", "OPTIONS /v1/status", { headers: { origin } });
+  expect([status, headers.get("access-control-allow-origin")]).toEqual([204, origin]);
+});
+
+test.each([
+  ["read", "POST /search", 200],
+  ["read", "POST /any", 403],
+  ["read", "POST /mounted/x", 403],
+  ["write", "POST /mounted/x", 200],
+  ["write", "GET /admin/users", 403],
+  ["admin", "GET /admin/users", 200],
+  // These routes hide built-in routes that need only the role read.
+  ["read", "POST /v1/client", 403],
+  ["read", "POST /v1/read/own/route", 403],
+])("with the role %s, %s is %i", async (role, line, status) => {
+  const routes = new Hono()
+    .use("/admin/*", requireRole("admin"))
+    .get("/admin/users", (c) => c.text("users"))
+    .post("/search", requireRole("read"), (c) => c.text("found"))
+    .all("/any", (c) => c.text("any"))
+    .use("/mounted/*", async (c, _next) => c.text("mounted"))
+    .post("/v1/client", (c) => c.text("own"))
+    .all("/v1/read/own/route", (c) => c.text("own"));
+  const ask = await start({ routes });
+  expect((await ask(role, line)).status).toBe(status);
+});
+
+test("a route that requires the role admin twice has one audit record", async () => {
+  const records: AuditRecord[] = [];
+  const routes = new Hono<ServiceEnv>()
+    .use(requireRole("admin"))
+    .post("/reset", requireRole("admin"), async (c) => c.text(await c.req.text()));
+  const ask = await start({ routes, onAudit: (record) => records.push(record) });
+  await ask("admin", "POST /reset", { body: "all" });
+  expect(records).toMatchObject([{ action: "POST /reset", input: "all", result: "ok" }]);
+});
+
+test.each([
+  ["a coded error", requestError("QUORATE_NOT_FOUND", "No such cart."), 404, 0],
+  ["an HTTPException", new HTTPException(418), 418, 0],
+  ["another error", new Error("broken"), 500, 1],
+  ["a string", "broken", 500, 1],
+])("a route that throws %s has the right status", async (_kind, thrown, status, defectCount) => {
+  const defects: unknown[] = [];
+  const routes = new Hono().get("/fail", () => Promise.reject(thrown));
+  const ask = await start({ routes, onDefect: (error) => defects.push(error) });
+  expect((await ask("read", "GET /fail")).status).toBe(status);
+  expect(defects).toHaveLength(defectCount);
+});
+
+test("the app's onError handles its own errors, and rethrows the others as problems", async () => {
+  const routes = new Hono()
+    .get("/own", () => Promise.reject(new RangeError("own")))
+    .get("/other", () => Promise.reject(requestError("QUORATE_NOT_FOUND", "No such cart.")))
+    .onError((error, c) => {
+      if (error instanceof RangeError) return c.text("too far", 400);
+      throw error;
+    });
+  const ask = await start({ routes });
+  expect(await (await ask("read", "GET /own")).text()).toBe("too far");
+  expect(await (await ask("read", "GET /other")).json()).toMatchObject({ detail: "No such cart." });
+});
+
+test("an app of another Hono class is served, and its errors become problems", async () => {
+  const error = requestError("QUORATE_NOT_FOUND", "No such cart.");
+  const ask = await start({ routes: new OtherHono().get("/cart", () => Promise.reject(error)) });
+  expect(await (await ask("read", "GET /cart")).json()).toMatchObject({ detail: "No such cart." });
+});
+
+test("the validators of a route check its requests and describe it in the OpenAPI document", async () => {
+  const routes = new Hono().post(
+    "/carts/:id{[0-9]+}",
+    operation({ summary: "Fill a cart", responses: { 200: "application/json" } }),
+    validateHeaders({ "Shop-Version": decimal(1) }),
+    validateJson({ item: v.string() }),
+    (c) => c.json({ ...c.req.valid("header"), ...c.req.valid("json") }),
+  );
+  const ask = await start({ routes });
+  const send = async (version: string) => {
+    const headers = { "content-type": "application/json", "shop-version": version };
+    return (await ask("write", "POST /carts/7", { headers, body: '{"item":"tea"}' })).json();
+  };
+  expect(await send("2")).toEqual({ "Shop-Version": 2, item: "tea" });
+  expect(await send("0")).toMatchObject({ status: 400, field: "Shop-Version" });
+  const described = {
+    summary: "Fill a cart",
+    parameters: [{ name: "id" }, { name: "Shop-Version" }, { name: "Raft-Cluster-Id" }],
+    requestBody: { required: true },
+  };
+  expect(await (await ask("read", "GET /openapi.json")).json()).toMatchObject({
+    paths: { "/carts/{id}": { post: described } },
+  });
+});
