@@ -1,5 +1,5 @@
-// Fails with a clear text when scripts would run on the host's Node because the workspace's own Node was not installed.
-// Plain JavaScript for the oldest Node that someone may have.
+// Fails with a clear message if scripts would run on an old Node of the host, because the
+// workspace's own Node was not installed. It is plain JavaScript, so that an old Node can run it.
 import { readFileSync } from "node:fs";
 
 const { engines } = JSON.parse(
@@ -11,10 +11,12 @@ const isTooOld = found[0] < wanted[0] || (found[0] === wanted[0] && found[1] < w
 
 if (isTooOld) {
   process.stderr.write(
-    `This workspace needs Node ${engines.node}, but its scripts run on Node ${process.versions.node} (${process.execPath}).\n` +
-      `It installs a Node of its own as an optional dependency, and that package was skipped.\n` +
-      `Remove node_modules and run "npx -y pnpm@12.21.0 install" without --no-optional; on a platform that has no such\n` +
-      `package (see optionalDependencies in package.json) put a newer Node on PATH.\n`,
+    `This workspace needs Node ${engines.node}, but its scripts run on Node ` +
+      `${process.versions.node} (${process.execPath}).\n` +
+      `It installs its own Node as an optional dependency, and that package was skipped.\n` +
+      `Remove node_modules and run "npx -y pnpm@12.21.0 install" without --no-optional.\n` +
+      `If optionalDependencies in package.json has no Node for this platform, ` +
+      `put a newer Node on PATH.\n`,
   );
   process.exit(1);
 }

@@ -1,18 +1,20 @@
-// The result of one package's test run, read from the JSON report of vitest, and the result of a whole CI run.
-// Anything that is not a passed test counts against the run: skipped and empty runs must not look green. The exception
-// is a law of a conformance suite that cannot apply to an adapter: it is skipped with its reason, and only reported.
+// Counts the results of a package from the JSON report of vitest, and the results of a CI run.
+//
+// Every test that did not pass counts as failed, so that a skipped or empty run is not green. The
+// exception is a test that cannot apply, such as a test of durability for a storage in memory. Its
+// title gives the reason, and it counts as skipped.
 
 export interface Result {
   readonly passed: number;
   readonly failed: number;
-  /** One text per thing that is wrong, for the reader of the summary. */
+  /** One line for each failure. */
   readonly problems: readonly string[];
-  /** Tests that do not apply, with their reasons. */
+  /** The titles of the tests that do not apply, with their reasons. */
   readonly skips: readonly string[];
 }
 
-/** How the conformance suites name a law that does not apply. */
-const skippedWithReason = /\(skipped: .{10,}\)$/;
+/** Matches the end of the title of a test that does not apply, and captures the reason. */
+const skippedWithReason = /\(skipped: (.{10,})\)$/;
 
 type Assertion = { readonly status: string; readonly fullName: string };
 
@@ -24,9 +26,9 @@ interface TestFile {
 }
 
 export interface CiRun {
-  /** Exit code of the test command, as text from the command line. */
+  /** The exit code of the test command, as a string from the command line. */
   readonly testCode: string | undefined;
-  /** Text of the summary that the test command wrote, if it wrote one. */
+  /** The contents of reports/summary.json, if the test command wrote that file. */
   readonly summary: string | undefined;
   /** `NAME=EXIT_CODE` of each further command. */
   readonly checks: readonly string[];
@@ -34,12 +36,13 @@ export interface CiRun {
 
 export const nothing: Result = { passed: 0, failed: 0, problems: [], skips: [] };
 
-/** Counts a report's text; `undefined` means that the run left no report. */
+/** Counts the tests in a report. `text` is undefined if the run left no report. */
 export function countReport(packageName: string, text: string | undefined): Result {
   if (text === undefined) return failure(`${packageName}: has a test script but left no report`);
   const { success, testResults } = fieldsOf(text);
-  if (success === undefined || !Array.isArray(testResults))
+  if (success === undefined || !Array.isArray(testResults)) {
     return failure(`${packageName}: its report cannot be read`);
+  }
 
   const files: readonly TestFile[] = testResults;
   const tests = files.flatMap((file) => file.assertionResults);
@@ -53,8 +56,9 @@ export function countReport(packageName: string, text: string | undefined): Resu
     ...broken.map(({ name, message = "" }) => `${packageName}: failed to run: ${name} ${message}`),
   ];
   if (tests.length === 0 && problems.length === 0) problems.push(`${packageName}: ran no test`);
-  if (success !== true && problems.length === 0)
+  if (success !== true && problems.length === 0) {
     problems.push(`${packageName}: errors outside of any test`);
+  }
   const skips = tests.filter(isReasonedSkip).map(({ fullName }) => `${packageName}: ${fullName}`);
   return {
     passed: tests.filter(({ status }) => status === "passed").length,
@@ -64,7 +68,7 @@ export function countReport(packageName: string, text: string | undefined): Resu
   };
 }
 
-/** Adds up the exit codes and the test summary of a CI run; trusts neither alone. */
+/** Adds up a CI run. The run is green only if both the summary and all exit codes are. */
 export function combine({ testCode, summary = "", checks }: CiRun): Result {
   const others = checks.map((check) => {
     const [name, code] = check.split("=");
@@ -74,12 +78,14 @@ export function combine({ testCode, summary = "", checks }: CiRun): Result {
   });
   const { passed, failed, skips: listed } = fieldsOf(summary);
   const skips = Array.isArray(listed) ? listed.map(String) : [];
-  if (!isCount(passed) || !isCount(failed))
+  if (!isCount(passed) || !isCount(failed)) {
     return addResults([failure("the tests left no summary"), ...others]);
+  }
   const problems: string[] = [];
   if (failed > 0) problems.push(`tests: ${failed} failed`);
-  if (failed === 0 && testCode !== "0")
+  if (failed === 0 && testCode !== "0") {
     problems.push(`the test command ended with exit code ${testCode}`);
+  }
   if (passed === 0) problems.push("no test passed");
   return addResults([
     { passed, failed: Math.max(failed, problems.length), problems, skips },
@@ -89,10 +95,17 @@ export function combine({ testCode, summary = "", checks }: CiRun): Result {
 
 /** Prints the end of a run, with the counts as its last line, and sets the exit code. */
 export function finish(total: Result): void {
-  for (const skip of total.skips) console.log(`– ${skip}`);
+  console.log("");
+  for (const line of describeSkips(total.skips)) console.log(line);
   for (const problem of total.problems) console.log(`✗ ${problem}`);
   console.log(describeCounts(total));
   process.exitCode = total.failed === 0 ? 0 : 1;
+}
+
+/** Returns one line for each reason. reports/summary.json has the titles. */
+export function describeSkips(skips: readonly string[]): string[] {
+  const byReason = Map.groupBy(skips, (title) => skippedWithReason.exec(title)?.[1]);
+  return [...byReason].map(([reason, titles]) => `– ${titles.length} not applicable: ${reason}`);
 }
 
 export function addResults(results: readonly Result[]): Result {

@@ -1,103 +1,109 @@
-// The steps of `pnpm test` and `pnpm test:changed`: build, lint, format, types, coverage, tests.
+// The steps of `pnpm test` and `pnpm test:changed`: build, static checks, coverage and tests.
 // Later steps run even if an earlier one failed.
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import {
-  addResults,
-  countReport,
-  describeCounts,
-  failure,
-  nothing,
-  type Result,
-} from "./report.ts";
-import { type Command, run } from "./run.ts";
+import { Progress, type Step } from "./progress.ts";
+import { addResults, countReport, type Result } from "./report.ts";
+import type { Command } from "./run.ts";
 import type { Selected } from "./selection.ts";
 import { root, workspacePackages } from "./workspace.ts";
 
-/** Tests with clusters of real processes mostly wait, and take the longest. */
+/** Their tests mostly wait for clusters of real processes, so they run beside all others. */
 const clusterFolders = new Set(["apps/counter", "apps/demo"]);
 
-/** Checks the selected packages. The format of all files is checked, because that is fast. */
-export async function runSteps(selection: readonly Selected[]): Promise<Result> {
-  const folders = selection.map(({ folder }) => folder);
-  const quietly = (task: string) => turbo(task, folders, ["--output-logs=errors-only"]);
-  const isWhole = folders.length === workspacePackages().length;
+/** They start first. If one of them started last, it would keep running while a core is idle. */
+const slowFolders = new Set(["packages/core", "packages/simulator"]);
 
-  const build = await runStep("build", quietly("build"));
-  const results = [
-    build,
-    await runStep("lint", { program: "oxlint", args: isWhole ? [] : folders, quiet: true }),
-    await runStep("format", { program: "biome", args: ["format"] }),
-    await runStep("typecheck", quietly("typecheck")),
-  ];
-  // Runs the core's tests a second time, so only where the larger sizes of tests run too.
-  if (process.env["CI"] === "true") {
-    results.push(await runStep("coverage", quietly("test:coverage")));
-  }
+/** Builds, checks and tests the selected packages. */
+export async function runSteps(selection: readonly Selected[]): Promise<Result> {
+  const progress = new Progress(join(root, "reports/logs"));
+  const folders = selection.map(({ folder }) => folder);
+
+  const build = await progress.run({ title: "build", command: turbo("build", folders) });
   // After a successful build, clusters run the bundled command instead of its sources.
   process.env["QUORATE_BUILT"] = String(build.failed === 0);
-  return addResults([...results, await runTests(selection)]);
-}
 
-async function runTests(selection: readonly Selected[]): Promise<Result> {
-  const tested = workspacePackages().filter(
-    ({ folder, manifest }) =>
-      manifest.scripts?.["test"] !== undefined && selection.some((each) => each.folder === folder),
-  );
-  for (const { folder } of tested) rmSync(reportPath(folder), { force: true });
+  const checks = await runAll(progress, checkSteps(folders), { concurrency: 2 });
 
-  // The tests of clusters begin at once, beside all others.
-  const clusters = selection.filter(({ folder }) => clusterFolders.has(folder));
-  const others = selection.filter(({ folder }) => !clusterFolders.has(folder));
-  const tasks = await Promise.all([
-    runTestGroup("tests of clusters", clusters, 1),
-    runTestGroup("other tests", others, 2),
+  const tests = testSteps(selection);
+  const clusterTests = tests.filter(({ title }) => clusterFolders.has(title));
+  const otherTests = tests.filter(({ title }) => !clusterFolders.has(title));
+  const testResults = await Promise.all([
+    runAll(progress, clusterTests, { concurrency: 1 }),
+    runAll(progress, otherTests, { concurrency: 2 }),
   ]);
 
-  const reports = tested.map(({ folder, manifest }) => {
-    const path = reportPath(folder);
-    const text = existsSync(path) ? readFileSync(path, "utf8") : undefined;
-    const result = countReport(manifest.name, text);
-    console.log(`${folder.padEnd(28)} ${describeCounts(result)}`);
-    return result;
-  });
-  const total = addResults(reports);
-  // A task can fail although its package left a green report: a crash after the last test, for
-  // example.
-  return total.failed === 0 ? addResults([total, ...tasks]) : total;
+  progress.close();
+  return addResults([build, checks, ...testResults]);
 }
 
-async function runTestGroup(
-  title: string,
-  group: readonly Selected[],
-  concurrency: number,
+/** Format, links and unused code are checked in all files, because that is fast. */
+function checkSteps(folders: readonly string[]): Step[] {
+  const isEveryPackage = folders.length === workspacePackages().length;
+  const linkOptions = ["--frail", "--quiet", "--no-stdout", "--ignore-path=.gitignore"];
+  const steps: Step[] = [
+    { title: "types", command: turbo("typecheck", folders) },
+    { title: "lint", command: { program: "oxlint", args: isEveryPackage ? [] : folders } },
+    { title: "format", command: { program: "biome", args: ["format"] } },
+    { title: "links", command: { program: "remark", args: [".", ...linkOptions] } },
+    { title: "unused code", command: { program: "knip", args: ["--no-progress"] } },
+    // The first run also counts imports of tests. This one finds dependencies that only tests use.
+    {
+      title: "unused dependencies",
+      command: { program: "knip", args: ["--no-progress", "--production", "--dependencies"] },
+    },
+  ];
+  // Coverage runs the tests of the core a second time.
+  if (process.env["CI"] === "true") {
+    steps.push({ title: "coverage", command: turbo("test:coverage", folders) });
+  }
+  return steps;
+}
+
+/** Returns a step for each selected package that has tests. Its title is the package's folder. */
+function testSteps(selection: readonly Selected[]): Step[] {
+  const steps: Step[] = [];
+  for (const { folder, manifest } of workspacePackages()) {
+    const selected = selection.find((each) => each.folder === folder);
+    if (selected === undefined || manifest.scripts?.["test"] === undefined) continue;
+
+    // The report of an earlier run would hide a run that crashes before it writes its own.
+    const report = join(root, folder, "reports/vitest.json");
+    rmSync(report, { force: true });
+    const readReport = () => (existsSync(report) ? readFileSync(report, "utf8") : undefined);
+
+    const files = selected.tests === "all" ? [] : selected.tests;
+    const step: Step = {
+      title: folder,
+      command: turbo("test", [folder], ["--log-prefix=none", "--", ...files]),
+      readResult: () => countReport(manifest.name, readReport()),
+    };
+    if (slowFolders.has(folder)) steps.unshift(step);
+    else steps.push(step);
+  }
+  return steps;
+}
+
+async function runAll(
+  progress: Progress,
+  steps: readonly Step[],
+  { concurrency }: { readonly concurrency: number },
 ): Promise<Result> {
   const results: Result[] = [];
-  const whole = group.filter(({ tests }) => tests === "all").map(({ folder }) => folder);
-  // Without a filter, turbo would run the tests of all packages.
-  if (whole.length > 0) {
-    results.push(await runStep(title, turbo("test", whole, [`--concurrency=${concurrency}`])));
-  }
-  for (const { folder, tests } of group) {
-    if (tests === "all") continue;
-    results.push(await runStep(`tests of ${folder}`, turbo("test", [folder], ["--", ...tests])));
-  }
+  // The workers share this iterator, so each step runs once.
+  const waiting = steps.values();
+  const work = async () => {
+    for (const step of waiting) results.push(await progress.run(step));
+  };
+  await Promise.all(Array.from({ length: concurrency }, work));
   return addResults(results);
 }
 
-function turbo(task: string, folders: readonly string[], options: readonly string[]): Command {
+function turbo(
+  task: string,
+  folders: readonly string[],
+  options: readonly string[] = ["--output-logs=errors-only"],
+): Command {
   const filters = folders.map((folder) => `--filter=./${folder}`);
   return { program: "turbo", args: ["run", task, "--continue", ...filters, ...options] };
-}
-
-async function runStep(title: string, command: Command): Promise<Result> {
-  console.log(`\n── ${title}`);
-  const code = await run(command);
-  if (code === 0) return nothing;
-  const words = [command.program, ...command.args].filter((word) => !word.startsWith("--filter="));
-  return failure(`${title} failed: ${words.join(" ")} (exit code ${code})`);
-}
-
-function reportPath(folder: string): string {
-  return join(root, folder, "reports/vitest.json");
 }

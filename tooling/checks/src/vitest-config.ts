@@ -1,11 +1,11 @@
-// The one vitest configuration: packages resolve each other's sources, so that no test needs a build,
-// and every run leaves its counts in reports/vitest.json for the summary.
+// The settings of vitest that all packages share. Packages import each other's sources, so no test
+// needs a build. Every run writes its counts to reports/vitest.json for the summary.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 
-// Node keeps compiled modules here. Tests start hundreds of processes and threads from TypeScript sources, and most of their
-// time would be spent on removing the types again.
+// Node caches compiled modules here. Tests start hundreds of processes and threads from TypeScript
+// sources, and each would otherwise spend most of its time on stripping the types.
 process.env["NODE_COMPILE_CACHE"] ??= resolve(
   import.meta.dirname,
   "../../../node_modules/.cache/quorate/compiled",
@@ -19,34 +19,40 @@ const setupFiles = existsSync("node_modules/fast-check")
 
 const conditions = ["quorate-source", "module", "node", "development|production"];
 
-/** Ends a test that hangs. Conditions that a test awaits have shorter deadlines, with a message. */
+/** Ends a test that hangs. A condition that a test awaits has a shorter deadline. */
 const hangMs = 600_000;
-/** Default of `expect.poll`: a busy machine needs a multiple of what an idle one does. */
+/** The deadline of `expect.poll`. It is long, because a busy machine is many times slower. */
 const conditionMs = 60_000;
 
-/** Overrides for tests that need Vite to load their modules: with JSX or a plugin, for coverage, or a second time. */
+/**
+ * Overrides for tests whose modules Vite must load: for JSX, a plugin, coverage, or a second copy
+ * of a module.
+ */
 export const loadedByVite: ViteUserConfig["test"] = { experimental: { viteModuleRunner: true } };
 
 /**
- * The configuration of tests that only compute, in virtual time or none: a slow machine makes them slow, never red.
- * `overrides` go into vitest's `test` section.
+ * Returns the configuration for tests that only compute. They have no time limit, so a slow machine
+ * cannot fail them. `overrides` go into vitest's `test` section.
  */
 export function computingTests(overrides: ViteUserConfig["test"] = {}): ViteUserConfig {
-  // They change nothing outside of themselves, so that the files of a package can share their processes.
+  // These tests change no global state, so the files of a package can share their processes.
   return packageTests({ testTimeout: 0, hookTimeout: 0, isolate: false, ...overrides });
 }
 
-/** The configuration of tests with processes, sockets or files; `overrides` go into vitest's `test` section. */
+/**
+ * Returns the configuration for tests with processes, sockets or files. `overrides` go into
+ * vitest's `test` section.
+ */
 export function packageTests(overrides: ViteUserConfig["test"] = {}): ViteUserConfig {
   return defineConfig({
     resolve: { conditions },
     ssr: { resolve: { conditions } },
-    // Set-up files run in an environment of vitest's own, which does not take over the settings above.
+    // Set-up files run in a separate environment, which does not inherit the settings above.
     environments: { __vitest__: { resolve: { conditions } } },
     test: {
       include: ["test/**/*.test.ts"],
       reporters: ["default", ["json", { outputFile: "reports/vitest.json" }]],
-      // Node loads the sources itself and shares their compiled code, which saves transforming them for each test file.
+      // Node loads the sources directly, which is faster than transforming them for each test file.
       experimental: { viteModuleRunner: false, nodeLoader: false },
       execArgv: ["--conditions=quorate-source"],
       setupFiles,

@@ -50,7 +50,9 @@ export function publishedPackages(at: string = root): readonly WorkspacePackage[
   return workspacePackages(at).filter(({ manifest }) => manifest.private !== true);
 }
 
-/** The list under `packages:`. The file is our own and flat, so a whole YAML parser would only be one more dependency. */
+/**
+ * Returns the list under `packages:`. Our own file has a flat list, so no YAML parser is needed.
+ */
 export function packagePatterns(yaml: string): readonly string[] {
   const list = /^packages:\n((?: +- .+\n?)*)/m.exec(yaml)?.[1];
   if (list === undefined) throw new Error('pnpm-workspace.yaml has no line "packages:"');

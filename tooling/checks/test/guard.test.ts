@@ -1,4 +1,4 @@
-// The guard has to speak up on an old Node and to keep quiet on this one.
+// The guard refuses an old Node with a remedy, and accepts a new Node without output.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

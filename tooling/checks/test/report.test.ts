@@ -1,6 +1,6 @@
 // The summary must not turn green over anything that is not a passed test.
 import { expect, test } from "vitest";
-import { addResults, combine, countReport, describeCounts } from "../src/report.ts";
+import { addResults, combine, countReport, describeCounts, describeSkips } from "../src/report.ts";
 
 const passed = { status: "passed", fullName: "works" };
 
@@ -83,6 +83,10 @@ test("results add up to one line", () => {
   expect(describeCounts(total)).toBe("1 passed, 1 failed, 0 skipped");
 });
 
+test("skipped tests with the same reason share a line", () => {
+  const skips = ["p: a (skipped: it has no disk)", "q: b (skipped: it has no disk)"];
+  expect(describeSkips(skips)).toEqual(["– 2 not applicable: it has no disk"]);
+});
 test("the last line of CI counts the tests that were skipped with a reason", () => {
   const summary = JSON.stringify({ passed: 2, failed: 0, skips: ["p: a law (skipped: a reason)"] });
   const total = combine({ testCode: "0", summary, checks: ["demo=0"] });

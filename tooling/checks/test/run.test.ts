@@ -1,4 +1,4 @@
-// A step's exit code is the truth about it, however it ends.
+// `run` resolves with an exit code, however the program ends.
 import { spawnSync } from "node:child_process";
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
@@ -7,9 +7,9 @@ import { run } from "../src/run.ts";
 const node = process.execPath;
 
 test.each([0, 3])("exit code %i is passed on", async (code) => {
-  expect(await run({ program: node, args: ["--eval", `process.exit(${code})`], quiet: true })).toBe(
-    code,
-  );
+  expect(
+    await run({ program: node, args: ["--eval", `process.exit(${code})`], output: "onFailure" }),
+  ).toBe(code);
 });
 
 test("a program that a signal ended has failed", async () => {
@@ -17,7 +17,7 @@ test("a program that a signal ended has failed", async () => {
     await run({
       program: node,
       args: ["--eval", 'process.kill(process.pid, "SIGKILL")'],
-      quiet: true,
+      output: "onFailure",
     }),
   ).toBe(1);
 });
@@ -32,7 +32,7 @@ test.each([
 ])("what a quiet program says is shown only if it fails: exit code %i", (code, shown) => {
   const runPath = JSON.stringify(resolve(import.meta.dirname, "../src/run.ts"));
   const inner = JSON.stringify(`console.log("said"); process.exit(${code})`);
-  const script = `import { run } from ${runPath}; await run({ program: process.execPath, args: ["--eval", ${inner}], quiet: true });`;
+  const script = `import { run } from ${runPath}; await run({ program: process.execPath, args: ["--eval", ${inner}], output: "onFailure" });`;
   const { stdout, stderr } = spawnSync(node, ["--input-type=module", "--eval", script], {
     encoding: "utf8",
   });

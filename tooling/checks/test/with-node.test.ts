@@ -1,4 +1,4 @@
-// The start file on a machine that lacks libatomic. Programs of the same names stand in for that machine: its Node and its apt.
+// Tests with-node.sh on a machine that lacks libatomic. Small scripts replace Node and apt.
 import { spawnSync } from "node:child_process";
 import {
   chmodSync,
@@ -16,7 +16,7 @@ import { expect, onTestFinished, test } from "vitest";
 
 const startFile = resolve(import.meta.dirname, "../with-node.sh");
 
-/** Refuses as the loader does, until a folder in LD_LIBRARY_PATH holds the library. */
+/** Fails with the message of the dynamic loader, unless LD_LIBRARY_PATH has the library. */
 const nodeThatNeedsIt = `
 IFS=:
 for folder in \${LD_LIBRARY_PATH-}; do [ -e "$folder/libatomic.so.1" ] && exit 0; done
@@ -24,7 +24,7 @@ echo "node: error while loading shared libraries: libatomic.so.1: cannot open sh
 exit 127`;
 
 const aptWithLists = "touch libatomic1_12.deb";
-/** Knows the package only by lists that were fetched into a folder of the caller's. */
+/** Finds the package only after the caller has fetched package lists into its own folder. */
 const aptWithoutLists = `
 case "$*" in
   *Dir::State=*" update") touch updated ;;

@@ -1,4 +1,4 @@
-// The list of packages is what the summary and the release check believe in.
+// The summary and the release check rely on this list of packages being complete.
 import { expect, test } from "vitest";
 import { packagePatterns, publishedPackages, workspacePackages } from "../src/workspace.ts";
 
