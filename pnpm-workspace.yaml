@@ -27,6 +27,7 @@ catalog:
   fast-check: ^4.10.2
   hono: ^4.13.19
   ioredis: 6.2.0
+  knip: 6.56.0
   leven: ^4.1.0
   msgpackr: ^2.1.3
   node-cron: 4.6.0
@@ -39,7 +40,10 @@ catalog:
   preact: 11.2.0
   publint: 0.3.25
   redlock: 5.0.0-beta.2
+  remark-cli: 12.0.1
+  remark-validate-links: 13.1.0
   rolldown: 1.2.19
+  rolldown-plugin-dts: 0.30.5
   turbo: 2.11.11
   typescript: 7.0.2
   valibot: ^1.5.0
@@ -60,6 +64,7 @@ engineStrict: true
 # The field "packageManager" stays for turbo; pnpm does not try to install itself from it.
 pmOnFail: ignore
 
+disallowWorkspaceCycles: true
 strictPeerDependencies: true
 blockExoticSubdeps: true
 minimumReleaseAge: 1440

@@ -1,5 +1,5 @@
-// The exceptions to the house rules. Each names the rule, the file, and the reason why the rule is wrong there;
-// an entry that is no longer needed makes the test fail.
+// The exceptions to the house rules. Each names the rule, the file, and the reason why the rule is
+// wrong there; an entry that is no longer needed makes the test fail.
 import type { Allowance } from "./src/check.ts";
 
 export const allowList: readonly Allowance[] = [
@@ -8,24 +8,6 @@ export const allowList: readonly Allowance[] = [
     path: `tooling/release-check/hosts/${name}`,
     reason: "It is copied into a project that installs the published packages, and runs there.",
   })),
-  {
-    rule: "usedDependencies",
-    path: "tooling/release-check/package.json",
-    subject: "@arethetypeswrong/cli",
-    reason: "Run as a program, never imported: src/contents.ts starts its command attw.",
-  },
-  {
-    rule: "usedDependencies",
-    path: "packages/core/package.json",
-    subject: "@vitest/coverage-v8",
-    reason: "Never imported: vitest loads it for the script test:coverage.",
-  },
-  {
-    rule: "usedDependencies",
-    path: "packages/create-quorate/package.json",
-    subject: "typescript",
-    reason: "Never imported: new packages get this version of the compiler.",
-  },
   {
     rule: "manifests",
     path: "packages/storage-sqlite/package.json",

@@ -1,12 +1,16 @@
-// Which package may depend on which. These arrows are the design: a change here is a change of architecture.
-// `.oxlintrc.json` adds which packages may use Node's modules, and that contracts takes only types from the core.
+// Which package may depend on which. These arrows are the design: a change here is a change of
+// architecture. `.oxlintrc.json` adds which packages may use Node's modules, and that contracts
+// takes only types from the core.
 
 export interface Arrows {
   /** Packages of this workspace, by folder name, that the sources may import. */
   readonly mayImport: readonly string[];
   /** More packages that only the tests may import. */
   readonly testsMayImport?: readonly string[];
-  /** Development dependencies that the sources may import, because the build leaves no import of them. */
+  /**
+   * Development dependencies that the sources may import, because the build leaves no import of
+   * them.
+   */
   readonly bundles?: readonly string[];
   /** How many libraries from outside the sources may depend on. Default: none. */
   readonly outsideLibraries?: number;
@@ -107,7 +111,9 @@ const table: Readonly<Record<string, Arrows>> = {
   },
 };
 
-/** The arrows of the package in a folder; `undefined` if the folder has no place in the design yet. */
+/**
+ * The arrows of the package in a folder; `undefined` if the folder has no place in the design yet.
+ */
 export function arrowsOf(folder: string, packageNames: readonly string[]): Arrows | undefined {
   if (folder === "packages/transport-tcp") {
     const testsMayImport = ["certificates", "dns", "memory"];

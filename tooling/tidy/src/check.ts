@@ -1,4 +1,5 @@
-// Applies the house rules and their exceptions. An exception has a reason, and one that no longer applies is itself a finding.
+// Applies the house rules and their exceptions. An exception needs a reason, and is reported when
+// it no longer applies.
 import type { Finding, Rule } from "./repository.ts";
 import * as codeRules from "./rules/code.ts";
 import * as packageRules from "./rules/packages.ts";
@@ -13,11 +14,14 @@ export const allRules: Readonly<Record<string, Rule>> = {
 
 export interface Allowance extends Pick<Finding, "path" | "subject"> {
   readonly rule: string;
-  /** Why the rule is wrong here; the reader of the file would ask. */
+  /** Why the rule does not apply to this file. */
   readonly reason: string;
 }
 
-/** Returns the findings of a rule that no allowance covers, and its allowances that cover no finding. */
+/**
+ * Returns the findings of a rule that no allowance covers, and its allowances that cover no
+ * finding.
+ */
 export function judge(
   rule: string,
   findings: readonly Finding[],

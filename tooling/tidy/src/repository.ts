@@ -1,4 +1,5 @@
-// The repository as the rules see it: paths and texts. Rules' tests make small ones out of strings.
+// The input of the rules: the paths and contents of all files. The tests of the rules build small
+// repositories from strings.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,12 +16,14 @@ export interface Finding {
   readonly line?: number;
   /** The problem and its remedy. */
   readonly message: string;
-  /** The function or name that is meant, where a file can hold several; an exception may be narrowed to it. */
+  /** The function or name that breaks the rule. An exception can be limited to this subject. */
   readonly subject?: string;
 }
 
 export interface Repository {
-  /** The text of each file, sorted by path. Paths are relative to the root, with forward slashes. */
+  /**
+   * The text of each file, sorted by path. Paths are relative to the root, with forward slashes.
+   */
   readonly files: ReadonlyMap<string, string>;
   readonly sources: readonly SourceFile[];
   readonly packages: readonly Package[];

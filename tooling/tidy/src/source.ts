@@ -1,4 +1,4 @@
-// One parsed source file: its syntax tree, comments and imports, and the way from an offset to a line.
+// A parsed source file: its syntax tree, comments and imports.
 import { type Node, type ParseResult, parseSync, visitorKeys } from "oxc-parser";
 
 export interface SourceFile extends Pick<ParseResult, "program" | "module" | "comments"> {
@@ -18,10 +18,11 @@ export function isSourcePath(path: string): boolean {
 export function parseSource(path: string, text: string): SourceFile {
   const { program, module, comments, errors } = parseSync(path, text);
   const [error] = errors;
-  if (error)
+  if (error) {
     throw new Error(
       `${path}:${lineAt(text, error.labels[0]?.start ?? 0)} cannot be parsed: ${error.message}`,
     );
+  }
   const nodes = withDescendants(program);
   const imports = nodes.flatMap((node) => {
     const specifier =

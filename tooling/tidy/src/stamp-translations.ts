@@ -1,4 +1,5 @@
-// The program behind `pnpm stamp-translations`: marks every translation as up to date with its English source.
+// The program behind `pnpm stamp-translations`: marks every translation as up to date with its
+// English source.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../checks/src/workspace.ts";

@@ -1,4 +1,4 @@
-// An exception covers what it names and nothing else, and must earn its place.
+// An exception covers what it names and nothing else, and needs a reason.
 import { expect, test } from "vitest";
 import { checkAllowances, judge } from "../src/check.ts";
 import type { Finding } from "../src/repository.ts";

@@ -1,4 +1,5 @@
-// The house rules that oxlint checks: the configuration of the repository reports each kind of violation.
+// The house rules that oxlint checks: the configuration of the repository reports each kind of
+// violation.
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -54,6 +55,17 @@ test("the core uses nothing of its surroundings, but may have members with the s
 
 test("other packages may use their surroundings, but no unwanted syntax", () => {
   expect(reported("apps/counter/src/N.ts", [...unwanted, ...impure])).toEqual(unwanted);
+});
+
+test("a cycle of imports is reported, even if it consists of types", () => {
+  const cycle = ['import type { B } from "./1.ts";', 'import type { A } from "./0.ts";'];
+  expect(reported("packages/node/src/N.ts", cycle)).toEqual(cycle);
+});
+
+test("a body on its own line needs braces", () => {
+  const withoutBraces = "if (a)\n  b();";
+  const bodies = [withoutBraces, "if (a) b();", "if (a) {\n  b();\n}"];
+  expect(reported("packages/node/src/N.ts", bodies)).toEqual([withoutBraces]);
 });
 
 test("a configuration file may have a default export", () => {

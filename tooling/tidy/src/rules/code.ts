@@ -1,4 +1,5 @@
-// The house rules about sources: their comments, their syntax, their error codes and the titles of their tests.
+// The house rules about sources: their comments, their syntax, their error codes and the titles of
+// their tests.
 import { dirname, join } from "node:path/posix";
 import type { Node } from "oxc-parser";
 import type { Findings, Repository } from "../repository.ts";
@@ -28,8 +29,10 @@ export function* openingComment({ sources }: Repository): Findings {
 }
 
 /**
- * Functions stay short enough to be seen whole. Unlike in oxlint's rule, a body with its own title, such as a test's or a route's, counts
- * for itself and not for the function around it: a list of them is as easy to read as a list of files.
+ * Functions stay short enough to be seen whole.
+ *
+ * Unlike in oxlint's rule, a body with a title, such as a test or a route, does not count towards
+ * the function around it. A list of titled bodies is easy to read at any length.
  */
 export function* functionSize({ sources }: Repository): Findings {
   for (const { path, text, nodes } of sources) {
@@ -49,13 +52,16 @@ export function* functionSize({ sources }: Repository): Findings {
         nameOf(node) ??
         nameOf(nodes.find((each) => childrenOf(each).includes(node))) ??
         "a function";
-      const message = `${subject} has ${lines} lines, more than ${maximumFunctionLines}: name its steps`;
+      const message = `${subject} has ${lines} lines, ` + `more than ${maximumFunctionLines}: name its steps`;
       yield { path, line: lineAt(text, node.start), message, subject };
     }
   }
 }
 
-/** The values that a call or an object puts under a title: `test("...", body)`, `{ title: "...", body }`. */
+/**
+ * The values that a call or an object puts under a title: `test("...", body)`,
+ * `{ title: "...", body }`.
+ */
 function titledValues(node: Node): readonly Node[] {
   if (node.type === "CallExpression") {
     const [first, ...others] = node.arguments;
@@ -93,34 +99,43 @@ export function* syntax({ sources }: Repository): Findings {
         node.type === "MetaProperty" &&
         node.meta.name === "import" &&
         path.startsWith("packages/core/src/")
-      )
+      ) {
         yield found("import.meta", "the core is a function of its inputs: pass this value in");
-      if (node.type === "TSEnumDeclaration")
+      }
+      if (node.type === "TSEnumDeclaration") {
         yield found("enum", "write a union of literals, not an enum");
-      if (node.type === "Decorator")
+      }
+      if (node.type === "Decorator") {
         yield found(
           "decorator",
           "call the function instead of decorating: the syntax must be erasable",
         );
-      // A constructor cannot be called #constructor; keeping it private is how a class insists on its factory.
+      }
+      // A private constructor has no `#` form. It makes callers use the factory of the class.
       if (
         "accessibility" in node &&
         node.accessibility === "private" &&
         nameOf(node) !== "constructor"
-      )
+      ) {
         yield found("private", "write `#name`: it is private at run time too");
-      if ("key" in node && "definite" in node && node.definite)
+      }
+      if ("key" in node && "definite" in node && node.definite) {
         yield found("!", "give the field a value, do not promise one with `!`");
+      }
     }
   }
 }
 
-/** A comment or a second configuration could switch off any rule of oxlint, also those that keep the core pure and packages portable. */
+/**
+ * No comment and no second configuration disables a rule of oxlint without a listed reason. It
+ * could disable the rules that keep the core pure and the packages portable.
+ */
 export function* lintExceptions({ files, sources }: Repository): Findings {
   const message =
-    "this switches rules of oxlint off: follow them, or give the reason in tooling/tidy/allow-list.ts";
-  for (const path of files.keys())
+    "this disables rules of oxlint: follow them, or give the reason in tooling/tidy/allow-list.ts";
+  for (const path of files.keys()) {
     if (/\/\.oxlintrc|(^|\/)(\.eslintignore|oxlint\.config)/.test(path)) yield { path, message };
+  }
   for (const { path, text, comments } of sources) {
     for (const { value, start } of comments) {
       // The subject has all rules that the comment names, so that an exception covers no other one.
@@ -137,19 +152,25 @@ export function* lintExceptions({ files, sources }: Repository): Findings {
 export function* documented({ published, sources }: Repository): Findings {
   const byPath = new Map(sources.map((source) => [source.path, source]));
   const publicNames = new Map<SourceFile, Set<string>>();
-  /** Follows one export of a file, or all of them, to the declarations. The names of other packages are documented there. */
+  /**
+   * Follows the export `wanted` to its declaration, or all exports if `wanted` is null. An export
+   * from another package is checked in that package.
+   */
   const follow = (path: string, wanted: string | null): void => {
     const source = byPath.get(path);
     if (source === undefined) return;
     for (const entry of source.module.staticExports.flatMap(({ entries }) => entries)) {
       const { exportName, localName, importName, moduleRequest } = entry;
-      // The members of `export * as name` are read together, and their file's comment describes them.
+      // The members of `export * as name` are read together, and their file's comment describes
+      // them.
       if (moduleRequest !== null && importName.name === null && exportName.name !== null) continue;
       if (wanted !== null && exportName.name !== null && exportName.name !== wanted) continue;
-      if (moduleRequest?.value.startsWith("."))
+      if (moduleRequest?.value.startsWith(".")) {
         follow(join(dirname(path), moduleRequest.value), importName.name ?? wanted);
-      if (localName.name !== null)
+      }
+      if (localName.name !== null) {
         publicNames.set(source, new Set(publicNames.get(source)).add(localName.name));
+      }
     }
   };
   for (const { folder, manifest } of published) {
@@ -168,9 +189,10 @@ export function* documented({ published, sources }: Repository): Findings {
       if (
         start === undefined ||
         docComments.some(({ end }) => end === text.slice(0, start).trimEnd().length)
-      )
+      ) {
         continue;
-      const message = `${subject} is public: write a doc comment with its purpose, units, bounds and errors`;
+      }
+      const message = `${subject} is public: ` + `write a doc comment with its purpose, units, bounds and errors`;
       yield { path, line: lineAt(text, start), message, subject };
     }
   }
@@ -182,8 +204,9 @@ function declaredBy(node: Node | null): readonly (string | undefined)[] {
     node === null ||
     node.type === "TSInterfaceDeclaration" ||
     node.type === "TSTypeAliasDeclaration"
-  )
+  ) {
     return [];
+  }
   if (node.type === "ExportNamedDeclaration") return declaredBy(node.declaration);
   return node.type === "VariableDeclaration" ? node.declarations.map(nameOf) : [nameOf(node)];
 }
@@ -212,16 +235,19 @@ export function* errorCodes({ sources }: Repository): Findings {
   const states = others.filter(({ path }) => path.startsWith("apps/counter/src/state/"));
   const known = [...declared, ...find(states, /case "(QUORATE_[A-Z_]+)":/g)];
   for (const one of named) {
-    if (!known.some(({ subject }) => subject === one.subject))
+    if (!known.some(({ subject }) => subject === one.subject)) {
       yield {
         ...one,
         message: `${one.subject} has no title and remedy: declare it in ${catalogues[0]}`,
       };
+    }
   }
   for (const one of declared) {
-    if (declared.find(({ subject }) => subject === one.subject) !== one)
+    if (declared.find(({ subject }) => subject === one.subject) !== one) {
       yield { ...one, message: `${one.subject} is declared twice: remove one declaration` };
-    if (!named.some(({ subject }) => subject === one.subject))
+    }
+    if (!named.some(({ subject }) => subject === one.subject)) {
       yield { ...one, message: `no source names ${one.subject}: remove it` };
+    }
   }
 }

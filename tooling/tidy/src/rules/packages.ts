@@ -1,4 +1,5 @@
-// The house rules about packages: their manifests, their dependencies, and the places of their files.
+// The house rules about packages: their manifests, their dependencies, and the places of their
+// files.
 import { isBuiltin } from "node:module";
 import { dirname, join } from "node:path/posix";
 import { isDeepStrictEqual } from "node:util";
@@ -11,13 +12,13 @@ const scope = "@quorate/";
 /** `npm install quorate` and `npm create quorate` require names without a scope. */
 const unscoped = ["quorate", "create-quorate"];
 const nodeRange = ">=22.12";
-/** Tools that every package may use to build and test itself, and independent implementations to compare results with. */
+/** Every package may use these in its tests: tools, and other implementations to compare with. */
 const testTools =
   /^(vitest|msgpackr|@vitest\/.+|fast-check|node-forge|typescript|valibot|croner|node-cron|@nestjs\/.+|@types\/.+)$/;
-/** Used without an import: the compiler reads types, and configurations shared between packages start the test runner. */
-const neverImported = /^(@types\/.+|vitest)$/;
 
-/** Manifests declare only the dependencies that the design allows; development dependencies count. */
+/**
+ * Manifests declare only the dependencies that the design allows; development dependencies count.
+ */
 export function* manifestArrows({ packages }: Repository): Findings {
   const all = packages.map(({ manifest }) => shortName(manifest.name));
   const forbidden = (names: readonly string[], allowed: readonly string[]) =>
@@ -31,31 +32,33 @@ export function* manifestArrows({ packages }: Repository): Findings {
       continue;
     }
     const { mayImport, testsMayImport = [], bundles = [], outsideLibraries = 0 } = arrows;
-    const [used, usedByTests] = [
-      runtimeDependencies(manifest),
-      Object.keys(manifest.devDependencies ?? {}),
-    ];
+    const used = runtimeDependencies(manifest);
+    const usedByTests = Object.keys(manifest.devDependencies ?? {});
     const inTests = [...mayImport, ...testsMayImport];
     const outside = used.filter((name) => !isOwn(name));
-    for (const name of forbidden(used, mayImport))
+    for (const name of forbidden(used, mayImport)) {
       yield about(
         name,
         `${folder} may depend on ${list(mayImport)} only: remove ${name} or move the code`,
       );
-    for (const name of forbidden(usedByTests, inTests))
+    }
+    for (const name of forbidden(usedByTests, inTests)) {
       yield about(
         name,
         `the tests of ${folder} may use ${list(inTests)} only: move the test to a higher package`,
       );
-    for (const name of outside.slice(outsideLibraries))
+    }
+    for (const name of outside.slice(outsideLibraries)) {
       yield about(
         name,
         `${folder} may depend on ${outsideLibraries} outside libraries, not also on ${name}`,
       );
+    }
     if (outsideLibraries > 1) continue;
     for (const name of usedByTests) {
-      if (!isOwn(name) && !testTools.test(name) && ![...outside, ...bundles].includes(name))
+      if (!isOwn(name) && !testTools.test(name) && ![...outside, ...bundles].includes(name)) {
         yield about(name, `the tests of ${folder} need only the test tools: remove ${name}`);
+      }
     }
   }
 }
@@ -95,7 +98,10 @@ function importProblem(
   return `${name} is not among the dependencies and devDependencies of ${folder}`;
 }
 
-/** The compiler's references match the manifest. Otherwise a package is built before its dependencies, or sees undeclared ones. */
+/**
+ * The references in tsconfig.json match the manifest. Otherwise a package could be built before its
+ * dependencies, or compile against a package that it does not declare.
+ */
 export function* projectReferences({ packages, files }: Repository): Findings {
   for (const { folder, manifest } of packages) {
     const path = `${folder}/tsconfig.json`;
@@ -106,61 +112,19 @@ export function* projectReferences({ packages, files }: Repository): Findings {
     const needed = packages
       .filter((one) => one.manifest.name in (manifest.dependencies ?? {}))
       .map((one) => one.folder);
-    for (const name of needed.filter((one) => !referenced.includes(one)))
+    for (const name of needed.filter((one) => !referenced.includes(one))) {
       yield { path, message: `"references" must name ${name}: it is a dependency` };
-    for (const name of referenced.filter((one) => !needed.includes(one)))
+    }
+    for (const name of referenced.filter((one) => !needed.includes(one))) {
       yield { path, message: `"references" names ${name}, which is not a dependency` };
-  }
-}
-
-/** No package depends on itself by way of others; development dependencies count. */
-export function* noCycles({ packages }: Repository): Findings {
-  const byName = new Map(packages.map(({ manifest }) => [manifest.name, manifest]));
-  for (const { manifest, about } of packages) {
-    // A way to each package that this one needs. The loop also visits the ways that it adds.
-    const ways = new Map([[manifest.name, [manifest.name]]]);
-    for (const [name, way] of ways) {
-      const { dependencies, peerDependencies, devDependencies } = byName.get(name) ?? {};
-      for (const next of Object.keys({
-        ...dependencies,
-        ...peerDependencies,
-        ...devDependencies,
-      })) {
-        const longer = [...way, next];
-        if (!ways.has(next)) ways.set(next, longer);
-        if (next !== manifest.name) continue;
-        yield about(
-          way[1] ?? next,
-          `the dependencies go round in a circle: ${longer.join(" → ")}. Remove one of them`,
-        );
-      }
     }
   }
 }
 
-/** A declared dependency is imported. Users would download the others for nothing. */
-export function* usedDependencies({ packages }: Repository): Findings {
-  for (const { folder, manifest, sources, about } of packages) {
-    const declaredFor = {
-      [`${folder}/src`]: manifest.dependencies,
-      [folder]: manifest.devDependencies,
-    };
-    for (const [where, declared = {}] of Object.entries(declaredFor)) {
-      const imports = sources
-        .filter(({ path }) => path.startsWith(`${where}/`))
-        .flatMap((source) => source.imports);
-      for (const name of Object.keys(declared)) {
-        if (
-          !neverImported.test(name) &&
-          !imports.some(({ specifier }) => packageName(specifier) === name)
-        )
-          yield about(name, `nothing in ${where} imports ${name}: remove it`);
-      }
-    }
-  }
-}
-
-/** Published packages look alike from outside: licence, engines, entry points, nothing that runs at install. */
+/**
+ * Published packages have the same licence, engines and kind of entry points, and no install
+ * script.
+ */
 export function* manifests({ published, files }: Repository): Findings {
   for (const { folder, manifest } of published) {
     const {
@@ -190,15 +154,16 @@ export function* manifests({ published, files }: Repository): Findings {
       'dependencies are "workspace:^" or "catalog:"':
         Object.values(dependencies).every(isSharedRange),
     };
-    for (const script of installScripts)
+    for (const script of installScripts) {
       expectations[`nothing runs at install: no "${script}"`] = !(script in scripts);
+    }
     for (const [message, holds] of Object.entries(expectations)) {
       if (!holds) yield { path: `${folder}/package.json`, message };
     }
   }
 }
 
-/** No files or folders called utils, tests under test, no barrels inside packages. */
+/** Nothing is named `utils`, tests are in `test/`, and only an entry point is named `index`. */
 export function* places({ files, packages }: Repository): Findings {
   for (const path of files.keys()) {
     const owner = packages.find(({ folder }) => path.startsWith(`${folder}/`));
@@ -206,18 +171,21 @@ export function* places({ files, packages }: Repository): Findings {
     const isEntry =
       inside === "src/index.ts" ||
       JSON.stringify(owner?.manifest.exports ?? {}).includes(`./${inside}`);
-    if (/(^|\/)(utils?|helpers?|misc)(\/|\.[^/]*$)/.test(inside))
+    if (/(^|\/)(utils?|helpers?|misc)(\/|\.[^/]*$)/.test(inside)) {
       yield { path, message: "name the file after the idea in it" };
-    if (/\.(test|spec)\.[cm]?[jt]sx?$/.test(inside) && !/^test\/.*\.test\.tsx?$/.test(inside))
+    }
+    if (/\.(test|spec)\.[cm]?[jt]sx?$/.test(inside) && !/^test\/.*\.test\.tsx?$/.test(inside)) {
       yield {
         path,
         message: "tests live in the package's folder test and end in .test.ts, or they never run",
       };
-    if (/^src\/(.*\/)?index\.[cm]?tsx?$/.test(inside) && !isEntry)
+    }
+    if (/^src\/(.*\/)?index\.[cm]?tsx?$/.test(inside) && !isEntry) {
       yield {
         path,
         message: "only a package's entry is called index: name the file after the idea in it",
       };
+    }
   }
 }
 

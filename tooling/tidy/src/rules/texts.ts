@@ -1,8 +1,9 @@
-// The house rules about documents and prose: their links, translations and wording.
-import { dirname, join } from "node:path/posix";
+// The house rules about documents and prose: their width, translations and wording.
 import { firstExample, stampOf, translationsIn } from "../documents.ts";
 import type { Findings, Repository } from "../repository.ts";
+import { lineAt } from "../source.ts";
 
+const maximumColumns = 100;
 const screenLines = 16;
 
 const forbiddenWordings = new Map([
@@ -18,31 +19,49 @@ const forbiddenWordings = new Map([
   ],
 ]);
 
-/** Relative links in documents lead to files or folders that exist. */
-export function* links(repository: Repository): Findings {
-  const paths = [".", ...repository.files.keys()];
-  for (const { path, line, text } of linesOf(repository, (each) => each.endsWith(".md"))) {
-    for (const [, link = ""] of text.matchAll(/\]\((?!#|[a-z]+:)([^)#\s]+)[^)]*\)/g)) {
-      const target = join(dirname(path), link, "/");
-      if (!paths.some((each) => `${each}/`.startsWith(target)))
-        yield { path, line, message: `${link} does not exist: correct the link` };
+/**
+ * Comments and Markdown are at most 100 columns wide. The formatter wraps neither. A table row may
+ * be wider, because it cannot be wrapped, and the target of a link does not count.
+ */
+export function* width(repository: Repository): Findings {
+  const message = `this line is wider than ${maximumColumns} columns: wrap it`;
+  for (const { path, line, text } of linesOf(repository, isHandWrittenMarkdown)) {
+    const isTableOrHtml = /^\s*[|<]/.test(text);
+    if (!isTableOrHtml && isTooWide(text)) yield { path, line, message };
+  }
+  for (const { path, line, text } of linesOf(repository, hasHashComments)) {
+    if (/^\s*#/.test(text) && isTooWide(text)) yield { path, line, message };
+  }
+  for (const { path, text, comments } of repository.sources) {
+    const lines = text.split("\n");
+    for (const { start, end } of comments) {
+      const lastLine = lineAt(text, end);
+      for (let line = lineAt(text, start); line <= lastLine; line++) {
+        if (isTooWide(lines[line - 1] ?? "")) yield { path, line, message };
+      }
     }
   }
 }
 
-/** The README of a published package begins with a picture and a command that installs all that its first example imports. */
+/**
+ * The README of a published package begins with a picture and an install command. That command
+ * installs every package that the first example imports.
+ */
 export function* firstScreen({ published, files }: Repository): Findings {
   for (const { folder, manifest } of published) {
     const path = `${folder}/README.md`;
     const readme = files.get(path) ?? "";
     const screen = readme.split("\n").slice(0, screenLines).join("\n");
-    if (!screen.includes("!["))
+    if (!screen.includes("![")) {
       yield { path, message: `add a picture to the first ${screenLines} lines` };
-    if (!/^np[mx] /m.test(screen))
+    }
+    if (!/^np[mx] /m.test(screen)) {
       yield { path, message: `add the install command to the first ${screenLines} lines` };
+    }
     const example = firstExample(readme);
-    if (example === undefined && "." in Object(manifest.exports))
+    if (example === undefined && "." in Object(manifest.exports)) {
       yield { path, message: "add the smallest complete example, in TypeScript" };
+    }
     const installed = (readme.match(/npm install [^\n`#]+/g) ?? []).flatMap((command) =>
       command.split(" "),
     );
@@ -52,15 +71,19 @@ export function* firstScreen({ published, files }: Repository): Findings {
   }
 }
 
-/** A translation ends with the hash of the English text that it translates, so that a change of that text is reported. */
+/** A translation ends with the hash of its English source, so a change of the source is found. */
 export function* translations(repository: Repository): Findings {
   for (const { path, sourcePath, translation, source } of translationsIn(repository)) {
-    const message = `${sourcePath} has changed: update this translation, then run "pnpm stamp-translations"`;
+    const message =
+      `${sourcePath} has changed: update this translation, ` + `then run "pnpm stamp-translations"`;
     if (!translation.includes(stampOf(source))) yield { path, message };
   }
 }
 
-/** No file contains promises of later work, the paths of one machine, a registry, or numbers of a tracker. */
+/**
+ * No file contains promises of later work, the paths of one machine, a registry, or numbers of a
+ * tracker.
+ */
 export function* wording(repository: Repository): Findings {
   for (const { path, line, text } of linesOf(repository, () => true)) {
     for (const [pattern, remedy] of forbiddenWordings) {
@@ -68,6 +91,19 @@ export function* wording(repository: Repository): Findings {
       if (subject !== undefined) yield { path, line, message: `"${subject}": ${remedy}`, subject };
     }
   }
+}
+
+function isTooWide(line: string): boolean {
+  const withoutTargets = line.replaceAll(/\]\([^)]*\)|https?:\/\/\S+/g, "]");
+  return withoutTargets.length > maximumColumns;
+}
+
+function isHandWrittenMarkdown(path: string): boolean {
+  return path.endsWith(".md") && !path.endsWith("/api-report.md");
+}
+
+function hasHashComments(path: string): boolean {
+  return /\.(sh|ya?ml|service)$|(^|\/)Dockerfile$|^\.ci\//.test(path);
 }
 
 function linesOf({ files }: Repository, isMeant: (path: string) => boolean) {

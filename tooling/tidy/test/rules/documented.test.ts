@@ -1,4 +1,4 @@
-// A public name without a doc comment is found however it gets out.
+// A public name without a doc comment is found however it is exported.
 import { expect, test } from "vitest";
 import { documented } from "../../src/rules/code.ts";
 import { findingsIn } from "../fixtures.ts";

@@ -1,4 +1,4 @@
-// An import says the truth about a package's dependencies.
+// A source imports only what the manifest of its package declares.
 import { expect, test } from "vitest";
 import { importArrows } from "../../src/rules/packages.ts";
 import { findingsIn, manifest } from "../fixtures.ts";

@@ -1,4 +1,4 @@
-// A package that reaches for a package above or beside it is refused at its manifest.
+// A manifest may not depend on a package above or beside it.
 import { expect, test } from "vitest";
 import { manifestArrows } from "../../src/rules/packages.ts";
 import { findingsIn, manifest, type ManifestFields } from "../fixtures.ts";

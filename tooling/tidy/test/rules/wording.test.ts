@@ -1,4 +1,5 @@
-// The words that must not get into the repository, put together here so that this file does not hold them.
+// The words that must not get into the repository, put together here so that this file does not
+// hold them.
 import { expect, test } from "vitest";
 import { wording } from "../../src/rules/texts.ts";
 import { findingsIn } from "../fixtures.ts";
