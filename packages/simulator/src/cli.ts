@@ -10,12 +10,12 @@ import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
 import { messageOf } from "@quorate/contracts";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
-import { addTotals, describeTotals, emptyTotals, missedGoals } from "./cli-totals.ts";
-import { type CliTask, loadBuilds, type SeedReport } from "./cli-worker.ts";
-import { SimulationFailure } from "./failure.ts";
+import { addTotals, describeTotals, emptyTotals, missedGoals } from "./cli/totals.ts";
+import { type CliTask, loadBuilds, type SeedReport } from "./cli/worker.ts";
+import { SimulationFailure } from "./run/failure.ts";
 import { describeClasses } from "./faults/fault-classes.ts";
 import { faultKinds, type FaultChoice } from "./faults/fault-options.ts";
-import { isPlaygroundLink, parseScenario, readPlaygroundLink } from "./scenario.ts";
+import { isPlaygroundLink, parseScenario, readPlaygroundLink } from "./run/scenario.ts";
 import { simulate } from "./simulate.ts";
 import { registers } from "./workload/registers.ts";
 
@@ -109,7 +109,7 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
   const runWorker = async (): Promise<void> => {
     // The same file name ends in .ts when the sources run as they are.
     const file = new URL(
-      `./cli-worker.${import.meta.url.endsWith(".ts") ? "ts" : "js"}`,
+      `./cli/worker.${import.meta.url.endsWith(".ts") ? "ts" : "js"}`,
       import.meta.url,
     );
     const worker = new Worker(file, { workerData: task });

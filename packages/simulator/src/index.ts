@@ -18,12 +18,12 @@ export {
 } from "./deploys/simulate-deploys.ts";
 export type { StepName as DeployStep } from "./deploys/steps.ts";
 export { simulate } from "./simulate.ts";
-export { SimulationFailure } from "./failure.ts";
-export { PLAYGROUND_URL, playgroundLink, readPlaygroundLink } from "./scenario.ts";
-export type { SimulationResult } from "./run.ts";
-export type { ReachedCounters } from "./reached.ts";
-export type { Settings, SimulationOptions, SnapshotSettings } from "./options.ts";
-export type { NodeView, SimulationStep, StepEvent } from "./step.ts";
+export { SimulationFailure } from "./run/failure.ts";
+export { PLAYGROUND_URL, playgroundLink, readPlaygroundLink } from "./run/scenario.ts";
+export type { SimulationResult } from "./run/run.ts";
+export type { ReachedCounters } from "./world/reached.ts";
+export type { Settings, SimulationOptions, SnapshotSettings } from "./options/options.ts";
+export type { NodeView, SimulationStep, StepEvent } from "./run/step.ts";
 export type { Action, LinkName, TimedAction } from "./faults/action.ts";
 export type { LastingDelay } from "./faults/lasting-delay.ts";
 export { describeClasses, faultClasses } from "./faults/fault-classes.ts";

@@ -3,14 +3,14 @@
 import { check, shape } from "@quorate/contracts/internal";
 import { asStreaming } from "@quorate/node";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
-import { Cluster } from "./cluster.ts";
-import { SimulationFailure } from "./failure.ts";
+import { Cluster } from "./cluster/cluster.ts";
+import { SimulationFailure } from "./run/failure.ts";
 import { Nemesis } from "./faults/nemesis.ts";
-import { expandOptions, type Settings, type SimulationOptions } from "./options.ts";
-import { execute, type SimulationResult } from "./run.ts";
-import { playgroundLink } from "./scenario.ts";
-import { shrink } from "./shrink.ts";
-import { watch } from "./step.ts";
+import { expandOptions, type Settings, type SimulationOptions } from "./options/options.ts";
+import { execute, type SimulationResult } from "./run/run.ts";
+import { playgroundLink } from "./run/scenario.ts";
+import { shrink } from "./run/shrink.ts";
+import { watch } from "./run/step.ts";
 import { Clients } from "./workload/clients.ts";
 import { SeededRandom } from "./world/random.ts";
 

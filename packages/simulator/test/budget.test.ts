@@ -2,7 +2,7 @@
 // CI=true all of them, else a sample.
 import process from "node:process";
 import { afterAll, expect, test } from "vitest";
-import type { CliTotals } from "../src/cli-totals.ts";
+import type { CliTotals } from "../src/cli/totals.ts";
 import { runProgram } from "./support/run-program.ts";
 
 const isWhole = process.env["CI"] === "true";

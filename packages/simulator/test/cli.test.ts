@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { playgroundLink, registers, simulate } from "../src/index.ts";
-import { scenarioText } from "../src/scenario.ts";
-import { addTotals, describeTotals, emptyTotals, missedGoals } from "../src/cli-totals.ts";
+import { scenarioText } from "../src/run/scenario.ts";
+import { addTotals, describeTotals, emptyTotals, missedGoals } from "../src/cli/totals.ts";
 import { type Ended, runProgram } from "./support/run-program.ts";
 
 const run = (...args: readonly string[]): Promise<Ended> => runProgram("src/cli.ts", ...args);

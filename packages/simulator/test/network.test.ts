@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Network } from "../src/ports/network.ts";
 import { Process } from "../src/ports/process.ts";
 import { ChunkWatch, received } from "../src/ports/wire.ts";
-import { nothingReached } from "../src/reached.ts";
+import { nothingReached } from "../src/world/reached.ts";
 import { SeededRandom } from "../src/world/random.ts";
 import { World } from "../src/world/world.ts";
 import { jsonCodec } from "./support/json-codec.ts";

@@ -9,7 +9,7 @@ import {
   simulate,
   SimulationFailure,
 } from "../src/index.ts";
-import { parseScenario, scenarioText } from "../src/scenario.ts";
+import { parseScenario, scenarioText } from "../src/run/scenario.ts";
 
 /** Throws as soon as it is restored from a snapshot or started again with a log. */
 class Forgetful extends Registers {

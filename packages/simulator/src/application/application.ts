@@ -3,8 +3,8 @@
 import type { RaftNodeOptions } from "@quorate/node";
 import type { State } from "@quorate/state";
 import type { Host } from "../builds/build.ts";
-import type { Cluster } from "../cluster.ts";
-import type { Machine } from "../machine.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { Machine } from "../cluster/machine.ts";
 import { EPOCH_MS } from "../ports/clock.ts";
 import type { Process } from "../ports/process.ts";
 import type { SeededRandom } from "../world/random.ts";

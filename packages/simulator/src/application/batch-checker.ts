@@ -2,8 +2,8 @@
 
 import type { CommittedCommand } from "@quorate/contracts";
 import type { ReplicatedState } from "@quorate/node";
-import type { Cluster } from "../cluster.ts";
-import type { Machine } from "../machine.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { Machine } from "../cluster/machine.ts";
 
 /** The state of a member before or after an entry. */
 type Progress = ReplicatedState["layer"]["progress"] & { readonly hash: string };

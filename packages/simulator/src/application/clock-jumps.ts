@@ -1,7 +1,7 @@
 // Sets the wall clocks of single machines forwards or back, and corrects them soon afterwards.
 
 import type { NodeId } from "@quorate/contracts";
-import type { Cluster } from "../cluster.ts";
+import type { Cluster } from "../cluster/cluster.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { FaultInjector } from "./faults.ts";
 

@@ -2,7 +2,7 @@
 // calls and Raft.
 
 import type { FaultChoice, FaultOptions } from "../faults/fault-options.ts";
-import { checkOption } from "../invalid-option.ts";
+import { checkOption } from "../options/invalid-option.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 const kinds = {

@@ -4,8 +4,8 @@ import type { Clock, Random } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
 import type { NodeLimits, StateNode } from "@quorate/node";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
-import { checkOption, invalidOption } from "../invalid-option.ts";
-import type { SimulationOptions } from "../options.ts";
+import { checkOption, invalidOption } from "../options/invalid-option.ts";
+import type { SimulationOptions } from "../options/options.ts";
 import type { ApplicationFaultChoice } from "./faults.ts";
 
 /** One process of a simulated application. */

@@ -3,8 +3,8 @@
 
 import { messageOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
-import type { Machine } from "../machine.ts";
-import { membersOf, type RunUntil } from "../run.ts";
+import type { Machine } from "../cluster/machine.ts";
+import { membersOf, type RunUntil } from "../run/run.ts";
 import type { Application, Program } from "./application.ts";
 import { noApplicationFaults } from "./faults.ts";
 import type { Settling } from "./options.ts";

@@ -13,7 +13,7 @@ import type { RaftSetup } from "@quorate/node/internal";
 import type { State } from "@quorate/state";
 import { type Call, resolveLimits } from "@quorate/state/internal";
 import type { Host } from "../builds/build.ts";
-import type { Machine } from "../machine.ts";
+import type { Machine } from "../cluster/machine.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { BatchChecker } from "./batch-checker.ts";
 import type { FaultInjector } from "./faults.ts";

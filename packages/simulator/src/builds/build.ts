@@ -2,7 +2,7 @@
 
 import type { Codec, Random } from "@quorate/contracts";
 import { RaftNode, type RaftNodeOptions, type StreamingStateMachine } from "@quorate/node";
-import { invalidOption } from "../invalid-option.ts";
+import { invalidOption } from "../options/invalid-option.ts";
 import type { ProcessClock } from "../ports/clock.ts";
 import type { Process } from "../ports/process.ts";
 import type { World } from "../world/world.ts";

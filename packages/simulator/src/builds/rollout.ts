@@ -4,7 +4,7 @@ import type { NodeId } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/node";
 import { isElected, type ObservedNode } from "../checkers/checker.ts";
 import { isQuorum } from "../checkers/configurations.ts";
-import type { ReachedCounters } from "../reached.ts";
+import type { ReachedCounters } from "../world/reached.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { Build } from "./build.ts";
 

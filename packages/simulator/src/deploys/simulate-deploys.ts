@@ -1,6 +1,6 @@
 // `simulateDeploys`: a first start and a random sequence of deploys, of instances without names.
 
-import { invalidOption } from "../invalid-option.ts";
+import { invalidOption } from "../options/invalid-option.ts";
 import { SeededRandom } from "../world/random.ts";
 import { Site, type Violation } from "./site.ts";
 import { firstStart, type StepName, steps, untilAllWrite } from "./steps.ts";

@@ -3,8 +3,8 @@
 import type { Configuration, NodeId } from "@quorate/contracts";
 import type { MembershipChange } from "@quorate/core";
 import { isQuorum } from "../checkers/configurations.ts";
-import type { Cluster } from "../cluster.ts";
-import type { Machine } from "../machine.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { Machine } from "../cluster/machine.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { Action, LinkName } from "./action.ts";
 import { isIntact, mayLose } from "./budget.ts";

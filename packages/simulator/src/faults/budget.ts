@@ -3,8 +3,8 @@
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import { incarnationIn, isQuorum } from "../checkers/configurations.ts";
-import type { Cluster } from "../cluster.ts";
-import type { Machine } from "../machine.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { Machine } from "../cluster/machine.ts";
 import type { LogImage } from "../ports/log-image.ts";
 
 /** For so long after a wipe, a voter may still vote for the lost store, in ms. */

@@ -2,7 +2,7 @@
 // every counter is above 0.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import type { ReachedCounters } from "../reached.ts";
+import type { ReachedCounters } from "../world/reached.ts";
 import type { FaultKind } from "./fault-options.ts";
 
 /** The name of something that a run counts. */

@@ -1,6 +1,6 @@
 // The kinds of faults with their strengths, and how a seed chooses them.
 
-import { checkOption, invalidOption } from "../invalid-option.ts";
+import { checkOption, invalidOption } from "../options/invalid-option.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 /**

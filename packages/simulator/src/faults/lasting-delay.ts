@@ -4,8 +4,8 @@
 
 import { shape } from "@quorate/contracts/internal";
 import { isQuorum } from "../checkers/configurations.ts";
-import type { Cluster } from "../cluster.ts";
-import type { Machine } from "../machine.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { Machine } from "../cluster/machine.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 /** A delay that begins when the cluster has recovered from all other faults. */

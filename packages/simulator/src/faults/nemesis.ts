@@ -2,8 +2,8 @@
 // inject the faults of single messages, flushes and turns themselves.
 
 import { isQuorateError, type NodeId } from "@quorate/contracts";
-import type { Cluster } from "../cluster.ts";
-import type { Boot, Machine } from "../machine.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { Boot, Machine } from "../cluster/machine.ts";
 import type { Disk } from "../ports/disk.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { Action, ActionOf, LinkName, TimedAction } from "./action.ts";

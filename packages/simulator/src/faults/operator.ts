@@ -3,8 +3,8 @@
 
 import type { NodeId } from "@quorate/contracts";
 import { isMember, isQuorum } from "../checkers/configurations.ts";
-import type { Cluster } from "../cluster.ts";
-import type { Machine } from "../machine.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { Machine } from "../cluster/machine.ts";
 import type { LogImage } from "../ports/log-image.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { ActionOf } from "./action.ts";

@@ -4,7 +4,7 @@
 import { type Codec, codeOf, type Message } from "@quorate/contracts";
 import type { SnapshotRequest } from "@quorate/core";
 import { isSameBytes } from "../checkers/checker.ts";
-import type { ReachedCounters } from "../reached.ts";
+import type { ReachedCounters } from "../world/reached.ts";
 
 /** A message, the store of the server that sent it, and how that server writes. */
 export type Sent = {

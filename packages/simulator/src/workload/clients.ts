@@ -6,8 +6,8 @@
 import { isQuorateError } from "@quorate/contracts";
 import type { Proposed, Queried } from "@quorate/node";
 import { type ClientCommand, getOrInsert } from "../checkers/checker.ts";
-import type { Cluster } from "../cluster.ts";
-import type { Machine } from "../machine.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import type { Machine } from "../cluster/machine.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { HistoryEvent } from "./history.ts";
 import type { Json, Operation, Workload } from "./operation.ts";

@@ -2,7 +2,7 @@
 // not use real time. Also holds what all parts of a run share: the strengths of the faults, the counters and the trace.
 
 import { type FaultKind, type FaultOptions, noFaults } from "../faults/fault-options.ts";
-import { nothingReached, type ReachedCounters } from "../reached.ts";
+import { nothingReached, type ReachedCounters } from "./reached.ts";
 import type { SeededRandom } from "./random.ts";
 import { Trace } from "./trace.ts";
 

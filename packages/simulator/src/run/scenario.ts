@@ -1,7 +1,7 @@
 // Converts the options of a run to a file and to a link, and back.
 
-import { invalidOption } from "./invalid-option.ts";
-import type { Settings } from "./options.ts";
+import { invalidOption } from "../options/invalid-option.ts";
+import type { Settings } from "../options/options.ts";
 
 /** The default address of the playground, where `apps/playground` of Quorate's repository serves it. */
 export const PLAYGROUND_URL = "http://localhost:7420/";

@@ -4,10 +4,10 @@
 import type { EntryId, Message, NodeId, TermRun } from "@quorate/contracts";
 import { storedStateOf } from "@quorate/contracts/adapter-kit";
 import type { NodeStatus } from "@quorate/node";
-import type { Action } from "./faults/action.ts";
-import type { Machine } from "./machine.ts";
-import { describeNote, type Note } from "./world/trace.ts";
-import type { World } from "./world/world.ts";
+import type { Action } from "../faults/action.ts";
+import type { Machine } from "../cluster/machine.ts";
+import { describeNote, type Note } from "../world/trace.ts";
+import type { World } from "../world/world.ts";
 
 /** One moment of a run in which something could be seen from outside. */
 export type SimulationStep = {

@@ -2,19 +2,19 @@
 // replicas are equal.
 
 import { snapshotBytes } from "@quorate/contracts/internal";
-import { isSameBytes } from "./checkers/checker.ts";
-import { isCurrent, isMember } from "./checkers/configurations.ts";
-import type { Cluster } from "./cluster.ts";
+import { isSameBytes } from "../checkers/checker.ts";
+import { isCurrent, isMember } from "../checkers/configurations.ts";
+import type { Cluster } from "../cluster/cluster.ts";
 import { SimulationFailure } from "./failure.ts";
-import type { TimedAction } from "./faults/action.ts";
-import type { FaultKind } from "./faults/fault-options.ts";
-import { beginLastingDelay, SLOW_ELECTION_MS } from "./faults/lasting-delay.ts";
-import type { Nemesis } from "./faults/nemesis.ts";
-import type { Machine } from "./machine.ts";
-import type { Settings } from "./options.ts";
-import { damageIn, type ReachedCounters } from "./reached.ts";
-import type { Clients } from "./workload/clients.ts";
-import type { HistoryEvent } from "./workload/history.ts";
+import type { TimedAction } from "../faults/action.ts";
+import type { FaultKind } from "../faults/fault-options.ts";
+import { beginLastingDelay, SLOW_ELECTION_MS } from "../faults/lasting-delay.ts";
+import type { Nemesis } from "../faults/nemesis.ts";
+import type { Machine } from "../cluster/machine.ts";
+import type { Settings } from "../options/options.ts";
+import { damageIn, type ReachedCounters } from "../world/reached.ts";
+import type { Clients } from "../workload/clients.ts";
+import type { HistoryEvent } from "../workload/history.ts";
 
 /** How often the end of the recovery is looked for, in ms. */
 const LOOK_MS = 20;

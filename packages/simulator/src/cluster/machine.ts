@@ -7,17 +7,17 @@ import {
   type RaftNodeOptions,
   withSnapshots,
 } from "@quorate/node";
-import type { SimulatedNode } from "./builds/build.ts";
-import type { ObservedNode } from "./checkers/checker.ts";
+import type { SimulatedNode } from "../builds/build.ts";
+import type { ObservedNode } from "../checkers/checker.ts";
 import type { Cluster } from "./cluster.ts";
-import { type MemberSettings, settingsOfNextStart } from "./member-settings.ts";
-import { ProcessClock } from "./ports/clock.ts";
-import { Disk } from "./ports/disk.ts";
-import type { DiskOperation, LogImage } from "./ports/log-image.ts";
-import { Process } from "./ports/process.ts";
-import { simulatedSnapshots, simulatedStorage } from "./ports/storage.ts";
+import { type MemberSettings, settingsOfNextStart } from "../options/member-settings.ts";
+import { ProcessClock } from "../ports/clock.ts";
+import { Disk } from "../ports/disk.ts";
+import type { DiskOperation, LogImage } from "../ports/log-image.ts";
+import { Process } from "../ports/process.ts";
+import { simulatedSnapshots, simulatedStorage } from "../ports/storage.ts";
 import { type SlowCall, WatchedStateMachine } from "./watched-state-machine.ts";
-import type { SeededRandom } from "./world/random.ts";
+import type { SeededRandom } from "../world/random.ts";
 
 const CLUSTER_NAME = "simulated";
 

@@ -1,7 +1,7 @@
 // Shrinks a failed run: removes faults, kinds of faults and clients as long as the same property is violated.
 
-import { faultKinds, isRate, noFaults, strengths } from "./faults/fault-options.ts";
-import type { Settings } from "./options.ts";
+import { faultKinds, isRate, noFaults, strengths } from "../faults/fault-options.ts";
+import type { Settings } from "../options/options.ts";
 
 type Scripted = Settings & Required<Pick<Settings, "script">>;
 

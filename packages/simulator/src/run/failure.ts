@@ -1,9 +1,9 @@
 // The error of a failed run: the violated property, the reason, the last events, and the call that reproduces the run.
 
-import type { TimedAction } from "./faults/action.ts";
-import type { Settings } from "./options.ts";
+import type { TimedAction } from "../faults/action.ts";
+import type { Settings } from "../options/options.ts";
 import { PLAYGROUND_URL, scenarioText } from "./scenario.ts";
-import type { HistoryEvent } from "./workload/history.ts";
+import type { HistoryEvent } from "../workload/history.ts";
 
 /** A property was violated. */
 export class SimulationFailure extends Error {

@@ -2,17 +2,17 @@
 
 import type { Configuration } from "@quorate/contracts";
 import type { StreamingStateMachine } from "@quorate/node";
-import type { Build } from "./builds/build.ts";
-import { Rollout } from "./builds/rollout.ts";
-import { Inspector, type Report } from "./checkers/inspector.ts";
+import type { Build } from "../builds/build.ts";
+import { Rollout } from "../builds/rollout.ts";
+import { Inspector, type Report } from "../checkers/inspector.ts";
 import { Lives } from "./lives.ts";
 import { Machine } from "./machine.ts";
 import { MemberLists } from "./member-lists.ts";
-import type { Settings } from "./options.ts";
-import { Network } from "./ports/network.ts";
-import { countLeaderships, countLogChanges, countReads, countSettings } from "./reached.ts";
-import type { SeededRandom } from "./world/random.ts";
-import { World } from "./world/world.ts";
+import type { Settings } from "../options/options.ts";
+import { Network } from "../ports/network.ts";
+import { countLeaderships, countLogChanges, countReads, countSettings } from "../world/reached.ts";
+import type { SeededRandom } from "../world/random.ts";
+import { World } from "../world/world.ts";
 
 /** The code that the nodes run. */
 export type Code = {

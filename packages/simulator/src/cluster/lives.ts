@@ -3,10 +3,10 @@
 // gives it up. Stores of an ended life may still run beside the current one.
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
-import type { ObservedNode } from "./checkers/checker.ts";
-import { configurationOf, isMember } from "./checkers/configurations.ts";
-import type { Report } from "./checkers/inspector.ts";
-import type { World } from "./world/world.ts";
+import type { ObservedNode } from "../checkers/checker.ts";
+import { configurationOf, isMember } from "../checkers/configurations.ts";
+import type { Report } from "../checkers/inspector.ts";
+import type { World } from "../world/world.ts";
 
 /** The life that the operator considers the cluster. */
 type Life = {

@@ -2,12 +2,12 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import { codeOf, messageOf } from "@quorate/contracts";
-import type { Build } from "./builds/build.ts";
-import { type CliTotals, emptyTotals } from "./cli-totals.ts";
-import { simulateDeploys } from "./deploys/simulate-deploys.ts";
-import type { FaultChoice } from "./faults/fault-options.ts";
-import { simulate } from "./simulate.ts";
-import { registers } from "./workload/registers.ts";
+import type { Build } from "../builds/build.ts";
+import { type CliTotals, emptyTotals } from "./totals.ts";
+import { simulateDeploys } from "../deploys/simulate-deploys.ts";
+import type { FaultChoice } from "../faults/fault-options.ts";
+import { simulate } from "../simulate.ts";
+import { registers } from "../workload/registers.ts";
 
 /** The options that all seeds have in common. */
 export type CliTask = {

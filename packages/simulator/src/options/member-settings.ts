@@ -2,9 +2,9 @@
 // cluster must be safe and make progress while its members differ.
 
 import type { NodeLimits, RaftTuning } from "@quorate/node";
-import type { FaultOptions } from "./faults/fault-options.ts";
+import type { FaultOptions } from "../faults/fault-options.ts";
 import type { Settings } from "./options.ts";
-import type { SeededRandom } from "./world/random.ts";
+import type { SeededRandom } from "../world/random.ts";
 
 /** The options of a node that may differ between members, and between two starts of a member. */
 export type MemberSettings = { readonly raft: RaftTuning; readonly limits?: NodeLimits };

@@ -6,8 +6,8 @@ import {
   leaderLeaseMsOf,
   type Observer,
   type Surroundings,
-} from "./checkers/checker.ts";
-import { isMember } from "./checkers/configurations.ts";
+} from "../checkers/checker.ts";
+import { isMember } from "../checkers/configurations.ts";
 
 /** Every rare situation, with a count of 0. */
 export const nothingReached = {

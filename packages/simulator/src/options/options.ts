@@ -3,21 +3,21 @@
 import type { RaftTuning } from "@quorate/node";
 import type { StateMachine } from "@quorate/contracts";
 import { check } from "@quorate/contracts/internal";
-import type { Build } from "./builds/build.ts";
-import type { TimedAction } from "./faults/action.ts";
+import type { Build } from "../builds/build.ts";
+import type { TimedAction } from "../faults/action.ts";
 import {
   expandFaults,
   type FaultChoice,
   faultKinds,
   type FaultOptions,
   isRate,
-} from "./faults/fault-options.ts";
-import { drawLastingDelay, type LastingDelay, lastingDelayShape } from "./faults/lasting-delay.ts";
+} from "../faults/fault-options.ts";
+import { drawLastingDelay, type LastingDelay, lastingDelayShape } from "../faults/lasting-delay.ts";
 import { checkOption, invalidOption } from "./invalid-option.ts";
 import { drawTuning } from "./member-settings.ts";
-import type { SimulationStep } from "./step.ts";
-import type { Workload } from "./workload/operation.ts";
-import type { SeededRandom } from "./world/random.ts";
+import type { SimulationStep } from "../run/step.ts";
+import type { Workload } from "../workload/operation.ts";
+import type { SeededRandom } from "../world/random.ts";
 
 /** The options of a simulation. Only `seed`, `stateMachine` and `workload` are required. */
 export type SimulationOptions<Query, Answer, Result> = {

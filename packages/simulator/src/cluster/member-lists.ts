@@ -2,11 +2,11 @@
 // `formUntil`. Together they decide whether empty nodes may form a cluster.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
-import { isMember, membersIn } from "./checkers/configurations.ts";
+import { isMember, membersIn } from "../checkers/configurations.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Machine } from "./machine.ts";
-import { EPOCH_MS } from "./ports/clock.ts";
-import type { SeededRandom } from "./world/random.ts";
+import { EPOCH_MS } from "../ports/clock.ts";
+import type { SeededRandom } from "../world/random.ts";
 
 /** The permission to form ends so long after the first commit, in ms. */
 const PERMISSION_MS = 200;
