@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The program `quorate-simulate`: many seeds on all cores, until one fails or all have held.
+// The program `quorate-simulate`. It runs many seeds on all cores, and stops at the first failure.
 
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -12,9 +12,9 @@ import { messageOf } from "@quorate/contracts";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { addTotals, describeTotals, emptyTotals, missedGoals } from "./cli/totals.ts";
 import { type CliTask, loadBuilds, type SeedReport } from "./cli/worker.ts";
-import { SimulationFailure } from "./run/failure.ts";
 import { describeClasses } from "./faults/fault-classes.ts";
 import { faultKinds, type FaultChoice } from "./faults/fault-options.ts";
+import { SimulationFailure } from "./run/failure.ts";
 import { isPlaygroundLink, parseScenario, readPlaygroundLink } from "./run/scenario.ts";
 import { simulate } from "./simulate.ts";
 import { registers } from "./workload/registers.ts";
@@ -23,21 +23,21 @@ const usage = `Usage: quorate-simulate [options]
 
 Simulates clusters of registers under faults and checks every property.
 
-  --seeds N          how many seeds (default 1000)
+  --seeds N          number of seeds (default 1000)
   --first N          the first seed (default 1)
   --nodes N          nodes of each cluster, 1 to 9 (default: 3, 5 and 7 in turn)
-  --duration-ms N    faulty time of each run in ms (default 10000)
-  --think-ms N       a client's longest pause between operations in ms (default 200)
-  --faults NAME      swarm, all, none, or kinds with strengths: loss=0.1,crash=20 (default swarm)
-  --workers N        worker threads (default: one a core)
-  --rerun N          runs every N-th seed twice and compares the traces (default 100, 0 for never)
-  --keep-going       does not stop at the first failure
-  --goals N          fails unless every kind of fault and every rare situation came up N times (default 0), and lists them
-  --script SCENARIO  runs one scenario, as a failure has printed it: a file, or a link to the playground
-  --builds FILE      a module that exports \`builds\`: clusters roll from one to the next and back
-  --deploys          simulates deploys of instances with peers and voters, instead of registers
-  -o, --output json  the summary as one line of JSON
-  -h, --help         this text
+  --duration-ms N    how long each run injects faults, in ms (default 10000)
+  --think-ms N       a client's longest pause between operations, in ms (default 200)
+  --faults NAME      swarm, all, none, or strengths such as loss=0.1,crash=20 (default swarm)
+  --workers N        worker threads (default: one for each core)
+  --rerun N          run every N-th seed twice and compare the traces (default 100, 0 for never)
+  --keep-going       do not stop at the first failure
+  --goals N          fail unless every fault and rare situation occurred N times, and list them
+  --script SCENARIO  run the scenario that a failure printed: a file, or a playground link
+  --builds FILE      a module that exports \`builds\`; nodes are upgraded and rolled back
+  --deploys          simulate deploys of instances with peers and voters, instead of registers
+  -o, --output json  print the summary as one line of JSON
+  -h, --help         print this text
 
 Exit code: 0 all held, 1 a property did not hold, 2 wrong usage.`;
 
@@ -78,9 +78,12 @@ process.exitCode = await main().catch((error: unknown) => {
 
 async function main(): Promise<number> {
   const options = readOptions();
-  if (options.help) console.log(usage);
-  else if (options.script !== undefined) await runScript(options.script, options.task);
-  else return runSeeds(options);
+  if (options.help) {
+    console.log(usage);
+    return 0;
+  }
+  if (options.script === undefined) return runSeeds(options);
+  await runScript(options.script, options.task);
   return 0;
 }
 
@@ -99,7 +102,7 @@ async function runScript(script: string, { builds }: CliTask): Promise<void> {
 
 async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number> {
   const { seeds, first, workers, goals, task } = options;
-  // Each worker loads them; report their problems once.
+  // Every worker loads the builds. Check them here, so that a problem is reported only once.
   checkBuilds((await loadBuilds(task.builds)).builds ?? [presentBuild]);
   const startedMs = performance.now();
   let totals = emptyTotals;
@@ -107,14 +110,13 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
   const line = (): string =>
     describeTotals(totals, { wallMs: performance.now() - startedMs, workers });
   const runWorker = async (): Promise<void> => {
-    // The same file name ends in .ts when the sources run as they are.
-    const file = new URL(
-      `./cli/worker.${import.meta.url.endsWith(".ts") ? "ts" : "js"}`,
-      import.meta.url,
-    );
+    // The worker is a .ts file when the program runs from its sources.
+    const extension = import.meta.url.endsWith(".ts") ? "ts" : "js";
+    const file = new URL(`./cli/worker.${extension}`, import.meta.url);
     const worker = new Worker(file, { workerData: task });
     while (next < first + seeds && (totals.failures === 0 || options["keep-going"])) {
-      worker.postMessage(next++, []);
+      worker.postMessage(next, []);
+      next += 1;
       const [report] = (await once(worker, "message")) as [SeedReport];
       if (report.failure !== undefined) console.error(`\n${report.failure}\n`);
       totals = addTotals(totals, report);
@@ -129,12 +131,13 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
   console.log(options.output === "json" ? JSON.stringify({ ...totals, wallMs }) : line());
   if (goals > 0) console.error(describeClasses({ ...totals.faults, ...totals.reached }).join("\n"));
   const missed = missedGoals(totals, { least: goals, hasBuilds: task.builds !== undefined });
-  if (missed.length > 0)
+  if (missed.length > 0) {
     console.error(`These came up less than ${goals} times: ${missed.join(", ")}`);
+  }
   return totals.failures > 0 || missed.length > 0 ? 1 : 0;
 }
 
-/** Throws an error that ends with the usage. */
+/** Parses the command line. The message of an error ends with the usage. */
 function readOptions() {
   try {
     const { values, tokens } = parseArgs({ options: flags, tokens: true });
@@ -168,9 +171,11 @@ function readFaults(text: string): FaultChoice {
   const unknown = pairs.find(
     ([kind, strength]) => !faultKinds.some((known) => known === kind) || !(Number(strength) >= 0),
   );
-  if (unknown === undefined)
+  if (unknown === undefined) {
     return Object.fromEntries(pairs.map(([kind, strength]) => [kind, Number(strength)]));
+  }
   throw new RangeError(
-    `--faults has "${unknown.join("=")}": give swarm, all, none, or kind=strength with ${faultKinds.join(", ")}`,
+    `--faults has "${unknown.join("=")}": ` +
+      `give swarm, all, none, or kind=strength with ${faultKinds.join(", ")}`,
   );
 }

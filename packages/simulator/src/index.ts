@@ -1,4 +1,5 @@
-// Simulates whole clusters in virtual time from one seed.
+// The public entry of `@quorate/simulator`, which runs whole clusters in virtual time from one
+// seed.
 
 export type { ApplicationFaultChoice, ApplicationFaults } from "./application/faults.ts";
 export type {
@@ -19,13 +20,13 @@ export {
 export type { StepName as DeployStep } from "./deploys/steps.ts";
 export { simulate } from "./simulate.ts";
 export { SimulationFailure } from "./run/failure.ts";
-export { PLAYGROUND_URL, playgroundLink, readPlaygroundLink } from "./run/scenario.ts";
+export { playgroundLink, readPlaygroundLink } from "./run/scenario.ts";
 export type { SimulationResult } from "./run/run.ts";
 export type { ReachedCounters } from "./world/reached.ts";
 export type { Settings, SimulationOptions, SnapshotSettings } from "./options/options.ts";
 export type { NodeView, SimulationStep, StepEvent } from "./run/step.ts";
 export type { Action, LinkName, TimedAction } from "./faults/action.ts";
-export type { LastingDelay } from "./faults/lasting-delay.ts";
+export type { LastingDelay } from "./options/lasting-delay.ts";
 export { describeClasses, faultClasses } from "./faults/fault-classes.ts";
 export type { CounterName, Counts, FaultClass } from "./faults/fault-classes.ts";
 export { allFaults, faultKinds, noFaults } from "./faults/fault-options.ts";
@@ -37,4 +38,13 @@ export {
   Registers,
   registers,
 } from "./workload/registers.ts";
-export type * from "./workload/operation.ts";
+export type {
+  CommandOperation,
+  Json,
+  Operation,
+  QueryOperation,
+  Recorded,
+  Repeatable,
+  Workload,
+  WorkloadContext,
+} from "./workload/operation.ts";

@@ -4,25 +4,27 @@ import { check, shape } from "@quorate/contracts/internal";
 import { asStreaming } from "@quorate/node";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { Cluster } from "./cluster/cluster.ts";
-import { SimulationFailure } from "./run/failure.ts";
 import { Nemesis } from "./faults/nemesis.ts";
-import { expandOptions, type Settings, type SimulationOptions } from "./options/options.ts";
+import { expandOptions } from "./options/defaults.ts";
+import type { Settings, SimulationOptions } from "./options/options.ts";
+import { SimulationFailure } from "./run/failure.ts";
 import { execute, type SimulationResult } from "./run/run.ts";
 import { playgroundLink } from "./run/scenario.ts";
 import { shrink } from "./run/shrink.ts";
-import { watch } from "./run/step.ts";
+import { watch } from "./run/watch.ts";
 import { Clients } from "./workload/clients.ts";
 import { SeededRandom } from "./world/random.ts";
 
-/** The required options; the others are checked where their defaults are drawn. */
+/** The two required functions. `expandOptions` validates the other options. */
 const code = shape.object({ stateMachine: shape.callback, workload: shape.callback });
 
 /**
- * Runs a cluster in virtual time. Clients send operations while faults are injected. After the last fault, the cluster must
- * serve all clients again within `recoveryMs` and end with equal replicas.
+ * Runs a cluster in virtual time. Clients send operations while faults are injected. After the last
+ * fault, the cluster must serve clients again within `recoveryMs`, and end with equal replicas.
  *
- * The same options give the same run, event for event, as long as the state machine and the workload use nothing but their
- * arguments. Rejects with a `SimulationFailure` if a property is violated, and with `QUORATE_OPTIONS_INVALID` on invalid options.
+ * The same options give the same run, event for event, if the state machine and the workload use
+ * nothing but their arguments. Rejects with a `SimulationFailure` if a property is violated, and
+ * with `QUORATE_OPTIONS_INVALID` on invalid options.
  */
 export async function simulate<Query, Answer, Result>(
   options: SimulationOptions<Query, Answer, Result>,
@@ -41,11 +43,9 @@ export async function simulate<Query, Answer, Result>(
         (other: unknown) => other instanceof SimulationFailure && other.property === error.property,
       );
     const shrunk = await shrink({ ...error.settings, script: error.script }, { fails, maxRuns });
-    // The playground has only the current build.
-    throw error.withShrunk(
-      shrunk,
-      builds === undefined ? await playgroundLink(shrunk, playgroundUrl) : undefined,
-    );
+    // The playground can run only the present build.
+    const link = builds === undefined ? await playgroundLink(shrunk, playgroundUrl) : undefined;
+    throw error.withShrunk(shrunk, link);
   }
 }
 

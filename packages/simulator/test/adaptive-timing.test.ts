@@ -1,4 +1,5 @@
-// Adaptive timing in whole clusters: overload, failover, and faults that hit idle clusters. n1 wins the first election.
+// Adaptive timing in whole clusters: overload, failover, and faults in idle clusters. In these
+// scripts, n1 wins the first election.
 import { checkHistory, register } from "@quorate/linearizability";
 import { expect, test } from "vitest";
 import { registers, simulate, type TimedAction } from "../src/index.ts";
@@ -53,13 +54,14 @@ test.each([
         const messages = events.flatMap((event) =>
           event.type === "message" ? [event.message] : [],
         );
-        if (messages.some(({ type, from }) => type === "heartbeatRequest" && from !== "n1"))
+        if (messages.some(({ type, from }) => type === "heartbeatRequest" && from !== "n1")) {
           electedMs = Math.min(electedMs, atMs);
+        }
       },
     });
     failoversMs.push(electedMs - action.atMs);
   }
-  // The median, because a split vote takes another timeout.
+  // Compare the median, because a split vote costs another timeout.
   expect(failoversMs.toSorted((a, b) => a - b)[2]).toBeLessThan(withinMs);
   expect(Math.min(...failoversMs)).toBeGreaterThan(0);
 });

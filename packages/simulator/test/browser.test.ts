@@ -1,4 +1,5 @@
-// The simulator runs in a browser too: nothing that its entry point reaches may need Node. The command may.
+// The simulator also runs in a browser, so its entry point must not import a module of Node. Only
+// the command may.
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -7,7 +8,7 @@ import { expect, test } from "vitest";
 const require = createRequire(import.meta.url);
 const source = join(import.meta.dirname, "../src");
 
-/** The sources of another package of the workspace, by what its manifest says. */
+/** Returns the source file of an entry point of another workspace package, from its manifest. */
 function sourceOf(specifier: string): string {
   const [scope = "", name = "", ...path] = specifier.split("/");
   const manifest = require.resolve(`${scope}/${name}/package.json`);
@@ -20,7 +21,7 @@ function sourceOf(specifier: string): string {
   );
 }
 
-/** Everything that a file imports from outside the workspace, directly or through others; types do not count. */
+/** Returns all direct and indirect imports of a file from outside the workspace, except types. */
 function outsideOf(file: string, seen: Set<string> = new Set()): readonly string[] {
   if (seen.has(file)) return [];
   seen.add(file);
@@ -34,7 +35,7 @@ function outsideOf(file: string, seen: Set<string> = new Set()): readonly string
   });
 }
 
-test("what the entry point imports needs no Node", () => {
+test("the entry point imports no module of Node", () => {
   const seen = new Set<string>();
   expect(outsideOf(join(source, "index.ts"), seen)).toEqual([]);
   expect(
@@ -43,6 +44,6 @@ test("what the entry point imports needs no Node", () => {
   ).toBe(true);
 });
 
-test("the command does, and is seen to", () => {
+test("the same search finds the Node modules of the command", () => {
   expect(outsideOf(join(source, "cli.ts"))).toContain("node:worker_threads");
 });

@@ -1,5 +1,5 @@
-// The many runs that a change has to survive: on all cores, with every kind of fault and every rare situation among them. With
-// CI=true all of them, else a sample.
+// The large set of seeds that every change must pass. Together, the runs include every kind of
+// fault and every rare situation. All seeds run with CI=true, and otherwise a sample.
 import process from "node:process";
 import { afterAll, expect, test } from "vitest";
 import type { CliTotals } from "../src/cli/totals.ts";
@@ -9,12 +9,12 @@ const isWhole = process.env["CI"] === "true";
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 
-/** Of all tests in this file. */
+/** The totals of all tests in this file. */
 const all = { seeds: 0, simulatedMs: 0 };
 
 async function run(...args: readonly string[]): Promise<CliTotals> {
   const { code, stdout, stderr } = await runProgram("src/cli.ts", "-o", "json", ...args);
-  // The failures are printed there.
+  // Show stderr on a failure, because it has the failed seeds.
   expect({ code, stderr: code === 0 ? "" : stderr }).toEqual({ code: 0, stderr: "" });
   const totals = JSON.parse(stdout) as CliTotals;
   all.seeds += totals.seeds;
@@ -28,7 +28,7 @@ afterAll(() =>
   ),
 );
 
-test("no property fails in many short runs with busy clients, in which everything that can go wrong does", async () => {
+test("no property fails in many short runs with busy clients and all kinds of faults", async () => {
   const seeds = isWhole ? 1_400 : 50;
   const totals = await run(
     "--first",
@@ -50,7 +50,7 @@ test("no property fails in long runs", async () => {
   expect(totals.simulatedMs).toBeGreaterThan(seeds * 5 * MINUTE_MS);
 });
 
-test(`that makes ${isWhole ? "1,500 seeds and fifteen hours of clusters" : "a sample of it"}`, () => {
+test(`the runs add up to ${isWhole ? "1,500 seeds and fifteen cluster-hours" : "a sample"}`, () => {
   expect(all.seeds).toBeGreaterThan(isWhole ? 1_500 : 50);
   expect(all.simulatedMs).toBeGreaterThan((isWhole ? 15 : 0.25) * HOUR_MS);
 });

@@ -1,5 +1,5 @@
-// Clusters whose nodes run different builds and roll from one to another under faults; and builds that do not understand each
-// other, which must be found.
+// Clusters whose nodes move between builds under faults. The simulator must detect builds that are
+// incompatible.
 import { describe, expect, test } from "vitest";
 import {
   type Build,
@@ -9,13 +9,13 @@ import {
   type SimulationFailure,
 } from "../src/index.ts";
 import { firstFailure } from "./support/first-failure.ts";
-import { type Habits, jsonCodec } from "./support/json-codec.ts";
+import { type Quirks, jsonCodec } from "./support/json-codec.ts";
 import { sumOf } from "./support/sums.ts";
 
 const first: Build = { ...presentBuild, name: "first", codec: jsonCodec() };
 
-function secondWith(habits: Habits): Build {
-  return { ...presentBuild, name: "second", codec: jsonCodec(habits) };
+function secondWith(quirks: Quirks): Build {
+  return { ...presentBuild, name: "second", codec: jsonCodec(quirks) };
 }
 
 function failureOf(
@@ -26,7 +26,7 @@ function failureOf(
 }
 
 describe("a cluster of two builds", () => {
-  test("rolls forth and back under all faults, and both builds together elect leaders and commit", async () => {
+  test("is upgraded and rolled back under all faults, and elects leaders and commits while mixed", async () => {
     // The earlier build ignores fields that it does not know.
     const later = secondWith({
       onWrite: (fields) => ({ ...fields, priority: 7, hints: ["later"] }),
@@ -53,7 +53,7 @@ describe("a cluster of two builds", () => {
     expect((await simulate({ ...options, ...settings, script })).traceHash).toBe(traceHash);
   });
 
-  test("never takes a node back from a build that says it cannot go back", async () => {
+  test("never rolls a node back from a build with goesBack: false", async () => {
     const second = { ...secondWith({}), goesBack: false };
     const { faults, reached } = await simulate({
       seed: 1,
@@ -65,7 +65,7 @@ describe("a cluster of two builds", () => {
     expect(reached.rollbacks).toBe(0);
   });
 
-  test("never takes a node back beyond such a build either", async () => {
+  test("never rolls a node back past such a build from a later one", async () => {
     const builds = [
       first,
       { ...secondWith({}), goesBack: false },
@@ -83,7 +83,7 @@ describe("a cluster of two builds", () => {
     expect(assigned).not.toContain("first");
   });
 
-  test("has one build unless it is given more, and then nobody upgrades anything", async () => {
+  test("is not the default: without builds, no node is upgraded", async () => {
     const { faults, reached } = await simulate({
       seed: 1,
       faults: { upgrade: 60 },
@@ -93,8 +93,8 @@ describe("a cluster of two builds", () => {
   });
 });
 
-describe("a build that does not understand another one is found", () => {
-  test("when an acknowledgement means another entry to it", async () => {
+describe("an incompatible build is detected", () => {
+  test("when it reads another index from an acknowledgement", async () => {
     const failure = await failureOf(
       secondWith({
         onWrite: (fields) =>
@@ -108,7 +108,7 @@ describe("a build that does not understand another one is found", () => {
     expect(failure?.property).toBe("true progress");
   });
 
-  test("when it calls a field by another name", async () => {
+  test("when it has renamed a field", async () => {
     const failure = await failureOf(
       secondWith({
         onWrite: ({ entries, ...fields }) =>
@@ -120,7 +120,7 @@ describe("a build that does not understand another one is found", () => {
     expect(failure?.property).toBe("liveness");
   });
 
-  test("and the failure names the builds, and no playground", async () => {
+  test("and the failure names the builds, but has no playground link", async () => {
     const broken = secondWith({
       onRead: (fields) => ({ ...fields, term: 1 + Number(fields["term"]) }),
     });
@@ -130,7 +130,7 @@ describe("a build that does not understand another one is found", () => {
   });
 });
 
-describe("builds that cannot be those of one cluster are refused", () => {
+describe("an invalid list of builds is rejected", () => {
   test.each([
     { builds: [], words: "builds is empty" },
     { builds: [first, first], words: "a name twice: first, first" },

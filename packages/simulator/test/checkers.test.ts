@@ -1,4 +1,5 @@
-// Each checker sees the one thing that it exists for: a short story in which its law is broken, and the story as it should be.
+// Each checker gets a short story of events that violates its property, and must report it. Correct
+// stories must pass all checkers.
 import type { Configuration, Entry, Message } from "@quorate/contracts";
 import { describe, expect, test } from "vitest";
 import type { SnapshotSeen } from "../src/checkers/checker.ts";
@@ -29,7 +30,7 @@ type Stage = {
   readonly pass: (ms: number) => void;
 };
 
-/** What the inspector finds in a story. */
+/** Returns the first property that a story violates. */
 function findingOf(story: (stage: Stage) => void): string | undefined {
   let nowMs = 0;
   const [n1, n2, n3] = [new FakeNode("n1"), new FakeNode("n2"), new FakeNode("n3")];
@@ -47,7 +48,9 @@ function findingOf(story: (stage: Stage) => void): string | undefined {
   return properties[0];
 }
 
-/** A command that the log holds twice, with what it came to each time; 0 says that its session has expired. */
+/**
+ * A story in which one command is applied twice, with these results. 0 means an expired session.
+ */
 const appliedTwice =
   (first: number, second: number) =>
   ({ notify, n1 }: Stage): void => {
@@ -181,7 +184,7 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   {
     property: "durable promises",
     story: ({ notify, n2 }) => {
-      n2.log.take({
+      n2.log.apply({
         kind: "write",
         write: { hardState: { term: 1, votedFor: undefined }, entries: [entry(1, 1)] },
       });
@@ -206,8 +209,9 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   {
     property: "leader completeness",
     story: ({ notify, n1, n2, n3 }) => {
-      for (const node of [n1, n3])
+      for (const node of [n1, n3]) {
         node.store({ hardState: { term: 1, votedFor: "n1" }, entries: [entry(1, 1)] });
+      }
       notify("onSend", n3, vote("n3", "n1", 1));
       notify("onWrite", n1, { hardState: { term: 1, votedFor: "n1" }, entries: [] });
       notify("onTurn", n1, statusOf(n1, { role: "leader", term: 1, commitIndex: 1 }));
@@ -280,8 +284,9 @@ const broken: readonly { readonly property: string; readonly story: (stage: Stag
   {
     property: "own-term commitment",
     story: ({ notify, n1, n2 }) => {
-      for (const node of [n1, n2])
+      for (const node of [n1, n2]) {
         node.store({ hardState: { term: 2, votedFor: "n1" }, entries: [entry(1, 1)] });
+      }
       notify("onWrite", n1, { hardState: { term: 2, votedFor: "n1" }, entries: [] });
       notify("onSend", n2, vote("n2", "n1", 2));
       n1.status = statusOf(n1, { role: "leader", term: 2 });
@@ -383,12 +388,12 @@ function snapshotOf(facts: {
   };
 }
 
-describe("a broken law is found under its name", () => {
+describe("a violation is reported under the name of its property", () => {
   test.each(broken)("$property", ({ property, story }) => {
     expect(findingOf(story)).toBe(property);
   });
 
-  test("a campaign, a vote, an acknowledgement and a commitment in the right order break nothing", () => {
+  test("a campaign, a vote, an acknowledgement and a commit in the right order violate nothing", () => {
     const finding = findingOf(({ notify, n1, n2 }) => {
       const campaign = { hardState: { term: 1, votedFor: "n1" }, entries: [entry(1, 1)] };
       notify("onWrite", n1, campaign);
@@ -413,8 +418,9 @@ describe("a broken law is found under its name", () => {
     const finding = findingOf(({ notify, n2, n3, pass }) => {
       notify("onReceive", n3, heartbeat("n1", "n3", 1));
       notify("onSend", n3, following("n3", "n1", 1));
-      for (const node of [n2, n3])
+      for (const node of [n2, n3]) {
         node.store({ hardState: { term: 2, votedFor: "n2" }, entries: [] });
+      }
       notify("onSend", n2, voteRequest("n2", "n3", 2, true));
       notify("onSend", n3, vote("n3", "n2", 2));
       notify("onReceive", n3, heartbeat("n2", "n3", 2));
@@ -444,10 +450,10 @@ describe("a broken law is found under its name", () => {
     expect(decides("n1", "n3", "n4")).toBe(true);
   });
 
-  test("an image of a log forgets what lies before its base", () => {
+  test("a log image discards the entries before its base", () => {
     const image = new LogImage();
-    image.take({ kind: "write", write: { entries: [entry(1, 1), entry(2, 1)] } });
-    image.take({ kind: "compact", base: { index: 1, term: 1 } });
+    image.apply({ kind: "write", write: { entries: [entry(1, 1), entry(2, 1)] } });
+    image.apply({ kind: "compact", base: { index: 1, term: 1 } });
     expect([image.termAt(0), image.termAt(1), image.termAt(2), image.termAt(3)]).toEqual([
       undefined,
       1,

@@ -1,4 +1,5 @@
-// The program: many seeds on several threads, one summary line, and an exit code that a script can use.
+// The program `quorate-simulate`: many seeds on several threads, the summary line and the exit
+// code.
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,13 +25,13 @@ const held = {
 };
 
 describe("quorate-simulate", () => {
-  test("runs the seeds that it was told and ends with 0 if every property held", async () => {
+  test("runs the given seeds, and exits with 0 if every property held", async () => {
     const ended = await run("--seeds", "12", "--duration-ms", "2000", "--rerun", "5", "-o", "json");
     expect(ended.code).toBe(0);
     expect(JSON.parse(ended.stdout)).toMatchObject({ seeds: 12, failures: 0, reruns: 2 });
   });
 
-  test("says in one line what it has done", async () => {
+  test("prints a summary of one line", async () => {
     const cluster = ["--nodes", "1", "--duration-ms", "1000", "--faults", "loss=0.1,crash=30"];
     const ended = await run("--seeds", "3", ...cluster);
     expect(ended.stdout).toMatch(
@@ -42,21 +43,21 @@ describe("quorate-simulate", () => {
     { args: ["--seeds", "many"], words: "--seeds is many" },
     { args: ["--faults", "rain=1"], words: '--faults has "rain=1"' },
     { args: ["--unknown"], words: "--unknown" },
-  ])("ends with 2 and the usage on wrong arguments: $words", async ({ args, words }) => {
+  ])("exits with 2 and the usage on wrong arguments: $words", async ({ args, words }) => {
     const ended = await run(...args);
     expect(ended.code).toBe(2);
     expect(ended.stderr).toContain(words);
     expect(ended.stderr).toContain("Usage: quorate-simulate");
   });
 
-  test("ends with 1 and the seed when a run fails", async () => {
+  test("exits with 1 and the seed when a run fails", async () => {
     // Options that `simulate` refuses make every run fail.
     const ended = await run("--seeds", "30", "--nodes", "10", "--workers", "1");
     expect(ended.code).toBe(1);
     expect(ended.stdout).toMatch(/FAILED: seed \d+/);
   });
 
-  test("runs a scenario from a file, and ends with 2 if there is none in it", async () => {
+  test("runs a scenario from a file, and exits with 2 if there is none in it", async () => {
     const folder = mkdtempSync(join(tmpdir(), "quorate-scenario-"));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     const { settings, script, traceHash } = await simulate({
@@ -92,7 +93,7 @@ describe("quorate-simulate", () => {
     expect(await run("--script", link.slice(0, -20))).toMatchObject({ code: 2, stderr: words });
   });
 
-  test("rolls clusters between the builds of a module, and ends with 2 if it has none", async () => {
+  test("rolls clusters between the builds of a module, and exits with 2 if it has none", async () => {
     const module = (name: string): string =>
       fileURLToPath(new URL(`./support/${name}.ts`, import.meta.url));
     const args = ["--seeds", "10", "--faults", "upgrade=60", "-o", "json"];
@@ -108,7 +109,7 @@ describe("quorate-simulate", () => {
     });
   });
 
-  test("ends with 1 if something that should have come up did not", async () => {
+  test("exits with 1 if a fault or a situation of --goals did not occur", async () => {
     const ended = await run(
       "--seeds",
       "2",
@@ -131,11 +132,12 @@ describe("quorate-simulate", () => {
       failedSeeds: [7],
     });
     expect(describeTotals(totals, { wallMs: 10_000, workers: 2 })).toBe(
-      "2 seeds, 1 FAILED: seed 7; 2.00 h simulated in 10 s (360x real time a worker); 20 operations, 10 faults, slowest recovery 80 ms; 2 runs repeated",
+      "2 seeds, 1 FAILED: seed 7; 2.00 h simulated in 10 s (360x real time a worker); " +
+        "20 operations, 10 faults, slowest recovery 80 ms; 2 runs repeated",
     );
   });
 
-  test("counts what never came up, but for what the workload cannot bring about", () => {
+  test("lists the missed goals, except those that the workload cannot reach", () => {
     expect(missedGoals(addTotals(emptyTotals, held), { least: 1, hasBuilds: false })).toEqual([
       "pause 0",
     ]);

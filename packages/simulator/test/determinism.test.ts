@@ -1,4 +1,5 @@
-// The same options give the same run, event for event; that is what makes a seed worth reporting.
+// The same options give the same run, event for event. Without that, the seed of a failure would be
+// useless.
 import { describe, expect, test } from "vitest";
 import { registers, simulate } from "../src/index.ts";
 

@@ -1,5 +1,5 @@
-// Clients that repeat a command until it is answered, through sessions: it takes effect once, whatever leader, snapshot or restart
-// comes in between.
+// Clients with sessions repeat a command until it is answered. The command must take effect once,
+// even across leader changes, snapshots and restarts.
 import { snapshotBytes } from "@quorate/contracts/internal";
 import { checkHistory, counter } from "@quorate/linearizability";
 import { describe, expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { sessionCounter } from "./support/session-counter.ts";
 import { sumOf } from "./support/sums.ts";
 
 describe("a command that is repeated takes effect once", () => {
-  test("under faults, over leaders, snapshots and changes", async () => {
+  test("across faults, leader changes, snapshots and membership changes", async () => {
     const results = [];
     const seeds = process.env["CI"] === "true" ? 60 : 18;
     for (let seed = 9_000; seed < 9_000 + seeds; seed++) {
@@ -28,7 +28,7 @@ describe("a command that is repeated takes effect once", () => {
     expect(verdicts.filter((verdict) => verdict !== "linearizable")).toEqual([]);
   });
 
-  test("without sessions the same clients add twice, and it is seen", async () => {
+  test("without sessions, the checker detects that a command is applied twice", async () => {
     const { stateMachine, workload } = sessionCounter();
     const forgetful = (): ReturnType<typeof stateMachine> => {
       const machine = stateMachine();

@@ -1,4 +1,5 @@
-// What somebody sees whose state machine is wrong: the property, the reason, and a call that runs the same thing again.
+// The report for a defective state machine: the property, the finding, and a call that repeats the
+// run.
 import { describe, expect, test } from "vitest";
 import { Registers, registers, simulate, SimulationFailure } from "../src/index.ts";
 
@@ -12,7 +13,7 @@ async function failureWith(
   throw new Error("a SimulationFailure was expected", { cause: error });
 }
 
-/** Answers by how often it was asked since its process began: a replica that restarted answers differently. */
+/** Its results depend on the number of calls in this process, so they differ after a restart. */
 class Forgetful extends Registers {
   #applied = 0;
 
@@ -39,12 +40,12 @@ class Unwilling extends Registers {
 
 class Shallow extends Registers {
   override restore(): void {
-    // Forgets to take over what the snapshot says.
+    // Ignores the snapshot.
   }
 }
 
 describe("a failed run explains itself", () => {
-  test("a state machine that throws when it is restored is reported with its words", async () => {
+  test("a state machine that throws when it is restored is reported with its error message", async () => {
     const snapshots = { everyEntries: 5, retainEntries: 0 };
     const failure = await failureWith(() => new Unwilling(), { faults: { crash: 60 }, snapshots });
     expect(failure.property).toBe("unexpected stop");
@@ -62,7 +63,7 @@ describe("a failed run explains itself", () => {
     expect(failure.code).toBe("QUORATE_SIMULATION_FAILED");
   });
 
-  test("a state machine that throws is reported with its words, the command and the place", async () => {
+  test("a state machine that throws is reported with its message, the command and the stack", async () => {
     const failure = await failureWith(() => new Throwing(), { faults: "none" });
     expect(failure.property).toBe("unexpected stop");
     expect(failure.finding).toMatch(/no such command; the batch was .* at index \d+/);
@@ -111,7 +112,7 @@ describe("a failed run explains itself", () => {
       option: { script: [{ fault: "crash", node: "n1" }] as unknown as [] },
       words: 'script has {"fault":"crash"',
     },
-  ])("options that cannot be are refused: $words", async ({ option, words }) => {
+  ])("an invalid option is rejected: $words", async ({ option, words }) => {
     await expect(simulate({ seed: 1, ...registers(), ...option })).rejects.toThrow(words);
   });
 });

@@ -1,9 +1,10 @@
-// The history of a run: a checker that knows nothing of Raft can read it, and finds what is wrong with it.
+// A linearizability checker, which has no knowledge of Raft, can read the history of a run and
+// detect a wrong result.
 import { checkHistory, register } from "@quorate/linearizability";
 import { describe, expect, test } from "vitest";
 import { type HistoryEvent, historyText, registers, simulate } from "../src/index.ts";
 
-/** A history whose last read claims to have seen the value that was there two writes earlier. */
+/** Changes the last read of a history to return the value from two writes earlier. */
 function withStaleRead(history: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const process = Math.max(...history.map((event) => event.process)) + 1;
   const event = (type: "invoke" | "ok", f: string, value?: number): HistoryEvent => {

@@ -1,5 +1,5 @@
-// Each mistake of an operator with disks and clusters, once and without other faults. The
-// properties hold, and the counters show that the nodes refused what they must refuse.
+// Injects each mistake of an operator once, without other faults. The properties must hold, and the
+// counters must show that the nodes refused the wrong stores.
 import { describe, expect, test } from "vitest";
 import { registers, type Settings, simulate, type TimedAction } from "../src/index.ts";
 

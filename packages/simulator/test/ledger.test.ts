@@ -6,7 +6,7 @@ import { sumOf } from "./support/sums.ts";
 
 const SEEDS = 40;
 
-/** A run without these would pass for the wrong reason. */
+/** The situations that must occur. Without them, the test would pass for the wrong reason. */
 const situations = [
   "written",
   "refused",

@@ -1,5 +1,6 @@
-// Known mistakes are planted in copies of the packages, and a checked property must find each: with CI=true all, else those that take
-// few seeds. `pnpm --filter @quorate/simulator mutants` prints them as a table.
+// Plants known mistakes in copies of the packages. A checked property must detect each mistake. All
+// mutants run with CI=true, and otherwise those that need few seeds.
+// `pnpm --filter @quorate/simulator mutants` prints the results as a table.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -37,7 +38,7 @@ describe("mistakes are found", () => {
     expect(await hunt(nothing, { seeds: 5 })).toEqual({ found: false, seeds: 5 });
   });
 
-  test.each(mutants)("the mistake fits the sources: $name", (mutant) => {
+  test.each([...mutants, ...directedMutants])("the mistake fits the sources: $name", (mutant) => {
     const folder = mkdtempSync(join(tmpdir(), "quorate-mutant-"));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     expect(writeMutant(mutant, folder)).not.toEqual([]);

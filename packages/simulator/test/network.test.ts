@@ -1,9 +1,9 @@
-// What the simulated network says about itself: which messages it has lost, repeated and mixed up.
+// The simulated network: its links, its codecs, and its counters for snapshot chunks.
 import type { Message } from "@quorate/contracts";
 import { describe, expect, test } from "vitest";
 import { Network } from "../src/ports/network.ts";
 import { Process } from "../src/ports/process.ts";
-import { ChunkWatch, received } from "../src/ports/wire.ts";
+import { ChunkCounter, received } from "../src/ports/wire.ts";
 import { nothingReached } from "../src/world/reached.ts";
 import { SeededRandom } from "../src/world/random.ts";
 import { World } from "../src/world/world.ts";
@@ -76,10 +76,10 @@ describe("the address book", () => {
   });
 });
 
-describe("pieces of snapshots are counted", () => {
+describe("snapshot chunks are counted", () => {
   test("when they are lost, and other messages are not", () => {
     const counters = { ...nothingReached };
-    const watch = new ChunkWatch(counters);
+    const watch = new ChunkCounter(counters);
     watch.lost(chunk(5, 0));
     watch.lost({ type: "timeoutNow", from: "n1", to: "n2", term: 1 });
     expect(counters).toEqual({ ...nothingReached, chunksLost: 1 });
@@ -87,21 +87,22 @@ describe("pieces of snapshots are counted", () => {
 
   test("when they come again", () => {
     const counters = { ...nothingReached };
-    const watch = new ChunkWatch(counters);
+    const watch = new ChunkCounter(counters);
     for (const offset of [0, 10, 0]) watch.arrived(chunk(5, offset));
     expect(counters.chunksRepeated).toBe(1);
   });
 
-  test("when another snapshot comes before all of one were there, and not after", () => {
+  test("when a chunk of another snapshot interrupts a transfer, but not after its end", () => {
     const counters = { ...nothingReached };
-    const watch = new ChunkWatch(counters);
+    const watch = new ChunkCounter(counters);
     for (const [index, offset] of [
       [5, 0],
       [6, 0],
       [6, 10],
       [7, 0],
-    ] as const)
+    ] as const) {
       watch.arrived(chunk(index, offset));
+    }
     expect(counters.chunksMixed).toBe(1);
   });
 });
@@ -120,11 +121,11 @@ describe("a message between two builds", () => {
   };
   const sent = { message, incarnation: "a", clusterName: "c" };
 
-  test("is handed over as it is where builds have no codecs", () => {
+  test("is passed as an object if the builds have no codecs", () => {
     expect(received(sent, undefined)?.message).toBe(message);
   });
 
-  test("is written and read where they have, and commands that came through whole are still the ones that were sent", () => {
+  test("is encoded and decoded if they have codecs, and unchanged commands keep their arrays", () => {
     const read = received({ ...sent, codec: jsonCodec() }, jsonCodec());
     expect(read).toEqual({ message, incarnation: "a" });
     expect(read?.message).not.toBe(message);
@@ -133,7 +134,7 @@ describe("a message between two builds", () => {
     });
   });
 
-  test("carries what the writer made of a command, if that is something else", () => {
+  test("carries the decoded command if a codec has changed its bytes", () => {
     const spoiling = jsonCodec({
       onWrite: (fields) => ({ ...fields, entries: [{ ...message.entries[0], data: nothing }] }),
     });

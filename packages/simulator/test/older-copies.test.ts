@@ -1,11 +1,12 @@
-// A node that comes back on an older copy of its disk is recognised, where the limits of this recognition allow it.
+// A node that restarts on an older copy of its disk is detected. The simulator injects this fault
+// only within the documented limits of the detection.
 import { describe, expect, test } from "vitest";
 import { type LinkName, registers, simulate, type TimedAction } from "../src/index.ts";
 
 const oldCopy = { fault: "oldCopy", node: "n1", generations: 1, downMs: 100, atMs: 3_000 } as const;
 const links: readonly LinkName[] = ["n1>n2", "n2>n1", "n1>n3", "n3>n1"];
 
-/** How often an older copy was put in place, and how often it was recognised. */
+/** Returns how often an older copy was injected, and how often it was detected. */
 async function copiesOf(
   nodes: number,
   script: readonly TimedAction[],

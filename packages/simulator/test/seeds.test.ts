@@ -1,5 +1,5 @@
-// Many seeds in clusters of one to seven nodes: every property holds, and what clients saw is linearizable. Together the runs
-// inject every fault and reach every rare situation. A failure prints its seed, and a call that repeats the run.
+// Many seeds in clusters of one to seven nodes. Every property must hold, and every history must be
+// linearizable. Together, the runs inject every fault and reach every rare situation.
 import { describe, expect, test } from "vitest";
 import {
   describeClasses,
@@ -14,7 +14,7 @@ import { verdictsOf } from "./support/linearizable.ts";
 import { sessionCounter } from "./support/session-counter.ts";
 import { sumOf } from "./support/sums.ts";
 
-/** Of the seeds below. With CI=true all of them run. */
+/** The share of the seeds below that run. With CI=true, all of them run. */
 const share = process.env["CI"] === "true" ? 1 : 0.3;
 
 /** All runs of this file. */
@@ -41,8 +41,9 @@ describe("every property holds, and the cluster recovers", () => {
     "$nodes nodes, $faults faults, seeds from $first",
     async ({ first, count, ...options }) => {
       const results: SimulationResult[] = [];
-      for (const seed of seedsOf(first, Math.round(share * count)))
+      for (const seed of seedsOf(first, Math.round(share * count))) {
         results.push(await simulate({ seed, ...options, ...registers() }));
+      }
       everything.push(...results);
       expect(sumOf(results, ({ operations }) => operations.ok)).toBeGreaterThan(
         50 * results.length,
@@ -132,7 +133,7 @@ test("a leader that takes itself out is needed until that is committed", async (
   expect(operations.ok).toBeGreaterThan(0);
 });
 
-test("between two slices of a large snapshot, nodes are not judged by what they have not done yet", async () => {
+test("the checkers do not inspect a node between two slices of a large snapshot", async () => {
   const snapshots = { everyEntries: 5, retainEntries: 0, ballastBytes: 200_000 };
   const { reached } = await simulate({
     seed: 1,

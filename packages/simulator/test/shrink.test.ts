@@ -1,4 +1,4 @@
-// A failed run is made smaller, and can be repeated: as a test, as a file, as a link.
+// A failed run is shrunk, and can be repeated as a test, from a file and from a link.
 import { describe, expect, test } from "vitest";
 import {
   noFaults,
@@ -11,10 +11,10 @@ import {
 } from "../src/index.ts";
 import { parseScenario, scenarioText } from "../src/run/scenario.ts";
 
-/** Throws as soon as it is restored from a snapshot or started again with a log. */
+/** Ignores snapshots, so its state is wrong after a restore. */
 class Forgetful extends Registers {
   override restore(): void {
-    // The snapshot is thrown away.
+    // Ignores the snapshot.
   }
 }
 
@@ -42,7 +42,7 @@ describe("a run", () => {
 });
 
 describe("a failure", () => {
-  test("comes with a smaller run that fails alike", async () => {
+  test("comes with a smaller run that violates the same property", async () => {
     const failure = await failureOf(simulate({ seed: 19, ...options }));
     const { shrunk, script } = failure;
     expect(shrunk?.script?.length).toBeLessThan(script.length);
@@ -56,7 +56,7 @@ describe("a failure", () => {
     const failure = await failureOf(
       simulate({ seed: 5, playgroundUrl: "https://example.org/play", ...options }),
     );
-    expect(failure.message).toContain("A smaller run that fails alike");
+    expect(failure.message).toContain("A smaller run with the same failure");
     expect(failure.message).toContain("  script: [");
     const [link = ""] = /https:\/\/example\.org\/play#v1\.[\w-]+/.exec(failure.message) ?? [];
     expect(await readPlaygroundLink(link)).toEqual(failure.shrunk);
@@ -71,7 +71,7 @@ describe("a failure", () => {
     );
   });
 
-  test("is not made smaller when nobody wants to wait for it", async () => {
+  test("is not shrunk with shrinkRuns: 0", async () => {
     const failure = await failureOf(simulate({ seed: 5, shrinkRuns: 0, ...options }));
     expect(failure.shrunk).toBeUndefined();
   });
@@ -83,7 +83,7 @@ describe("a scenario", () => {
     { text: "{}", words: "not a scenario" },
     { text: '{"version":2,"settings":{}}', words: "version 2" },
     { text: '{"version":1,"settings":{}}', words: "without a seed" },
-  ])("that is none is refused: $text", ({ text, words }) => {
+  ])("is rejected if it is invalid: $text", ({ text, words }) => {
     expect(() => parseScenario(text)).toThrow(words);
   });
 
@@ -94,7 +94,7 @@ describe("a scenario", () => {
     { link: "#v1.!", words: "damaged" },
     { link: "#v1.AAAA", words: "damaged" },
     { link: "#v1.", words: "damaged" },
-  ])("is not read from a link that holds none: $link", async ({ link, words }) => {
+  ])("is not read from an invalid link: $link", async ({ link, words }) => {
     const error: unknown = await readPlaygroundLink(link).catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(RangeError);
     expect(error).toMatchObject({ code: "QUORATE_OPTIONS_INVALID", outcome: "none" });
@@ -118,7 +118,7 @@ describe("a scenario", () => {
     );
   });
 
-  test("is the same after a journey through text and link", async () => {
+  test("is unchanged after a round trip through a file and through a link", async () => {
     const { settings } = await simulate({ seed: 3, durationMs: 100, ...registers() });
     expect(parseScenario(scenarioText(settings))).toEqual(settings);
     expect(await readPlaygroundLink(await playgroundLink(settings))).toEqual(settings);

@@ -1,4 +1,4 @@
-// Whoever watches a run sees each event and the nodes after it, and changes nothing by watching.
+// `onStep` receives each event and the state of the nodes after it, and does not change the run.
 import { describe, expect, test } from "vitest";
 import { registers, simulate, SimulationFailure, type SimulationStep } from "../src/index.ts";
 
@@ -50,7 +50,7 @@ describe("a watched run", () => {
     expect(logs?.[0]).toBeGreaterThan(5);
   });
 
-  test("shows what clients ask and what they learn", async () => {
+  test("shows the calls of clients and their results", async () => {
     const events = (await stepsOf({})).flatMap((step) => step.events);
     const types = events.map(({ type }) => type);
     const calls = events.flatMap((each) => (each.type === "invoke" ? [each.operation] : []));
@@ -88,7 +88,7 @@ describe("a watched run", () => {
     expect(unchanged.length).toBeGreaterThan(pairs.length / 2);
   });
 
-  test("is not watched while it is made smaller", async () => {
+  test("is not watched while it is shrunk", async () => {
     let steps = 0;
     const script = [{ fault: "crashAll", downMs: { n1: 9, n2: 9, n3: 9 }, atMs: 990 }] as const;
     const options = {

@@ -1,4 +1,4 @@
-// The simulated disk: first the suite that every log storage must pass, then what a crash and a failure do to it.
+// The simulated disk passes the conformance suites. Further tests cover its crashes and failures.
 import { snapshotStoreConformance, logStorageConformance } from "@quorate/contracts/conformance";
 import { describe, expect, test } from "vitest";
 import type {
@@ -27,7 +27,7 @@ function open({ world, disk }: Place): LogStorage {
   return simulatedStorage({ process, disk });
 }
 
-/** Virtual time goes on for as long as somebody waits. */
+/** Returns a function that advances virtual time until a promise has settled. */
 function driver(world: World): <T>(promise: Promise<T>) => Promise<T> {
   let waiting = 0;
   let isRunning = false;
@@ -111,11 +111,11 @@ snapshotStoreConformance(
 );
 
 describe("the simulated disk", () => {
-  test("refuses to be read where it has changed, until what has changed is gone", async () => {
+  test("rejects reads of damaged entries until these entries are gone", async () => {
     const place = newPlace();
     const storage = driven(place.world, open(place));
     await storage.write({ entries: [1, 2, 3].map((index) => entry(index)) });
-    expect(place.disk.decayEntries([2])).toBe(true);
+    expect(place.disk.damageEntries([2])).toBe(true);
     const range = { firstIndex: 1, lastIndex: 3, maxBytes: 100 };
     await expect(storage.read(range)).rejects.toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
     await expect(driven(place.world, open(place)).load()).rejects.toMatchObject({
@@ -125,7 +125,7 @@ describe("the simulated disk", () => {
     expect(await storage.read({ ...range, firstIndex: 3 })).toHaveLength(1);
   });
 
-  test("shows no snapshot when its file is missing, which matters only to a log that begins behind it", async () => {
+  test("shows no snapshot if its file is missing, which is damage only if the log is compacted", async () => {
     const place = newPlace();
     const storage = driven(place.world, open(place));
     const snapshots = openSnapshots(place);
@@ -137,13 +137,13 @@ describe("the simulated disk", () => {
       configuration: { voters: ["n1"], learners: [] },
     });
     await writer.commit();
-    expect(place.disk.decaySnapshot("missing")).toBe(false);
+    expect(place.disk.damageSnapshot("missing")).toBe(false);
     await storage.compact({ index: 2, term: 1 });
-    expect(place.disk.decaySnapshot("missing")).toBe(true);
+    expect(place.disk.damageSnapshot("missing")).toBe(true);
     expect(await snapshots.load()).toBeUndefined();
-    expect(place.disk.isRotten).toBe(true);
+    expect(place.disk.isDamaged).toBe(true);
     place.disk.replace();
-    expect(place.disk.isRotten).toBe(false);
+    expect(place.disk.isDamaged).toBe(false);
   });
 
   test("shows a write at once and makes it durable later", async () => {
@@ -156,7 +156,7 @@ describe("the simulated disk", () => {
     expect(place.disk.durable.lastIndex).toBe(1);
   });
 
-  test("keeps, of the writes that were under way in a crash, any prefix and nothing else", () => {
+  test("keeps any prefix of the pending writes in a crash, and nothing else", () => {
     const kept = new Set<number>();
     for (let seed = 1; seed <= 100; seed++) {
       const place = newPlace(seed);
@@ -213,7 +213,7 @@ describe("the simulated disk", () => {
     },
   );
 
-  test("forgets the log up to a base, and begins anew after one that it does not have", async () => {
+  test("discards the log up to a base, and all of the log if it lacks that base", async () => {
     const place = newPlace();
     const storage = driven(place.world, open(place));
     await storage.write({ entries: [1, 2, 3, 4].map((index) => entry(index)) });

@@ -1,4 +1,5 @@
-// The programs of one run. Each process has a program, which crashes, pauses and restarts with it.
+// Starts the user's program in each process of a simulated cluster. A program crashes, pauses and
+// restarts together with its process.
 
 import type { RaftNodeOptions } from "@quorate/node";
 import type { State } from "@quorate/state";
@@ -27,9 +28,9 @@ export class Application {
   readonly options: AnyApplication;
   readonly cluster: Cluster;
   readonly faults: FaultInjector;
-  /** Requires the programs to return. */
+  /** Aborted when the programs must return. */
   readonly ending: AbortController = new AbortController();
-  /** Set it at the end of the run. No call commits afterwards, and programs may fail. */
+  /** True at the end of the run. No call commits afterwards, so programs may fail. */
   isClosed = false;
   readonly #random: SeededRandom;
   readonly #jumps: ClockJumps;
@@ -71,7 +72,6 @@ export class Application {
       clock,
       random: random.fork().next,
       sleep: (ms) => new Promise((resolve) => void clock.schedule(clock.now() + ms, resolve)),
-      // The listeners of a crashed program must not run.
       signal: this.#signalOf(process),
       isRunning: () => process.isAlive && !process.isPaused,
       trueMs: () => world.nowMs,
@@ -95,6 +95,7 @@ export class Application {
     program.hasReturned = true;
   }
 
+  /** Returns a signal of the process's own, because listeners of a crashed program must not run. */
   #signalOf(process: Process): AbortSignal {
     const { signal } = this.ending;
     if (signal.aborted) return signal;

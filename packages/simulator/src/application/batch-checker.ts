@@ -1,4 +1,5 @@
-// The properties of the committed batches of every application: their time and their revisions.
+// Checks two properties of an application's committed batches: `elapsedMs` follows the true time,
+// and revisions are unique.
 
 import type { CommittedCommand } from "@quorate/contracts";
 import type { ReplicatedState } from "@quorate/node";
@@ -8,10 +9,10 @@ import type { Machine } from "../cluster/machine.ts";
 /** The state of a member before or after an entry. */
 type Progress = ReplicatedState["layer"]["progress"] & { readonly hash: string };
 
-/** A value of `elapsedMs`, and a true time before which the leader did not count on from it. */
+/** A value of `elapsedMs`, and the earliest true time at which a leader can have read it. */
 type Reading = { readonly elapsedMs: number; readonly trueMs: number };
 
-/** The latest batch of one cluster id, and the readings that limit the next batch of its term. */
+/** The latest batch of one cluster id, and the readings that limit the time of the next batch. */
 type Timeline = {
   readonly index: number;
   readonly term: number;
@@ -20,14 +21,14 @@ type Timeline = {
   readonly limit: Reading;
 };
 
-/** `elapsedMs` is a whole number. */
+/** The tolerance for `elapsedMs`, which is rounded to a whole number. */
 const ROUNDING_MS = 1.001;
 
 export class BatchChecker {
   readonly #cluster: Cluster;
   readonly #fastestRate: number;
   readonly #timelines = new Map<string, Timeline>();
-  /** Cluster id and term of each leader that has applied an entry of its own. */
+  /** The cluster id and term of each leader that has applied an entry of its own term. */
   readonly #leaderships = new Set<string>();
 
   constructor(cluster: Cluster) {
@@ -35,7 +36,7 @@ export class BatchChecker {
     this.#fastestRate = 1 + cluster.settings.faults.clockDrift;
   }
 
-  /** Applies the entries one at a time, and checks the state after each. */
+  /** Applies the entries one at a time, and checks the state after each entry. */
   apply(
     member: { readonly machine: Machine; readonly state: ReplicatedState },
     entries: readonly CommittedCommand[],
@@ -46,7 +47,7 @@ export class BatchChecker {
         this.#leaderships.add(`${machine.clusterId} ${entry.term}`);
       }
       const before = progressOf(state);
-      // Tables apply at once.
+      // The engine for tables applies entries synchronously.
       void state.apply([entry]);
       const after = progressOf(state);
       this.#checkOrder(`index ${entry.index} at ${machine.id}`, before, after);
@@ -69,7 +70,10 @@ export class BatchChecker {
     }
   }
 
-  /** If `elapsedMs` ran ahead, a lock would expire while its holder still relies on it. */
+  /**
+   * Checks that `elapsedMs` does not run faster than the fastest clock. If it did, a lock could
+   * expire while its holder still relies on it.
+   */
   #checkRate(
     { machine, state }: { readonly machine: Machine; readonly state: ReplicatedState },
     { index, term }: CommittedCommand,
@@ -81,12 +85,12 @@ export class BatchChecker {
     // A new leader begins to count after it has applied the last batch of its predecessor.
     let limit = last?.term === term ? last.limit : last?.applied;
     limit ??= { elapsedMs: 0, trueMs: 0 };
-    // A recovered cluster applies the batches of the lost one all at once.
+    // A recovered cluster applies all batches of the lost cluster at once, so their times jump.
     const isInherited = !this.#leaderships.has(`${machine.clusterId} ${term}`);
     if (!isInherited && this.#leadMs(applied) > this.#leadMs(limit) + ROUNDING_MS) {
       const countedMs = applied.elapsedMs - limit.elapsedMs;
       const passedMs = (applied.trueMs - limit.trueMs).toFixed(1);
-      report("elapsed time", `index ${index} has counted ${countedMs} ms within ${passedMs} ms`);
+      report("elapsed time", `index ${index} advances elapsedMs by ${countedMs} in ${passedMs} ms`);
     }
     if (state.layer.leadingTerm === term) {
       const present = { elapsedMs: state.layer.queryContext().elapsedMs, trueMs: world.nowMs };

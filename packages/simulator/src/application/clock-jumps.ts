@@ -14,7 +14,7 @@ export class ClockJumps {
   readonly #cluster: Cluster;
   readonly #faults: FaultInjector;
   readonly #random: SeededRandom;
-  /** The latest jump of each machine. It outlasts a restart of the process. */
+  /** The latest jump of each machine. A jump outlasts a restart of the process. */
   readonly #jumps = new Map<NodeId, { readonly byMs: number; readonly untilMs: number }>();
 
   constructor(cluster: Cluster, faults: FaultInjector, random: SeededRandom) {
@@ -24,7 +24,7 @@ export class ClockJumps {
     this.#planNext();
   }
 
-  /** Returns by how much the wall clock of a machine has jumped at present. */
+  /** Returns the current error of a machine's wall clock, in ms. */
   errorMs(id: NodeId): number {
     const jump = this.#jumps.get(id);
     if (jump === undefined || this.#faults.strengths.clockJump === 0) return 0;

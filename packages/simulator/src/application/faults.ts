@@ -1,5 +1,5 @@
-// The faults that only an application has: those of wall clocks, and those between the layer for
-// calls and Raft.
+// The faults that only `simulateApplication` injects: jumps of wall clocks, and failures between a
+// node's layer for calls and Raft.
 
 import type { FaultChoice, FaultOptions } from "../faults/fault-options.ts";
 import { checkOption } from "../options/invalid-option.ts";
@@ -12,18 +12,18 @@ const kinds = {
   rejectedProposal: { usual: 0.02, max: 0.5 },
   /** Probability that the proposal of an entry times out. The entry may still commit. */
   timedOutProposal: { usual: 0.01, max: 0.5 },
-  /** Probability that an entry waits up to 2 s on its way to Raft, and later ones with it. */
+  /** Probability that an entry waits up to 2 s on its way to Raft. Later entries wait behind it. */
   stalledProposal: { usual: 0.02, max: 1 },
-  /** Probability that a call exceeds its time limit when it is repeated after a leader was lost. */
+  /** Probability that a command exceeds its time limit when it runs again after a leader change. */
   timedOutCommand: { usual: 0.05, max: 1 },
 };
 
 export type ApplicationFaultKind = keyof typeof kinds;
 
-/** The strength of each fault that only an application has. 0 switches one off. */
+/** The strength of each fault that only an application has. 0 switches a fault off. */
 export type ApplicationFaults = { readonly [Kind in keyof typeof kinds]: number };
 
-/** A preset, or the strengths of some kinds with all others off. */
+/** A preset, or the strengths of some kinds of faults. Kinds that are not listed are off. */
 export type ApplicationFaultChoice =
   | Extract<FaultChoice, string>
   | Partial<FaultOptions & ApplicationFaults>;
@@ -39,7 +39,7 @@ export function splitFaults(
 ): { readonly own: ApplicationFaults; readonly ofCluster: FaultChoice } {
   if (choice === "all") return { own: strengths((kind) => kinds[kind].usual), ofCluster: choice };
   if (choice === "swarm") return { own: drawSwarm(random), ofCluster: choice };
-  // The cluster reports an invalid choice.
+  // `expandFaults` rejects the invalid choice later.
   if (typeof choice !== "object") return { own: noApplicationFaults, ofCluster: choice };
   for (const kind of names) {
     checkOption(`faults.${kind}`, choice[kind] ?? 0, [0, kinds[kind].max]);
@@ -60,17 +60,17 @@ function strengths(choose: (kind: ApplicationFaultKind) => number): ApplicationF
   return Object.fromEntries(names.map((kind) => [kind, choose(kind)])) as ApplicationFaults;
 }
 
-/** Decides when the faults of an application strike, and counts them. */
+/** Decides when the faults of an application occur, and counts them. */
 export class FaultInjector {
   readonly injected: Record<ApplicationFaultKind, number> = { ...noApplicationFaults };
-  /** The strengths that are in force. */
+  /** The current strengths. All are 0 after the last fault. */
   strengths: ApplicationFaults;
 
   constructor(initial: ApplicationFaults) {
     this.strengths = initial;
   }
 
-  /** Draws whether a fault with a probability strikes now. */
+  /** Returns true, and counts the fault, with the probability that is set for this kind. */
   strikes(kind: ApplicationFaultKind, random: SeededRandom): boolean {
     const isHit = random.chance(this.strengths[kind]);
     if (isHit) this.injected[kind] += 1;

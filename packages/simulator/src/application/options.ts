@@ -11,13 +11,15 @@ import type { ApplicationFaultChoice } from "./faults.ts";
 /** One process of a simulated application. */
 export type Instance<S extends State, Release extends number = number> = {
   readonly node: StateNode<S>;
-  /** The position of its state in `releases`. Comparing it narrows the type of `node`. */
+  /**
+   * The position of this process's state in `releases`. Comparing it narrows the type of `node`.
+   */
   readonly release: Release;
   /** The only source of time that the program may use outside of commands and queries. */
   readonly clock: Clock;
-  /** The only source of random numbers that the program may use there. */
+  /** The only source of random numbers that the program may use outside of commands and queries. */
   readonly random: Random;
-  /** Waits for a time on the clock of the process. */
+  /** Waits for `ms` milliseconds on the clock of the process. */
   readonly sleep: (ms: number) => Promise<void>;
   /** Aborted when a run with `settle` requires the program to return. */
   readonly signal: AbortSignal;
@@ -44,7 +46,9 @@ export type Latest<R extends Releases> = R extends readonly [State, ...infer Lat
 
 /** How a run ends: the faults stop, all members run one release, and the programs return. */
 export type Settling<S extends State, Release extends number = number> = {
-  /** The release with which the members restart, unless they run it already. Default: the last. */
+  /**
+   * The release with which the run ends. Members with another release restart. Default: the last.
+   */
   readonly release?: Release;
   /** How long the programs run without faults until their `signal` is aborted, in ms. Default 0. */
   readonly calmMs?: number;
@@ -66,11 +70,11 @@ type CommonOptions = Omit<
   | "playgroundUrl"
   | "faults"
 > & {
-  /** As in `simulate`, with the further kinds of `ApplicationFaults`. */
+  /** As in `simulate`, with the additional kinds of `ApplicationFaults`. */
   readonly faults?: ApplicationFaultChoice;
   /**
-   * Keeps all wall clocks within this many ms of each other, and takes `clockJump` out of the
-   * presets of `faults`. Default: they differ by minutes, and drift.
+   * Keeps all wall clocks within this many ms of each other, and removes `clockJump` from the
+   * presets of `faults`. By default, the wall clocks differ by minutes and drift.
    */
   readonly wallClockErrorMs?: number;
   /** As in `startNode`. The defaults are those of a machine with unlimited memory. */
@@ -94,14 +98,17 @@ export type ReleasesOptions<
   R extends Releases,
   Final extends number = Latest<R>,
 > = CommonOptions & {
-  /** All members begin with the first. The fault `upgrade` restarts a member with another one. */
+  /**
+   * The states, oldest first. All members start with the first release. The fault `upgrade`
+   * restarts a member with another release.
+   */
   readonly releases: R;
   /** Called at every start of a process. The run fails if it rejects while its node runs. */
   readonly main: (instance: InstanceOf<R>) => Promise<unknown>;
   readonly settle?: Settling<R[Final], Final>;
 };
 
-/** Both forms, without the types of the states. */
+/** The options of either form, with `releases` always set and without the types of the states. */
 export type AnyApplication = CommonOptions & {
   readonly releases: Releases;
   readonly main: (instance: Instance<State>) => Promise<unknown>;
@@ -124,11 +131,11 @@ const optionsShape = shape.object({
   ),
 });
 
-/** Returns the options in their long form. Throws `QUORATE_OPTIONS_INVALID`. */
+/** Validates the options, and converts `state` to `releases`. Throws `QUORATE_OPTIONS_INVALID`. */
 export function checkApplication(options: unknown): AnyApplication {
   const hint = "pass { seed, state, main } or { seed, releases, main }";
   check(optionsShape, { name: "", value: options, hint });
-  // The shape was checked. The other options are checked where their defaults are drawn.
+  // `check` has verified these fields. `expandOptions` validates the others.
   const { state, ...given } = options as Omit<AnyApplication, "releases"> & {
     readonly state?: State;
     readonly releases?: readonly State[];

@@ -1,5 +1,5 @@
-// The way of the leader's entries from the layer for calls to Raft. It may stall, reject an entry
-// or report a timeout, but it keeps the order of the entries.
+// Carries the leader's entries from the layer for calls to Raft, and injects faults there. The
+// channel may stall, reject an entry or report a timeout, but it never reorders entries.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Process } from "../ports/process.ts";
@@ -10,13 +10,13 @@ type ChannelParts = {
   readonly process: Process;
   readonly faults: FaultInjector;
   readonly random: SeededRandom;
-  /** True at the end of a run. No entry passes then, so the members can become equal. */
+  /** Returns true at the end of a run. Entries are then dropped, so that the members converge. */
   readonly isClosed: () => boolean;
 };
 
 export class ProposalChannel {
   readonly #parts: ChannelParts;
-  /** The proposals that wait, oldest first; undefined unless the channel stalls. */
+  /** The waiting proposals, oldest first. Undefined unless the channel is stalled. */
   #stalled: (() => void)[] | undefined;
 
   constructor(parts: ChannelParts) {

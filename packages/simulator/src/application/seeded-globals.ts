@@ -6,7 +6,9 @@ import type { Random } from "@quorate/contracts";
 type Sources = { readonly wallTime: () => number; readonly random: Random };
 type Replacement = readonly [owner: object, name: string, value: unknown];
 
-/** Returns a function that runs synchronous code with the replacements, and always undoes them. */
+/**
+ * Returns a function that runs synchronous code with seeded globals, and restores them after it.
+ */
 export function withSeededGlobals(sources: Sources): <T>(run: () => T) => T {
   const replacements = replacementsFor(sources);
   return (run) => {

@@ -14,7 +14,7 @@ const DEFAULT_TIMEOUT_MS = 60_000;
 export async function endApplication(application: Application, until: RunUntil): Promise<void> {
   const { settle } = application.options;
   application.faults.strengths = noApplicationFaults;
-  // This comes first, because the restart with another release would cure a member that hangs.
+  // Check this before the deploy, because a restart would hide a member that hangs.
   await untilServing(application, until);
   if (settle !== undefined) {
     deploy(application, settle);
@@ -39,7 +39,7 @@ function deploy({ cluster, options }: Application, settle: Settling<State>): voi
   }
 }
 
-/** Requires that `ready()` resolves on each member, which takes a committed batch. */
+/** Runs until `ready()` has resolved on each member. That requires a committed batch. */
 function untilServing(application: Application, until: RunUntil): Promise<void> {
   const { cluster } = application;
   const probes = new Map<Program, "waiting" | "served">();

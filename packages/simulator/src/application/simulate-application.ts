@@ -7,9 +7,9 @@ import { resolveLimits } from "@quorate/state/internal";
 import type { Build } from "../builds/build.ts";
 import { Cluster } from "../cluster/cluster.ts";
 import { Nemesis } from "../faults/nemesis.ts";
-import { expandOptions } from "../options/options.ts";
+import { expandOptions } from "../options/defaults.ts";
 import { execute, type SimulationResult } from "../run/run.ts";
-import { watch } from "../run/step.ts";
+import { watch } from "../run/watch.ts";
 import { Clients } from "../workload/clients.ts";
 import { SeededRandom } from "../world/random.ts";
 import { Application } from "./application.ts";
@@ -28,8 +28,8 @@ import { endApplication, nameOfRelease } from "./settling.ts";
 export type ApplicationResult = SimulationResult & { readonly faults: ApplicationFaults };
 
 /**
- * Runs an application under faults, in virtual time. Checks the properties of `simulate`, those of
- * `elapsedMs` and revisions, and `settle.check`.
+ * Runs an application under faults, in virtual time. Checks the properties of `simulate`, the
+ * properties of `elapsedMs` and revisions, and `settle.check`.
  *
  * The same options give the same run. Rejects with a `SimulationFailure` if a property is violated,
  * and with `QUORATE_OPTIONS_INVALID` on invalid options. A failed run is not shrunk.
@@ -45,7 +45,7 @@ export async function simulateApplication(given: unknown): Promise<ApplicationRe
   const options = checkApplication(given);
   const random = new SeededRandom(options.seed);
   const { own, ofCluster } = chooseFaults(options, random.fork());
-  // The checks of a program usually assume that its data lasts.
+  // The checks of a program usually assume that the cluster keeps its data.
   const ofRun = { mayLoseCluster: false, ...options, faults: ofCluster, clients: 0 };
   const builds = options.releases.map(
     (state, release): Build => ({
@@ -55,7 +55,7 @@ export async function simulateApplication(given: unknown): Promise<ApplicationRe
     }),
   );
   const code = { builds, stateMachine: () => emptyState(options) };
-  // Invalid definitions and limits are errors of the caller, not failures of a member.
+  // Throw here for an invalid state or limit. Later, the error would look like a failed member.
   for (const state of options.releases) emptyState(options, state);
   const cluster = new Cluster(expandOptions(ofRun, random), code, random);
   const application = new Application(options, { cluster, faults: own, random: random.fork() });

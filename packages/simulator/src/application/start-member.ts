@@ -50,7 +50,8 @@ export function startMember(state: State, parts: MemberParts): Promise<StateNode
     stateLimits: resolveLimits(options.stateLimits),
     clock: {
       ...coarseClock(parts),
-      // The checkers inspect a node after each turn of its Raft loop. This work is no such turn.
+      // The checkers inspect a node after each turn of its Raft loop. Returning false tells the
+      // process that this work is not such a turn.
       defer: (work) =>
         process.postTurn(() => {
           work();
@@ -108,8 +109,8 @@ function onEvent(event: NodeEvent, { ports, host }: MemberParts): void {
 }
 
 /**
- * The fixed intervals of a node, such as those of its retries, would make up most of a stretched
- * run. So its timers are late.
+ * Returns a clock whose timers fire late in proportion to `stretch`. Otherwise the fixed intervals
+ * of a node, such as its retries, would make up most events of a stretched run.
  */
 function coarseClock({ options, host }: MemberParts): Clock {
   const { clock } = host;

@@ -1,4 +1,5 @@
-// A version of the code that nodes can run. Clusters are updated from one version to another during a run.
+// A build is a version of the code that nodes can run. The fault `upgrade` moves nodes between
+// builds during a run.
 
 import type { Codec, Random } from "@quorate/contracts";
 import { RaftNode, type RaftNodeOptions, type StreamingStateMachine } from "@quorate/node";
@@ -20,7 +21,7 @@ export type Host = {
   readonly report: (property: string, message: string) => void;
 };
 
-/** The part of a running node that a simulation uses, for all versions. */
+/** The methods of a running node that the simulator calls. Every build must have them. */
 export type SimulatedNode<Query, Answer, Result> = Pick<
   RaftNode<Query, Answer, Result>,
   "propose" | "query" | "changeMembership" | "transferLeadership" | "currentStatus" | "explain"
@@ -28,7 +29,7 @@ export type SimulatedNode<Query, Answer, Result> = Pick<
 
 /** One version of the code. */
 export type Build = {
-  /** How scripts and failures call it. */
+  /** The name of the build in scripts and failures. */
   readonly name: string;
   /** `RaftNode.start` of this version. */
   readonly start: <Query, Answer, Result>(
@@ -36,27 +37,30 @@ export type Build = {
     host: Host,
   ) => Promise<SimulatedNode<Query, Answer, Result>>;
   /**
-   * How this version writes and reads messages: each is written by its sender's codec and read by its receiver's. Give one
-   * to every build, or to none: then messages are handed over as they are.
+   * The wire format of this version. The sender's codec encodes a message, and the receiver's codec
+   * decodes it. Set it on all builds or on none. Without codecs, messages are passed as objects.
    */
   readonly codec?: Codec;
-  /** Whether a node that has run this version may be started with an earlier one again. Default true. */
+  /** False if a node that has run this version must not return to an earlier one. Default true. */
   readonly goesBack?: boolean;
 };
 
 /** The version that this package depends on. */
 export const presentBuild: Build = { name: "present", start: (options) => RaftNode.start(options) };
 
-/** Throws `QUORATE_OPTIONS_INVALID` if these cannot be the builds of one cluster. */
+/** Throws `QUORATE_OPTIONS_INVALID` if the builds cannot run in one cluster. */
 export function checkBuilds(builds: readonly Build[]): void {
-  if (builds.length === 0)
+  if (builds.length === 0) {
     throw invalidOption("builds is empty: give at least one, or leave it out");
+  }
   const names = builds.map(({ name }) => name);
-  if (new Set(names).size < names.length)
+  if (new Set(names).size < names.length) {
     throw invalidOption(`builds has a name twice: ${names.join(", ")}`);
-  const mute = builds.filter(({ codec }) => codec === undefined).map(({ name }) => name);
-  if (mute.length === 0 || mute.length === builds.length) return;
+  }
+  const lacking = builds.filter(({ codec }) => codec === undefined).map(({ name }) => name);
+  if (lacking.length === 0 || lacking.length === builds.length) return;
   throw invalidOption(
-    `builds has some with a codec and some without (${mute.join(", ")}): give one to all or to none`,
+    `builds has some with a codec and some without (${lacking.join(", ")}): ` +
+      "give a codec to all builds or to none",
   );
 }

@@ -1,5 +1,6 @@
-// The interface of a checker for one property. Checkers observe every turn of every node from outside, and do not rely on the
-// node's own checks.
+// The interface between the simulated nodes and the checkers. Each checker verifies one property.
+// It observes every turn of every node from outside, and does not rely on the node's own
+// assertions.
 
 import type {
   CommittedCommand,
@@ -18,103 +19,103 @@ import type { Repeatable } from "../workload/operation.ts";
 /** A node as the checkers see it. */
 export type ObservedNode = {
   readonly id: NodeId;
-  /** The cluster of its data. For an empty store, the id that its first entry would have. */
+  /**
+   * The cluster id of the node's data. For an empty store, the id that its first entry would have.
+   */
   readonly clusterId: string;
-  /** The log as this process sees it. */
+  /** The log as the process sees it, including writes that are not durable yet. */
   readonly log: LogImage;
-  /** True if the disk refuses every write. The node learns that a moment later. */
+  /** True if the disk rejects every write. The node receives the error a moment later. */
   readonly hasDiskFailed: boolean;
   /** The durable content of the disk. */
   readonly durable: LogImage;
-  /** The same, and what was on the disks before that are gone. Each is named by the incarnation in its identity. */
+  /** The durable content of the current disk, followed by that of the node's earlier disks. */
   readonly stores: readonly LogImage[];
-  /** As of the latest turn; undefined before the first turn of a process. */
+  /** The status after the latest turn. Undefined before the first turn of a process. */
   readonly status: NodeStatus | undefined;
   /** The newest configuration in this node's log. */
   readonly configuration: Configuration;
-  /** The configuration at the end of the previous turn; decisions of this turn may rest on either. */
+  /** The configuration after the previous turn. A turn may have used either configuration. */
   readonly configurationBefore: Configuration;
-  /** Names the disk: another one after it was replaced by an empty one. Undefined before the node has named it. */
+  /** The id of the store, which changes with an empty disk. Undefined before the first start. */
   readonly incarnation: string | undefined;
   /** The settings of the latest process; undefined before the first start. */
   readonly settings: MemberSettings | undefined;
 };
 
-/** An entry that a node considers committed, and the lowest term in which a node reported that. */
+/** A committed entry, and the lowest term in which a node reported it as committed. */
 export type CommittedEntry = { readonly entry: Entry; readonly inTerm: number };
 
 /** One attempt of a client to change the state. */
 export type ClientCommand = {
-  /** The cluster of the node that received it. */
+  /** The cluster id of the node that received the command. */
   readonly clusterId: string;
   readonly operation: number;
   readonly client: number;
   readonly data: Uint8Array;
-  /** Only for an operation that its client may repeat. */
+  /** Set only if the client may repeat the operation. */
   readonly repeatable?: Repeatable<unknown> | undefined;
-  /** True once the client has been answered, or has given up. */
+  /** Returns true once the client has received a result or has given up. */
   readonly isOver: () => boolean;
 };
 
 /** A linearizable read that was answered. */
 export type ClientRead = {
   readonly client: number;
-  /** The level that was really used. */
+  /** The consistency that the node actually used. */
   readonly consistency: Consistency;
-  /** The node may have asked its leader. */
+  /** True if the node was allowed to forward the read to its leader. */
   readonly isForwarded: boolean;
-  /** When the read came to the node, in ms of virtual time. */
+  /** The virtual time at which the read reached the node, in ms. */
   readonly arrivedMs: number;
-  /** The last applied index of the state that answered it. */
+  /** The last applied index of the state that answered the read. */
   readonly index: number;
-  /** The highest index that any client knew when the read began. */
+  /** The highest index that any client had seen when the read began. */
   readonly seenBefore: number;
 };
 
 /** A snapshot as it is stored, and the last index that its state contains. */
 export type SnapshotSeen = SnapshotImage & { readonly appliedIndex: number };
 
-/** Further facts that a checker may read. */
-export type Surroundings = {
+/** The facts about the run that a checker may read. */
+export type CheckerContext = {
   readonly nodes: readonly ObservedNode[];
   /** The initial configuration of the cluster. */
   readonly founders: Configuration;
-  /**
-   * The log of one cluster id, by index. Grows when a node's commit index passes everything known.
-   */
+  /** The committed entries of one cluster id, by index. */
   readonly committed: ReadonlyMap<number, CommittedEntry>;
   /** Virtual time in ms. */
   readonly nowMs: () => number;
-  /** The most milliseconds that a node's clock counts in one millisecond of virtual time. */
+  /** The rate of the fastest clock, in its ms per ms of virtual time. */
   readonly fastestClockRate: number;
   /** Reports a violation of the checker's property. */
   readonly report: (message: string) => void;
 };
 
-/** Everything that can be observed. Every hook is called synchronously. */
+/** The events that a checker can observe. Every hook is called synchronously. */
 export type Hooks = {
-  /** A process of the node begins. */
+  /** A process of the node starts. */
   onStart: (node: ObservedNode) => void;
   /** A process of the node has ended. */
   onCrash: (node: ObservedNode) => void;
-  /** The node's disk was replaced by another one: votes and acknowledged entries are lost. */
+  /** The node's disk was replaced. Its votes and acknowledged entries are lost. */
   onWipe: (node: ObservedNode) => void;
   /** An earlier process of the node runs again, with its memory and its disk. Follows `onWipe`. */
   onRevert: (node: ObservedNode) => void;
-  /** A message arrives at a node; the node handles it then or later. */
+  /** A message arrives at a node. The node may handle it later. */
   onReceive: (node: ObservedNode, message: Message) => void;
   onSend: (node: ObservedNode, message: Message) => void;
-  /** A write is handed to the disk; `node.log` is still without it. */
+  /** The node passes a write to its disk. `node.log` does not contain the write yet. */
   onWrite: (node: ObservedNode, write: LogWrite) => void;
-  /** The log is about to forget everything up to `base`. */
+  /** The node is about to discard its log up to `base`. */
   onCompact: (node: ObservedNode, base: EntryId) => void;
-  /** A snapshot is about to become the node's latest one. */
+  /** The node is about to replace its latest snapshot. */
   onSnapshot: (node: ObservedNode, snapshot: SnapshotSeen) => void;
   /** The state machine was replaced by a snapshot that contains everything up to `appliedIndex`. */
   onRestore: (node: ObservedNode, appliedIndex: number) => void;
-  /** A node's commit index has come to `entry`. */
+  /** The node's commit index has reached `entry`. */
   onCommit: (node: ObservedNode, entry: Entry, status: NodeStatus) => void;
-  /** A turn is over. `node.status` is that of the turn before. */
+  /** A turn has ended with `status`. `node.status` is still the status of the previous turn. */
   onTurn: (node: ObservedNode, status: NodeStatus) => void;
   onApply: (node: ObservedNode, command: CommittedCommand, result: unknown) => void;
   onRead: (node: ObservedNode, read: ClientRead) => void;
@@ -129,35 +130,26 @@ export type Observer = {
   readonly [Name in keyof Hooks]?: (...facts: Parameters<Hooks[Name]>) => void;
 };
 
-/** By the name of a property: the function that makes its checker for one run. */
-export type Checkers = Readonly<Record<string, (surroundings: Surroundings) => Observer>>;
+/** Maps the name of each property to a function that creates its checker for one run. */
+export type Checkers = Readonly<Record<string, (context: CheckerContext) => Observer>>;
 
-/** Whether the node has become the leader of a term in this turn. */
+/** Returns true if the node has become the leader of a term in this turn. */
 export function isElected({ status: before }: ObservedNode, { role, term }: NodeStatus): boolean {
   return role === "leader" && (before?.role !== "leader" || before.term !== term);
 }
 
-/** Returns the candidate for which a message votes. A request for votes is a vote for its sender. */
+/**
+ * Returns the candidate for which a message votes. A request for votes is a vote for its sender.
+ */
 export function candidateOf(sender: NodeId, message: Message): NodeId | undefined {
   if (message.type === "voteRequest") return sender;
   return message.type === "voteResponse" && message.granted ? message.to : undefined;
 }
 
-/** Returns the time after a heartbeat for which a node's settings forbid a vote, in its own ms. */
+/** Returns for how long after a heartbeat the node's settings forbid a vote, in ms of its clock. */
 export function leaderLeaseMsOf({ settings }: ObservedNode): number {
   const { leaderLease = true, electionTimeoutMs = [150, 300] } = settings?.raft ?? {};
   return leaderLease ? electionTimeoutMs[0] : 0;
-}
-
-/** Returns the value of a key. Stores `value` first if the key has none. */
-export function getOrInsert<Key, Value>(
-  map: Map<Key, Value>,
-  key: Key,
-  value: NoInfer<Value>,
-): Value {
-  const known = map.get(key);
-  if (known === undefined) map.set(key, value);
-  return known ?? value;
 }
 
 export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {

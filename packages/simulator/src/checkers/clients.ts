@@ -1,7 +1,8 @@
 // The properties that clients rely on: the results of their writes and reads.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
-import { type Checkers, type ClientCommand, getOrInsert, type ObservedNode } from "./checker.ts";
+import { getOrInsert } from "../world/get-or-insert.ts";
+import type { Checkers, ClientCommand, ObservedNode } from "./checker.ts";
 import { isCurrent, isQuorum } from "./configurations.ts";
 
 const REMEMBERED_CONFIGURATIONS = 10;
@@ -9,7 +10,8 @@ const REMEMBERED_CONFIGURATIONS = 10;
 type Response = { readonly atMs: number; readonly incarnation: string | undefined };
 
 export const clientCheckers: Checkers = {
-  // An acknowledged write is committed exactly once, at the acknowledged position. A refused write is never committed.
+  // An acknowledged write is committed exactly once, at the acknowledged position. A refused write
+  // is never committed.
   "acknowledged writes": ({ committed, report }) => {
     const committedAt = new Map<Uint8Array, number>();
     const refused = new Map<Uint8Array, ClientCommand>();
@@ -17,21 +19,23 @@ export const clientCheckers: Checkers = {
       `operation ${operation} of client ${client}`;
     const expectNotBoth = (command: ClientCommand | undefined, index: number | undefined): void => {
       if (command === undefined || index === undefined) return;
-      report(`${describe(command)} was refused for certain, and is committed at ${index}`);
+      report(`${describe(command)} was refused as having no effect, but is committed at ${index}`);
     };
     return {
       onCommit: (_node, { index, data, kind }) => {
         if (kind !== "command") return;
         const earlier = getOrInsert(committedAt, data, index);
-        if (earlier !== index)
+        if (earlier !== index) {
           report(`one command is committed twice: at index ${earlier} and at index ${index}`);
+        }
         expectNotBoth(refused.get(data), index);
       },
       onAcknowledged: (command, { index, term }) => {
         const entry = committed.get(index)?.entry;
         if (entry?.data === command.data && entry.term === term) return;
         report(
-          `${describe(command)} was acknowledged at ${index}:${term}, where something else is committed`,
+          `${describe(command)} was acknowledged at ${index}:${term}, ` +
+            "but is not the committed entry at that index",
         );
       },
       onRefused: (command) => {
@@ -41,8 +45,8 @@ export const clientCheckers: Checkers = {
     };
   },
 
-  // A repeated operation takes effect once. Every repetition gets the same answer on every server, until the client has
-  // received it or its session expires. Thesis 6.3.
+  // A repeated operation takes effect once. Every repetition gets the same answer on every server,
+  // until the client has received the answer or its session expires. Thesis 6.3.
   "exactly once": ({ report }) => {
     const attempts = new Map<Uint8Array, ClientCommand>();
     const answers = new Map<number, string>();
@@ -64,35 +68,39 @@ export const clientCheckers: Checkers = {
         const what = `operation ${operation}`;
         const answer = repeatable.answer(result);
         if (answer === undefined) {
-          if (!isOver()) report(`${id} has forgotten the answer to ${what}, which waits for it`);
+          if (!isOver()) report(`${id} discarded the answer to ${what} while its client waits`);
           return;
         }
         if (expired < index) {
           report(
-            `${what} was refused at ${expired} because its client is unknown, and ${id} answers at ${index}`,
+            `${what} was refused at index ${expired} because its session had expired, ` +
+              `but ${id} answered it at index ${index}`,
           );
         }
         const first = getOrInsert(answers, operation, answer);
         if (first === answer) return;
         report(
-          `${what} was answered with ${first} before, and with ${answer} at index ${index} at ${id}`,
+          `${what} was first answered with ${first}, ` +
+            `but ${id} answered it with ${answer} at index ${index}`,
         );
       },
     };
   },
 
-  // A linearizable read sees every write that was acknowledged, and every state that was read, before it began. The leader
-  // received messages of a majority after the read arrived, because only that proves that it still leads. Thesis 6.4.
+  // A linearizable read sees every write that was acknowledged, and every state that was read,
+  // before the read began. A majority must also respond to the leader after the read arrived,
+  // because only that proves that the leader was not deposed. Thesis 6.4.
   "fresh reads": ({ nodes, nowMs, report }) => {
-    /** Time and incarnation of the latest message that a node sent as a follower, by receiver and sender. */
+    /** The latest response of each follower, by receiver and then by sender. */
     const responses = new Map(nodes.map(({ id }) => [id, new Map<NodeId, Response>()]));
-    /** The configurations that a node has used lately, and until when; the last one is in use. */
+    /** The recent configurations of each node, with the time at which each was replaced. */
     const used = new Map<NodeId, { readonly configuration: Configuration; untilMs: number }[]>();
     /** The latest heartbeat round of each term. */
     const rounds = new Map<number, number>();
-    /** Whether a majority, this node included, has responded to it since then. */
+    /** Returns true if a majority, counting the leader, has responded to it since `sinceMs`. */
     const isConfirmed = (leader: ObservedNode, sinceMs: number): boolean => {
-      // It may have been confirmed a while ago, and have waited since for the state machine to catch up.
+      // Earlier configurations count too. The read may have been confirmed under one of them, and
+      // then have waited for the state machine to catch up.
       const inUse = (used.get(leader.id) ?? []).filter(({ untilMs }) => untilMs >= sinceMs);
       return [leader, ...inUse].some(({ configuration }) =>
         isQuorum(configuration, (voter) => {
@@ -109,10 +117,13 @@ export const clientCheckers: Checkers = {
     return {
       onSend: ({ id, incarnation }, message) => {
         const { type, to, term } = message;
-        if (type === "heartbeatRequest")
+        if (type === "heartbeatRequest") {
           rounds.set(term, Math.max(message.round, rounds.get(term) ?? 0));
+        }
         if (type === "heartbeatResponse" && message.round > (rounds.get(term) ?? message.round)) {
-          report(`${id} confirmed round ${message.round} of term ${term} before it began`);
+          report(
+            `${id} confirmed round ${message.round} of term ${term} before any leader sent it`,
+          );
         }
         if (type !== "heartbeatResponse" && type !== "appendResponse") return;
         responses.get(to)?.set(id, { atMs: nowMs(), incarnation });
@@ -130,24 +141,27 @@ export const clientCheckers: Checkers = {
       onRead: (node, { client, consistency, isForwarded, arrivedMs, index, seenBefore }) => {
         if (index < seenBefore) {
           report(
-            `client ${client} read the state of index ${index} after index ${seenBefore} was known`,
+            `client ${client} read the state at index ${index}, ` +
+              `but a client had already seen index ${seenBefore}`,
           );
         }
         // A lease read needs no messages; its freshness was checked above.
         if (consistency !== "linearizable") return;
         if ((isForwarded ? nodes : [node]).some((leader) => isConfirmed(leader, arrivedMs))) return;
         report(
-          `${node.id} answered a read of client ${client}, which no majority can have confirmed since it came`,
+          `${node.id} answered a read of client ${client}, ` +
+            "but no majority has responded to a leader since the read arrived",
         );
       },
     };
   },
 
-  // A leader answers a lease read only while a majority has promised not to vote. A stale answer
-  // also needs an election and a write in the remaining time, which is too rare to wait for. Thesis
-  // 6.4.1.
+  // A leader answers a lease read only while a majority has promised not to vote. Thesis 6.4.1.
+  //
+  // This checks the promises instead of the answers. A stale answer also needs an election and a
+  // write before the lease ends, and random runs produce that too rarely.
   "promised leases": ({ nowMs, fastestClockRate, report }) => {
-    /** The end of the latest promise, by the leader and the voter. */
+    /** The end of the latest promise, by leader and voter. */
     const promisedUntilMs = new Map<string, number>();
     return {
       onSend: ({ id }, message) => {
@@ -165,16 +179,17 @@ export const clientCheckers: Checkers = {
     };
   },
 
-  // Every server computes the same result from the same command. It fails when a state machine depends on anything besides its
-  // state and the command: a clock, chance, the order of a set.
+  // Every server computes the same result for the same command. A state machine violates this if it
+  // depends on anything but its state and the command, such as a clock or a random number.
   "same results": ({ report }) => {
     const results = new Map<number, { readonly text: string; readonly id: NodeId }>();
     return {
       onApply: ({ id }, { index }, result) => {
         const text = JSON.stringify(result) ?? "undefined";
         const first = getOrInsert(results, index, { text, id });
-        if (first.text !== text)
-          report(`index ${index} gave ${first.text} at ${first.id} and ${text} at ${id}`);
+        if (first.text !== text) {
+          report(`index ${index} returned ${first.text} on ${first.id}, but ${text} on ${id}`);
+        }
       },
     };
   },

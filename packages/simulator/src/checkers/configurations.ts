@@ -1,11 +1,11 @@
-// Members and quorums of a configuration. Independent of the core, because a checker must not rely on the code that it
-// checks. Thesis chapter 4.
+// Members and quorums of a configuration (thesis chapter 4). The core has similar functions. They
+// are written again here, because a checker must not rely on the code that it checks.
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
 
 const decoded = new WeakMap<Uint8Array, Configuration>();
 
-/** The configuration in an entry of that kind. The core writes it as JSON. */
+/** Decodes a configuration entry. The core encodes configurations as JSON. */
 export function configurationOf({ data }: Entry): Configuration {
   const configuration =
     decoded.get(data) ?? (JSON.parse(new TextDecoder().decode(data)) as Configuration);
@@ -23,7 +23,10 @@ export function isMember(configuration: Configuration, id: NodeId): boolean {
   return membersIn(configuration).includes(id);
 }
 
-/** True if the servers that `agree` are a majority of the voters, in a joint configuration of both sides. Thesis 4.3. */
+/**
+ * Returns true if the servers that `agree` are a majority of the voters. A joint configuration
+ * needs a majority of the old voters and a majority of the new voters. Thesis 4.3.
+ */
 export function isQuorum(
   { voters, outgoing }: Configuration,
   agree: (voter: NodeId) => boolean,
@@ -47,13 +50,14 @@ export function isCurrent(
   return (incarnationIn(configuration, id) ?? incarnation) === incarnation;
 }
 
-/** Whether every group that can decide in one configuration shares a server with every one that can in the other. */
+/** Returns true if every quorum of `before` shares a server with every quorum of `after`. */
 export function quorumsOverlap(before: Configuration, after: Configuration): boolean {
-  const [a, b] = [withStores(before, after), withStores(after, before)];
+  const a = withStores(before, after);
+  const b = withStores(after, before);
   const voters = [
     ...new Set([...a.voters, ...(a.outgoing ?? []), ...b.voters, ...(b.outgoing ?? [])]),
   ];
-  // Try every way to split the voters in two: if both halves can decide, the halves do not meet.
+  // Try every way to split the voters into two groups. Look for two groups that are both quorums.
   for (let split = 0; split < 2 ** voters.length; split++) {
     const isLeft = (voter: NodeId): boolean =>
       Math.floor(split / 2 ** voters.indexOf(voter)) % 2 === 1;
@@ -62,7 +66,10 @@ export function quorumsOverlap(before: Configuration, after: Configuration): boo
   return true;
 }
 
-/** Renames the voters that have another store in the other configuration: they count as different servers. */
+/**
+ * Renames each voter that has another incarnation in `other`, because two incarnations count as two
+ * servers.
+ */
 function withStores(configuration: Configuration, other: Configuration): Configuration {
   const named = (id: NodeId): NodeId => {
     const own = incarnationIn(configuration, id);
@@ -76,14 +83,17 @@ function withStores(configuration: Configuration, other: Configuration): Configu
   };
 }
 
-/** Whether two configurations name the same servers in the same roles, with the same stores. */
+/** Returns true if two configurations have the same servers, roles and incarnations. */
 export function isSameConfiguration(a: Configuration, b: Configuration): boolean {
   const stores = ({ records = [] }: Configuration) =>
     list(records.map(({ id, incarnation }) => `${id} ${incarnation ?? ""}`));
   return describeConfiguration(a) === describeConfiguration(b) && stores(a) === stores(b);
 }
 
-/** In a few characters: `n1 n2 n3`, with `+ n4` for learners and `(leaving n1 n5)` for a joint one. */
+/**
+ * Formats a configuration as `n1 n2 n3`, followed by `+ n4` for learners and by `(leaving n1 n5)`
+ * for the old voters of a joint configuration.
+ */
 export function describeConfiguration({ voters, learners, outgoing }: Configuration): string {
   const joint = outgoing === undefined ? "" : ` (leaving ${list(outgoing)})`;
   return `${list(voters)}${learners.length === 0 ? "" : ` + ${list(learners)}`}${joint}`;

@@ -2,16 +2,11 @@
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import type { HeartbeatResponse } from "@quorate/core";
-import {
-  candidateOf,
-  type Checkers,
-  getOrInsert,
-  leaderLeaseMsOf,
-  type ObservedNode,
-} from "./checker.ts";
+import { getOrInsert } from "../world/get-or-insert.ts";
+import { candidateOf, type Checkers, leaderLeaseMsOf, type ObservedNode } from "./checker.ts";
 import { describeConfiguration, isCurrent, isQuorum } from "./configurations.ts";
 
-/** The sums behind points of time are rounded. */
+/** The tolerance for rounding errors in sums of times. */
 const ROUNDING_MS = 1e-3;
 
 /** A heartbeat that a server has answered, and the time for which it must not vote afterwards. */
@@ -22,8 +17,11 @@ type VotePromise = {
 };
 
 export const electionCheckers: Checkers = {
-  // At most one leader can be elected in a given term, and servers follow only that one in it. Thesis figure 3.2. Checked in
-  // the messages of a leader as well as in its role, because a leadership may begin and end within one turn.
+  // At most one leader is elected in a term, and servers follow only that leader. Thesis figure
+  // 3.2.
+  //
+  // The checker looks at messages as well as roles, because a server can win and lose its
+  // leadership within one turn.
   "election safety": ({ report }) => {
     const leaderOfTerm = new Map<number, NodeId>();
     const claim = (id: NodeId, term: number): void => {
@@ -35,27 +33,27 @@ export const electionCheckers: Checkers = {
         if (type === "heartbeatRequest" || type === "appendRequest") claim(id, term);
       },
       onTurn: ({ id, status: before }, { role, term, leaderId }) => {
-        // An empty store that changes its cluster id still names the leader of the previous one.
-        const isNews = leaderId !== before?.leaderId || term !== before?.term;
+        // An empty store that changes its cluster id still names the leader of its previous
+        // cluster. So check the leader only when it changes.
+        const hasChanged = leaderId !== before?.leaderId || term !== before?.term;
         if (role === "leader") claim(id, term);
-        else if (isNews && leaderId !== undefined && leaderOfTerm.get(term) !== leaderId) {
-          report(
-            `${id} follows ${leaderId} in term ${term}, which ${leaderOfTerm.get(term) ?? "no server"} leads`,
-          );
+        else if (hasChanged && leaderId !== undefined && leaderOfTerm.get(term) !== leaderId) {
+          const leader = leaderOfTerm.get(term) ?? "no server";
+          report(`${id} follows ${leaderId} in term ${term}, but ${leader} leads that term`);
         }
       },
     };
   },
 
-  // A leader has received the votes of a majority in its term. Votes of other terms, of learners or of other incarnations do
-  // not count, and each voter counts once. Thesis 3.4.
+  // A leader has received the votes of a majority in its term. Votes of other terms, of learners or
+  // of other incarnations do not count, and each voter counts once. Thesis 3.4.
   "elected by a majority": ({ report }) => {
-    /** By candidate and term. */
+    /** The granted votes, by candidate and term. */
     const votesFor = new Map<
       string,
       { readonly id: NodeId; readonly incarnation: string | undefined }[]
     >();
-    /** The term in which each running process was last elected. After a pause, a leader may report its role again. */
+    /** The term in which each running process was last elected. Each election is checked once. */
     const electedIn = new Map<NodeId, number>();
     return {
       onStart: ({ id }) => electedIn.delete(id),
@@ -76,14 +74,15 @@ export const electionCheckers: Checkers = {
         if (isElectedBy(configuration) || isElectedBy(configurationBefore)) return;
         const voters = [...new Set(votes.map((vote) => vote.id))].join(", ");
         report(
-          `${id} leads term ${term} with the votes of ${voters} only, among ${describeConfiguration(configuration)}`,
+          `${id} leads term ${term} with the votes of only ${voters}, ` +
+            `which are no quorum of ${describeConfiguration(configuration)}`,
         );
       },
     };
   },
 
-  // A server votes for at most one candidate in a term, also across crashes. Thesis 3.4, 3.8. A server that lost its disk has
-  // a new incarnation, whose votes must not count.
+  // A server votes for at most one candidate in a term, even across crashes. Thesis 3.4, 3.8. A
+  // server that lost its disk has a new incarnation, and counts as another voter.
   "one vote per term": ({ report }) => {
     const votes = new Map<string, NodeId>();
     return {
@@ -92,22 +91,23 @@ export const electionCheckers: Checkers = {
         if (candidate === undefined) return;
         const voter = `${id} ${incarnation ?? ""}`;
         const earlier = getOrInsert(votes, `${voter} ${message.term}`, candidate);
-        if (earlier !== candidate)
+        if (earlier !== candidate) {
           report(`${voter} voted for ${earlier} and for ${candidate} in term ${message.term}`);
+        }
       },
     };
   },
 
-  // Every term begins with a candidate, and only candidates receive votes. A pre-vote changes neither term nor vote.
-  // Thesis 3.4, 9.6.
+  // Every term begins with a candidate, and only candidates receive votes. A pre-vote changes
+  // neither term nor vote. Thesis 3.4, 9.6.
   "honest campaigns": ({ report }) => {
     const candidatesOf = new Map<number, Set<NodeId>>();
     const campaigned = (term: number, id: NodeId) =>
       getOrInsert(candidatesOf, term, new Set()).add(id);
     return {
-      // A restored store begins with a term of its own.
+      // A restored store starts in a term that had no candidate.
       onWipe: ({ durable }) => getOrInsert(candidatesOf, durable.hardState.term, new Set()),
-      // A campaign may be over within the turn that began it, and its requests leave nevertheless.
+      // A campaign can end within the turn that started it. Its requests are still sent.
       onSend: ({ id }, { type, term }) => {
         if (type === "voteRequest") campaigned(term, id);
       },
@@ -117,28 +117,32 @@ export const electionCheckers: Checkers = {
         // A candidate votes for itself before it requests votes.
         if (votedFor === id) campaigned(term, id);
         if (candidatesOf.get(term)?.has(votedFor)) return;
-        report(`${id} voted for ${votedFor} in term ${term}, where ${votedFor} does not campaign`);
+        report(
+          `${id} voted for ${votedFor} in term ${term}, but ${votedFor} is no candidate there`,
+        );
       },
       onTurn: ({ id, status: before }, { role, term }) => {
         if (term === (before?.term ?? 0)) return;
         if (role === "candidate" || role === "leader") campaigned(term, id);
-        if (!candidatesOf.has(term))
+        if (!candidatesOf.has(term)) {
           report(`${id} is in term ${term}, in which no server has campaigned`);
+        }
       },
     };
   },
 
-  // A server that has answered a leader's heartbeat does not vote for the minimum election timeout
-  // after it arrived, whatever its role and term are by then. A promise in the answer also binds
-  // the server after a restart with other settings: the leader counts on it for lease reads. Exempt
-  // are candidates to which a leader hands over. Thesis 4.2.3, 6.4.1.
+  // A server that has answered a heartbeat does not vote for the minimum election timeout after the
+  // heartbeat arrived, whatever its role and term are by then. Thesis 4.2.3, 6.4.1.
+  //
+  // A promise in the response also binds the server after a restart with other settings, because
+  // the leader relies on it for lease reads. Votes in a leadership transfer are exempt.
   "leader lease": ({ nowMs, fastestClockRate, report }) => {
-    /** The times at which the heartbeats of one term arrived at each server, by their round. */
+    /** The arrival times of the latest term's heartbeats, by server and round. */
     const heartbeats = new Map<
       NodeId,
       { readonly term: number; readonly arrivals: Map<number, number> }
     >();
-    /** The promise of each server that ends last: by its settings, and as stated in an answer. */
+    /** Each server's longest promise: `implied` by its settings, and `stated` in a response. */
     const implied = new Map<NodeId, VotePromise>();
     const stated = new Map<NodeId, VotePromise>();
     const transfers = new Set<string>();
@@ -160,12 +164,14 @@ export const electionCheckers: Checkers = {
     const vote = (voter: NodeId, candidate: NodeId, term: number): void => {
       if (transfers.has(`${candidate} ${term}`)) return;
       for (const promise of [implied.get(voter), stated.get(voter)]) {
-        // A vote that waited for the disk may leave after a heartbeat of its term was answered.
+        // A vote that waited for the disk may be sent after the response to a heartbeat of its
+        // term.
         if (promise === undefined || promise.term >= term) continue;
         if (nowMs() >= promise.untilMs - ROUNDING_MS) continue;
         const sinceMs = Math.round(nowMs() - promise.arrivedMs);
         const when = `${sinceMs} ms after a heartbeat of term ${promise.term} that it answered`;
-        return report(`${voter} voted for ${candidate} in term ${term}, ${when}`);
+        report(`${voter} voted for ${candidate} in term ${term}, ${when}`);
+        return;
       }
     };
     return {
@@ -182,8 +188,9 @@ export const electionCheckers: Checkers = {
       onSend: (node, message) => {
         const { id } = node;
         if (message.type === "heartbeatResponse" && message.round > 0) answer(node, message);
-        if (message.type === "voteRequest" && message.isTransfer)
+        if (message.type === "voteRequest" && message.isTransfer) {
           transfers.add(`${id} ${message.term}`);
+        }
         const candidate = candidateOf(id, message);
         if (candidate !== undefined) vote(id, candidate, message.term);
       },

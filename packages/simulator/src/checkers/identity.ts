@@ -1,8 +1,9 @@
 // The properties of cluster ids. They are not in the thesis, which assumes that every server
-// belongs to one cluster for ever. "One cluster at a time" is checked in lives.ts.
+// belongs to one cluster for ever. "One cluster at a time" is checked in cluster/lives.ts.
 
 import type { Message, NodeId } from "@quorate/contracts";
-import { type Checkers, getOrInsert, isElected } from "./checker.ts";
+import { getOrInsert } from "../world/get-or-insert.ts";
+import { type Checkers, isElected } from "./checker.ts";
 
 const responses = new Set<Message["type"]>([
   "preVoteResponse",
@@ -22,13 +23,13 @@ export const identityCheckers: Checkers = {
         if (!durable.hasData) return;
         const first = getOrInsert(firstIds, id, durable.clusterId);
         const other = [clusterId, status.clusterId ?? first].find((each) => each !== first);
-        if (other !== undefined) report(`${id} has data of cluster ${first}, and the id ${other}`);
+        if (other !== undefined) report(`${id} has data of cluster ${first}, but uses id ${other}`);
       },
     };
   },
 
-  // The winner of a first election has an id that no cluster had before. Callers of the earlier
-  // cluster could otherwise continue their sessions in the new one.
+  // A newly formed cluster has an id that no earlier cluster had. Otherwise, clients of an earlier
+  // cluster could continue their sessions in the new cluster.
   "new cluster id": ({ report }) => {
     /** The first leadership of each cluster id. */
     const firstLeaders = new Map<string, string>();
@@ -39,18 +40,21 @@ export const identityCheckers: Checkers = {
         if (!hasFormed) return;
         const leadership = `${id} ${incarnation} ${status.term}`;
         if (getOrInsert(firstLeaders, clusterId, leadership) === leadership) return;
-        report(`${id} formed a cluster with the old id ${clusterId}`);
+        report(`${id} formed a cluster with the id ${clusterId} of an earlier cluster`);
       },
     };
   },
 
-  // A server with data responds only to peers that have sent it a message as a server of its own
-  // cluster, or as an empty one. Entries that pass anyway break the properties of the logs, which
-  // are checked for each cluster id separately.
+  // A server with data responds only to peers of its own cluster and to empty peers. If an entry
+  // crosses between clusters anyway, it violates the properties of the log, which are checked for
+  // each cluster id separately.
   "separate clusters": ({ report }) => {
-    /** The cluster of the process that uses a stamp; undefined if it has used it while empty. */
+    /** The cluster id of the sender of each stamp. Undefined if the sender was empty. */
     const senders = new Map<number | undefined, string | undefined>();
-    /** For each running process and peer: true while all its messages were of another cluster. */
+    /**
+     * For each running process and peer: true if all messages of the peer came from another
+     * cluster.
+     */
     const foreign = new Map<NodeId, Map<NodeId, boolean>>();
     return {
       onReceive: ({ id, clusterId, log }, message) => {

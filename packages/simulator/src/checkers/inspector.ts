@@ -1,18 +1,18 @@
-// Connects the nodes to the checkers. The properties of a server are checked once for the whole
-// run. Those of a log are checked for each cluster id, because two clusters use the same indexes
-// and terms.
+// Passes the events of the nodes to the checkers. The properties of a single server are checked
+// once for the whole run. The properties of the log are checked for each cluster id, because two
+// clusters use the same indexes and terms.
 
 import type { NodeId } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/node";
 import type { LogImage } from "../ports/log-image.ts";
-import type { CommittedEntry, Hooks, ObservedNode, Observer, Surroundings } from "./checker.ts";
+import type { CommittedEntry, Hooks, ObservedNode, Observer, CheckerContext } from "./checker.ts";
 import { clientCheckers } from "./clients.ts";
 import { electionCheckers } from "./elections.ts";
 import { identityCheckers } from "./identity.ts";
 import { replicationCheckers } from "./replication.ts";
 import { serverCheckers } from "./servers.ts";
 
-/** The run itself checks the convergence after the faults. */
+/** All safety properties. Liveness and equal replicas are checked in run/run.ts. */
 const checkers = {
   ...identityCheckers,
   ...electionCheckers,
@@ -35,35 +35,37 @@ const ofOneCluster = new Set([
   "same results",
 ]);
 
-/** An empty store may still change its id, so the checkers of all clusters receive these. */
+/**
+ * An empty store may still change its cluster id, so these hooks go to every cluster's checkers.
+ */
 const toAllClusters = new Set<keyof Hooks>(["onStart", "onCrash", "onWipe"]);
 
 /** Reports that a property does not hold, and why. */
 export type Report = (property: string, finding: string) => void;
 
-type Facts = Omit<Surroundings, "committed" | "report">;
+type Facts = Omit<CheckerContext, "committed" | "report">;
 
 /** The committed log of one cluster id, and all observers of its nodes. */
 type History = {
   readonly committed: Map<number, CommittedEntry>;
-  /** The checkers that exist for this id alone. */
+  /** The checkers that exist only for this cluster id. */
   readonly own: readonly Observer[];
   readonly all: readonly Observer[];
-  /** The functions of each hook, collected at its first call. */
+  /** The functions of each hook, collected at the first call of the hook. */
   readonly hooks: Partial<Record<keyof Hooks, readonly unknown[]>>;
 };
 
-/** Watches one run. */
+/** The checkers of one run. */
 export class Inspector {
   /** The number of committed entries, in all cluster ids together. */
   committedEntries = 0;
   readonly #facts: Facts;
   readonly #report: Report;
-  /** The checkers that exist once, by their property. */
+  /** The checkers that all cluster ids share, by property. */
   readonly #shared = new Map<string, Observer>();
   readonly #others: readonly Observer[];
   readonly #histories = new Map<string, History>();
-  /** Up to where each node's current process has been looked at. */
+  /** The commit index up to which `onCommit` was called for each node's current process. */
   readonly #commitSeen = new Map<NodeId, number>();
   readonly #commits: Observer = {
     onStart: ({ id, log }) => this.#commitSeen.set(id, log.base.index),
@@ -79,14 +81,16 @@ export class Inspector {
     this.#others = others;
   }
 
-  /** Calls a hook of all observers of the cluster that its first argument belongs to. */
+  /** Calls a hook on all observers of the cluster that the hook's first argument belongs to. */
   readonly notify = <Name extends keyof Hooks>(
     name: Name,
     ...facts: Parameters<Hooks[Name]>
   ): void => {
     const history = this.#historyOf(facts[0].clusterId);
-    const hooks = (history.hooks[name] ??= history.all.flatMap((each) => each[name] ?? []));
-    for (const hook of hooks as NonNullable<Observer[Name]>[]) hook(...facts);
+    history.hooks[name] ??= history.all.flatMap((observer) => observer[name] ?? []);
+    // The list under `name` was collected from the hooks of that name.
+    const hooks = history.hooks[name] as NonNullable<Observer[Name]>[];
+    for (const hook of hooks) hook(...facts);
     if (!toAllClusters.has(name)) return;
     for (const other of this.#histories.values()) {
       if (other === history) continue;
@@ -95,7 +99,8 @@ export class Inspector {
   };
 
   /**
-   * Begins the history of a store that was made from one of `parentId`, with what was committed.
+   * Copies the committed entries of the cluster `parentId`, up to the store's base, to the cluster
+   * of a store that was derived from it.
    */
   inherit({ clusterId, base }: LogImage, parentId: string): void {
     const { committed } = this.#historyOf(clusterId);

@@ -1,74 +1,71 @@
 // The properties of the replicated log: what is stored, what is committed, and what is applied.
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
-import { candidateOf, type Checkers, getOrInsert, isElected, isSameBytes } from "./checker.ts";
+import { getOrInsert } from "../world/get-or-insert.ts";
+import { candidateOf, type Checkers, isElected, isSameBytes } from "./checker.ts";
 import { describeConfiguration, isCurrent, isQuorum } from "./configurations.ts";
 
-/** As of a leader's latest turn. `wiped`: followers that lost their disk in this term, whose matchIndex may be lowered. */
+/** The progress that a leader reported in its latest turn. */
 type Leadership = {
   term: number;
   configuration: Configuration;
   match: Map<NodeId, number>;
+  /** The followers that lost their disk in this term. Their matchIndex may decrease. */
   wiped: Set<NodeId>;
 };
 
 export const replicationCheckers: Checkers = {
-  // Votes and acknowledged entries are durable before the message is sent, and so is everything up to a server's
-  // `durableIndex`. Thesis 3.8.
+  // A vote or an acknowledged entry is durable before the message is sent. So is every entry up to
+  // the server's `durableIndex`. Thesis 3.8.
   "durable promises": ({ report }) => ({
     onTurn: ({ id, log, durable }, { durableIndex }) => {
-      if (
-        durableIndex <= log.base.index ||
-        durable.termAt(durableIndex) === log.termAt(durableIndex)
-      )
-        return;
-      report(
-        `${id} takes its log up to ${durableIndex} for durable, but its disk has something else there`,
-      );
+      if (durableIndex <= log.base.index) return;
+      if (durable.termAt(durableIndex) === log.termAt(durableIndex)) return;
+      report(`${id} reports index ${durableIndex} as durable, but that entry is not on its disk`);
     },
     onSend: ({ id, log, durable }, message) => {
       const candidate = candidateOf(id, message);
       const { term, votedFor } = durable.hardState;
-      // A later term on the disk means that the vote was there and has been overwritten; it can never be given again.
+      // A later term on the disk is safe too: the server can never vote in the earlier term again.
       const isKept = term > message.term || (term === message.term && votedFor === candidate);
       if (candidate !== undefined && !isKept) {
-        const stored = `term ${term} with the vote ${votedFor ?? "not given"}`;
         report(
-          `${id} gave ${candidate} its vote of term ${message.term}, but its disk has ${stored}`,
+          `${id} voted for ${candidate} in term ${message.term}, ` +
+            `but its disk has term ${term} with a vote for ${votedFor ?? "no server"}`,
         );
       }
-      // A delayed response may refer to entries that a later leader replaced; its term shows that.
-      if (
-        message.type !== "appendResponse" ||
-        !message.accepted ||
-        message.term !== log.hardState.term
-      )
-        return;
+      if (message.type !== "appendResponse" || !message.accepted) return;
+      // A delayed response of an earlier term may refer to entries that a later leader replaced.
+      if (message.term !== log.hardState.term) return;
       const { matchIndex } = message;
-      if (matchIndex < log.base.index || durable.holds(matchIndex, log.termAt(matchIndex) ?? -1))
+      if (matchIndex < log.base.index || durable.holds(matchIndex, log.termAt(matchIndex) ?? -1)) {
         return;
+      }
       report(
-        `${id} acknowledged entries up to ${matchIndex}, but its disk has them up to ${durable.lastIndex}`,
+        `${id} acknowledged index ${matchIndex}, but that entry is not on its disk, ` +
+          `whose log ends at ${durable.lastIndex}`,
       );
     },
   }),
 
-  // After every turn, the log of a server begins and ends at the same entries as the one that it has handed to its disk.
+  // After every turn, a server's log has the same first and last entry as the log that the server
+  // has passed to its disk.
   "log as stored": ({ report }) => ({
     onTurn: ({ id, log, hasDiskFailed }, { lastIndex, lastTerm, firstIndex, state }) => {
       // A node that has just failed may have been stopped in the middle of a turn.
       if (state !== "running") return;
-      // The node may have handed over a write, but a failed disk does not show it.
+      // A failed disk does not show the writes that the node has passed to it.
       if (hasDiskFailed) return;
       if (lastIndex !== log.lastIndex || lastTerm !== log.lastTerm) {
         const stored = `${log.lastIndex}:${log.lastTerm}`;
         report(
-          `${id} has a log up to ${lastIndex}:${lastTerm}, and gave its disk one up to ${stored}`,
+          `the log of ${id} ends at ${lastIndex}:${lastTerm}, but its stored log ends at ${stored}`,
         );
       }
       if (firstIndex === log.base.index + 1) return;
       report(
-        `${id} has a log from ${firstIndex} on, and its disk one from ${log.base.index + 1} on`,
+        `the log of ${id} starts at ${firstIndex}, ` +
+          `but its stored log starts at ${log.base.index + 1}`,
       );
     },
   }),
@@ -76,19 +73,25 @@ export const replicationCheckers: Checkers = {
   // A leader never overwrites or deletes entries of its own log. Thesis figure 3.2.
   "leader append-only": ({ report }) => ({
     onWrite: ({ id, log, status }, { hardState, truncateFrom, entries }) => {
-      if (status?.role !== "leader" || truncateFrom === undefined || truncateFrom > log.lastIndex)
+      if (status?.role !== "leader" || truncateFrom === undefined || truncateFrom > log.lastIndex) {
         return;
-      // A turn may begin as leader and end as follower of a later term, whose leader then decides what stays.
+      }
+      // A leader can become a follower of a later term within a turn, and may then truncate its
+      // log.
       const isDeposed = [hardState ?? log.hardState, ...entries].some(
         ({ term }) => term > status.term,
       );
-      if (!isDeposed)
-        report(`${id} leads term ${status.term} and deletes its log from ${truncateFrom} on`);
+      if (!isDeposed) {
+        report(`${id} leads term ${status.term} and truncates its log from index ${truncateFrom}`);
+      }
     },
   }),
 
-  // If two logs have an entry with the same index and term, the logs are identical up to it. Thesis figure 3.2. Checked by
-  // induction: such an entry has everywhere the same content, and everywhere the same entry before it.
+  // If two logs have an entry with the same index and term, the logs are identical up to that
+  // entry. Thesis figure 3.2.
+  //
+  // The check is an induction: in every log, the entry has the same content, and the entry before
+  // it has the same term.
   "log matching": ({ report }) => {
     const known = new Map<string, { entry: Entry; previousTerm: number | undefined; id: NodeId }>();
     return {
@@ -97,38 +100,41 @@ export const replicationCheckers: Checkers = {
           const previousTerm = entries[position - 1]?.term ?? log.termAt(entry.index - 1);
           const name = `${entry.index}:${entry.term}`;
           const first = getOrInsert(known, name, { entry, previousTerm, id });
-          if (!isSameEntry(first.entry, entry))
-            report(`entry ${name} has another content at ${id} than at ${first.id}`);
+          if (!isSameEntry(first.entry, entry)) {
+            report(`entry ${name} has different contents on ${first.id} and on ${id}`);
+          }
           if (first.previousTerm === previousTerm) continue;
           report(
-            `before ${name}, ${first.id} has term ${first.previousTerm} and ${id} has term ${previousTerm}`,
+            `the entry before ${name} has term ${first.previousTerm} on ${first.id}, ` +
+              `but term ${previousTerm} on ${id}`,
           );
         }
       },
     };
   },
 
-  // An entry that was committed in a term is in the logs of the leaders of all later terms. Thesis figure 3.2. A deposed leader
-  // of an older term may well lack it, so the term of the commitment counts, not the term of the entry.
+  // An entry that was committed in a term is in the logs of the leaders of all later terms. Thesis
+  // figure 3.2.
+  //
+  // The term in which the entry was committed counts, not the term of the entry. The leader of a
+  // term between the two may lack the entry.
   "leader completeness": ({ committed, report }) => ({
     onTurn: (node, status) => {
       if (!isElected(node, status)) return;
       const { id, log } = node;
       for (const { entry, inTerm } of committed.values()) {
-        if (
-          inTerm >= status.term ||
-          entry.index <= log.base.index ||
-          log.termAt(entry.index) === entry.term
-        )
-          continue;
+        if (inTerm >= status.term || entry.index <= log.base.index) continue;
+        if (log.termAt(entry.index) === entry.term) continue;
         report(
-          `${id} leads term ${status.term} without entry ${entry.index}:${entry.term}, committed in term ${inTerm}`,
+          `${id} leads term ${status.term} without entry ${entry.index}:${entry.term}, ` +
+            `which was committed in term ${inTerm}`,
         );
       }
     },
   }),
 
-  // No two servers ever commit or apply different entries at one index, and none skips one. Thesis figure 3.2.
+  // No two servers commit or apply different entries at one index, and no server skips an index.
+  // Thesis figure 3.2.
   "state machine safety": ({ committed, report }) => {
     const appliedUpTo = new Map<NodeId, number>();
     return {
@@ -138,30 +144,34 @@ export const replicationCheckers: Checkers = {
         const first = committed.get(entry.index)?.entry;
         if (first === undefined || isSameEntry(first, entry)) return;
         report(
-          `${id} committed ${entry.index}:${entry.term}, where ${first.index}:${first.term} is committed`,
+          `${id} committed ${entry.index}:${entry.term}, ` +
+            `but a different entry of term ${first.term} is already committed at that index`,
         );
       },
       onApply: ({ id }, { index, term, data }) => {
         const last = appliedUpTo.get(id) ?? 0;
         if (index <= last) report(`${id} applied index ${index} after index ${last}`);
         for (let skipped = last + 1; skipped < index; skipped++) {
-          if (committed.get(skipped)?.entry.kind === "command")
+          if (committed.get(skipped)?.entry.kind === "command") {
             report(`${id} did not apply index ${skipped}`);
+          }
         }
         appliedUpTo.set(id, index);
         const entry = committed.get(index)?.entry;
         if (entry === undefined || (entry.term === term && entry.data === data)) return;
-        report(`${id} applied another command at index ${index} than was committed there`);
+        report(`${id} applied a command at index ${index} that differs from the committed command`);
       },
     };
   },
 
-  // An entry is durable on a majority when the leader commits it. Otherwise a crash could lose it. Thesis 3.5.
+  // An entry is durable on a majority when the leader commits it. Otherwise a crash could lose it.
+  // Thesis 3.5.
   "durable commitment": ({ nodes, report }) => ({
     onCommit: ({ id, configuration, configurationBefore }, { index, term }, status) => {
-      // Followers only repeat what a leader has decided; earlier entries are covered by the last one (log matching).
+      // Followers only copy the leader's commit index. By log matching, the check of the last entry
+      // covers all earlier entries.
       if (status.role !== "leader" || index !== status.commitIndex || term !== status.term) return;
-      // A wiped disk counts: it held the entry, and a quorum without it needs another voter.
+      // A wiped disk counts, because it held the entry when the server acknowledged it.
       const holders = new Map(
         nodes.map((node) => [node.id, node.stores.filter((store) => store.holds(index, term))]),
       );
@@ -171,31 +181,36 @@ export const replicationCheckers: Checkers = {
             isCurrent(among, voter, identity?.incarnation),
           ),
         );
-      // A change that was proposed after the commitment counts from its proposal on, and both fall into one turn.
+      // The turn may have committed the entry first, and appended a new configuration afterwards.
       if (isHeldBy(configuration) || isHeldBy(configurationBefore)) return;
       const names = [...holders]
         .flatMap(([holder, stores]) => (stores.length > 0 ? [holder] : []))
         .join(", ");
-      const among = describeConfiguration(configuration);
-      report(`${id} committed ${index}:${term}, which is durable on ${names} only, among ${among}`);
+      report(
+        `${id} committed ${index}:${term}, but the entry is durable only on [${names}], ` +
+          `which is no quorum of ${describeConfiguration(configuration)}`,
+      );
     },
   }),
 
-  // A leader commits by counting only entries of its own term; earlier ones are committed by committing one after them. Thesis
-  // 3.6.2, figure 3.7: an old entry on a majority can still be overwritten.
+  // A leader counts replicas only for entries of its own term. It commits earlier entries
+  // indirectly, because an old entry on a majority can still be overwritten. Thesis 3.6.2, figure
+  // 3.7.
   "own-term commitment": ({ report }) => ({
     onTurn: ({ id, log, status: before }, { role, term, commitIndex }) => {
       const hasLed = role === "leader" && before?.role === "leader" && before.term === term;
       const committedTerm = log.termAt(commitIndex);
       if (!hasLed || commitIndex <= before.commitIndex || committedTerm === term) return;
       report(
-        `${id} leads term ${term} and committed up to index ${commitIndex}, which is of term ${committedTerm}`,
+        `${id} leads term ${term} and advanced its commit index to ${commitIndex}, ` +
+          `an entry of term ${committedTerm}`,
       );
     },
   }),
 
-  // The matchIndex of a follower (thesis 3.5) is the index that it acknowledged in this term. The entries up to there are
-  // durable at the follower with the same content, unless a later leader replaced them. A matchIndex never decreases.
+  // A follower's matchIndex is an index that the follower acknowledged in this term, and it never
+  // decreases. The entries up to matchIndex are durable on the follower, unless a later leader
+  // replaced them. Thesis 3.5.
   "true progress": ({ nodes, report }) => {
     const leaderships = new Map<NodeId, Leadership>();
     const acknowledged = new Map<string, number>();
@@ -215,11 +230,12 @@ export const replicationCheckers: Checkers = {
             : { term, configuration, match: new Map(), wiped: new Set() };
         leaderships.set(id, leadership);
         const { match, wiped } = leadership;
-        // A server that was taken out and comes back is a new peer.
+        // A server that is removed and added again is a new peer, whose matchIndex starts at 0.
         if (leadership.configuration !== configuration) {
           leadership.configuration = configuration;
-          for (const peerId of match.keys())
+          for (const peerId of match.keys()) {
             if (!peers.some((peer) => peer.id === peerId)) match.delete(peerId);
+          }
         }
         for (const { id: peerId, matchIndex } of peers) {
           const before = match.get(peerId) ?? 0;
@@ -231,17 +247,18 @@ export const replicationCheckers: Checkers = {
           const knownIndex = acknowledged.get(`${peerId} ${id} ${term}`) ?? 0;
           if (matchIndex > knownIndex) {
             report(
-              `${id} records ${matchIndex} for ${peerId}, which acknowledged ${knownIndex} in term ${term}`,
+              `${id} has matchIndex ${matchIndex} for ${peerId}, ` +
+                `but ${peerId} acknowledged only ${knownIndex} in term ${term}`,
             );
           }
           const peer = nodes.find((node) => node.id === peerId);
           const own = log.termAt(matchIndex);
           if (peer?.durable.hardState.term !== term || own === undefined) continue;
-          // An acknowledgement from a disk that was wiped since was correct.
+          // The acknowledgement was correct if it came from a disk that was wiped afterwards.
           if (peer.stores.some((store) => store.holds(matchIndex, own))) continue;
           const held = peer.durable.termAt(matchIndex);
           const what = held === undefined ? "nothing" : `an entry of term ${held}`;
-          report(`${id} records ${matchIndex}:${own} for ${peerId}, which has ${what} there`);
+          report(`${id} counts entry ${matchIndex}:${own} for ${peerId}, which has ${what} there`);
         }
       },
     };

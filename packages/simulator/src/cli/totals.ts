@@ -1,8 +1,7 @@
-// The totals of many runs, and their description in one line.
+// Adds up the results of many runs for `quorate-simulate`, and formats its summary line.
 
 type Counts = Readonly<Record<string, number>>;
 
-/** Sums over runs. */
 export type CliTotals = {
   readonly seeds: number;
   readonly failures: number;
@@ -12,14 +11,13 @@ export type CliTotals = {
   readonly events: number;
   /** How often each fault was injected. */
   readonly faults: Counts;
-  /** How often each rare situation came up. */
+  /** How often each rare situation occurred. */
   readonly reached: Counts;
   readonly reruns: number;
   /** The longest time from the last fault until clients were served again. */
   readonly maxRecoveryMs: number;
 };
 
-/** No runs. */
 export const emptyTotals: CliTotals = {
   seeds: 0,
   failures: 0,
@@ -54,7 +52,7 @@ function addCounts(a: Counts, b: Counts): Counts {
   );
 }
 
-/** Registers are never sent twice, so these cannot come up with them. */
+/** The register workload has no sessions and repeats no operation, so these counters stay 0. */
 const notWithRegisters: readonly string[] = ["repetitions", "expiredSessions"];
 
 /** Counters that need at least two builds. */
@@ -65,7 +63,7 @@ const onlyWithBuilds: readonly string[] = [
   "mixedCommits",
 ];
 
-/** The faults and situations that came up less often than they should have. */
+/** Returns the faults and situations that occurred less than `least` times, with their counts. */
 export function missedGoals(
   totals: CliTotals,
   { least, hasBuilds }: { least: number; hasBuilds: boolean },
@@ -76,7 +74,7 @@ export function missedGoals(
     .map(([name, count]) => `${name} ${count}`);
 }
 
-/** The totals in one line. */
+/** Formats the totals as one line. */
 export function describeTotals(
   totals: CliTotals,
   { wallMs, workers }: { wallMs: number; workers: number },
@@ -87,10 +85,12 @@ export function describeTotals(
     failures === 0 ? "every property held" : `${failures} FAILED: seed ${failedSeeds.join(", ")}`;
   const injected = Object.values(faults).reduce((sum, count) => sum + count, 0);
   const speed = Math.round(simulatedMs / Math.max(1, wallMs) / workers);
+  const recoveryMs = Math.round(maxRecoveryMs);
+  const hours = (simulatedMs / 3_600_000).toFixed(2);
   return [
     `${seeds} seeds, ${verdict}`,
-    `${(simulatedMs / 3_600_000).toFixed(2)} h simulated in ${Math.round(wallMs / 1000)} s (${speed}x real time a worker)`,
-    `${operations} operations, ${injected} faults, slowest recovery ${Math.round(maxRecoveryMs)} ms`,
+    `${hours} h simulated in ${Math.round(wallMs / 1000)} s (${speed}x real time a worker)`,
+    `${operations} operations, ${injected} faults, slowest recovery ${recoveryMs} ms`,
     `${reruns} runs repeated`,
   ].join("; ");
 }

@@ -1,13 +1,14 @@
-// A worker thread of `quorate-simulate`: runs each seed that it receives, and sends back its totals.
+// A worker thread of `quorate-simulate`: runs each seed that it receives, and sends back its
+// totals.
 
 import { parentPort, workerData } from "node:worker_threads";
 import { codeOf, messageOf } from "@quorate/contracts";
 import type { Build } from "../builds/build.ts";
-import { type CliTotals, emptyTotals } from "./totals.ts";
 import { simulateDeploys } from "../deploys/simulate-deploys.ts";
 import type { FaultChoice } from "../faults/fault-options.ts";
 import { simulate } from "../simulate.ts";
 import { registers } from "../workload/registers.ts";
+import { type CliTotals, emptyTotals } from "./totals.ts";
 
 /** The options that all seeds have in common. */
 export type CliTask = {
@@ -20,11 +21,11 @@ export type CliTask = {
   readonly faults: FaultChoice;
   /** URL of a module that exports `builds`. */
   readonly builds: string | undefined;
-  /** Every so many seeds, the run is repeated and the traces are compared; 0 for never. */
+  /** Runs each seed that is a multiple of this twice, and compares the traces. 0 for never. */
   readonly rerunEvery: number;
 };
 
-/** The totals of one seed, with the message of its failure if it has one. */
+/** The totals of one seed, with the error message if the run failed. */
 export type SeedReport = CliTotals & { readonly failure?: string };
 
 type Run = Partial<CliTotals> & { readonly traceHash: string };
@@ -40,13 +41,8 @@ async function runSeed(seed: number, task: CliTask): Promise<SeedReport> {
     const { traceHash, ...sums } = await run();
     const reruns = task.rerunEvery > 0 && seed % task.rerunEvery === 0 ? 1 : 0;
     const isSame = reruns === 0 || (await run()).traceHash === traceHash;
-    return {
-      ...emptyTotals,
-      ...sums,
-      reruns,
-      seeds: 1,
-      ...(!isSame && failed(`seed ${seed} gave two different traces`)),
-    };
+    const report = { ...emptyTotals, ...sums, reruns, seeds: 1 };
+    return isSame ? report : { ...report, ...failed(`seed ${seed} gave two different traces`) };
   } catch (error) {
     const isViolation = codeOf(error) === "QUORATE_SIMULATION_FAILED";
     const failure = isViolation ? messageOf(error) : `seed ${seed}: ${String(error)}`;
@@ -79,7 +75,7 @@ async function runDeploys(seed: number): Promise<Run> {
   return { ...counts, simulatedMs, maxRecoveryMs: longestPauseMs, traceHash };
 }
 
-/** Returns the option `builds` of `simulate` from the module at a URL; nothing without one. */
+/** Imports the option `builds` of `simulate` from a module. Returns no option without a URL. */
 export async function loadBuilds(
   url: string | undefined,
 ): Promise<{ readonly builds?: readonly Build[] }> {

@@ -1,18 +1,24 @@
-// A simulated cluster: its machines, and everything that they share with the clients and the nemesis.
+// A simulated cluster: its machines, their network and their checkers. The clients and the nemesis
+// act on a cluster from outside.
 
 import type { Configuration } from "@quorate/contracts";
 import type { StreamingStateMachine } from "@quorate/node";
 import type { Build } from "../builds/build.ts";
 import { Rollout } from "../builds/rollout.ts";
+import {
+  countLeaderships,
+  countLogChanges,
+  countReads,
+  countSettings,
+} from "../checkers/coverage.ts";
 import { Inspector, type Report } from "../checkers/inspector.ts";
-import { Lives } from "./lives.ts";
-import { Machine } from "./machine.ts";
-import { MemberLists } from "./member-lists.ts";
 import type { Settings } from "../options/options.ts";
 import { Network } from "../ports/network.ts";
-import { countLeaderships, countLogChanges, countReads, countSettings } from "../world/reached.ts";
 import type { SeededRandom } from "../world/random.ts";
 import { World } from "../world/world.ts";
+import { Lives } from "./lives.ts";
+import { Machine, type MachineContext } from "./machine.ts";
+import { MemberLists } from "./member-lists.ts";
 
 /** The code that the nodes run. */
 export type Code = {
@@ -22,7 +28,7 @@ export type Code = {
 
 type Violation = { readonly property: string; readonly finding: string; readonly cause?: unknown };
 
-export class Cluster {
+export class Cluster implements MachineContext {
   readonly settings: Settings;
   readonly stateMachine: Code["stateMachine"];
   readonly world: World = new World();
@@ -34,9 +40,8 @@ export class Cluster {
   readonly lives: Lives;
   readonly lists: MemberLists;
   readonly inspector: Inspector;
-  /** The next elected leader crashes after this many effects. */
-  ambushEffects: number | undefined;
-  /** The first property that did not hold. */
+  nextLeaderEffects: number | undefined;
+  /** The first property that was violated. */
   violation: Violation | undefined;
 
   constructor(settings: Settings, code: Code, random: SeededRandom) {
@@ -68,12 +73,12 @@ export class Cluster {
     this.inspector = new Inspector(facts, this.report, [...counters, this.rollout, this.lives]);
   }
 
-  /** A leader of the current life. */
+  /** A leader of the current cluster id. A deposed leader that has not stepped down also counts. */
   get leader(): Machine | undefined {
     return this.machines.find((machine) => machine.isLeader && !this.lives.isForeign(machine));
   }
 
-  /** Stops the run after the current event. */
+  /** Records a violation, and stops the run after the current event. */
   readonly report: Report = (property, finding) => {
     this.violation ??= { property, finding };
     this.world.stop();

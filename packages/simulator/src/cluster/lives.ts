@@ -1,6 +1,8 @@
-// The successive lives of the simulated cluster. Each life has a cluster id of its own. It begins
-// with a first election or with a restore, and it ends when its majority is lost or the operator
-// gives it up. Stores of an ended life may still run beside the current one.
+// Tracks which cluster id is the current one. A run can lose its cluster and form another, and each
+// of these clusters is called a life.
+//
+// A life begins with a first election or with a restore. It ends when its majority is lost or the
+// operator abandons it. Nodes with the data of an ended life may still run beside the current life.
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
 import type { ObservedNode } from "../checkers/checker.ts";
@@ -8,21 +10,20 @@ import { configurationOf, isMember } from "../checkers/configurations.ts";
 import type { Report } from "../checkers/inspector.ts";
 import type { World } from "../world/world.ts";
 
-/** The life that the operator considers the cluster. */
 type Life = {
   readonly clusterId: string;
   /** The latest committed configuration. */
   configuration: Configuration;
   configurationIndex: number;
-  /** True if it has lost so many disks that it may never decide again. */
+  /** True if the cluster has lost so many disks that it may never have a quorum again. */
   isLost: boolean;
 };
 
-/** Knows which cluster id counts, and checks that no other one accepts writes beside it. */
+/** Also checks that no other cluster id commits entries beside the current one. */
 export class Lives {
   /** Undefined until a first entry is committed, and after all disks were emptied. */
   current: Life | undefined;
-  /** When the cluster was formed on the operator's command. */
+  /** The virtual time of the first commit after the operator allowed forming, in ms. */
   formedMs = 0;
   /** The nodes that have been outside the cluster since the operator last wrote their list. */
   readonly outsiders: Set<NodeId> = new Set();
@@ -30,8 +31,8 @@ export class Lives {
   readonly #nodes: readonly ObservedNode[];
   readonly #report: Report;
   /**
-   * The ids that no longer count, each with the last index that it may still commit. The index is
-   * Infinity where the guides state that two clusters can accept writes.
+   * The ids of the ended lives, each with the last index that it may still commit. The index is
+   * Infinity in the cases where the guides state that two clusters can accept writes.
    */
   readonly #ended = new Map<string, number>();
   /** The ids of all lives so far. Namesakes are not among them. */
@@ -53,11 +54,11 @@ export class Lives {
   isForeign({ log }: ObservedNode): boolean {
     if (!log.hasData) return false;
     if (this.#ended.has(log.clusterId)) return true;
-    // Otherwise the node may be about to commit the first entry of the next life.
+    // If there is no healthy cluster, the node may be about to commit the first entry of the next.
     return this.current?.isLost === false && log.clusterId !== this.current.clusterId;
   }
 
-  /** Records that an id does not count, and that nothing prevents its stores from writing. */
+  /** Ends a life without stopping its nodes, so they may continue to commit entries. */
   abandon(clusterId: string): void {
     this.#ended.set(clusterId, Number.POSITIVE_INFINITY);
     if (clusterId === this.current?.clusterId) this.current = undefined;
@@ -85,7 +86,10 @@ export class Lives {
       this.#report("one cluster at a time", finding);
     }
     if (entry.kind !== "configuration" || this.#ended.has(clusterId)) return;
-    if (clusterId !== current?.clusterId) return this.#onFormed(id, clusterId, entry);
+    if (clusterId !== current?.clusterId) {
+      this.#onFormed(id, clusterId, entry);
+      return;
+    }
     if (entry.index <= current.configurationIndex) return;
     current.configuration = configurationOf(entry);
     current.configurationIndex = entry.index;
@@ -101,8 +105,9 @@ export class Lives {
   #onFormed(leader: NodeId, clusterId: string, entry: Entry): void {
     const previous = this.current;
     const founders = configurationOf(entry);
-    if (previous === undefined) this.formedMs = this.#world.nowMs;
-    if (previous !== undefined) {
+    if (previous === undefined) {
+      this.formedMs = this.#world.nowMs;
+    } else {
       this.#world.reached.clustersFormedAgain += 1;
       this.#end(previous, leader);
     }
@@ -114,7 +119,7 @@ export class Lives {
       const finding = `${successor} formed a cluster beside ${clusterId}, which has a majority`;
       this.#report("one cluster at a time", finding);
     }
-    // Acknowledgements of the lost disks may still be under way.
+    // Acknowledgements from the lost disks may still be in flight, and commit existing entries.
     const lastIndex = Math.max(0, ...this.holders.map(({ log }) => log.lastIndex));
     this.#ended.set(clusterId, lastIndex);
   }

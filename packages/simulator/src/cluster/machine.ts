@@ -1,23 +1,31 @@
-// One node of the cluster: a persistent disk, and the successive processes that run a `RaftNode` on simulated ports.
+// One machine of the cluster: a disk, and the successive processes that run a `RaftNode` on it. The
+// machine connects each process to simulated ports, and reports its effects to the checkers.
 
 import { codeOf, type Configuration, type NodeId, rootCauseOf } from "@quorate/contracts";
 import {
   type NodeEvent,
   type NodeStatus,
   type RaftNodeOptions,
+  type StreamingStateMachine,
   withSnapshots,
 } from "@quorate/node";
 import type { SimulatedNode } from "../builds/build.ts";
+import type { Rollout } from "../builds/rollout.ts";
 import type { ObservedNode } from "../checkers/checker.ts";
-import type { Cluster } from "./cluster.ts";
+import type { Inspector, Report } from "../checkers/inspector.ts";
 import { type MemberSettings, settingsOfNextStart } from "../options/member-settings.ts";
+import type { Settings } from "../options/options.ts";
 import { ProcessClock } from "../ports/clock.ts";
 import { Disk } from "../ports/disk.ts";
 import type { DiskOperation, LogImage } from "../ports/log-image.ts";
+import type { Network } from "../ports/network.ts";
 import { Process } from "../ports/process.ts";
 import { simulatedSnapshots, simulatedStorage } from "../ports/storage.ts";
-import { type SlowCall, WatchedStateMachine } from "./watched-state-machine.ts";
 import type { SeededRandom } from "../world/random.ts";
+import type { World } from "../world/world.ts";
+import type { Lives } from "./lives.ts";
+import type { MemberLists } from "./member-lists.ts";
+import { type SlowCall, WatchedStateMachine } from "./watched-state-machine.ts";
 
 const CLUSTER_NAME = "simulated";
 
@@ -27,24 +35,43 @@ const pauses = {
   restore: { fault: "slowInstall", typicalMs: 300, maxMs: 3000 },
 } as const;
 
-/** One start of a machine, until its crash. */
+/** The parts of a cluster that its machines share. */
+export type MachineContext = {
+  readonly settings: Settings;
+  readonly stateMachine: () => StreamingStateMachine<unknown, unknown, unknown>;
+  readonly world: World;
+  readonly network: Network;
+  readonly rollout: Rollout;
+  readonly founders: Configuration;
+  readonly machines: readonly ObservedNode[];
+  readonly lives: Lives;
+  readonly lists: MemberLists;
+  readonly inspector: Inspector;
+  readonly report: Report;
+  /** If set, the next elected leader crashes after this many messages and disk operations. */
+  nextLeaderEffects: number | undefined;
+};
+
+/** One process of a machine, from its start to its crash. */
 export type Boot = {
   readonly clusterName: string;
   readonly process: Process;
   readonly clock: ProcessClock;
   readonly stateMachine: WatchedStateMachine;
-  /** Undefined until it has started. */
+  /** Undefined until the node has started. */
   node?: SimulatedNode<unknown, unknown, unknown>;
   hasStartFailed?: true;
-  /** Its state machine has thrown on request, or it has refused its store for a good reason. */
+  /**
+   * Set if the node may stop: its state machine threw on request, or it rightly refused its store.
+   */
   mayStop?: true;
-  /** It has stopped because most servers in its list belong to another cluster. */
+  /** Set if the node stopped because most servers in its list belong to another cluster. */
   isOutvoted?: true;
-  /** It was set back with its memory. */
+  /** Set if the process was resumed from a snapshot of the machine. */
   isReverted?: true;
 };
 
-/** The snapshot of a virtual machine: a process that stands still, and its disk. */
+/** The snapshot of a virtual machine: a suspended process and its disk. */
 export type MachineSnapshot = Pick<Machine, "disk" | "list" | "settings" | "status"> & {
   readonly boot: Boot;
 };
@@ -54,24 +81,24 @@ export class Machine implements ObservedNode {
   disk: Disk;
   /** The members in the options of the latest process. */
   list: Configuration;
-  /** When its disk was last replaced by an empty one. */
+  /** The virtual time at which the disk was last replaced by an empty or foreign disk. */
   wipedMs: number = -Infinity;
   status: NodeStatus | undefined;
   configurationBefore: Configuration;
-  /** That of the latest process, also after its crash. */
+  /** The state machine of the latest process. It remains after a crash. */
   stateMachine: WatchedStateMachine | undefined;
-  /** It has been taken away for good. */
+  /** True if the operator has shut the machine down permanently. */
   isRetired = false;
   /** The settings of the latest process; undefined before the first start. */
   settings: MemberSettings | undefined;
-  /** The time by which every turn of the node is late in addition, in ms. */
+  /** An additional delay of every turn of the node, in ms. */
   turnDelayMs = 0;
-  readonly #cluster: Cluster;
+  readonly #cluster: MachineContext;
   readonly #random: SeededRandom;
   #boots = 0;
   #boot: Boot | undefined;
 
-  constructor(id: NodeId, cluster: Cluster, random: SeededRandom) {
+  constructor(id: NodeId, cluster: MachineContext, random: SeededRandom) {
     this.id = id;
     this.disk = new Disk(cluster.world, random.fork());
     this.list = cluster.founders;
@@ -113,15 +140,15 @@ export class Machine implements ObservedNode {
     return this.#boot?.process.isAlive ? this.#boot : undefined;
   }
 
-  /** It has been taken away, or cannot come back as it is: its disk is damaged. */
+  /** True if the machine cannot restart, because it is retired or its disk is damaged. */
   get isLost(): boolean {
-    return this.isRetired || this.disk.isRotten;
+    return this.isRetired || this.disk.isDamaged;
   }
 
   /** True if its disk is damaged, outdated, or belongs to another member or cluster. */
   get needsEmptyDisk(): boolean {
-    const { isRotten, isOutdated } = this.disk;
-    return isRotten || isOutdated || this.#isClone || this.#cluster.lives.isForeign(this);
+    const { isDamaged, isOutdated } = this.disk;
+    return isDamaged || isOutdated || this.#isClone || this.#cluster.lives.isForeign(this);
   }
 
   get #isClone(): boolean {
@@ -149,27 +176,29 @@ export class Machine implements ObservedNode {
     );
   }
 
-  /** A node may stop between two turns, unseen. Only a disk or a state machine that has failed is a good reason. */
+  /**
+   * Reports a node that has stopped without a fault of its disk or state machine. A node can stop
+   * between two turns, where the checkers do not look.
+   */
   inspect(): void {
     const { running, disk } = this;
-    if (
-      running?.node?.currentStatus().state !== "failed" ||
-      running.mayStop ||
-      disk.failure ||
-      disk.isRotten
-    )
-      return;
+    if (running?.node?.currentStatus().state !== "failed") return;
+    if (running.mayStop || disk.failure !== undefined || disk.isDamaged) return;
     const { failure } = running.stateMachine;
     const stack = failure instanceof Error ? `\n${rootCauseOf(failure).stack}` : "";
     this.#cluster.report("unexpected stop", `${running.node.explain()}${stack}`);
   }
 
-  /** Starts a process on whatever the disk has kept, after the crash of a running one. Under the name of another cluster, it has to refuse. */
+  /**
+   * Starts a new process on the durable content of the disk. Crashes the running process first.
+   * With another `clusterName` than that of its store, the node must refuse to start.
+   */
   start(clusterName: string = CLUSTER_NAME): void {
     const { world, rollout, inspector, report } = this.#cluster;
     this.crash();
-    // It may have died between two turns, unseen.
-    if (this.#boot !== undefined) this.#bury();
+    // The previous process may have died in an effect outside of a turn, and still needs its
+    // cleanup.
+    if (this.#boot !== undefined) this.#cleanUpProcess();
     const boot = this.#newBoot(clusterName);
     this.#boot = boot;
     this.#boots += 1;
@@ -197,15 +226,17 @@ export class Machine implements ObservedNode {
     );
   }
 
-  /** Crashes the process at once, if there is one. The disk keeps a prefix of the pending writes. */
+  /**
+   * Crashes the running process, if there is one. The disk keeps a prefix of its pending writes.
+   */
   crash(): void {
     if (this.running === undefined) return;
     if (this.isLeader) this.#countLeaderCrash();
     this.running.process.kill();
-    this.#bury();
+    this.#cleanUpProcess();
   }
 
-  /** The process dies, and an older copy takes the place of the disk; without one, an empty disk. */
+  /** Crashes the process, and replaces the disk by an older copy or by an empty disk. */
   replaceDisk(copy?: LogImage): void {
     const { world, inspector } = this.#cluster;
     this.crash();
@@ -216,9 +247,7 @@ export class Machine implements ObservedNode {
     world.trace.note("wipe", this.id);
   }
 
-  /**
-   * The process dies, and a store that this machine has not written takes the place of the disk.
-   */
+  /** Crashes the process, and replaces the disk by a store that this machine has not written. */
   mount(store: LogImage): void {
     const { world, inspector } = this.#cluster;
     this.crash();
@@ -228,8 +257,10 @@ export class Machine implements ObservedNode {
   }
 
   /**
-   * Keeps the running process and its disk as they are. A process cannot be copied, so the machine
-   * continues with a new process on a copy of the disk. Returns undefined unless a node is running.
+   * Suspends the running process, and returns it with its disk. Returns undefined unless a healthy
+   * node is running.
+   *
+   * A process cannot be copied, so the machine continues with a new process on a copy of the disk.
    */
   takeSnapshot(): MachineSnapshot | undefined {
     const { running: boot, disk, list, settings, status } = this;
@@ -245,11 +276,11 @@ export class Machine implements ObservedNode {
     return { boot, disk, list, settings, status };
   }
 
-  /** The present process dies, and the process of a snapshot continues. */
+  /** Crashes the current process, and resumes the process of a snapshot. */
   revertTo({ boot, disk, list, settings, status }: MachineSnapshot): void {
     const { inspector, network, world } = this.#cluster;
     this.crash();
-    if (this.#boot !== undefined) this.#bury();
+    if (this.#boot !== undefined) this.#cleanUpProcess();
     disk.lost.push(...this.stores);
     disk.isOutdated = true;
     Object.assign(this, { disk, list, settings, status, stateMachine: boot.stateMachine });
@@ -265,7 +296,7 @@ export class Machine implements ObservedNode {
     network.rejoin(this.id, boot.process);
   }
 
-  /** From now on nothing is wrong with this machine, and it runs. */
+  /** Ends all faults of this machine, and starts it if it is down. */
   heal(): void {
     const { running, disk } = this;
     disk.stalledUntilMs = 0;
@@ -286,9 +317,10 @@ export class Machine implements ObservedNode {
     const random = this.#random;
     const process = new Process(world, {
       afterTurn: () => this.#afterTurn(boot),
-      delayMs: () =>
-        this.turnDelayMs +
-        (world.faults.slowLoop > 0 ? random.between(0, world.faults.slowLoop) : 0),
+      delayMs: () => {
+        const { slowLoop } = world.faults;
+        return this.turnDelayMs + (slowLoop > 0 ? random.between(0, slowLoop) : 0);
+      },
     });
     if (world.faults.slowLoop > 0 && this.#boots === 0) world.injected.slowLoop += 1;
     if (world.faults.clockDrift > 0) world.injected.clockDrift += 1;
@@ -315,7 +347,7 @@ export class Machine implements ObservedNode {
     return boot;
   }
 
-  /** Draws whether a call of the state machine pauses, and returns the end of that pause. */
+  /** Decides whether a call of the state machine pauses. If so, returns a promise for the end. */
   #pauseIn(call: SlowCall, process: Process): Promise<void> | undefined {
     const { fault, typicalMs, maxMs } = pauses[call];
     if (!process.isAlive || !this.#cluster.world.strikes(fault, this.#random)) return undefined;
@@ -351,12 +383,13 @@ export class Machine implements ObservedNode {
         codec: rollout.buildOf(this.id).codec,
         onReceive: (message) => inspector.notify("onReceive", this, message),
         onSend: (message) => {
-          // An older copy, and a process that was set back, break the promises of their later life.
-          // No peer may count their messages, so the checkers take them as never sent.
+          // An older copy or a reverted process breaks promises that the node made later. Peers
+          // must ignore its messages, so the checkers treat them as never sent.
           if (isOlderCopy || boot.isReverted) return;
           // Calls between members have no term and promise nothing.
-          if (message.type !== "callRequest" && message.type !== "callResponse")
+          if (message.type !== "callRequest" && message.type !== "callResponse") {
             inspector.notify("onSend", this, message);
+          }
         },
       }),
       clock,
@@ -368,7 +401,7 @@ export class Machine implements ObservedNode {
     };
   }
 
-  /** Allows a node to stop if it is right to refuse its store. */
+  /** Allows the node to stop if it has correctly refused its store. */
   #onEvent(boot: Boot, event: NodeEvent): void {
     if (event.type !== "failed" || this.running !== boot) return;
     const { reached } = this.#cluster.world;
@@ -385,7 +418,7 @@ export class Machine implements ObservedNode {
     }
   }
 
-  /** The store of an earlier life may have been an older copy in that life. */
+  /** Returns true if the store is an older copy now, or may have been one in an earlier life. */
   #mayBeOutdated(): boolean {
     const { disk, incarnation } = this;
     return disk.isOutdated || disk.lost.some((old) => old.identity?.incarnation === incarnation);
@@ -405,11 +438,11 @@ export class Machine implements ObservedNode {
     if (this.#boot !== boot) return;
     boot.node = node;
     const { report } = this.#cluster;
-    if (boot.clusterName !== CLUSTER_NAME)
-      report("identity", `${this.id} serves a cluster that it does not belong to`);
-    if (this.#isClone) report("identity", `${this.id} goes on from the store of another member`);
-    if (this.disk.isRotten)
-      report("no damaged log", `${this.id} goes on from a disk that is damaged`);
+    if (boot.clusterName !== CLUSTER_NAME) {
+      report("identity", `${this.id} started under the name of another cluster`);
+    }
+    if (this.#isClone) report("identity", `${this.id} started on the store of another member`);
+    if (this.disk.isDamaged) report("no damaged log", `${this.id} started on a damaged disk`);
   }
 
   #onStartFailed(boot: Boot, error: unknown): void {
@@ -418,35 +451,34 @@ export class Machine implements ObservedNode {
     const { world, report } = this.#cluster;
     const code = codeOf(error);
     const isCorrupt = code === "QUORATE_LOG_CORRUPT" || code === "QUORATE_SNAPSHOT_CORRUPT";
-    if (this.disk.isRotten && isCorrupt) world.reached.damageRefused += 1;
-    else if (boot.clusterName !== CLUSTER_NAME && code === "QUORATE_CLUSTER_MISMATCH")
+    if (this.disk.isDamaged && isCorrupt) world.reached.damageRefused += 1;
+    else if (boot.clusterName !== CLUSTER_NAME && code === "QUORATE_CLUSTER_MISMATCH") {
       world.reached.identityRefused += 1;
-    else if (this.#isClone && code === "QUORATE_NODE_MISMATCH") world.reached.clonesRefused += 1;
-    else if (this.#mayBeOutdated() && code === "QUORATE_STORE_OUTDATED")
+    } else if (this.#isClone && code === "QUORATE_NODE_MISMATCH") world.reached.clonesRefused += 1;
+    else if (this.#mayBeOutdated() && code === "QUORATE_STORE_OUTDATED") {
       world.reached.oldCopiesRefused += 1;
-    else if (this.disk.failure === undefined)
+    } else if (this.disk.failure === undefined) {
       report("unexpected stop", `${this.id} did not start: ${String(error)}`);
+    }
   }
 
   #afterTurn(boot: Boot): void {
     if (this.#boot !== boot) return;
     if (!boot.process.isAlive) {
       if (this.status?.role === "leader") this.#countLeaderCrash();
-      return this.#bury();
+      this.#cleanUpProcess();
+      return;
     }
     const status = boot.node?.currentStatus();
     if (status === undefined) return;
     const cluster = this.#cluster;
     cluster.inspector.notify("onTurn", this, status);
-    if (
-      cluster.ambushEffects !== undefined &&
-      status.role === "leader" &&
-      this.status?.role !== "leader"
-    ) {
-      boot.process.effectsLeft = cluster.ambushEffects;
-      cluster.ambushEffects = undefined;
+    const isElected = status.role === "leader" && this.status?.role !== "leader";
+    if (isElected && cluster.nextLeaderEffects !== undefined) {
+      boot.process.effectsLeft = cluster.nextLeaderEffects;
+      cluster.nextLeaderEffects = undefined;
     }
-    cluster.network.turned(this.id, this.status, status);
+    cluster.network.onTurn(this.id, this.status, status);
     this.status = status;
     this.configurationBefore = this.configuration;
     if (status.state === "failed") this.inspect();
@@ -458,7 +490,7 @@ export class Machine implements ObservedNode {
     if (this.configuration.outgoing !== undefined) reached.leaderCrashesInJoint += 1;
   }
 
-  #bury(): void {
+  #cleanUpProcess(): void {
     const { world, network, inspector } = this.#cluster;
     if (this.#boot !== undefined) network.leave(this.id, this.#boot.process);
     const call = this.#boot?.stateMachine.running;

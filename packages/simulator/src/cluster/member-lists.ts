@@ -1,24 +1,32 @@
-// What the operator writes into the configuration of each node: its list of members, and
-// `formUntil`. Together they decide whether empty nodes may form a cluster.
+// Chooses the list of members and the `formUntil` that the operator gives to each node. Together,
+// these two options decide whether empty nodes may form a cluster.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
+import type { ObservedNode } from "../checkers/checker.ts";
 import { isMember, membersIn } from "../checkers/configurations.ts";
-import type { Cluster } from "./cluster.ts";
-import type { Machine } from "./machine.ts";
+import type { Settings } from "../options/options.ts";
 import { EPOCH_MS } from "../ports/clock.ts";
 import type { SeededRandom } from "../world/random.ts";
+import type { World } from "../world/world.ts";
+import type { Lives } from "./lives.ts";
 
-/** The permission to form ends so long after the first commit, in ms. */
+/** The permission to form a cluster expires this many ms after the first commit. */
 const PERMISSION_MS = 200;
 /** The probability that a node restarts with another list. */
 const CHANGE_SHARE = 0.3;
 
-/** The lists and the permission of one run. */
+type ClusterView = {
+  readonly world: World;
+  readonly settings: Settings;
+  readonly lives: Lives;
+  readonly machines: readonly ObservedNode[];
+};
+
 export class MemberLists {
-  readonly #cluster: Cluster;
+  readonly #cluster: ClusterView;
   readonly #random: SeededRandom;
 
-  constructor(cluster: Cluster, random: SeededRandom) {
+  constructor(cluster: ClusterView, random: SeededRandom) {
     this.#cluster = cluster;
     this.#random = random;
   }
@@ -30,8 +38,8 @@ export class MemberLists {
   }
 
   /**
-   * The clock for `formUntil`. It stands still until a cluster exists. That has the effect of an
-   * operator who chose a time just after the first election, however long faults delay it.
+   * The clock for `formUntil`. It stands still until a cluster exists, so the permission expires
+   * just after the first election, however long faults delay that election.
    */
   readonly wallClock = (): number => {
     const { world, lives } = this.#cluster;
@@ -39,12 +47,12 @@ export class MemberLists {
   };
 
   /** Returns the list for the next start of a machine. */
-  nextListOf(machine: Machine): Configuration {
+  nextListOf(machine: ObservedNode & { readonly list: Configuration }): Configuration {
     const { lives, machines, settings, world } = this.#cluster;
     // Founders need equal lists.
     if (lives.current === undefined) return machine.list;
-    // The rule about short lists protects only nodes that stay members. A removed founder must not
-    // start on an empty disk with its old list: it would form a cluster with other removed
+    // The check for short lists protects only nodes that stay members. A removed founder on an
+    // empty disk needs a new list. With its old list, it could form a cluster with other removed
     // founders.
     const isOutsider = !machine.log.hasData && lives.outsiders.has(machine.id);
     const isChanged = settings.changingLists && this.#random.chance(CHANGE_SHARE);

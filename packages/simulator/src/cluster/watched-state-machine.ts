@@ -1,15 +1,18 @@
-// Wraps the user's state machine, reports its calls, and delays some of them. Its snapshots also
-// contain their last index, to detect snapshots that are stored under a wrong one, and padding up
-// to the size that a run requires.
+// Wraps the user's state machine, to report its calls to the checkers and to delay or fail some of
+// them.
+//
+// The wrapper puts a header in front of each snapshot. The header has the last applied index, which
+// reveals a snapshot that is stored under a wrong index. It also has padding, so that a small state
+// needs many chunks.
 
 import type { CommittedCommand, SnapshotContent, StoredSnapshot } from "@quorate/contracts";
 import { snapshotBytes, snapshotPieces, startBatch } from "@quorate/contracts/internal";
 import type { StreamingStateMachine } from "@quorate/node";
 
-/** Bytes of the index in front of ballast and state. */
+/** The size of the applied index at the start of a snapshot's header. */
 const INDEX_BYTES = 8;
 
-/** The simulation passes queries and results on without looking at them. */
+/** The simulator passes queries and results on without reading them. */
 type Machine = StreamingStateMachine<unknown, unknown, unknown>;
 type Batch = readonly CommittedCommand[];
 type Results = readonly unknown[];
@@ -18,25 +21,24 @@ type Results = readonly unknown[];
 export type SlowCall = "apply" | "restore";
 
 type Watcher = {
-  /** Bytes that every snapshot carries besides index and state. */
+  /** The size of the padding in the header of every snapshot. */
   readonly ballastBytes: number;
   /** The calls of a process that has crashed are not reported. */
   readonly process: { readonly isAlive: boolean };
-  /** Returns the end of a pause in the middle of this call; undefined for no pause. */
+  /** Returns a promise for the end of a pause within this call, or undefined for no pause. */
   readonly pause: (call: SlowCall) => Promise<void> | undefined;
   readonly onApply: (command: CommittedCommand, result: unknown) => void;
   readonly onRestore: (appliedIndex: number) => void;
-  /** Called before it throws on request. */
+  /** Called before the wrapper throws because of `throwsNext`. */
   readonly onThrow: () => void;
-  /** The node has called `method` while the state was changed only in part. */
+  /** Called if the node calls `method` while an asynchronous call is still in progress. */
   readonly onOverlap: (method: string, running: SlowCall) => void;
 };
 
-/** A state machine between a node and the user's. */
 export class WatchedStateMachine implements Machine {
-  /** Set it to throw in the middle of the next batch; the commands before that are not reported. */
+  /** If true, the next batch throws after half of its commands. That half is not reported. */
   throwsNext = false;
-  /** The error of the user's machine during `apply`. */
+  /** The error that the user's state machine threw in `apply`. */
   failure: unknown;
   /** The index of the last command that was reported or restored. */
   appliedIndex = 0;
@@ -50,12 +52,13 @@ export class WatchedStateMachine implements Machine {
     this.#watcher = watcher;
   }
 
-  /** Wraps another machine of the same kind instead. Call it before the node starts. */
+  /** Replaces the wrapped state machine. Must be called before the node starts. */
   readonly watch = <Q, A, R>(
     machine: StreamingStateMachine<Q, A, R>,
   ): StreamingStateMachine<Q, A, R> => {
     this.#machine = machine;
-    return this as never; // it passes all calls on, so it has the same types
+    // The wrapper passes all calls on, so it has the types of `machine`.
+    return this as never;
   };
 
   apply(batch: Batch): Results | Promise<Results> {
@@ -87,7 +90,7 @@ export class WatchedStateMachine implements Machine {
     this.#checkIdle("snapshot");
     const header = new Uint8Array(this.#headerBytes);
     new DataView(header.buffer).setFloat64(0, this.appliedIndex);
-    // Keep the user's chunks, so that a run detects chunks of different states.
+    // Read the user's chunks lazily, so that a run detects a snapshot that mixes two states.
     return behind(header, this.#machine.snapshot());
   }
 
@@ -103,7 +106,7 @@ export class WatchedStateMachine implements Machine {
     });
   }
 
-  /** The state alone. */
+  /** Returns the snapshot of the user's state machine, without a header. */
   state(): Uint8Array {
     return snapshotBytes(this.#machine.snapshot());
   }
@@ -143,7 +146,7 @@ export class WatchedStateMachine implements Machine {
     throw new Error("simulated: the state machine has run out of memory");
   }
 
-  /** A call that fails never ends: its state stays incomplete. */
+  /** Marks a call as in progress. A failed call stays marked, because it left a partial state. */
   async #during<Value>(call: SlowCall, work: () => Promise<Value>): Promise<Value> {
     this.running = call;
     const value = await work();
@@ -157,7 +160,10 @@ export class WatchedStateMachine implements Machine {
   }
 }
 
-/** Yields `header`, then the content. Its `return` reaches the content even before any `next`. */
+/**
+ * Yields `header`, and then the content. This is not a generator, because `return` must reach the
+ * content's iterator even before the first `next`.
+ */
 function behind(header: Uint8Array, content: SnapshotContent): Iterable<Uint8Array> {
   const pieces = snapshotPieces(content)[Symbol.iterator]();
   const unread = [header];

@@ -1,5 +1,5 @@
-// A network that delivers by address, as TCP does. A message arrives only if the node that listens
-// at the sender's address for the receiver has the receiver's id.
+// The network of `simulateDeploys`. It delivers by address, as TCP does. A message arrives only if
+// the intended receiver still listens at the address that the sender has for it.
 
 import {
   type FoundServer,
@@ -15,7 +15,7 @@ import type { SeededRandom } from "../world/random.ts";
 
 const MIN_DELAY_MS = 0.2;
 const MAX_DELAY_MS = 3;
-/** An attempt to connect to an address that sends nothing back ends after this time. */
+/** The time after which a connection attempt to a silent address fails. */
 const CONNECT_TIMEOUT_MS = 2000;
 const UNREACHABLE = "QUORATE_PEER_UNREACHABLE";
 
@@ -30,7 +30,7 @@ export type Host = {
 type Listener = Host & {
   readonly receiver: TransportReceiver;
   peers: PeerDirectory;
-  /** By peer, as reported last. */
+  /** The link to each peer, as most recently reported to the node. */
   readonly links: Map<string, Link>;
 };
 
@@ -78,14 +78,16 @@ export class AddressNetwork {
     };
   }
 
-  /** A host stops listening. If it has lost its power, its peers see no connection close. */
+  /**
+   * Removes a host. With `isSilent`, as after a power loss, its peers notice only after a timeout.
+   */
   leave({ address, process }: Host, how: { readonly isSilent: boolean }): void {
     if (this.#listeners.get(address)?.process !== process) return;
     this.#listeners.delete(address);
     this.#updateLinks(how);
   }
 
-  /** Separates these addresses from all others. Without any, it ends the partition. */
+  /** Separates these addresses from all others. An empty list ends the partition. */
   cutOff(addresses: readonly string[]): void {
     this.#cutOff = new Set(addresses);
     this.#updateLinks({ isSilent: true });

@@ -1,5 +1,6 @@
-// The one DNS name of all instances. Each instance has a resolver of its own, which learns of each
-// change up to 5 s late. So its answers lack new instances, and name addresses that are given up.
+// The DNS name that lists all instances. Each instance has its own resolver, which sees each change
+// up to 5 s late. So an answer can lack new instances, and can contain addresses of ended
+// instances.
 
 import { QuorateError } from "@quorate/contracts";
 import type { SeededRandom } from "../world/random.ts";
@@ -12,7 +13,7 @@ type AddressRecord = { readonly address: string; readonly addedMs: number; remov
 export class Dns {
   /** The probability that an answer lacks a record, and that a lookup fails. */
   omission = 0;
-  /** True if the resolver at the first address does not show the second. */
+  /** Returns true if the resolver at `asker` omits `address`. */
   hides = (_asker: string, _address: string): boolean => false;
   readonly #world: World;
   readonly #random: SeededRandom;
@@ -23,14 +24,16 @@ export class Dns {
     this.#random = random;
   }
 
-  /** Returns the function that removes the record. */
+  /** Adds a record, and returns the function that removes it. */
   add(address: string): () => void {
     const record = { address, addedMs: this.#world.nowMs, removedMs: Number.POSITIVE_INFINITY };
     this.#records.push(record);
-    return () => void (record.removedMs = this.#world.nowMs);
+    return () => {
+      record.removedMs = this.#world.nowMs;
+    };
   }
 
-  /** Returns the lookup of one instance. It throws if it fails. */
+  /** Returns the lookup function of one instance. The function throws if the lookup fails. */
   resolver(asker: string): () => readonly string[] {
     const random = this.#random.fork();
     const lagsMs = new Map<AddressRecord, number>();

@@ -1,4 +1,4 @@
-// One process of the application, from its start to its end: a real `startNode` with `peers`.
+// One process of a deployed application: a real `startNode` with `peers`, and a loop that writes.
 
 import { codeOf } from "@quorate/contracts";
 import { type NodeEvent, startNode, type StateNode } from "@quorate/node";
@@ -7,14 +7,27 @@ import type { Disk } from "../ports/disk.ts";
 import { Process } from "../ports/process.ts";
 import { simulatedSnapshots, simulatedStorage } from "../ports/storage.ts";
 import type { SeededRandom } from "../world/random.ts";
-import type { Host } from "./address-network.ts";
-import type { Site } from "./site.ts";
-import { type DeployState, state } from "./writes.ts";
+import type { World } from "../world/world.ts";
+import type { AddressNetwork, Host } from "./address-network.ts";
+import type { Dns } from "./dns.ts";
+import { type DeployState, state, type Writes } from "./writes.ts";
 
-/** The time between SIGTERM and SIGKILL that the guide asks for. */
+/** The time between SIGTERM and SIGKILL that the guide to deploying recommends. */
 const GRACE_MS = 15_000;
-/** Between two writes of an instance. */
+/** The longest pause between two writes of an instance. */
 const MAX_THINK_MS = 1500;
+
+/** The services of the site that an instance uses. */
+export type Platform = {
+  readonly world: World;
+  readonly random: SeededRandom;
+  readonly dns: Dns;
+  readonly network: AddressNetwork;
+  readonly writes: Writes;
+  readonly formUntil: string;
+  wallTime(): number;
+  report(property: string, finding: string): void;
+};
 
 export type InstanceOptions = {
   readonly name: string;
@@ -26,17 +39,17 @@ export type InstanceOptions = {
 
 export class Instance {
   readonly options: InstanceOptions;
-  /** `ready` means that `ready()` has resolved. The platform does not ask again. */
+  /** `ready` means that `ready()` has resolved once. The platform does not probe again. */
   phase: "starting" | "ready" | "stopping" | "ended" = "starting";
   node: StateNode<DeployState> | undefined;
   /** The start of the latest write that was acknowledged to this instance. */
   wroteAtMs: number = Number.NEGATIVE_INFINITY;
-  readonly #site: Site;
+  readonly #site: Platform;
   readonly #random: SeededRandom;
   readonly #host: Host;
   readonly #removeRecord: () => void;
 
-  constructor(site: Site, options: InstanceOptions) {
+  constructor(site: Platform, options: InstanceOptions) {
     const { address } = options;
     const process = new Process(site.world, { afterTurn: () => {}, delayMs: () => 0 });
     this.options = options;
@@ -55,15 +68,19 @@ export class Instance {
     return this.phase === "starting" || this.phase === "ready";
   }
 
-  /** Sends SIGTERM, and SIGKILL if the process has not ended in time. */
+  /** Sends SIGTERM. Reports a violation if the process does not end within the grace period. */
   terminate(): void {
     const { node } = this;
     if (!this.isWanted) return;
-    if (node === undefined) return this.crash();
+    if (node === undefined) {
+      this.crash();
+      return;
+    }
     this.phase = "stopping";
     this.#note("terminate", "");
     this.#host.process.post(GRACE_MS, () => {
-      this.#site.report("bounded close", `${this.options.name} needs more than ${GRACE_MS} ms`);
+      const finding = `${this.options.name} did not close within ${GRACE_MS} ms`;
+      this.#site.report("bounded close", finding);
     });
     node.close().then(
       () => this.#end("exit", { isSilent: false }),
@@ -80,7 +97,8 @@ export class Instance {
     const head = `${name} at ${address} is ${this.phase}`;
     if (this.node === undefined) return head;
     const { id, clusterId, role, configuration } = this.node.raft.currentStatus();
-    const members = `voters ${configuration.voters.join()}; learners ${configuration.learners.join()}`;
+    const { voters, learners } = configuration;
+    const members = `voters ${voters.join()}; learners ${learners.join()}`;
     return `${head}: ${id}, ${role} in ${clusterId}; ${members}\n  ${this.node.raft.explain()}`;
   }
 
@@ -117,7 +135,7 @@ export class Instance {
       onEvent: (event: NodeEvent) => this.#onEvent(event),
       host: { timeLimit: <T>(run: () => T) => run() },
     };
-    // New members then need snapshots.
+    // The log is compacted often, so that new members need a snapshot.
     const tuning = { everyEntries: 100, retainEntries: 20 };
     if (disk === undefined) return startNode({ ...common, ephemeral: true, snapshots: tuning });
     disk.open();

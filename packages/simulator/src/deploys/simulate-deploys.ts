@@ -1,11 +1,12 @@
-// `simulateDeploys`: a first start and a random sequence of deploys, of instances without names.
+// `simulateDeploys`: starts instances that find each other by DNS, and then runs a random sequence
+// of deploys and accidents.
 
 import { invalidOption } from "../options/invalid-option.ts";
 import { SeededRandom } from "../world/random.ts";
 import { Site, type Violation } from "./site.ts";
 import { firstStart, type StepName, steps, untilAllWrite } from "./steps.ts";
 
-/** The options of `simulateDeploys`. The seed draws those that are missing. */
+/** The options of `simulateDeploys`. The seed chooses the options that are not given. */
 export type DeployOptions = {
   /** A safe integer. */
   readonly seed: number;
@@ -13,7 +14,7 @@ export type DeployOptions = {
   readonly ephemeral?: boolean;
   /** The option `voters` at the first start. */
   readonly voters?: 1 | 3 | 5;
-  /** The steps from which three are drawn. Those that do not fit the cluster are left out. */
+  /** The steps from which the seed chooses three. Steps that do not fit the cluster are skipped. */
   readonly steps?: readonly StepName[];
 };
 
@@ -23,13 +24,13 @@ export type DeployResult = {
   /** The steps after the first start. */
   readonly steps: readonly StepName[];
   readonly acknowledgedWrites: number;
-  /** More than 1 only without disks. */
+  /** The number of cluster ids that acknowledged writes. More than 1 only without disks. */
   readonly clusters: number;
   /** The longest time without an acknowledged write. It includes the pauses of the callers. */
   readonly longestPauseMs: number;
   readonly simulatedMs: number;
   readonly events: number;
-  /** Equal for equal runs. */
+  /** A hash of all events. It is equal for equal runs. */
   readonly traceHash: string;
 };
 
@@ -101,10 +102,15 @@ async function deploy(
   await site.until(`${site.voters} voters, and no other members`, () => hasWantedMembers(site));
 }
 
-/** Runs a step to its end. Answers that never stay the same prevent forming, so they end. */
+/**
+ * Runs a step to its end. DNS omits records only for the first 20 s, because answers that keep
+ * changing prevent a cluster from forming.
+ */
 async function whileDnsOmits(site: Site, omission: number, run: (site: Site) => Promise<void>) {
   site.dns.omission = omission;
-  const recovery = site.world.after(20_000, () => (site.dns.omission = 0));
+  const recovery = site.world.after(20_000, () => {
+    site.dns.omission = 0;
+  });
   await run(site);
   await site.untilReady();
   await site.untilExited();

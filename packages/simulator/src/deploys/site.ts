@@ -1,5 +1,6 @@
-// The platform on which instances run: it has addresses, volumes, a DNS name and a network. It
-// knows nothing of Raft, and waits only for readiness probes and for the ends of processes.
+// The platform on which instances run, with its addresses, volumes, DNS name and network. Like a
+// real platform, it has no knowledge of Raft. It waits only for readiness probes and for processes
+// to exit.
 
 import { EPOCH_MS } from "../ports/clock.ts";
 import { Disk } from "../ports/disk.ts";
@@ -7,19 +8,19 @@ import type { SeededRandom } from "../world/random.ts";
 import { World } from "../world/world.ts";
 import { AddressNetwork } from "./address-network.ts";
 import { Dns } from "./dns.ts";
-import { Instance } from "./instance.ts";
+import { Instance, type Platform } from "./instance.ts";
 import { Writes } from "./writes.ts";
 
-/** So few that a new instance often gets the address of an old one. */
+/** The pool of addresses is small, so that a new instance often gets the address of an old one. */
 const ADDRESSES = 12;
 const HOUR_MS = 3_600_000;
-/** A deploy that waits longer for one step has stopped. */
-const PATIENCE_MS = 90_000;
+/** A deploy that waits longer than this for a condition violates the property "progress". */
+const STEP_TIMEOUT_MS = 90_000;
 const POLL_MS = 20;
 
 export type Violation = { readonly property: string; readonly finding: string };
 
-export class Site {
+export class Site implements Platform {
   readonly world: World = new World();
   readonly random: SeededRandom;
   readonly isEphemeral: boolean;
@@ -27,9 +28,9 @@ export class Site {
   readonly network: AddressNetwork;
   readonly writes: Writes;
   readonly formUntil: string = new Date(EPOCH_MS + 2 * HOUR_MS).toISOString();
-  /** The option of the instances that start from now on. */
+  /** The option `voters` of the instances that start from now on. */
   voters = 3;
-  /** The first one. It ends the run. */
+  /** The first violation. It ends the run. */
   violation: Violation | undefined;
   readonly #instances: Instance[] = [];
   #wallAheadMs = 0;
@@ -62,7 +63,7 @@ export class Site {
     return EPOCH_MS + this.#wallAheadMs + this.world.nowMs;
   }
 
-  /** Moves the calendar past `formUntil`. */
+  /** Moves the wall clocks past `formUntil`. */
   expirePermission(): void {
     this.#wallAheadMs = 3 * HOUR_MS;
   }
@@ -83,7 +84,7 @@ export class Site {
     return Array.from({ length: count }, () => this.start());
   }
 
-  /** Returns so many of the wanted instances, drawn at random. */
+  /** Returns `count` random instances among the wanted ones. */
   pick(count: number): readonly Instance[] {
     const left = [...this.wanted];
     return Array.from({ length: count }).flatMap(() =>
@@ -95,12 +96,15 @@ export class Site {
     return new Promise((resolve) => this.world.after(ms, resolve));
   }
 
-  /** Reports a lack of progress, and never resolves, unless the condition comes true in time. */
+  /**
+   * Resolves when the condition holds. If that takes too long, reports a violation and ends the
+   * run.
+   */
   async until(goal: string, isReached: () => boolean): Promise<void> {
-    const deadlineMs = this.world.nowMs + PATIENCE_MS;
+    const deadlineMs = this.world.nowMs + STEP_TIMEOUT_MS;
     while (!isReached()) {
       if (this.world.nowMs >= deadlineMs) {
-        this.report("progress", `not within ${PATIENCE_MS} ms: ${goal}`);
+        this.report("progress", `waited ${STEP_TIMEOUT_MS} ms in vain for: ${goal}`);
       }
       await this.sleep(POLL_MS);
     }

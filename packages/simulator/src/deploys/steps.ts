@@ -1,5 +1,5 @@
-// What platforms and accidents do to a cluster. Each step keeps the limits that the guide to
-// deploying states, and no others.
+// The deploys and accidents that `simulateDeploys` chooses from. Each step stays within the limits
+// that docs/deploying.md states, and has no other limits.
 
 import type { Instance } from "./instance.ts";
 import type { Site } from "./site.ts";
@@ -35,7 +35,7 @@ export const steps: Readonly<Record<StepName, Step>> = {
   lateReturn: { run: lateReturn, isPossible: (site) => hasSpareVoter(site) && !site.isEphemeral },
   restartAll: { run: restartAll },
   partition: { run: partition },
-  // With disks, this needs `recover`.
+  // A cluster with disks would need `quorate recover` after this step.
   killMajority: { run: killMajority, isPossible: (site) => site.isEphemeral },
 };
 
@@ -56,7 +56,7 @@ export async function firstStart(site: Site): Promise<void> {
   await stopSpares(site);
 }
 
-/** A crash within the few milliseconds of the first election is the hardest case. */
+/** Waits for the first election. A crash within those few milliseconds is the hardest case. */
 async function untilElection(site: Site): Promise<void> {
   const hasTerm = ({ node }: Instance): boolean => (node?.raft.currentStatus().term ?? 0) > 0;
   const deadlineMs = site.world.nowMs + 15_000;
@@ -74,7 +74,7 @@ async function surge(site: Site, old: readonly Instance[] = site.pick(site.wante
   }
 }
 
-/** Stops each old instance before a new one starts, which may get its volume. */
+/** Stops each old instance before its replacement starts. The replacement may get its volume. */
 async function stopFirst(site: Site): Promise<void> {
   const keepsVolumes = site.random.chance(0.5);
   for (const instance of site.pick(site.wanted.length)) {
@@ -90,7 +90,10 @@ async function blueGreen(site: Site): Promise<void> {
   for (const instance of blue) instance.terminate();
 }
 
-/** From 1 to 3, from 3 to 5 or 1, or from 5 to 3. `voters` is lowered before instances stop. */
+/**
+ * Changes `voters` from 1 to 3, from 3 to 5 or 1, or from 5 to 3. Spare instances stop only after
+ * all instances have the new value.
+ */
 async function changeVoters(site: Site): Promise<void> {
   const old = site.wanted;
   site.voters = site.voters === 3 ? site.random.pick([5, 5, 1]) : 3;
@@ -105,7 +108,7 @@ async function scaleOutAndIn(site: Site): Promise<void> {
   await stopSpares(site);
 }
 
-/** Each instance that crashes is replaced by an empty one. No probe delays the next crash. */
+/** Crashes several instances in turn, and replaces each by an empty one. Waits for no probe. */
 async function crashes(site: Site): Promise<void> {
   for (let count = 2 + site.random.integer(3); count > 0; count -= 1) {
     await replaceCrashed(site);
@@ -142,13 +145,15 @@ async function restartAll(site: Site): Promise<void> {
   }
 }
 
-/** Enough new instances for a cluster start behind a partition, beside a minority of the old. */
+/**
+ * Starts enough instances for a new cluster behind a partition, with a minority of the old ones.
+ */
 async function partition(site: Site): Promise<void> {
   const { random, network, dns } = site;
   const minority = site.pick(hasSpareVoter(site) ? random.integer(2) : 0);
   const cutOff = [...minority, ...site.startMany(site.voters)];
   network.cutOff(cutOff.map(({ options }) => options.address));
-  // While forming is allowed, instances that DNS separates too form a second cluster.
+  // If DNS also hid the other side while forming is allowed, a second cluster would form.
   if (!site.mayForm && random.chance(0.5)) {
     dns.hides = (asker, address) => network.isCut(asker, address);
   }

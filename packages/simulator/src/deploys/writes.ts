@@ -1,5 +1,6 @@
-// The load of the instances, and the check of its answers. Each write adds 1 to one counter. So a
-// lost write shows as a value that is not larger than one that was acknowledged before.
+// The state that deployed instances write to, and the check of the results. Each write adds 1 to
+// one counter. So after a lost write, the counter returns a value that is not larger than an
+// earlier acknowledged value.
 
 import {
   defineState,
@@ -51,23 +52,27 @@ export class Writes {
     return this.#clusters.length;
   }
 
-  /** Call it when a write begins. Returns the function to call if the write is acknowledged. */
+  /** Records the start of a write. Returns the function to call if the write is acknowledged. */
   begin(): (acknowledgement: Acknowledgement) => void {
     const latest = this.#clusters.at(-1);
     const highestBefore = latest?.highest ?? 0;
     const clustersBefore = this.#clusters.length;
     return ({ clusterId, value }) => {
       this.#count(value);
-      // A new member can receive an answer before its first entry.
+      // A new member can receive a result before its first entry, and has no cluster id until then.
       if (clusterId === undefined) return;
       const history = this.#historyOf(clusterId);
       if (this.#clusters.indexOf(history) < clustersBefore - 1) {
-        const finding = `${clusterId} acknowledges a write that began after one of ${latest?.clusterId}`;
-        return this.#report("one cluster", finding);
+        const finding =
+          `${clusterId} acknowledged a write that began ` +
+          `after ${latest?.clusterId} had replaced it`;
+        this.#report("one cluster", finding);
+        return;
       }
       if (history.values.has(value) || (history === latest && value <= highestBefore)) {
         const finding = `the counter is ${value} again, after it was ${history.highest}`;
-        return this.#report("no lost write", finding);
+        this.#report("no lost write", finding);
+        return;
       }
       history.values.add(value);
       history.highest = Math.max(history.highest, value);

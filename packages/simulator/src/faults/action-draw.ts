@@ -1,4 +1,5 @@
-// Draws the details of each fault: its targets, times and sizes. The order of the draws determines the run of a seed.
+// Chooses the details of each random fault: its targets, times and sizes. A change to the order of
+// the draws changes the run of every seed.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import type { MembershipChange } from "@quorate/core";
@@ -15,25 +16,27 @@ type Draw = (cluster: Cluster, random: SeededRandom) => Action | undefined;
 /** Selects one direction between two nodes. */
 type LinkFilter = (from: NodeId, to: NodeId) => boolean;
 
-/** Most membership changes that are made in one step. */
+/** The maximum number of membership changes in one request. */
 const MAX_CHANGES = 3;
 
 const votes = ["preVoteRequest", "preVoteResponse", "voteRequest", "voteResponse"] as const;
 /** Messages that change the role or the term of their receiver when they are late. */
 const heldMessages = [...votes, "heartbeatResponse", "appendResponse", "timeoutNow"] as const;
 
-/** The faults that come as events. */
+/** The draw for each fault that is an event. The ports inject the other faults themselves. */
 export const draws: Readonly<Record<Action["fault"], Draw>> = {
   partition: cut("partition", split),
   isolate: cut("isolate", (cluster, random) => {
     const { id } = victim(cluster, random);
     return (from, to) => from === id || to === id;
   }),
-  // All links from one node, all to one node, or any.
+  // Cuts all links from one node, all links to one node, or random links.
   oneWay: cut("oneWay", (cluster, random) => {
     const { id } = victim(cluster, random);
     const shape = random.integer(3);
-    return shape === 2 ? () => random.chance(0.3) : (from, to) => (shape === 0 ? from : to) === id;
+    if (shape === 0) return (from) => from === id;
+    if (shape === 1) return (_from, to) => to === id;
+    return () => random.chance(0.3);
   }),
   bridge: cut("bridge", (cluster, random) => {
     const middle = random.pick(cluster.machines).id;
@@ -48,7 +51,7 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
     );
     return links.length === 0 ? undefined : { fault: "flap", links, periodsMs };
   },
-  // All links of one node, in one direction or both.
+  // Slows all links of one node down, in one direction or in both.
   slowLink: (cluster, random) => {
     const { id } = victim(cluster, random);
     const shape = random.integer(3);
@@ -61,8 +64,9 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
   },
   crash: onRunning(({ id }, random) => ({ fault: "crash", node: id, downMs: downMs(random) })),
   crashMidTurn: (cluster, random) => {
-    if (!random.chance(0.5))
+    if (!random.chance(0.5)) {
       return { fault: "crashMidTurn", node: "next leader", effects: random.integer(12) };
+    }
     const { id, running } = victim(cluster, random);
     return running && { fault: "crashMidTurn", node: id, effects: random.integer(6) };
   },
@@ -74,8 +78,9 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
   })),
   transfer: (cluster, random) => {
     const leader = activeLeader(cluster);
-    const successor = leader && random.chance(0.5) && { to: random.pick(cluster.machines).id };
-    return leader && { fault: "transfer", node: leader.id, ...successor };
+    if (leader === undefined) return undefined;
+    const action = { fault: "transfer", node: leader.id } as const;
+    return random.chance(0.5) ? { ...action, to: random.pick(cluster.machines).id } : action;
   },
   membership: drawMembership,
   wrongCluster: onRunning(({ id }) => ({ fault: "wrongCluster", node: id })),
@@ -93,11 +98,12 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
     const inSnapshot = snapshot !== undefined && random.chance(0.3);
     const index = base.index + 1 + random.integer(lastIndex - base.index);
     if (!mayLose(cluster, id) || (!inSnapshot && lastIndex === base.index)) return undefined;
-    return { fault: "bitRot", node: id, ...(!inSnapshot && { index }) };
+    return inSnapshot ? { fault: "bitRot", node: id } : { fault: "bitRot", node: id, index };
   }),
   misdirectedWrite: onRunning(({ id, durable: { base, lastIndex } }, random, cluster) => {
     const draw = (): number => base.index + 1 + random.integer(lastIndex - base.index);
-    const [index, over] = [draw(), draw()];
+    const index = draw();
+    const over = draw();
     return mayLose(cluster, id) && index !== over
       ? { fault: "misdirectedWrite", node: id, index, over }
       : undefined;
@@ -157,13 +163,13 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
   })),
 };
 
-/** Half of the faults hit a leader. */
+/** Chooses the target of a fault: a leader in half of the cases, and otherwise any machine. */
 function victim({ machines }: Cluster, random: SeededRandom): Machine {
   const leaders = machines.filter(({ isLeader }) => isLeader);
   return random.pick(leaders.length > 0 && random.chance(0.5) ? leaders : machines);
 }
 
-/** Draws a victim, and an action for it if it runs. */
+/** Returns a draw that chooses a victim, and calls `draw` if the victim is running. */
 function onRunning(
   draw: (machine: Machine, random: SeededRandom, cluster: Cluster) => Action | undefined,
 ): Draw {
@@ -191,7 +197,7 @@ function downMsOfAll(
   );
 }
 
-/** Draws the links that a fault cuts, and for how long. */
+/** Returns a draw that chooses the links to cut, and the duration. */
 function cut(
   fault: "partition" | "isolate" | "oneWay" | "bridge",
   drawFilter: (cluster: Cluster, random: SeededRandom) => LinkFilter,
@@ -216,7 +222,7 @@ function linksOf({ machines }: Cluster, isIn: LinkFilter): readonly LinkName[] {
   );
 }
 
-/** One or several changes at once, never so that too few servers are left that can recover. */
+/** Draws one or more membership changes that leave a quorum of voters with intact disks. */
 function drawMembership(cluster: Cluster, random: SeededRandom): Action | undefined {
   const leader = activeLeader(cluster)?.status;
   if (leader === undefined) return undefined;
@@ -232,13 +238,18 @@ function drawMembership(cluster: Cluster, random: SeededRandom): Action | undefi
     const id = random.pick(among);
     const voters = after.voters.filter((voter) => voter !== id);
     const learners = after.learners.filter((learner) => learner !== id);
-    if (type !== "remove") (type === "promote" ? voters : learners).push(id);
+    if (type === "promote") voters.push(id);
+    else if (type !== "remove") learners.push(id);
     if (voters.length === 0) continue;
     changes.push({ type, id });
     after = { voters, learners };
   }
-  if (changes.length === 0 || !isQuorum(after, (id) => isIntact(cluster, id, leader.configuration)))
+  if (
+    changes.length === 0 ||
+    !isQuorum(after, (id) => isIntact(cluster, id, leader.configuration))
+  ) {
     return undefined;
+  }
   const action = {
     fault: "membership",
     node: leader.id,
@@ -252,7 +263,9 @@ function drawMembership(cluster: Cluster, random: SeededRandom): Action | undefi
   return random.chance(0.2) ? { ...action, crashAll } : { ...action, effects };
 }
 
-/** Rather up than down, so that clusters do not shrink to one server and stay there. */
+/**
+ * Prefers changes that add a server, so that clusters do not shrink to one voter and stay there.
+ */
 function drawKindOfChange(
   { machines }: Cluster,
   { voters, learners }: Configuration,

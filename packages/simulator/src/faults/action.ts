@@ -1,27 +1,30 @@
-// The actions of the nemesis as plain data. A list of them is a script that a run can follow instead of random faults. An
-// action contains all its random choices, so the same script has the same effects.
+// The actions of the nemesis as plain data. A list of actions is a script, which a run can follow
+// instead of random faults. An action contains all its random choices, so a script always has the
+// same effects.
 
 import type { MembershipChange, MessageType } from "@quorate/core";
 
 /** One direction between two nodes, for example `n1>n2`. */
 export type LinkName = `${string}>${string}`;
 
-/** One fault. It has no effect if its target does not exist when another run follows the script. */
+/** One fault. In a script, an action has no effect if its target is not running at that time. */
 export type Action =
   | {
       readonly fault: "partition" | "isolate" | "oneWay" | "bridge";
       readonly links: readonly LinkName[];
       readonly forMs: number;
     }
-  /** Down, up, down, up, each for a while. */
+  /** The links go down and up in turn. `periodsMs` has the duration of each phase. */
   | {
       readonly fault: "flap";
       readonly links: readonly LinkName[];
       readonly periodsMs: readonly number[];
     }
-  /** Messages pass one by one, with a delay each; messages that wait too long are dropped. */
+  /**
+   * Each message occupies the link for `messageMs`. Messages that would wait too long are dropped.
+   */
   | Readonly<{ fault: "slowLink"; links: readonly LinkName[]; messageMs: number; forMs: number }>
-  /** The next such message to a node waits until this field of the node has changed, but no longer than `forMs`. */
+  /** Delays the next `message` to a node until its field `until` changes, for at most `forMs`. */
   | Readonly<{
       fault: "hold";
       node: string;
@@ -30,9 +33,12 @@ export type Action =
       forMs: number;
     }>
   | { readonly fault: "crash"; readonly node: string; readonly downMs: number }
-  /** Dies after so many effects on the outside world. `node` may be `next leader`. */
+  /**
+   * Crashes the process after `effects` more messages and disk operations. `node` may be
+   * `next leader`.
+   */
   | { readonly fault: "crashMidTurn"; readonly node: string; readonly effects: number }
-  /** The process is stopped, and started with another build. */
+  /** Restarts the process with another build. */
   | {
       readonly fault: "upgrade";
       readonly node: string;
@@ -40,18 +46,18 @@ export type Action =
       readonly downMs: number;
     }
   | { readonly fault: "crashAll"; readonly downMs: Readonly<Record<string, number>> }
-  /** Stops only the process, or the whole machine with its monotonic clock. */
+  /** `pause` stops the process. `suspend` also stops the monotonic clock and drops messages. */
   | { readonly fault: "pause" | "suspend"; readonly node: string; readonly forMs: number }
   | { readonly fault: "transfer"; readonly node: string; readonly to?: string }
   | {
       readonly fault: "membership";
-      /** The leader that is asked. */
+      /** The leader that receives the request. */
       readonly node: string;
       readonly changes: readonly MembershipChange[];
       readonly force: boolean;
-      /** The leader dies after so many effects. */
+      /** If set, the leader crashes after this many messages and disk operations. */
       readonly effects?: number;
-      /** All processes die after so many ms, each for so long. */
+      /** If set, all processes crash after `afterMs`, and each stays down for its `downMs`. */
       readonly crashAll?: {
         readonly afterMs: number;
         readonly downMs: Readonly<Record<string, number>>;
@@ -59,22 +65,24 @@ export type Action =
     }
   | { readonly fault: "diskStall"; readonly node: string; readonly forMs: number }
   | { readonly fault: "diskError" | "diskFull"; readonly node: string }
-  /** A bit changes on the disk: in an entry, or in the snapshot if no index is given. */
+  /** Damages the entry at `index` on the disk, or the snapshot if there is no `index`. */
   | { readonly fault: "bitRot"; readonly node: string; readonly index?: number }
-  /** The record of an entry was written where another one belongs: one is not there, the other one is overwritten. */
+  /**
+   * The entry `index` was written to the position of the entry `over`. Both entries are damaged.
+   */
   | {
       readonly fault: "misdirectedWrite";
       readonly node: string;
       readonly index: number;
       readonly over: number;
     }
-  /** The file of the snapshot is gone. */
+  /** Deletes the snapshot file. */
   | { readonly fault: "lostSnapshot"; readonly node: string }
   /** The state machine throws in the middle of its next batch. */
   | { readonly fault: "applyError"; readonly node: string }
-  /** The process dies, and comes back on an empty disk. */
+  /** Restarts the process on an empty disk. */
   | { readonly fault: "wipe"; readonly node: string; readonly downMs: number }
-  /** The process dies, and comes back on a copy of its disk from before the latest `generations` of its store. */
+  /** Restarts the process on a copy of its disk that is this many `generations` old. */
   | {
       readonly fault: "oldCopy";
       readonly node: string;
@@ -82,13 +90,14 @@ export type Action =
       readonly downMs: number;
     }
   /**
-   * The process is started on a store of another cluster id. A namesake's log matches by index and
-   * term. A machine that has no store of an earlier life gets that of a namesake.
+   * Restarts the process on a store of another cluster id. A namesake is a cluster of the same name
+   * whose log matches by index and term. A machine without a store of an earlier cluster gets the
+   * store of a namesake.
    */
   | Readonly<{ fault: "foreignStore"; node: string; of: "namesake" | "earlierLife" }>
-  /** The process is started on a copy of the disk of the member `of`, which must fail. */
+  /** Restarts the process on a copy of the disk of the member `of`. The start must fail. */
   | { readonly fault: "clonedStore"; readonly node: string; readonly of: string }
-  /** A snapshot of the machine is taken, with its memory. After `forMs` it is set back to that. */
+  /** Takes a snapshot of the machine with its memory, and reverts to it after `forMs`. */
   | { readonly fault: "revert"; readonly node: string; readonly forMs: number }
   /**
    * All servers in the list of `node` restart on empty disks. If no cluster works after `forMs`,
@@ -97,7 +106,7 @@ export type Action =
   | Readonly<{ fault: "wipeFounders"; node: string; forMs: number; remedy: "recover" | "form" }>
   /** The node's data begins a new cluster of the same name, while the old members still run. */
   | { readonly fault: "recover"; readonly node: string; readonly from: "log" | "snapshot" }
-  /** The process is stopped and started with the name of another cluster, which must fail. */
+  /** Restarts the process with the name of another cluster. The start must fail. */
   | { readonly fault: "wrongCluster"; readonly node: string };
 
 /** An action and when it happens, in ms of virtual time. */

@@ -1,5 +1,5 @@
-// Limits the disks that are lost for good, so that no committed entry is. All other faults are reverted at the end and need no
-// limit.
+// Limits the faults that destroy or replace a disk, so that they never lose a committed entry. All
+// other faults are reverted at the end of a run and need no limit.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import { incarnationIn, isQuorum } from "../checkers/configurations.ts";
@@ -7,10 +7,12 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 import type { LogImage } from "../ports/log-image.ts";
 
-/** For so long after a wipe, a voter may still vote for the lost store, in ms. */
+/** For this long after a wipe, messages of the lost store may still count as a vote, in ms. */
 const RECENT_MS = 5_000;
 
-/** True if the server's disk is the one that counts, or would count, in a configuration. */
+/**
+ * Returns true if the server has a usable disk, with the incarnation that a configuration expects.
+ */
 export function isIntact(cluster: Cluster, id: NodeId, configuration: Configuration): boolean {
   const machine = cluster.machines.find((each) => each.id === id);
   if (machine === undefined || isGone(machine)) return false;
@@ -21,8 +23,8 @@ export function isIntact(cluster: Cluster, id: NodeId, configuration: Configurat
 }
 
 /**
- * True if every configuration that may be in use anywhere can still decide without these disks too,
- * also if servers without a disk that counts have just been given a vote.
+ * Returns true if the cluster can lose the disks of these servers. Every configuration that may be
+ * in use must keep a quorum, even if the servers without a usable disk have just been promoted.
  */
 export function mayLose(cluster: Cluster, ...ids: readonly NodeId[]): boolean {
   const { machines, lives, founders } = cluster;
@@ -39,21 +41,27 @@ export function mayLose(cluster: Cluster, ...ids: readonly NodeId[]): boolean {
   });
 }
 
-/** True if a server may come back on this older copy of its disk. A peer must detect it first. */
+/**
+ * Returns true if a server may restart on this older copy of its disk. A peer must be able to
+ * detect the copy.
+ */
 export function mayPutBack(cluster: Cluster, machine: Machine, copy: LogImage): boolean {
   if (copy.identity === undefined || decidesAlone(machine, copy)) return false;
   if (cluster.lives.isForeign(machine)) return false;
   return mayLose(cluster, machine.id) && mayForget(cluster, machine.id, copy);
 }
 
-/** True if a server on this store needs no peer to serve clients, so that none can stop it. */
+/** Returns true if a server on this store is a quorum by itself, so that no peer can stop it. */
 export function decidesAlone({ id, list }: Machine, store: LogImage): boolean {
   return isQuorum(store.configuration?.configuration ?? list, (voter) => voter === id);
 }
 
 /**
- * True if a disk may be replaced by this older copy, or without one by an empty disk. Until an older copy has stored its refusal,
- * every other server must have a later generation of it. That includes servers that are not members: they may be added.
+ * Returns true if a server's disk may be replaced by an older `copy`, or by an empty disk.
+ *
+ * Peers detect an older copy because their notes have a later generation of it. So every other
+ * server must keep such notes until the copy has stored its refusal. That includes servers that are
+ * not members, because they may be added.
  */
 export function mayForget({ machines }: Cluster, id: NodeId, copy?: LogImage): boolean {
   return machines.every(({ id: other, durable, disk }) => {
@@ -77,7 +85,7 @@ function isRecent({ world }: Cluster, { wipedMs }: Machine): boolean {
   return world.nowMs - wipedMs < RECENT_MS;
 }
 
-/** Whether the votes and entries on its disk no longer count. */
+/** Returns true if the votes and entries on the machine's disk no longer count. */
 function isGone({ isLost, needsEmptyDisk }: Machine): boolean {
   return isLost || needsEmptyDisk;
 }

@@ -1,5 +1,5 @@
-// The fault classes that clusters must survive, each with the counters that prove its injection. A seed run is complete when
-// every counter is above 0.
+// The classes of faults that a cluster must survive, each with the counters that prove that it was
+// injected. A set of runs has covered everything when every counter is above 0.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { ReachedCounters } from "../world/reached.ts";
@@ -12,7 +12,7 @@ export type CounterName = FaultKind | keyof ReachedCounters;
 export type FaultClass = {
   readonly area: "network" | "process" | "disk" | "membership" | "client" | "operator";
   readonly name: string;
-  /** All of these are above 0 where the class was injected in all its forms. */
+  /** The counters that are all above 0 if the class was injected in all its forms. */
   readonly shownBy: readonly CounterName[];
 };
 
@@ -24,7 +24,7 @@ function classesOf(
   return Object.entries(classes).map(([name, shownBy]) => ({ area, name, shownBy }));
 }
 
-/** Every class, by area. */
+/** All classes of faults, grouped by area. */
 export const faultClasses: readonly FaultClass[] = [
   ...classesOf("network", {
     "messages are lost": ["loss"],
@@ -35,9 +35,9 @@ export const faultClasses: readonly FaultClass[] = [
     "the cluster is split, or one node is alone": ["partition", "isolate"],
     "links carry nothing in one direction": ["oneWay"],
     "two groups share one node that reaches both": ["bridge"],
-    "a link comes and goes at the pace of the election timeout": ["flap"],
+    "a link flaps at the pace of the election timeout": ["flap"],
     "a slow link fills its queue": ["slowLink", "cloggedMessages"],
-    "messages come from a lost store, or from a server that was taken out": [
+    "messages come from a lost store, or from a removed server": [
       "lostStoreMessages",
       "outsiderCampaigns",
     ],
@@ -61,7 +61,7 @@ export const faultClasses: readonly FaultClass[] = [
   }),
   ...classesOf("disk", {
     "writes that were not synced are lost or torn": ["lostWrites", "tornWrites"],
-    "bits change where something was durable": ["bitRot", "damageRefused"],
+    "bits change in durable data": ["bitRot", "damageRefused"],
     "a record is written where another one belongs": ["misdirectedWrite"],
     "a write fails, or finds no space": ["diskError", "diskFull", "failStops"],
     "a disk is slow, hangs, or reports late": ["slowFlush", "diskStall", "lateReport"],
@@ -69,7 +69,7 @@ export const faultClasses: readonly FaultClass[] = [
     "a snapshot is missing": ["lostSnapshot"],
     "an older copy takes the place of a store": ["oldCopy", "oldCopiesRefused"],
     "a machine is set back with its memory": ["revert", "machinesReverted"],
-    "pieces of snapshots are lost, repeated, or mixed with another's": [
+    "snapshot chunks are lost, repeated, or mixed with those of another snapshot": [
       "chunksLost",
       "chunksRepeated",
       "chunksMixed",
@@ -82,15 +82,15 @@ export const faultClasses: readonly FaultClass[] = [
       "configurationsCutOff",
     ],
     "two leaders change the membership at once": ["twoLeaders", "rivalChanges"],
-    "a leader is taken out, or loses its vote": ["leadersRemoved"],
-    "a server that was taken out campaigns": ["outsiderCampaigns"],
+    "a leader is removed or demoted": ["leadersRemoved"],
+    "a removed server campaigns": ["outsiderCampaigns"],
     "a server comes back with an empty disk": ["wipe"],
     "a learner gets a snapshot, the log behind it, and a vote": ["promotedAfterSnapshot"],
     "all processes die in the middle of a change": ["restartsMidChange"],
   }),
   ...classesOf("client", {
-    "a client repeats what was not answered": ["repetitions"],
-    "a client repeats it after its session has expired": ["expiredSessions"],
+    "a client repeats an unanswered operation": ["repetitions"],
+    "a client repeats an operation after its session has expired": ["expiredSessions"],
     "reads reach followers and deposed leaders": ["readsForwarded", "readsLost"],
     "calls end without effect, or with an unknown outcome": [
       "definiteRefusals",
@@ -116,8 +116,8 @@ export const faultClasses: readonly FaultClass[] = [
     "a cluster is restored while its old members run": ["recover", "clustersRestored"],
     "lists of members differ, and change at restarts": ["listsChanged", "shortListsRefused"],
     "members have different settings, and restart with others": ["settingsChanged"],
-    "leadership is handed over": ["transfer", "transfers"],
-    "nodes run different versions, and roll on and back": [
+    "leadership is transferred": ["transfer", "transfers"],
+    "nodes run different versions, and are upgraded and rolled back": [
       "upgrade",
       "rollbacks",
       "mixedElections",

@@ -4,8 +4,8 @@ import { checkOption, invalidOption } from "../options/invalid-option.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 /**
- * Every kind, with its usual strength and the highest valid one. At the usual strengths, a cluster still makes progress under all
- * faults at once.
+ * Every kind of fault, with its usual strength and its highest valid strength. A cluster still
+ * makes progress under all faults at their usual strengths.
  */
 const kinds = {
   /** Probability that a message is lost. */
@@ -14,7 +14,7 @@ const kinds = {
   duplicate: { usual: 0.05, max: 0.9 },
   /** Probability, per message, that an old message is delivered again. */
   replay: { usual: 0.02, max: 0.5 },
-  /** Probability that a message takes long: mostly tens of ms, up to ten election timeouts. */
+  /** Probability that a message is late: mostly by tens of ms, at most by ten election timeouts. */
   delay: { usual: 0.03, max: 0.9 },
   /** Times a minute: the nodes split into two groups that cannot reach each other. */
   partition: { usual: 8, max: 600 },
@@ -22,11 +22,11 @@ const kinds = {
   isolate: { usual: 8, max: 600 },
   /** Times a minute: some links fail in one direction. */
   oneWay: { usual: 6, max: 600 },
-  /** Times a minute: two groups that share one node which reaches both. */
+  /** Times a minute: the nodes split into two groups, and one node still reaches both. */
   bridge: { usual: 4, max: 600 },
   /** Times a minute: a link goes up and down at the pace of the election timeout. */
   flap: { usual: 3, max: 600 },
-  /** Times a minute: links of a node carry one message after the other, slowly. */
+  /** Times a minute: the links of a node become slow, and messages queue up. */
   slowLink: { usual: 3, max: 600 },
   /** Times a minute: a process crashes between two turns of its loop. */
   crash: { usual: 12, max: 600 },
@@ -38,11 +38,13 @@ const kinds = {
   pause: { usual: 8, max: 600 },
   /** Times a minute: an operator transfers leadership. */
   transfer: { usual: 20, max: 600 },
-  /** Times a minute: an operator changes the membership, directly or through a joint configuration. */
+  /** Times a minute: an operator makes one or more membership changes. */
   membership: { usual: 26, max: 600 },
-  /** Times a minute: a process is started with the id of another cluster, which it must refuse. */
+  /**
+   * Times a minute: a process restarts with the name of another cluster, and must refuse to run.
+   */
   wrongCluster: { usual: 1, max: 600 },
-  /** Largest factor between a node's clock and true time, minus 1. */
+  /** The largest factor between the rate of a node's clock and true time, minus 1. */
   clockDrift: { usual: 0.1, max: 1 },
   /** Longest time in ms before a node's loop takes its next turn. */
   slowLoop: { usual: 5, max: 1_000 },
@@ -56,23 +58,34 @@ const kinds = {
   diskError: { usual: 2, max: 600 },
   /** Times a minute: a disk has no space left. */
   diskFull: { usual: 2, max: 600 },
-  /** Times a minute: a bit changes on a disk, which an empty one then replaces. Never on a disk that a majority needs. */
+  /**
+   * Times a minute: a bit changes on a disk, and the operator later replaces the disk. Never hits a
+   * disk that a majority needs.
+   */
   bitRot: { usual: 2, max: 600 },
   /** Times a minute: a process crashes and restarts with an empty disk. Limited like `bitRot`. */
   wipe: { usual: 3, max: 600 },
-  /** Times a minute: a node is stopped and started with another of the run's builds, mostly a later one. */
+  /** Times a minute: a node restarts with another of the run's builds, mostly a later build. */
   upgrade: { usual: 15, max: 600 },
   /** Times a minute: a record is written to the position of another one. Limited like `bitRot`. */
   misdirectedWrite: { usual: 1, max: 600 },
   /** Times a minute: a disk loses its snapshot file. Limited like `bitRot`. */
   lostSnapshot: { usual: 1, max: 600 },
-  /** Times a minute: a state machine throws in the middle of a batch, as when memory runs out. The node must stop. */
+  /**
+   * Times a minute: a state machine throws in the middle of a batch, as when memory runs out. The
+   * node must stop.
+   */
   applyError: { usual: 2, max: 600 },
-  /** Times a minute: suspends a machine for a while; its monotonic clock stops, its wall clock does not. */
+  /**
+   * Times a minute: a machine is suspended. Its monotonic clock stops, but its wall clock does not.
+   */
   suspend: { usual: 4, max: 600 },
   /** Times a minute: a message waits until its receiver has changed its role, term or leader. */
   hold: { usual: 150, max: 600 },
-  /** Times a minute: a process restarts with an older copy of its disk, which its peers must recognise. Limited like `bitRot`. */
+  /**
+   * Times a minute: a process restarts with an older copy of its disk, which its peers must
+   * recognise. Limited like `bitRot`.
+   */
   oldCopy: { usual: 4, max: 600 },
   /** Times a minute: a process restarts on a store of another cluster id. Limited like `bitRot`. */
   foreignStore: { usual: 3, max: 600 },
@@ -86,17 +99,17 @@ const kinds = {
   recover: { usual: 1, max: 600 },
   /** Probability that a state machine pauses in the middle of a batch, for up to 1 s. */
   slowApply: { usual: 0.2, max: 1 },
-  /** Probability that a state machine needs long to install a snapshot, up to 3 s. */
+  /** Probability that a state machine pauses for up to 3 s while it installs a snapshot. */
   slowInstall: { usual: 0.4, max: 1 },
 };
 
 /** The name of a fault. */
 export type FaultKind = keyof typeof kinds;
 
-/** The strength of every kind of fault. 0 switches one off. */
+/** The strength of every kind of fault. 0 switches a kind off. */
 export type FaultOptions = { readonly [Kind in keyof typeof kinds]: number };
 
-/** All names, in the order in which they are documented. */
+/** The names of all kinds of faults. */
 export const faultKinds: readonly FaultKind[] = Object.keys(kinds) as FaultKind[];
 
 /** Returns options with a strength for each kind. */
@@ -110,7 +123,9 @@ export const noFaults: FaultOptions = strengths(() => 0);
 /** Every fault at its usual strength. */
 export const allFaults: FaultOptions = strengths((kind) => kinds[kind].usual);
 
-/** The option `faults` of `simulate`: a preset, or values for some kinds with the rest off. */
+/**
+ * The option `faults`: a preset, or the strengths of some kinds. Kinds that are not listed are off.
+ */
 export type FaultChoice = "swarm" | "all" | "none" | Partial<FaultOptions>;
 
 /** Returns the strengths of all faults. Throws `QUORATE_OPTIONS_INVALID` on invalid values. */
@@ -123,17 +138,19 @@ export function expandFaults(choice: FaultChoice, random: SeededRandom): FaultOp
     Object.keys(choice).some((kind) => !Object.hasOwn(kinds, kind))
   ) {
     throw invalidOption(
-      `faults is ${JSON.stringify(choice)}: give swarm, all, none, or strengths of \`faultKinds\``,
+      `faults is ${JSON.stringify(choice)}: ` +
+        "give swarm, all, none, or an object with strengths for the names in `faultKinds`",
     );
   }
-  for (const kind of faultKinds)
+  for (const kind of faultKinds) {
     checkOption(`faults.${kind}`, choice[kind] ?? 0, [0, kinds[kind].max]);
+  }
   return { ...noFaults, ...choice };
 }
 
 /**
- * Some kinds only, with different strengths for each seed. Runs in which everything happens at once all look alike, and
- * faults that hide each other's effects find less than a few at a time.
+ * Chooses a random subset of the kinds, with random strengths. This is swarm testing: faults can
+ * hide each other's effects, so many different subsets find more defects than all faults at once.
  */
 function drawSwarm(random: SeededRandom): FaultOptions {
   // Some situations need several faults within one election.
@@ -141,13 +158,13 @@ function drawSwarm(random: SeededRandom): FaultOptions {
   return strengths((kind) => {
     const isOn = random.chance(0.45);
     const strength = random.between(0.3, 2.5) * (isRate(kind) ? storm : 1);
-    return isOn
-      ? Math.round(Math.min(kinds[kind].max, allFaults[kind] * strength) * 1000) / 1000
-      : 0;
+    if (!isOn) return 0;
+    const bounded = Math.min(kinds[kind].max, allFaults[kind] * strength);
+    return Math.round(bounded * 1000) / 1000;
   });
 }
 
-/** Whether a strength is a number of times a minute. Only such faults are events, and appear in scripts. */
+/** Returns true if the strength is in times a minute. Only these faults appear in scripts. */
 export function isRate(kind: FaultKind): boolean {
   return kinds[kind].max === 600;
 }

@@ -1,5 +1,5 @@
-// Makes the store of a namesake: a cluster with the same name and the same node ids, such as the
-// staging system of one manifest. Its log matches by index and term, so Raft alone would accept it.
+// Creates the store of a namesake: another cluster with the same name and the same node ids, such
+// as a staging system. Its log matches by index and term, so Raft alone would accept it.
 
 import type { Configuration, Entry } from "@quorate/contracts";
 import { configurationOf } from "../checkers/configurations.ts";
@@ -17,7 +17,7 @@ export function storeOfNamesake(own: LogImage, clusterId: string): LogImage {
         : { ...record, incarnation: rename(record.incarnation) },
     ),
   });
-  // The same commands in reverse order are valid for every state machine.
+  // Reverse the commands. That gives another log, and needs no knowledge of the state machine.
   const commands = own.entries.filter(({ kind }) => kind === "command");
   const convertEntry = (entry: Entry): Entry => {
     if (entry.kind === "command") return { ...entry, data: (commands.pop() ?? entry).data };
@@ -33,10 +33,10 @@ export function storeOfNamesake(own: LogImage, clusterId: string): LogImage {
     const stored = { ...snapshot.stored, clusterId, configuration };
     store.snapshot = { stored, content: snapshot.content };
   }
-  store.take({ kind: "compact", base });
-  store.take({ kind: "write", write: { hardState, entries: own.entries.map(convertEntry) } });
+  store.apply({ kind: "compact", base });
+  store.apply({ kind: "write", write: { hardState, entries: own.entries.map(convertEntry) } });
   const history = { generation: 1, runs: [{ firstGeneration: 1, id: 1 }] };
   const notes = { clusterId, incarnation: store.identity?.incarnation, history, peers: [] };
-  store.take({ kind: "notes", notes: JSON.stringify(notes) });
+  store.apply({ kind: "notes", notes: JSON.stringify(notes) });
   return store;
 }

@@ -1,5 +1,6 @@
-// Injects the faults of nodes, links and disks, at random moments or from a script, and reverts them at the end. The ports
-// inject the faults of single messages, flushes and turns themselves.
+// The nemesis injects the faults of nodes, links and disks, at random times or from a script. It
+// reverts them at the end. The ports inject the faults of single messages, flushes and turns
+// themselves.
 
 import { isQuorateError, type NodeId } from "@quorate/contracts";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -14,8 +15,11 @@ import { Operator } from "./operator.ts";
 
 const MINUTE_MS = 60_000;
 
+/** An action that affects one machine. */
+type MachineAction = Exclude<Extract<Action, { node: string }>, { fault: "hold" }>;
+
 export class Nemesis {
-  /** The actions so far. */
+  /** The actions that were injected so far. */
   readonly script: TimedAction[] = [];
   readonly operator: Operator;
   readonly #cluster: Cluster;
@@ -32,14 +36,20 @@ export class Nemesis {
     this.#stretch = cluster.settings.stretch ?? 1;
   }
 
-  /** Begins to inject faults: those of a script, or random ones. */
+  /**
+   * Starts to inject faults: those of the run's script if it has one, and otherwise random faults.
+   */
   start(): void {
-    const { faults, script } = this.#cluster.settings;
-    const drawn = script === undefined ? (Object.keys(draws) as Action["fault"][]) : [];
-    for (const fault of drawn)
-      if (faults[fault] > 0) this.#repeat(fault, (this.#stretch * MINUTE_MS) / faults[fault]);
-    for (const action of script ?? [])
-      this.#cluster.world.at(action.atMs, () => this.#inject(action));
+    const { world, settings } = this.#cluster;
+    const { faults, script } = settings;
+    if (script === undefined) {
+      // `draws` has exactly these keys.
+      for (const fault of Object.keys(draws) as Action["fault"][]) {
+        if (faults[fault] > 0) this.#repeat(fault, (this.#stretch * MINUTE_MS) / faults[fault]);
+      }
+    } else {
+      for (const action of script) world.at(action.atMs, () => this.#inject(action));
+    }
     this.#supervise();
   }
 
@@ -47,7 +57,7 @@ export class Nemesis {
   heal(): void {
     this.#isOver = true;
     this.#cluster.world.faults = noFaults;
-    this.#cluster.ambushEffects = undefined;
+    this.#cluster.nextLeaderEffects = undefined;
     this.#cluster.network.heal();
     for (const machine of this.#cluster.machines) {
       machine.inspect();
@@ -59,15 +69,12 @@ export class Nemesis {
   #repeat(fault: Action["fault"], everyMs: number): void {
     this.#later(everyMs * this.#random.between(0.1, 1.9), () => {
       const action = draws[fault](this.#cluster, this.#random);
-      if (action)
-        this.#inject(
-          "forMs" in action ? { ...action, forMs: action.forMs * this.#stretch } : action,
-        );
+      if (action !== undefined) this.#inject(stretched(action, this.#stretch));
       this.#repeat(fault, everyMs);
     });
   }
 
-  /** A node that has stopped, or died in a turn, comes back after a while, as under a process supervisor. */
+  /** Restarts stopped and crashed nodes after a while, as a process supervisor does. */
   #supervise(): void {
     this.#later(this.#stretch * this.#supervisor.between(200, 800), () => {
       for (const machine of this.#cluster.machines) {
@@ -76,7 +83,7 @@ export class Nemesis {
           this.#cluster.world.reached.failStops += 1;
           machine.crash();
         }
-        // An operator who sees a node refuse its disk gives it an empty one, after a while.
+        // After a while, the operator gives an empty disk to a node that refuses its disk.
         const isDue = machine.needsEmptyDisk && this.#supervisor.chance(0.2);
         if (isDue && mayForget(this.#cluster, machine.id)) machine.replaceDisk();
         if (machine.mayStart && this.#supervisor.chance(0.5)) machine.start();
@@ -119,17 +126,19 @@ export class Nemesis {
         return true;
       default: {
         if (action.fault === "crashMidTurn" && action.node === "next leader") {
-          this.#cluster.ambushEffects = action.effects;
+          this.#cluster.nextLeaderEffects = action.effects;
           return true;
         }
         const machine = this.#running(action.node);
         if (machine?.running === undefined || !this.#isPossible(machine, action)) return false;
-        return this.#strike(machine, machine.running, action) !== false;
+        return this.#strike(machine, machine.running, action);
       }
     }
   }
 
-  /** An upgrade needs its build. An older copy needs enough other disks, and peers that recognise it and are not wiped. */
+  /**
+   * Returns false if the action names an unknown build, or would exceed the limits of budget.ts.
+   */
   #isPossible(machine: Machine, action: Action): boolean {
     const { id, disk } = machine;
     if (action.fault === "upgrade") return this.#cluster.rollout.names.includes(action.build);
@@ -139,49 +148,52 @@ export class Nemesis {
     return copy !== undefined && mayPutBack(this.#cluster, machine, copy);
   }
 
-  /** Injects a fault into one running machine. Returns false if the operator cannot cause it. */
-  #strike(
-    machine: Machine,
-    boot: Boot,
-    action: Exclude<Extract<Action, { node: string }>, { fault: "hold" }>,
-  ): boolean | void {
+  /** Injects a fault into a running machine. Returns false if the fault is not possible now. */
+  #strike(machine: Machine, boot: Boot, action: MachineAction): boolean {
     const { disk } = machine;
     switch (action.fault) {
       case "crash":
-        return this.#crash(machine, action.downMs);
+        this.#crash(machine, action.downMs);
+        return true;
       case "crashMidTurn":
         boot.process.effectsLeft = action.effects;
-        return;
+        return true;
       case "upgrade":
         this.#cluster.rollout.assign(machine.id, action.build);
-        return this.#crash(machine, action.downMs);
+        this.#crash(machine, action.downMs);
+        return true;
       case "wipe":
+        machine.replaceDisk();
+        this.#crash(machine, action.downMs);
+        return true;
       case "oldCopy":
-        machine.replaceDisk(
-          action.fault === "wipe" ? undefined : disk.copies.at(-action.generations),
-        );
-        return this.#crash(machine, action.downMs);
+        machine.replaceDisk(disk.copies.at(-action.generations));
+        this.#crash(machine, action.downMs);
+        return true;
       case "pause":
       case "suspend":
-        return this.#pause(machine, boot, action);
+        this.#pause(machine, boot, action);
+        return true;
       case "transfer":
       case "membership":
-        return this.#operate(boot, action);
+        this.#operate(boot, action);
+        return true;
       case "applyError":
         boot.stateMachine.throwsNext = true;
-        return;
+        return true;
       case "diskStall":
-        return disk.stall(action.forMs);
+        disk.stall(action.forMs);
+        return true;
       case "diskError":
       case "diskFull":
         disk.nextFailure = action.fault;
-        return;
+        return true;
       case "bitRot":
       case "misdirectedWrite":
       case "lostSnapshot":
         // The node detects the damage at its next start.
-        if (decay(disk, action)) machine.start();
-        return;
+        if (damage(disk, action)) machine.start();
+        return true;
       case "foreignStore":
         return this.operator.mountForeignStore(machine, action);
       case "clonedStore":
@@ -194,11 +206,15 @@ export class Nemesis {
         return this.operator.recover(machine, action);
       case "wrongCluster":
         machine.crash();
-        return machine.start(disk.durable.identity && "another");
+        // A disk without an identity would accept any name, so its node gets the right name.
+        machine.start(disk.durable.identity && "another");
+        return true;
     }
   }
 
-  /** A suspension also stops the monotonic clock of the machine. A pause ends by itself, also after the last fault. */
+  /**
+   * Pauses a process or suspends its machine. The pause ends on time, even after the last fault.
+   */
   #pause(
     machine: Machine,
     { process, clock }: Boot,
@@ -216,7 +232,9 @@ export class Nemesis {
     });
   }
 
-  /** An operator asks a node to hand over, or to change the members. Only the requests that succeed are counted. */
+  /**
+   * Requests a leadership transfer or a membership change, and counts the request if it succeeds.
+   */
   #operate({ node, process }: Boot, action: ActionOf<"transfer" | "membership">): void {
     const { world } = this.#cluster;
     const countRefusal = (error: unknown): void => {
@@ -235,16 +253,18 @@ export class Nemesis {
     const { changes, force, effects, crashAll } = action;
     if (isReachable && effects !== undefined) process.effectsLeft = effects;
     if (isReachable) count("membershipChanges", node.changeMembership(changes, { force }));
-    if (crashAll !== undefined)
+    if (crashAll !== undefined) {
       this.#later(crashAll.afterMs, () => this.#crashAll(crashAll.downMs));
+    }
   }
 
   #crashAll(downMs: Readonly<Record<NodeId, number>>): void {
     const { machines, world } = this.#cluster;
     const highest = (field: "commitIndex" | "configurationIndex") =>
       Math.max(...machines.map(({ status }) => status?.[field] ?? 0));
-    if (highest("configurationIndex") > highest("commitIndex"))
+    if (highest("configurationIndex") > highest("commitIndex")) {
       world.reached.restartsMidChange += 1;
+    }
     for (const [node, forMs] of Object.entries(downMs)) {
       const machine = this.#running(node);
       if (machine !== undefined) this.#crash(machine, forMs);
@@ -279,14 +299,18 @@ export class Nemesis {
   }
 }
 
-/** Damages a disk. Returns false if it does not store what the action names. */
-function decay(
+function stretched(action: Action, factor: number): Action {
+  return "forMs" in action ? { ...action, forMs: action.forMs * factor } : action;
+}
+
+/** Damages a disk. Returns false if the disk does not have the entry or the snapshot. */
+function damage(
   disk: Disk,
   action: ActionOf<"bitRot" | "misdirectedWrite" | "lostSnapshot">,
 ): boolean {
-  if (action.fault === "lostSnapshot") return disk.decaySnapshot("missing");
-  if (action.fault === "misdirectedWrite") return disk.decayEntries([action.index, action.over]);
+  if (action.fault === "lostSnapshot") return disk.damageSnapshot("missing");
+  if (action.fault === "misdirectedWrite") return disk.damageEntries([action.index, action.over]);
   return action.index === undefined
-    ? disk.decaySnapshot("damaged")
-    : disk.decayEntries([action.index]);
+    ? disk.damageSnapshot("damaged")
+    : disk.damageEntries([action.index]);
 }

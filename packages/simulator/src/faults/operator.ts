@@ -1,5 +1,5 @@
-// An operator who mixes up disks, sets machines back and loses clusters, and who then applies the
-// remedies of the users' guides.
+// A simulated operator. The operator mixes up disks, reverts machines and loses clusters, and then
+// applies the remedies that the guides describe.
 
 import type { NodeId } from "@quorate/contracts";
 import { isMember, isQuorum } from "../checkers/configurations.ts";
@@ -56,7 +56,7 @@ export class Operator {
     return true;
   }
 
-  /** Takes a snapshot of a virtual machine, and sets the machine back to it after a while. */
+  /** Takes a snapshot of a virtual machine, and reverts the machine to it after `forMs`. */
   revert(machine: Machine, { forMs }: ActionOf<"revert">): boolean {
     const snapshot = machine.takeSnapshot();
     if (snapshot === undefined) return false;
@@ -109,7 +109,7 @@ export class Operator {
     return true;
   }
 
-  /** Lets a cluster of one member grow. A refused request is repeated at the next call. */
+  /** Adds the other voters to a cluster that began with one member. Retries at the next call. */
   addVoters(): void {
     const { leader, lives, world } = this.#cluster;
     if (lives.current === undefined) return;
@@ -122,8 +122,8 @@ export class Operator {
   }
 
   /**
-   * Applies the remedies after the last fault. They are needed more than once, because a delayed
-   * message of an ended life can still fill an empty store.
+   * Applies the remedies after the last fault. The run calls this repeatedly, because a delayed
+   * message from an ended life can still fill an empty store.
    */
   applyRemedies(): void {
     const { lives, machines } = this.#cluster;
@@ -164,7 +164,7 @@ export class Operator {
     world.reached.clustersRestored += 1;
   }
 
-  /** Gives the data up: all nodes start on empty disks, with one list and a new permission. */
+  /** Abandons the data. All nodes restart on empty disks, with one list and a new `formUntil`. */
   #formAgain(): void {
     const { machines, founders, world } = this.#cluster;
     this.#abandonAll();
@@ -177,7 +177,7 @@ export class Operator {
     world.reached.clustersFormedAgain += 1;
   }
 
-  /** Also ends a cluster that empty founders have begun to form. */
+  /** Abandons every cluster id that has data, including a cluster that has just begun to form. */
   #abandonAll(): void {
     const { lives, machines } = this.#cluster;
     if (lives.current !== undefined) lives.abandon(lives.current.clusterId);
@@ -195,7 +195,10 @@ export class Operator {
     return mayLose(this.#cluster, id) && mayForget(this.#cluster, id);
   }
 
-  /** Returns a store of a life that no other machine runs: together they could continue it. */
+  /**
+   * Returns one of the machine's earlier stores whose cluster id no machine uses now. Two stores of
+   * one ended life could form a quorum and continue that life.
+   */
   #storeOfEarlierLife({ id, disk }: Machine): LogImage | undefined {
     const { machines } = this.#cluster;
     const isRunning = (clusterId: string) => machines.some((each) => each.clusterId === clusterId);

@@ -10,13 +10,13 @@ import type { World } from "../world/world.ts";
 
 type Recovery = {
   readonly old: LogImage;
-  /** `snapshot` discards the log behind the snapshot, as a backup does. */
+  /** `snapshot` discards the entries after the snapshot, as the restore of a backup does. */
   readonly from: "log" | "snapshot";
   readonly world: World;
   readonly random: SeededRandom;
 };
 
-/** Returns the store of the only member of a new cluster, which has the name of the old one. */
+/** Returns the store of the only member of a new cluster. The cluster keeps its name. */
 export async function recoverStore({ old, from, world, random }: Recovery): Promise<LogImage> {
   const process = new Process(world, { afterTurn: () => undefined, delayMs: () => 0 });
   const storesOn = (disk: Disk) => ({

@@ -1,5 +1,5 @@
-// The error for an option, a scenario or a link that cannot be simulated. It is no `QuorateError`, so that the page of the
-// playground does not load the catalogue of errors.
+// The error for an invalid option, scenario or link. It is not a `QuorateError`, so that the
+// playground's page does not have to load the error catalogue.
 
 /** Returns a `RangeError` with the code `QUORATE_OPTIONS_INVALID`. */
 export function invalidOption(message: string, cause?: unknown): RangeError {
@@ -7,12 +7,13 @@ export function invalidOption(message: string, cause?: unknown): RangeError {
   return Object.assign(error, { code: "QUORATE_OPTIONS_INVALID", outcome: "none" });
 }
 
-/** Throws that error unless a number is within the bounds, both inclusive. */
+/** Throws `QUORATE_OPTIONS_INVALID` unless `value` is between `min` and `max`, both inclusive. */
 export function checkOption(
   name: string,
   value: number,
   [min, max]: readonly [number, number],
 ): void {
-  if (!(value >= min && value <= max))
+  if (!(value >= min && value <= max)) {
     throw invalidOption(`${name} is ${value}: give a number from ${min} to ${max}`);
+  }
 }

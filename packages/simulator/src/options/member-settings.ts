@@ -1,15 +1,14 @@
-// The settings of single members. Every change of a setting is rolled out member by member, so a
-// cluster must be safe and make progress while its members differ.
+// Chooses the settings of single members. Operators change a setting member by member, so a cluster
+// must be safe and make progress while its members have different settings.
 
 import type { NodeLimits, RaftTuning } from "@quorate/node";
 import type { FaultOptions } from "../faults/fault-options.ts";
-import type { Settings } from "./options.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 /** The options of a node that may differ between members, and between two starts of a member. */
 export type MemberSettings = { readonly raft: RaftTuning; readonly limits?: NodeLimits };
 
-/** The share of clusters, or of members, with adaptive timing. It is the default of a node. */
+/** The share of clusters, or of members, that use adaptive timing, which is a node's default. */
 const ADAPTIVE_SHARE = 0.75;
 
 const timeouts: readonly RaftTuning[] = [
@@ -20,9 +19,15 @@ const timeouts: readonly RaftTuning[] = [
   { electionTimeoutMs: [1000, 1500], heartbeatMs: 300 },
 ];
 
-/** Returns the settings for the next start of a member. `previous`: those of its last start. */
+type ClusterSettings = {
+  readonly raft: RaftTuning;
+  readonly mixedSettings: boolean;
+  readonly faults: FaultOptions;
+};
+
+/** Returns the settings for the next start of a member. It may keep its `previous` settings. */
 export function settingsOfNextStart(
-  { raft, mixedSettings, faults }: Settings,
+  { raft, mixedSettings, faults }: ClusterSettings,
   random: SeededRandom,
   previous: MemberSettings | undefined,
 ): MemberSettings {
@@ -44,8 +49,8 @@ export function settingsOfNextStart(
 }
 
 /**
- * Chooses the protections and the kind of timing. Lease reads require the leader lease and a bound
- * on the clock drift; `leaseShare` is their probability then.
+ * Chooses pre-vote, the leader lease, lease reads and the kind of timing. `leaseShare` is the
+ * probability of lease reads, given that the leader lease is on.
  */
 export function drawTuning(
   random: SeededRandom,
@@ -58,11 +63,7 @@ export function drawTuning(
   // One clock may be fast by this factor while the other is slow by it.
   const neededDrift = 1 - 1 / (1 + clockDrift) ** 2;
   const maxClockDrift = Math.min(0.99, neededDrift + random.pick([0.001, 0.001, 0.2]));
-  return {
-    preVote,
-    leaderLease,
-    checkQuorum: true,
-    adaptive: random.chance(ADAPTIVE_SHARE),
-    ...(leaseReads && { leaseReads, maxClockDrift }),
-  };
+  const adaptive = random.chance(ADAPTIVE_SHARE);
+  const tuning = { preVote, leaderLease, checkQuorum: true, adaptive };
+  return leaseReads ? { ...tuning, leaseReads, maxClockDrift } : tuning;
 }

@@ -16,7 +16,7 @@ export class AddressBook {
     this.#peers = new Map(peers);
   }
 
-  /** Returns whether messages to this server are sent. Before the first `replace`, all are. */
+  /** Returns true if the transport may send to this server. Before the first `replace`, it may. */
   allows(nodeId: NodeId): boolean {
     return this.#peers?.has(nodeId) ?? true;
   }

@@ -1,5 +1,5 @@
-// The clock of one process, with its own origin and rate. It continues while the process is paused, and stops while the
-// machine is suspended.
+// The clock of one process, with its own origin and rate. It continues while the process is paused,
+// and stops while the machine is suspended.
 
 import type { Clock } from "@quorate/contracts";
 import type { Process } from "./process.ts";
@@ -7,25 +7,28 @@ import type { Process } from "./process.ts";
 /** The wall time at which the monotonic clock was 0. */
 export const EPOCH_MS = 1_700_000_000_000;
 
-/** A timer may be early by this much, in ms: the sums behind it are rounded. */
+/** The tolerance for rounding errors in the time of a timer, in ms. */
 const ROUNDING_MS = 1e-3;
 
-/** A monotonic clock that may run fast or slow, and a wall clock beside it. */
+/** A monotonic clock that may run fast or slow, and a wall clock with the same rate. */
 export class ProcessClock implements Clock {
   readonly #process: Process;
-  /** When the clock showed `#originMs`. */
+  /** The virtual time at which the clock showed `#originMs`. */
   #startedMs: number;
   #originMs: number;
   #rate: number;
-  /** A timer that fires is not early by the clock that its callback reads, whatever rounding does. */
+  /**
+   * The lowest value that `now` may return. A timer raises it to its due time, so that a rounding
+   * error does not make the timer look early to its callback.
+   */
   #floorMs: number;
   #readings = 0;
-  /** In ms of the world; undefined unless the machine is suspended. */
+  /** The virtual time at which the machine was suspended. Undefined while the machine runs. */
   #suspendedMs: number | undefined;
-  /** Time during suspensions, which the monotonic clock lacks. */
+  /** The total time of all suspensions. Only the wall clock includes it. */
   #missedMs = 0;
 
-  /** `originMs`: the first reading. `rate`: milliseconds of this clock in one millisecond of the world. */
+  /** `originMs` is the first reading. `rate` is the ms of this clock per ms of virtual time. */
   constructor(
     process: Process,
     { originMs, rate }: { readonly originMs: number; readonly rate: number },
@@ -43,16 +46,14 @@ export class ProcessClock implements Clock {
     return this.#floorMs;
   }
 
-  /** Runs at the same rate, and does not stop when the machine is suspended. */
+  /** Returns the wall time, which includes past suspensions of the machine. */
   wallTime(): number {
     return EPOCH_MS + this.#reading() + this.#missedMs;
   }
 
   #reading(): number {
-    return (
-      this.#originMs +
-      ((this.#suspendedMs ?? this.#process.world.nowMs) - this.#startedMs) * this.#rate
-    );
+    const worldMs = this.#suspendedMs ?? this.#process.world.nowMs;
+    return this.#originMs + (worldMs - this.#startedMs) * this.#rate;
   }
 
   /** Stops the monotonic clock. */
@@ -60,7 +61,7 @@ export class ProcessClock implements Clock {
     this.#suspendedMs ??= this.#process.world.nowMs;
   }
 
-  /** The monotonic clock goes on from where it stopped. */
+  /** Continues the monotonic clock from the reading at which it stopped. */
   wake(): void {
     if (this.#suspendedMs === undefined) return;
     const missedMs = this.#process.world.nowMs - this.#suspendedMs;
@@ -74,7 +75,8 @@ export class ProcessClock implements Clock {
     const onTimer = (): void => {
       // A timer that fired during a pause can still be cancelled.
       if (event.isCancelled) return;
-      // The machine was suspended since, or its clock has become slower. The clock must not jump.
+      // The timer is early if the machine was suspended meanwhile, or if the clock has slowed down.
+      // Wait again, so that the clock does not jump.
       if (this.#reading() < atMs - ROUNDING_MS) {
         event = arm();
         return;
@@ -83,10 +85,12 @@ export class ProcessClock implements Clock {
       callback();
     };
     let event = arm();
-    return () => void (event.isCancelled = true);
+    return () => {
+      event.isCancelled = true;
+    };
   }
 
-  /** From now on it runs with true time. */
+  /** Ends the drift and any suspension. The clock runs at the rate of virtual time from now on. */
   healRate(): void {
     this.wake();
     this.#originMs = this.now();
@@ -98,8 +102,9 @@ export class ProcessClock implements Clock {
     this.#process.postTurn(() => {
       const before = this.#readings;
       callback();
-      // A turn of a node's loop reads the clock. The next slice of a snapshot, which a node defers too, does not: it runs
-      // between two turns, where the checkers must not look.
+      // A node defers both the turns of its loop and the slices of a snapshot. Only a turn reads
+      // the clock. The checkers must not inspect the node after a slice, which runs between two
+      // turns.
       return this.#readings > before;
     });
   }

@@ -1,9 +1,10 @@
-// A disk that outlives processes. Writes are visible at once and become durable later, in order, one flush at a time. After a
-// crash, any prefix of the pending writes is left, and nothing of a torn write.
+// A simulated disk, which outlives the processes that use it. Writes are visible at once. They
+// become durable later, in order, one flush at a time. A crash keeps a random prefix of the pending
+// writes.
 
 import { QuorateError } from "@quorate/contracts";
 import type { SeededRandom } from "../world/random.ts";
-import type { Planned, World } from "../world/world.ts";
+import type { ScheduledEvent, World } from "../world/world.ts";
 import { type DiskOperation, LogImage } from "./log-image.ts";
 
 const MIN_FLUSH_MS = 0.3;
@@ -12,7 +13,10 @@ const MAX_SLOW_FLUSH_MS = 400;
 /** How many older copies a disk keeps. */
 const MAX_COPIES = 8;
 
-/** Called once, when an operation and all before it are durable, or cannot be. The process receives the result after `delayMs`. */
+/**
+ * Called once for each operation, when it is durable or has failed. The process must receive the
+ * result after `delayMs`.
+ */
 type Report = (delayMs: number, failure?: QuorateError) => void;
 
 export class Disk {
@@ -20,66 +24,69 @@ export class Disk {
   visible: LogImage = new LogImage();
   /** The content after a loss of power. */
   durable: LogImage = new LogImage();
-  /** The contents of wiped disks, and those that an older copy has replaced. */
+  /** The earlier contents of this disk, before each wipe or replacement. */
   readonly lost: LogImage[] = [];
   /** The durable content before each of the latest generations of the store, oldest first. */
   copies: readonly LogImage[] = [];
-  /** Whether an older copy has taken the place of the content. */
+  /** True if the content was replaced by an older copy. */
   isOutdated = false;
-  snapshotRot: "damaged" | "missing" | undefined;
-  /** Set it to make the next flush fail. */
+  snapshotDamage: "damaged" | "missing" | undefined;
+  /** If set, the next flush fails. */
   nextFailure: "diskError" | "diskFull" | undefined;
-  /** Why everything is refused until a new process opens the disk; undefined while it works. */
+  /** If set, every operation fails with this error until a new process opens the disk. */
   failure: QuorateError | undefined;
   /** Nothing becomes durable before this time. */
   stalledUntilMs = 0;
-  /** The time that every flush takes in addition, in ms. */
+  /** An additional delay of every flush, in ms. */
   flushDelayMs = 0;
   readonly #world: World;
   readonly #random: SeededRandom;
-  /** In order of arrival. */
-  readonly #underWay: { readonly operation: DiskOperation; readonly report: Report }[] = [];
-  #flush: Planned | undefined;
-  #decayed: number[] = [];
+  /** The operations that are not durable yet, oldest first. */
+  readonly #pending: { readonly operation: DiskOperation; readonly report: Report }[] = [];
+  #flush: ScheduledEvent | undefined;
+  #damaged: number[] = [];
 
   constructor(world: World, random: SeededRandom) {
     this.#world = world;
     this.#random = random;
   }
 
-  /** The indexes of stored entries that must be rejected, because their checksum or their place is wrong. */
-  get rottenEntries(): readonly number[] {
-    return this.#decayed.filter(
+  /** The indexes of the stored entries that have a wrong checksum or a wrong position. */
+  get damagedEntries(): readonly number[] {
+    return this.#damaged.filter(
       (index) => index > this.durable.base.index && index <= this.durable.lastIndex,
     );
   }
 
-  get isRotten(): boolean {
-    return this.rottenEntries.length > 0 || this.snapshotRot !== undefined;
+  get isDamaged(): boolean {
+    return this.damagedEntries.length > 0 || this.snapshotDamage !== undefined;
   }
 
-  /** The records of entries go bad. False if none of them is stored. */
-  decayEntries(indexes: readonly number[]): boolean {
-    this.#decayed.push(...indexes);
-    return this.rottenEntries.length > 0;
+  /** Damages the entries at these indexes. Returns false if the disk has none of them. */
+  damageEntries(indexes: readonly number[]): boolean {
+    this.#damaged.push(...indexes);
+    return this.damagedEntries.length > 0;
   }
 
-  /** Damages or removes the snapshot. Returns false if there is none, or if the log does not need it. */
-  decaySnapshot(how: "damaged" | "missing"): boolean {
+  /**
+   * Damages or removes the snapshot. Returns false if there is no snapshot, or if a missing
+   * snapshot would do no harm because the log is complete.
+   */
+  damageSnapshot(how: "damaged" | "missing"): boolean {
     const { snapshot, base } = this.durable;
     if (snapshot === undefined || (how === "missing" && base.index === 0)) return false;
-    this.snapshotRot = how;
+    this.snapshotDamage = how;
     return true;
   }
 
-  /** Replaces the content by an older copy, or without one by an empty disk. No process may be running. */
+  /** Replaces the content by an older copy, or empties the disk. No process may be running. */
   replace(copy?: LogImage): void {
     this.lost.push(this.durable);
     this.durable = copy?.copy() ?? new LogImage();
     this.isOutdated = copy !== undefined;
     if (copy === undefined) this.copies = [];
-    this.#decayed = [];
-    this.snapshotRot = undefined;
+    this.#damaged = [];
+    this.snapshotDamage = undefined;
     this.open();
   }
 
@@ -99,38 +106,44 @@ export class Disk {
     return clone;
   }
 
-  /** A new process opens what the last one left. */
+  /** Opens the disk for a new process, which sees only the durable content. */
   open(): void {
     this.failure = undefined;
     this.nextFailure = undefined;
     this.visible = this.durable.copy();
   }
 
-  /** Starts an operation. */
+  /** Makes an operation visible, and queues it for a flush. */
   submit(operation: DiskOperation, report: Report): void {
-    if (this.failure !== undefined) return report(0, this.failure);
-    this.visible.take(operation);
-    this.#underWay.push({ operation, report });
+    if (this.failure !== undefined) {
+      report(0, this.failure);
+      return;
+    }
+    this.visible.apply(operation);
+    this.#pending.push({ operation, report });
     if (this.#flush === undefined) this.#startFlush();
   }
 
-  /** Nothing becomes durable for a while. */
+  /** Delays all flushes for `ms` milliseconds. */
   stall(ms: number): void {
     this.stalledUntilMs = Math.max(this.stalledUntilMs, this.#world.nowMs + ms);
   }
 
-  /** The power goes, or the process: any number of the operations under way may have reached the disk, in order. */
+  /**
+   * Simulates a crash or a power loss. A random prefix of the pending operations becomes durable.
+   */
   crash(): void {
     if (this.#flush !== undefined) this.#flush.isCancelled = true;
     this.#flush = undefined;
     const lostWrites = this.#keepPrefix();
     this.#world.reached.lostWrites += lostWrites;
-    // A torn write fails its checksum and is dropped whole at the next start, so it looks like one that never began.
+    // A torn write fails its checksum and is dropped at the next start. It has the same effect as a
+    // write that never began, so it is only counted.
     if (lostWrites > 0 && this.#random.chance(0.5)) this.#world.reached.tornWrites += 1;
   }
 
   #startFlush(): void {
-    const count = this.#underWay.length;
+    const count = this.#pending.length;
     const durationMs = this.#world.strikes("slowFlush", this.#random)
       ? this.#random.between(MAX_FLUSH_MS, MAX_SLOW_FLUSH_MS)
       : this.#random.between(MIN_FLUSH_MS, MAX_FLUSH_MS);
@@ -144,40 +157,46 @@ export class Disk {
       return;
     }
     this.#flush = undefined;
-    if (this.nextFailure !== undefined) return this.#fail(this.nextFailure === "diskFull");
+    if (this.nextFailure !== undefined) {
+      this.#fail(this.nextFailure === "diskFull");
+      return;
+    }
     const isLate = this.#world.strikes("lateReport", this.#random);
-    for (const { operation, report } of this.#underWay.splice(0, count)) {
+    for (const { operation, report } of this.#pending.splice(0, count)) {
       this.#persist(operation);
       report(isLate ? this.#random.between(0, 30) : 0);
     }
-    if (this.#underWay.length > 0) this.#startFlush();
+    if (this.#pending.length > 0) this.#startFlush();
   }
 
-  /** Fails closed: rejects the pending operations and all later ones. */
+  /** Rejects the pending operations, and all later operations until the disk is opened again. */
   #fail(isFull: boolean): void {
     this.nextFailure = undefined;
+    const reason = isFull ? "no space left on the disk" : "input/output error";
     this.failure = new QuorateError({
       code: "QUORATE_STORAGE_FAILED",
-      message: `The simulated disk refused a write: ${isFull ? "no space left on the disk" : "input/output error"}.`,
-      hint: "Part of the simulation: the node must stop, and may come back when the disk works again.",
+      message: `The simulated disk refused a write: ${reason}.`,
+      hint: "This is an injected fault. The node must stop, and may restart later.",
       details: { cause: isFull ? "ENOSPC" : "EIO" },
     });
-    for (const { report } of this.#underWay) report(0, this.failure);
+    for (const { report } of this.#pending) report(0, this.failure);
     this.#keepPrefix();
   }
 
   #persist(operation: DiskOperation): void {
     const before = operation.kind === "notes" ? this.durable.copy() : undefined;
-    this.durable.take(operation);
+    this.durable.apply(operation);
     if (before !== undefined && this.durable.generation > before.generation) {
       this.copies = [...this.copies, before].slice(-MAX_COPIES);
     }
   }
 
-  /** Makes a random prefix of the operations under way durable, and drops the others. Returns how many it dropped. */
+  /**
+   * Persists a random prefix of the pending operations. Drops the rest, and returns their number.
+   */
   #keepPrefix(): number {
-    const kept = this.#random.integer(this.#underWay.length + 1);
-    for (const { operation } of this.#underWay.splice(0, kept)) this.#persist(operation);
-    return this.#underWay.splice(0).length;
+    const kept = this.#random.integer(this.#pending.length + 1);
+    for (const { operation } of this.#pending.splice(0, kept)) this.#persist(operation);
+    return this.#pending.splice(0).length;
   }
 }

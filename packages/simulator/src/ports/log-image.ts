@@ -1,5 +1,5 @@
-// The log and the latest snapshot on a disk as plain data, with the effects of each operation. A disk has two images: the
-// visible one, and the one that would survive a loss of power.
+// The content of a disk as plain data: the log, the latest snapshot and the notes. A disk has two
+// images: the visible content, and the content that would survive a power loss.
 
 import type { Configuration, Entry, EntryId, HardState, LogWrite } from "@quorate/contracts";
 import type { ChecksummedSnapshot, StoreIdentity } from "@quorate/contracts";
@@ -11,15 +11,15 @@ export type SnapshotImage = { readonly stored: ChecksummedSnapshot; readonly con
 
 export type PlacedConfiguration = { readonly index: number; readonly configuration: Configuration };
 
-/** Something that changes what is stored. */
+/** An operation that a process submits to its disk. */
 export type DiskOperation =
   | { readonly kind: "initialise"; readonly identity: StoreIdentity }
   | { readonly kind: "write"; readonly write: LogWrite }
   | { readonly kind: "compact"; readonly base: EntryId }
-  /** A whole snapshot takes the place of an older one. */
+  /** Replaces the snapshot atomically. */
   | { readonly kind: "snapshot"; readonly snapshot: SnapshotImage }
   | { readonly kind: "notes"; readonly notes: string }
-  /** Changes nothing; complete when everything before it is. */
+  /** Changes nothing. It completes when all earlier operations are durable. */
   | { readonly kind: "barrier" };
 
 /** The notes of `@quorate/node`. A node begins a new generation at every start and every minute. */
@@ -43,21 +43,24 @@ export class LogImage implements LogContent {
   notes: string | undefined;
   /** The content of `notes`. */
   parsedNotes: StoreNotes = {};
-  /** The id in the notes. Before the first start it is "none". */
+  /** The cluster id in the notes. It is "none" before the first start. */
   clusterId = "none";
   entries: Entry[] = [];
-  /** The source of the configuration as of the base, if there is one. */
+  /** The configuration as of the base, or the compacted entry that contains it. */
   #baseConfiguration: Entry | Configuration | undefined;
-  /** Decoded on request, because a storage accepts any bytes. Kept until it changes, because every turn requests it. */
+  /**
+   * A cache for `configuration`, which every turn reads. Entries are decoded only on request,
+   * because a storage must accept any bytes.
+   */
   #newest: { readonly found: PlacedConfiguration | undefined } | undefined;
 
-  /** The newest configuration in the log with its index; undefined if it is still the one that formed the cluster. */
+  /** The newest configuration in the log or its base. Undefined if the store has none yet. */
   get configuration(): PlacedConfiguration | undefined {
     this.#newest ??= { found: this.#findNewest() };
     return this.#newest.found;
   }
 
-  /** 0 before the first start. */
+  /** The generation in the notes. It is 0 before the first start. */
   get generation(): number {
     return this.parsedNotes.history?.generation ?? 0;
   }
@@ -74,7 +77,7 @@ export class LogImage implements LogContent {
     return this.entries.at(-1)?.term ?? this.base.term;
   }
 
-  /** True if the entry is here, or in the snapshot that has taken the place of the log's beginning. */
+  /** Returns true if the log has the entry, or if the snapshot covers its index. */
   holds(index: number, term: number): boolean {
     return (
       index <= (this.snapshot?.stored.index ?? 0) ||
@@ -87,19 +90,19 @@ export class LogImage implements LogContent {
     return this.entries[index - this.base.index - 1];
   }
 
-  /** The term at `index`, also of the base; undefined outside the log. */
+  /** Returns the term of an entry or of the base. Returns undefined for any other index. */
   termAt(index: number): number | undefined {
     return index === this.base.index ? this.base.term : this.entryAt(index)?.term;
   }
 
-  /** A copy that later operations on either side do not share. */
+  /** Returns an independent copy. */
   copy(): LogImage {
     const image: LogImage = Object.assign(new LogImage(), this, { entries: this.entries.slice() });
     image.#baseConfiguration = this.#baseConfiguration;
     return image;
   }
 
-  take(operation: DiskOperation): void {
+  apply(operation: DiskOperation): void {
     if (operation.kind === "initialise") this.identity = operation.identity;
     if (operation.kind === "write") this.#write(operation.write);
     if (operation.kind === "compact") this.#compact(operation.base);
@@ -147,7 +150,7 @@ function parseNotes(notes: string): StoreNotes {
   try {
     return JSON.parse(notes) as StoreNotes;
   } catch {
-    // To a storage, notes are any text.
+    // A storage must accept any string as notes.
     return {};
   }
 }

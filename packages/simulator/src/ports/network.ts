@@ -1,20 +1,20 @@
-// The network between all nodes: it loses, repeats, delays, holds back and reorders messages, brings old ones back, and has
-// links that can be cut or slow in each direction.
+// The network between the nodes of a cluster. It loses, duplicates, replays, delays and reorders
+// messages. Each direction of a link can be cut or slowed down.
 
 import type { Codec, Message, NodeId, Transport, TransportReceiver } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/node";
-import { getOrInsert } from "../checkers/checker.ts";
 import type { ActionOf, LinkName } from "../faults/action.ts";
+import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
 import { AddressBook } from "./address-book.ts";
 import type { Process } from "./process.ts";
-import { ChunkWatch, received, type Sent } from "./wire.ts";
+import { ChunkCounter, received, type Sent } from "./wire.ts";
 
 /** The bounds of the usual delay of a message. */
 const MIN_DELAY_MS = 0.2;
 const MAX_DELAY_MS = 3;
-/** How many old messages of each type are kept for replay: those of the last few seconds. */
+/** How many old messages of each type are kept for replay. That covers a few seconds. */
 const REMEMBERED_MESSAGES = 256;
 /** A message that would wait longer than this at a slow link is dropped. */
 const MAX_QUEUE_MS = 2_000;
@@ -23,11 +23,11 @@ const MAX_QUEUE_MS = 2_000;
 type Endpoint = {
   readonly process: Process;
   readonly maxMessageBytes: number;
-  /** How the node's build writes and reads messages. */
+  /** The codec of the node's build. */
   readonly codec: Codec | undefined;
   /** Called for every message that arrives, before the node receives it. */
   readonly onReceive: (message: Message) => void;
-  /** Called for every message that really leaves. */
+  /** Called for every message that the process sends before it crashes. */
   readonly onSend: (message: Message) => void;
 };
 
@@ -39,29 +39,31 @@ type Link = {
   lastArrivalSentMs: number;
   /** How long a slow link takes for one message; 0 for a link that is not slow. */
   messageMs: number;
-  /** Until when a slow link is busy with what was sent before. */
+  /** The time until which a slow link is busy with earlier messages. */
   busyUntilMs: number;
 };
 
-/** Which message is held back, and what it waits for. `arrive` is set when there is such a message. */
+/**
+ * A `hold` fault in progress. `arrive` is set once a message is held, and delivers that message.
+ */
 type Hold = ActionOf<"hold"> & { arrive?: () => void };
 
 export class Network {
   readonly #world: World;
   readonly #random: SeededRandom;
   readonly #longestDelayMs: number;
-  readonly #chunks: ChunkWatch;
-  /** By sender and receiver, so that no name is built for each message. */
+  readonly #chunks: ChunkCounter;
+  /** The links by sender and receiver. Nested maps avoid building a string for each message. */
   readonly #links = new Map<NodeId, Map<NodeId, Link>>();
   readonly #listeners = new Map<NodeId, Listener>();
-  /** Every listener that has not left. The process of a snapshot waits here for its return. */
+  /** The listener of each process that has not left. A suspended process needs it for `rejoin`. */
   readonly #listenerOf = new WeakMap<Process, Listener>();
-  /** The store that each server has used last. */
+  /** The latest incarnation of each server. */
   readonly #incarnations = new Map<NodeId, string>();
-  /** By type, so that the rare ones come again as often as the heartbeats. */
+  /** Old messages for replay, by type. So rare types are replayed as often as heartbeats. */
   readonly #remembered = new Map<string, Sent[]>();
   readonly #holds = new Set<Hold>();
-  /** The time that every message from or to a node takes in addition, in ms. */
+  /** An additional delay of every message from or to a node, in ms. */
   readonly #latenciesMs = new Map<NodeId, number>();
   #sent = 0;
   #failures = 0;
@@ -70,7 +72,7 @@ export class Network {
     this.#world = world;
     this.#random = random;
     this.#longestDelayMs = longestDelayMs;
-    this.#chunks = new ChunkWatch(world.reached);
+    this.#chunks = new ChunkCounter(world.reached);
   }
 
   /** Returns the transport for one process of a node. */
@@ -111,7 +113,7 @@ export class Network {
     };
   }
 
-  /** A process that was set back listens again. Its old connections no longer exist. */
+  /** Lets a reverted process listen again. Its old connections no longer exist. */
   rejoin(nodeId: NodeId, process: Process): void {
     const listener = this.#listenerOf.get(process);
     if (listener === undefined) return;
@@ -120,7 +122,7 @@ export class Network {
     this.#connect();
   }
 
-  /** A process stops listening. */
+  /** Removes the listener of a process, and closes its connections. */
   leave(nodeId: NodeId, process: Process): void {
     this.#listenerOf.delete(process);
     if (this.#listeners.get(nodeId)?.process !== process) return;
@@ -128,7 +130,10 @@ export class Network {
     this.#disconnect([...this.#listeners.keys()].map((to): LinkName => `${nodeId}>${to}`));
   }
 
-  /** Cuts links, and returns a function that restores them. A link that was cut twice must be restored twice. */
+  /**
+   * Cuts links, and returns a function that restores them. A link that was cut twice must be
+   * restored twice.
+   */
   cut(names: readonly LinkName[]): () => void {
     this.#disconnect(names);
     const links = names.map((name) => this.#link(...endsOf(name)));
@@ -139,7 +144,7 @@ export class Network {
     };
   }
 
-  /** Links take so long for each message from now on; 0 makes them fast again. */
+  /** Sets the time for which each message occupies these links. 0 makes them fast again. */
   slow(names: readonly LinkName[], messageMs: number): void {
     for (const name of names) this.#link(...endsOf(name)).messageMs = messageMs;
   }
@@ -150,8 +155,8 @@ export class Network {
   }
 
   /**
-   * Holds back the next message that fits, until its receiver has changed: a random delay rarely ends at that one moment.
-   * Returns a function that ends this, and lets the message arrive.
+   * Holds the next matching message until its receiver changes its role, term or leader. A random
+   * delay would rarely end at that moment. Returns a function that releases the message.
    */
   hold(action: ActionOf<"hold">): () => void {
     const hold = { ...action };
@@ -159,18 +164,23 @@ export class Network {
     return () => this.#release(hold);
   }
 
-  /** Releases the messages that were held until a change of the node that this turn has brought. */
-  turned(id: NodeId, before: NodeStatus | undefined, status: NodeStatus): void {
+  /** Releases the messages that were waiting for a change that this turn of the node has made. */
+  onTurn(id: NodeId, before: NodeStatus | undefined, status: NodeStatus): void {
     for (const hold of this.#holds) {
-      if (hold.arrive && hold.node === id && before?.[hold.until] !== status[hold.until])
+      if (hold.arrive && hold.node === id && before?.[hold.until] !== status[hold.until]) {
         this.#release(hold);
+      }
     }
   }
 
   /** Restores all links and releases all messages. Messages that are late stay late. */
   heal(): void {
-    for (const links of this.#links.values())
-      links.forEach((link) => Object.assign(link, { cuts: 0, messageMs: 0 }));
+    for (const links of this.#links.values()) {
+      for (const link of links.values()) {
+        link.cuts = 0;
+        link.messageMs = 0;
+      }
+    }
     for (const hold of this.#holds) this.#release(hold);
     this.#connect();
   }
@@ -193,7 +203,10 @@ export class Network {
     }
   }
 
-  /** Every second failure closes the connections. The others are silent, like a loss of power. */
+  /**
+   * Ends connections. Every second call notifies the peers. The others are silent, like a power
+   * loss.
+   */
   #disconnect(names: readonly LinkName[]): void {
     for (const [from, to] of names.map(endsOf)) {
       this.#listeners.get(from)?.book.disconnect(to);
@@ -215,17 +228,22 @@ export class Network {
   }
 
   #send(sent: Sent): void {
-    const [world, random] = [this.#world, this.#random];
-    if (world.strikes("loss", random)) return this.#chunks.lost(sent.message);
+    const world = this.#world;
+    const random = this.#random;
+    if (world.strikes("loss", random)) {
+      this.#chunks.lost(sent.message);
+      return;
+    }
     this.#travel(sent);
     if (world.strikes("duplicate", random)) this.#travel(sent);
     if (world.faults.replay === 0) return;
     if (this.#remembered.size > 0 && world.strikes("replay", random)) {
-      this.#travel(random.pick(random.pick([...this.#remembered.values()])));
+      const ofOneType = random.pick([...this.#remembered.values()]);
+      this.#travel(random.pick(ofOneType));
     }
-    const alike = getOrInsert(this.#remembered, sent.message.type, []);
-    alike[alike.length < REMEMBERED_MESSAGES ? alike.length : this.#sent % REMEMBERED_MESSAGES] =
-      sent;
+    const kept = getOrInsert(this.#remembered, sent.message.type, []);
+    if (kept.length < REMEMBERED_MESSAGES) kept.push(sent);
+    else kept[this.#sent % REMEMBERED_MESSAGES] = sent;
     this.#sent += 1;
   }
 
@@ -251,12 +269,16 @@ export class Network {
   #arrive(sent: Sent, link: Link, sentMs: number): void {
     const { reached, trace } = this.#world;
     for (const hold of this.#holds) {
-      if (hold.arrive || hold.message !== sent.message.type || hold.node !== sent.message.to)
+      if (hold.arrive || hold.message !== sent.message.type || hold.node !== sent.message.to) {
         continue;
+      }
       hold.arrive = () => this.#arrive(sent, link, sentMs);
       return;
     }
-    if (link.cuts > 0) return this.#chunks.lost(sent.message);
+    if (link.cuts > 0) {
+      this.#chunks.lost(sent.message);
+      return;
+    }
     const listener = this.#listeners.get(sent.message.to);
     if (listener === undefined || listener.process.isSuspended) return;
     if (sentMs < link.lastArrivalSentMs) reached.reorderedMessages += 1;

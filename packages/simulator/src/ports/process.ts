@@ -1,9 +1,10 @@
-// One process of a node, from its start to its crash. It can be paused, and it can crash at any moment, also in the middle of a
-// turn: then the remaining effects of the turn do not happen.
+// One process of a node, from its start to its crash. A process can be paused, and it can crash at
+// any moment. After a crash in the middle of a turn, the remaining effects of that turn are
+// dropped.
 
-import type { Planned, World } from "../world/world.ts";
+import type { ScheduledEvent, World } from "../world/world.ts";
 
-/** The shortest time in which an event loop comes round. */
+/** The shortest time between two iterations of an event loop. */
 const TURN_MS = 0.05;
 
 /** The node's loop. `delayMs` returns by how much its next turn is late. */
@@ -13,14 +14,16 @@ export class Process {
   readonly world: World;
   isAlive = true;
   isPaused = false;
-  /** Whether the whole machine is suspended; it receives nothing then. */
+  /** True if the whole machine is suspended. Messages to it are dropped. */
   isSuspended = false;
-  /** Number of effects on the outside world until the process dies in the middle of a turn. */
+  /**
+   * The number of messages and disk operations that the process may still start before it crashes.
+   */
   effectsLeft: number = Infinity;
   readonly #loop: Loop;
   /** Work that has arrived during a pause. */
   readonly #held: (() => void)[] = [];
-  /** Calls of clients that wait for this process; while there are any, a turn may settle promises. */
+  /** The number of client calls in progress. While there are any, a turn may settle promises. */
   #openCalls = 0;
 
   constructor(world: World, loop: Loop) {
@@ -28,8 +31,8 @@ export class Process {
     this.#loop = loop;
   }
 
-  /** Work that reaches this process in `delayMs`: later if it is paused then, never if it is dead. */
-  post(delayMs: number, work: () => void): Planned {
+  /** Runs `work` after `delayMs`. A pause delays the work, and a crash drops it. */
+  post(delayMs: number, work: () => void): ScheduledEvent {
     return this.world.after(delayMs, () => {
       if (!this.isAlive) return;
       if (this.isPaused) this.#held.push(work);
@@ -45,7 +48,10 @@ export class Process {
     });
   }
 
-  /** Defers work to the next iteration of the event loop. `work` returns whether it was a turn of the node's loop. */
+  /**
+   * Defers work to the next iteration of the event loop. `work` returns whether it was a turn of
+   * the node's loop.
+   */
   postTurn(work: () => boolean): void {
     this.post(TURN_MS + this.#loop.delayMs(), () => {
       const wasTurn = work();
@@ -54,7 +60,7 @@ export class Process {
     });
   }
 
-  /** Passes the result of a call to a client, which outlives the process. A call to a process that crashes has no result. */
+  /** Passes the result of a call to a client. If the process crashes first, no callback runs. */
   reply<T>(call: Promise<T>, onValue: (value: T) => void, onError: (error: unknown) => void): void {
     this.#openCalls += 1;
     const end = (deliver: () => void): void => {
@@ -68,7 +74,7 @@ export class Process {
     this.world.promisesSettled();
   }
 
-  /** Called before every effect on the outside world: false if the process has died. */
+  /** Counts a message or a disk operation. Returns false if the process has crashed before it. */
   mayAct(): boolean {
     this.effectsLeft -= 1;
     if (this.effectsLeft < 0) this.isAlive = false;

@@ -1,5 +1,5 @@
-// The log storage and the snapshot store that a node sees: one process's handles on a disk. A snapshot takes its place in one
-// flush of the disk, so a crash leaves the old one or the new one, whole.
+// The log storage and the snapshot store of one process, on a simulated disk. A snapshot replaces
+// the previous snapshot in one flush, so a crash never leaves a partial snapshot.
 
 import { type LogStorage, QuorateError, type ChecksummedSnapshot } from "@quorate/contracts";
 import type {
@@ -22,7 +22,7 @@ import type { Disk } from "./disk.ts";
 import type { DiskOperation, SnapshotImage } from "./log-image.ts";
 import type { Process } from "./process.ts";
 
-/** How long it takes to read, or to hand over a chunk. */
+/** The duration of a read, and of the write of a snapshot chunk. */
 const READ_MS = 0.2;
 
 /** The access of a process to its disk. `onSubmit` sees every operation before it takes effect. */
@@ -35,7 +35,7 @@ export type Handle = {
 export function simulatedStorage(handle: Handle): LogStorage {
   const { process, disk } = handle;
   let closing: Promise<void> | undefined;
-  /** Runs a call at once, and turns what it throws into a rejection. */
+  /** Runs a call synchronously, and converts an exception to a rejection. */
   const whileOpen = <T>(call: () => Promise<T>): Promise<T> => {
     try {
       refuseIfClosed(closing !== undefined);
@@ -48,18 +48,20 @@ export function simulatedStorage(handle: Handle): LogStorage {
     supports: { durable: true },
     load: () =>
       whileOpen(() => {
-        refuseRotten(disk.rottenEntries[0]);
+        refuseDamaged(disk.damagedEntries[0]);
         const stored = storedStateOf(disk.visible);
-        return soon(process, () => stored);
+        return afterReadDelay(process, () => stored);
       }),
     read: (range) =>
       whileOpen(() => {
         if (disk.failure !== undefined) throw disk.failure;
         const entries = readLog(disk.visible, range);
-        refuseRotten(
-          disk.rottenEntries.find((index) => range.firstIndex <= index && index <= range.lastIndex),
+        refuseDamaged(
+          disk.damagedEntries.find(
+            (index) => range.firstIndex <= index && index <= range.lastIndex,
+          ),
         );
-        return soon(process, () => entries);
+        return afterReadDelay(process, () => entries);
       }),
     initialise: (identity) =>
       whileOpen(() => {
@@ -76,7 +78,8 @@ export function simulatedStorage(handle: Handle): LogStorage {
     close: () => {
       const drain = () =>
         disk.failure === undefined ? submit(handle, { kind: "barrier" }) : Promise.resolve();
-      return (closing ??= drain().catch(() => undefined));
+      closing ??= drain().catch(() => undefined);
+      return closing;
     },
   };
 }
@@ -89,7 +92,7 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
     if (disk.failure !== undefined) throw disk.failure;
   };
   const whileUsable = <T>(work: () => T): Promise<T> =>
-    soon(process, () => {
+    afterReadDelay(process, () => {
       refuseUnusable();
       return work();
     });
@@ -123,7 +126,9 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
         await install({ stored, content }, expected ?? stored);
         return stored;
       },
-      abort: async () => void (isOver = true),
+      abort: async () => {
+        isOver = true;
+      },
     };
   };
   const readerOf = (snapshot: SnapshotImage | undefined): SnapshotReader | undefined => {
@@ -134,10 +139,12 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
       read: (offsetBytes, lengthBytes) =>
         whileUsable(() => {
           refuseIfClosed(isOver);
-          if (disk.snapshotRot !== undefined) throw snapshotCorrupt();
+          if (disk.snapshotDamage !== undefined) throw snapshotCorrupt();
           return snapshot.content.subarray(offsetBytes, offsetBytes + lengthBytes);
         }),
-      close: async () => void (isOver = true),
+      close: async () => {
+        isOver = true;
+      },
     };
   };
 
@@ -145,14 +152,16 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
     load: () => whileUsable(() => readableOn(disk)?.stored),
     create: (position) => whileUsable(() => writerAt(position)),
     openLatest: () => whileUsable(() => readerOf(readableOn(disk))),
-    close: async () => void (isClosed = true),
+    close: async () => {
+      isClosed = true;
+    },
   };
 }
 
 /** Only a durable snapshot can be read. */
-function readableOn({ snapshotRot, durable }: Disk): SnapshotImage | undefined {
-  if (snapshotRot === "damaged") throw snapshotCorrupt();
-  return snapshotRot === "missing" ? undefined : durable.snapshot;
+function readableOn({ snapshotDamage, durable }: Disk): SnapshotImage | undefined {
+  if (snapshotDamage === "damaged") throw snapshotCorrupt();
+  return snapshotDamage === "missing" ? undefined : durable.snapshot;
 }
 
 function refuseUnexpected(
@@ -161,18 +170,19 @@ function refuseUnexpected(
 ): void {
   if (sizeBytes === expected.sizeBytes && checksum === expected.checksum) return;
   throw snapshotCorrupt(
-    `${sizeBytes} bytes with checksum ${checksum} instead of what was expected`,
+    `it has ${sizeBytes} bytes with checksum ${checksum}, ` +
+      `but ${expected.sizeBytes} bytes with checksum ${expected.checksum} were expected`,
   );
 }
 
 function refuseStale({ visible }: Disk, { index }: SnapshotPosition): void {
   const latest = visible.snapshot?.stored.index ?? 0;
   if (index > latest) return;
-  const message = `A snapshot at index ${index} goes no further than the latest one, at ${latest}.`;
+  const message = `The snapshot at index ${index} is not newer than the snapshot at ${latest}.`;
   throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
 }
 
-/** Resolves when the operation is durable. After a crash of the process, it never reaches the disk and never settles. */
+/** Resolves when the operation is durable. Never settles if the process crashes first. */
 function submit({ process, disk, onSubmit }: Handle, operation: DiskOperation): Promise<void> {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   if (!process.mayAct()) return promise;
@@ -184,7 +194,7 @@ function submit({ process, disk, onSubmit }: Handle, operation: DiskOperation): 
 }
 
 /** Runs `work` in the process after the time of a read. */
-function soon<T>(process: Process, work: () => T): Promise<T> {
+function afterReadDelay<T>(process: Process, work: () => T): Promise<T> {
   const { promise, resolve, reject } = Promise.withResolvers<T>();
   process.postResult(READ_MS, () => {
     try {
@@ -200,7 +210,7 @@ function refuseIfClosed(isClosed: boolean): void {
   if (isClosed) throw storeClosed("a simulated disk");
 }
 
-function refuseRotten(index: number | undefined): void {
+function refuseDamaged(index: number | undefined): void {
   if (index === undefined) return;
   throw logCorrupt({
     file: "The simulated log",
@@ -210,7 +220,7 @@ function refuseRotten(index: number | undefined): void {
 }
 
 function snapshotCorrupt(what = "its bytes have changed on the disk"): QuorateError {
-  const hint = "Part of the simulation: the node must not go on from it.";
+  const hint = "This is an injected fault. The node must not use the snapshot.";
   const message = `The simulated snapshot is damaged: ${what}.`;
   return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message, hint });
 }

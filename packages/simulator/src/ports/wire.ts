@@ -1,12 +1,12 @@
-// A message under way. Between nodes whose builds have codecs it is bytes: written by its sender's, read by its receiver's.
-// Snapshot chunks are counted when they are lost, repeated, or mixed with those of another snapshot.
+// A message in flight. If the builds have codecs, the sender's codec encodes the message and the
+// receiver's codec decodes it. This file also counts the faults that hit snapshot chunks.
 
 import { type Codec, codeOf, type Message } from "@quorate/contracts";
 import type { SnapshotRequest } from "@quorate/core";
 import { isSameBytes } from "../checkers/checker.ts";
 import type { ReachedCounters } from "../world/reached.ts";
 
-/** A message, the store of the server that sent it, and how that server writes. */
+/** A message with the identity and the codec of its sender. */
 export type Sent = {
   readonly message: Message;
   readonly incarnation: string;
@@ -14,7 +14,9 @@ export type Sent = {
   readonly codec?: Codec | undefined;
 };
 
-/** Returns the message that the receiver decodes; undefined if its codec rejects the bytes, which are dropped then. */
+/**
+ * Returns the message as the receiver decodes it. Returns undefined if its codec rejects the bytes.
+ */
 export function received(
   sent: Sent,
   reader: Codec | undefined,
@@ -32,8 +34,8 @@ export function received(
 }
 
 /**
- * Commands are identified by their array of bytes, because two of them may have the same content. Decoded bytes that equal the
- * sent ones are therefore replaced by the sent array.
+ * Replaces the decoded data of each entry by the array that was sent, if their bytes are equal. The
+ * checkers identify a command by its array, because two commands may have the same bytes.
  */
 function withSameData(read: Message, sent: Message): Message {
   if (read.type !== "appendRequest" || sent.type !== "appendRequest") return read;
@@ -44,8 +46,8 @@ function withSameData(read: Message, sent: Message): Message {
   return { ...read, entries };
 }
 
-/** Follows the snapshot transfers of one network. */
-export class ChunkWatch {
+/** Counts the snapshot chunks that are lost, repeated, or mixed with those of another snapshot. */
+export class ChunkCounter {
   readonly #counters: ReachedCounters;
   /** The transfer that each receiver has seen last. */
   readonly #transfers = new Map<
@@ -66,8 +68,9 @@ export class ChunkWatch {
     const { to, lastIncludedIndex, lastIncludedTerm, from, offsetBytes, sizeBytes, data } = message;
     const name = [lastIncludedIndex, lastIncludedTerm, from].join();
     const before = this.#transfers.get(to);
-    if (before !== undefined && before.name !== name && !before.isWhole)
+    if (before !== undefined && before.name !== name && !before.isWhole) {
       this.#counters.chunksMixed += 1;
+    }
     const transfer =
       before?.name === name ? before : { name, offsets: new Set<number>(), isWhole: false };
     if (transfer.offsets.has(offsetBytes)) this.#counters.chunksRepeated += 1;

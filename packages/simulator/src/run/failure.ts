@@ -1,18 +1,19 @@
-// The error of a failed run: the violated property, the reason, the last events, and the call that reproduces the run.
+// The error of a failed run. Its message has the violated property, the latest events, the state of
+// each node, and a call that repeats the run.
 
 import type { TimedAction } from "../faults/action.ts";
 import type { Settings } from "../options/options.ts";
-import { PLAYGROUND_URL, scenarioText } from "./scenario.ts";
 import type { HistoryEvent } from "../workload/history.ts";
+import { PLAYGROUND_URL, scenarioText } from "./scenario.ts";
 
-/** A property was violated. */
+/** The error with which a simulation rejects if a property is violated. */
 export class SimulationFailure extends Error {
   override readonly name = "SimulationFailure";
   readonly code = "QUORATE_SIMULATION_FAILED";
   readonly seed: number;
   /** The name of the property, for example `election safety`. */
   readonly property: string;
-  /** The violation, without the instructions of `message`. */
+  /** The description of the violation, without the trace and the instructions in `message`. */
   readonly finding: string;
   /** Virtual time of the violation in ms. */
   readonly atMs: number;
@@ -20,11 +21,11 @@ export class SimulationFailure extends Error {
   readonly settings: Settings;
   /** The latest events, oldest first. */
   readonly trace: readonly string[];
-  /** The operations of the clients until then, at the latest cluster that they reached. */
+  /** The operations of the clients so far, on the latest cluster id that they reached. */
   readonly history: readonly HistoryEvent[];
-  /** The injected faults until then, as a script for another run. */
+  /** The faults that were injected so far, as a script for another run. */
   readonly script: readonly TimedAction[];
-  /** A smaller run that violates the same property; undefined if none was searched for. */
+  /** A smaller run that violates the same property. Undefined if the run was not shrunk. */
   readonly shrunk: Settings | undefined;
   readonly #facts: FailureFacts;
 
@@ -42,14 +43,14 @@ export class SimulationFailure extends Error {
     this.#facts = facts;
   }
 
-  /** Returns this failure with a smaller run that reproduces it, and a link to the playground if that can run it. */
+  /** Returns a copy of this failure with a smaller run, and with a playground link to that run. */
   withShrunk(settings: Settings, link: string | undefined): SimulationFailure {
     return new SimulationFailure({ ...this.#facts, shrunk: settings, link });
   }
 }
 
 type FailureFacts = Omit<SimulationFailure, keyof Error | "code" | "seed" | "withShrunk"> & {
-  /** Each node in words. */
+  /** A description of each node. */
   readonly nodes: readonly string[];
   /** Names of the builds in the cluster. */
   readonly builds: readonly string[];
@@ -59,9 +60,10 @@ type FailureFacts = Omit<SimulationFailure, keyof Error | "code" | "seed" | "wit
   readonly cause?: unknown;
 };
 
-/** Printed with links to the default address, which is on the local machine. */
+/** Follows a link to the default address of the playground, which is on the local machine. */
 const whereToServe =
-  "\n(served by `pnpm --filter @quorate/playground dev` in Quorate's repository; the option playgroundUrl names another place)";
+  "(served by `pnpm --filter @quorate/playground dev` in Quorate's repository; " +
+  "set the option playgroundUrl to use another address)";
 
 function describeFailure(facts: FailureFacts): string {
   const { property, finding, atMs, settings, trace, nodes, builds, shrunk, link } = facts;
@@ -72,15 +74,22 @@ function describeFailure(facts: FailureFacts): string {
     facts.isApplication
       ? `The same run again: simulateApplication with the same options and seed: ${settings.seed}`
       : `The same run again:\n${describeSettings(settings, builds)}`,
-    shrunk && `A smaller run that fails alike, as a test:\n${describeSettings(shrunk, builds)}`,
-    shrunk && `as a file for quorate-simulate --script FILE:\n${scenarioText(shrunk)}`,
-    link &&
-      `and as a link to the playground:\n${link}${link.startsWith(PLAYGROUND_URL) ? whereToServe : ""}`,
   ];
-  return paragraphs.filter((paragraph) => paragraph !== undefined).join("\n\n");
+  if (shrunk !== undefined) {
+    paragraphs.push(
+      `A smaller run with the same failure, as a test:\n${describeSettings(shrunk, builds)}`,
+      `As a file for quorate-simulate --script FILE:\n${scenarioText(shrunk)}`,
+    );
+  }
+  if (link !== undefined) {
+    const lines = ["As a link to the playground:", link];
+    if (link.startsWith(PLAYGROUND_URL)) lines.push(whereToServe);
+    paragraphs.push(lines.join("\n"));
+  }
+  return paragraphs.join("\n\n");
 }
 
-/** Returns a call that reproduces the simulation, with the builds if there are several. */
+/** Formats a call of `simulate` that repeats the run. Names the builds if there are several. */
 function describeSettings(settings: Settings, builds: readonly string[]): string {
   const faults = Object.fromEntries(
     Object.entries(settings.faults).filter(([, strength]) => strength > 0),
@@ -89,12 +98,11 @@ function describeSettings(settings: Settings, builds: readonly string[]): string
     describeField(name, value),
   );
   const mixed = builds.length > 1 ? [`  builds, // ${builds.join(", ")}`] : [];
-  return ["await simulate({", ...fields, ...mixed, "  stateMachine,", "  workload,", "});"].join(
-    "\n",
-  );
+  const lines = ["await simulate({", ...fields, ...mixed, "  stateMachine,", "  workload,", "});"];
+  return lines.join("\n");
 }
 
-/** Field by field; a script action by action. */
+/** Formats an option as one line of source code. A script gets one line for each action. */
 function describeField(name: string, value: unknown): string {
   if (name !== "script" || !Array.isArray(value)) return `  ${name}: ${inSource(value)},`;
   return [`  script: [`, ...value.map((action) => `    ${inSource(action)},`), `  ],`].join("\n");

@@ -1,23 +1,23 @@
-// One run: starts a cluster, injects faults, ends them, and checks that the cluster serves all clients again and that all
-// replicas are equal.
+// The course of one run. It starts a cluster, injects faults, and ends them. Then it checks that
+// the cluster serves clients again, and that all replicas become equal.
 
 import { snapshotBytes } from "@quorate/contracts/internal";
 import { isSameBytes } from "../checkers/checker.ts";
 import { isCurrent, isMember } from "../checkers/configurations.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import { SimulationFailure } from "./failure.ts";
+import type { Machine } from "../cluster/machine.ts";
 import type { TimedAction } from "../faults/action.ts";
 import type { FaultKind } from "../faults/fault-options.ts";
 import { beginLastingDelay, SLOW_ELECTION_MS } from "../faults/lasting-delay.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
-import type { Machine } from "../cluster/machine.ts";
 import type { Settings } from "../options/options.ts";
-import { damageIn, type ReachedCounters } from "../world/reached.ts";
 import type { Clients } from "../workload/clients.ts";
 import type { HistoryEvent } from "../workload/history.ts";
+import { damageIn, type ReachedCounters } from "../world/reached.ts";
+import { SimulationFailure } from "./failure.ts";
 
-/** How often the end of the recovery is looked for, in ms. */
-const LOOK_MS = 20;
+/** The interval at which a run checks the condition that it waits for, in ms. */
+const POLL_MS = 20;
 
 /** A run in which every property held. */
 export type SimulationResult = {
@@ -26,15 +26,15 @@ export type SimulationResult = {
   readonly settings: Settings;
   /** Virtual time that passed, in ms. */
   readonly simulatedMs: number;
-  /** From the last fault until clients were served again, in ms. */
+  /** The time from the last fault until clients were served again, in ms. */
   readonly recoveryMs: number;
-  /** With `lastingDelay`: from the crash until another term has committed an entry, in ms. */
+  /** With `lastingDelay`, the time from the leader's crash until the next commit, in ms. */
   readonly slowElectionMs: number | undefined;
   /** Number of events in virtual time. */
   readonly events: number;
-  /** Hash of all events and their times; equal for equal runs. */
+  /** A hash of all events and their times. It is equal for equal runs. */
   readonly traceHash: string;
-  /** Committed entries, of all clusters of the run. */
+  /** The number of committed entries, in all cluster ids together. */
   readonly committed: number;
   readonly operations: {
     readonly invoked: number;
@@ -50,9 +50,11 @@ export type SimulationResult = {
   readonly reached: ReachedCounters;
   /** The injected faults with their times, except those of single messages, flushes and turns. */
   readonly script: readonly TimedAction[];
-  /** The operations of the clients at the first cluster, without those that had no effect. */
+  /** The operations on the first cluster id, except those that were refused without effect. */
   readonly history: readonly HistoryEvent[];
-  /** The same for each later cluster id. A restored cluster does not begin with an empty state. */
+  /**
+   * The history of each later cluster id. A restored cluster does not start with an empty state.
+   */
   readonly laterHistories: readonly (readonly HistoryEvent[])[];
 };
 
@@ -60,7 +62,9 @@ type Run = {
   readonly cluster: Cluster;
   readonly nemesis: Nemesis;
   readonly clients: Clients;
-  /** Only for an application: runs after the last fault, and ends its calls. */
+  /**
+   * Set only for an application. It runs after the last fault, and ends the application's calls.
+   */
   readonly endApplication?: (until: RunUntil) => Promise<void>;
 };
 
@@ -89,7 +93,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
   retireOutsiders(cluster);
   world.trace.note("heal", "all");
 
-  // Bounded liveness: all clients are served again, then all replicas are equal.
+  // Liveness: within `recoveryMs`, clients are served again. Then the replicas become equal.
   const healedMs = world.nowMs;
   await run.endApplication?.((condition, limit) => runUntil(run, condition, limit));
   const isServing = (): boolean =>
@@ -125,7 +129,10 @@ export async function execute(run: Run): Promise<SimulationResult> {
   };
 }
 
-/** Requires a new leader while the delay lasts, and equal replicas afterwards. Returns the time. */
+/**
+ * Checks that a new leader commits while the delay lasts, and that the replicas converge
+ * afterwards. Returns the time until that commit, in ms.
+ */
 async function electUnderLastingDelay(run: Run): Promise<number | undefined> {
   const { cluster } = run;
   const { world, settings, inspector } = cluster;
@@ -144,9 +151,9 @@ async function electUnderLastingDelay(run: Run): Promise<number | undefined> {
   return electionMs;
 }
 
-function recoverUntil(run: Run, condition: () => boolean, complaint: string): Promise<void> {
+function recoverUntil(run: Run, condition: () => boolean, problem: string): Promise<void> {
   const limitMs = run.cluster.settings.recoveryMs;
-  const finding = () => `${complaint} within ${limitMs} ms after the last fault`;
+  const finding = () => `${problem} within ${limitMs} ms after the last fault`;
   return runUntil(run, condition, { limitMs, finding });
 }
 
@@ -156,9 +163,10 @@ async function runUntil(
   { limitMs, property = "liveness", finding }: Limit,
 ): Promise<void> {
   const { world, machines, report } = run.cluster;
-  for (const endMs = world.nowMs + limitMs; world.nowMs < endMs; ) {
+  const endMs = world.nowMs + limitMs;
+  while (world.nowMs < endMs) {
     if (condition()) return;
-    await world.run(world.nowMs + LOOK_MS);
+    await world.run(world.nowMs + POLL_MS);
     failOnViolation(run);
     for (const machine of machines) machine.inspect();
     run.nemesis.operator.applyRemedies();
@@ -188,8 +196,9 @@ export function membersOf({ machines, leader, founders }: Cluster): readonly Mac
 }
 
 /**
- * A removed server that does not know of its removal may start elections forever. Without pre-vote and leader lease, the
- * operator must stop it (thesis 4.2.3). With either protection, it must not disturb the cluster.
+ * Shuts down the removed servers that could disrupt the cluster. A server that has missed its
+ * removal starts elections for ever. Without pre-vote and the leader lease, the operator must stop
+ * it (thesis 4.2.3). With either protection it keeps running, and must not disrupt the cluster.
  */
 function retireOutsiders({ machines, leader, lives }: Cluster): void {
   if (lives.current === undefined) return;
@@ -225,7 +234,7 @@ async function compareReplicas(cluster: Cluster): Promise<void> {
   const position = { clusterId: "none", index: 0, term: 0, configuration: cluster.founders };
   await restored.restore(inOneChunk(first.state), { ...position, sizeBytes: first.state.length });
   if (isSameBytes(first.state, snapshotBytes(restored.snapshot()))) return;
-  cluster.report("snapshots", "a state machine restored from a snapshot has another snapshot");
+  cluster.report("snapshots", "a restored state machine writes a different snapshot than it read");
 }
 
 async function* inOneChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {

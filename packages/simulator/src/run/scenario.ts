@@ -1,9 +1,10 @@
-// Converts the options of a run to a file and to a link, and back.
+// A scenario is the settings of a run in portable form. This file converts it to and from a file
+// and a playground link.
 
 import { invalidOption } from "../options/invalid-option.ts";
 import type { Settings } from "../options/options.ts";
 
-/** The default address of the playground, where `apps/playground` of Quorate's repository serves it. */
+/** The address at which `pnpm --filter @quorate/playground dev` serves the playground. */
 export const PLAYGROUND_URL = "http://localhost:7420/";
 
 const VERSION = 1;
@@ -15,18 +16,26 @@ export function scenarioText(settings: Settings): string {
   return JSON.stringify({ version: VERSION, settings });
 }
 
-/** The settings in such a text. Throws `QUORATE_OPTIONS_INVALID` on anything else; `simulate` checks the values. */
+/**
+ * Parses the result of `scenarioText`. Throws `QUORATE_OPTIONS_INVALID` if the string is not a
+ * scenario. `simulate` validates the single settings.
+ */
 export function parseScenario(text: string): Settings {
   const { version, settings } = parse(text) ?? {};
-  if (version === undefined || settings === undefined)
+  if (version === undefined || settings === undefined) {
     throw invalidOption('not a scenario: expected {"version":1,"settings":{…}}');
+  }
   if (version !== VERSION) throw invalidOption(`a scenario of version ${version}: expected 1`);
-  if (settings?.seed === undefined)
+  if (settings?.seed === undefined) {
     throw invalidOption("a scenario without settings or without a seed");
+  }
   return settings;
 }
 
-/** A link that opens the run in the playground: the scenario, compressed, behind the `#`, so that no server sees it. */
+/**
+ * Returns a link that opens a run in the playground at `base`. The compressed scenario is in the
+ * fragment of the link, so no server receives it.
+ */
 export async function playgroundLink(
   settings: Settings,
   base: string = PLAYGROUND_URL,
@@ -38,23 +47,29 @@ export async function playgroundLink(
     .pipeThrough(new CompressionStream("deflate-raw"));
   const compressed = new Uint8Array(await new Response(packed).arrayBuffer());
   const base64 = btoa(Array.from(compressed, (byte) => String.fromCharCode(byte)).join(""));
-  return `${base}#v${VERSION}.${base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+  const base64url = base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  return `${base}#v${VERSION}.${base64url}`;
 }
 
-/** Whether a text looks like a link to a run, or the part of one from the `#` on, of whatever version. */
+/** Returns true if a string looks like a playground link, or its fragment, of any version. */
 export function isPlaygroundLink(text: string): boolean {
   return /#v\d+\./.test(text);
 }
 
-/** Returns the settings in a link or its fragment. Throws `QUORATE_OPTIONS_INVALID` with the problem. */
+/**
+ * Returns the settings in a playground link, or in its fragment. Rejects with
+ * `QUORATE_OPTIONS_INVALID` if the link is damaged or has another version.
+ */
 export async function readPlaygroundLink(link: string): Promise<Settings> {
   if (typeof link !== "string") throw invalidOption("link must be a string");
   const fragment = link.slice(link.indexOf("#") + 1);
   const [, version, content] = /^v(\d+)\.(.*)$/.exec(fragment) ?? [];
-  if (version === undefined || content === undefined)
+  if (version === undefined || content === undefined) {
     throw invalidOption("not a playground link: expected #v1.…");
-  if (version !== String(VERSION))
+  }
+  if (version !== String(VERSION)) {
     throw invalidOption(`a playground link of version ${version}: expected ${VERSION}`);
+  }
   return parseScenario(await unpack(content));
 }
 
@@ -65,11 +80,11 @@ async function unpack(base64url: string): Promise<string> {
     const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
     return await new Response(unpacked.pipeThrough(atMost(MAX_SCENARIO_BYTES))).text();
   } catch (cause) {
-    throw invalidOption("a damaged playground link: was it copied whole?", cause);
+    throw invalidOption("the playground link is damaged: check that it was copied whole", cause);
   }
 }
 
-/** A short link can unpack to something huge. */
+/** Fails a stream that exceeds `maxBytes`. A short link can decompress to a huge scenario. */
 function atMost(
   maxBytes: number,
 ): TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>> {
@@ -77,9 +92,9 @@ function atMost(
   return new TransformStream({
     transform: (chunk, controller) => {
       bytes += chunk.byteLength;
-      if (bytes > maxBytes)
+      if (bytes > maxBytes) {
         controller.error(invalidOption(`a scenario of more than ${maxBytes} bytes`));
-      else controller.enqueue(chunk);
+      } else controller.enqueue(chunk);
     },
   });
 }

@@ -1,18 +1,21 @@
-// The clients: each sends one operation after the other to the node that it takes for the leader, and records the results. It
-// repeats an operation only if that is declared repeatable, because the first attempt may still take effect.
-// Like a real client, it keeps the first cluster id that it meets. Another id ends its call and its
-// session, and a client with a new number takes its place.
+// The simulated clients. Each client sends one operation at a time to the node that it considers
+// the leader, and records the result. It repeats an operation only if that is `repeatable`, because
+// the first attempt may still take effect.
+//
+// Like a real client, a client keeps the first cluster id that it meets. Another id ends its call
+// and its session, and a client with a new number replaces it.
 
 import { isQuorateError } from "@quorate/contracts";
 import type { Proposed, Queried } from "@quorate/node";
-import { type ClientCommand, getOrInsert } from "../checkers/checker.ts";
+import type { ClientCommand } from "../checkers/checker.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
+import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { HistoryEvent } from "./history.ts";
 import type { Json, Operation, Workload } from "./operation.ts";
 
-/** Timeout of calls at the node. */
+/** The timeout that a client passes to the node. */
 const CALL_TIMEOUT_MS = 1_000;
 /** How long a client waits for any answer. */
 const TIMEOUT_MS = 1_500;
@@ -21,7 +24,7 @@ const REPEAT_MS = 6_000;
 /** The longest pause between two attempts. */
 const PAUSE_MS = 100;
 
-/** `process` is its number in the history. */
+/** A client. `process` is its number in the history, which changes after an unknown outcome. */
 type Client = {
   number: number;
   readonly random: SeededRandom;
@@ -35,13 +38,13 @@ type Call = {
   readonly operation: Operation<unknown, unknown, unknown>;
   readonly number: number;
   readonly begunMs: number;
-  /** The highest index that any client knew when it began, by cluster id. */
+  /** The highest index that any client had seen when the call began, by cluster id. */
   readonly seenBefore: Readonly<Record<string, number>>;
-  /** Its first event in the history. */
+  /** The first event of the call in the history. */
   readonly invocation: HistoryEvent;
-  /** Whether an attempt had an unknown outcome. */
+  /** Set if an attempt had an unknown outcome. */
   isUnknown?: true;
-  /** The only cluster in which it may take effect; undefined until the client has met one. */
+  /** The only cluster in which the call may take effect. Undefined until the client has met one. */
   clusterId: string | undefined;
   hasMetOtherCluster?: true;
 };
@@ -53,10 +56,13 @@ type Attempt = {
   readonly answer: (reply: Reply) => void;
 };
 
-/** The result of the state machine with its index, an unknown outcome, or a refusal that certainly had no effect. */
+/**
+ * The result of the state machine with its index, an unknown outcome, or a refusal that certainly
+ * had no effect.
+ */
 type Reply = { readonly result: unknown; readonly index: number } | "info" | "refused";
 
-/** The end of a call. Only an answered one has an index. */
+/** The end of a call. `index` is set only if the state machine has answered. */
 type Ending = {
   readonly type: "ok" | "fail" | "info" | "refused";
   readonly value?: Json | undefined;
@@ -65,17 +71,17 @@ type Ending = {
 
 export class Clients {
   readonly counts = { invoked: 0, ok: 0, failed: 0, unknown: 0 };
-  /** Set it, and clients begin no more operations. */
+  /** If true, the clients start no more operations. */
   isClosing = false;
   readonly #cluster: Cluster;
   readonly #workload: Workload<unknown, unknown, unknown>;
   readonly #clients: readonly Client[];
   readonly #open = new Set<Call>();
-  /** Process numbers that are taken. */
+  /** The next unused process number. */
   #processes: number;
-  /** Client numbers that are taken. */
+  /** The next unused client number. */
   #numbers: number;
-  /** In order, without the operations that certainly had no effect. Each with its call. */
+  /** The events of the history in order, with their calls. Calls without effect are removed. */
   readonly #events = new Map<HistoryEvent, Call>();
   /** The highest index in any answer to a client, by cluster id. */
   #knownIndexes: Readonly<Record<string, number>> = {};
@@ -109,7 +115,10 @@ export class Clients {
     return this.#open.size === 0;
   }
 
-  /** True if an operation that began at that time or later was answered, or if there are no clients. */
+  /**
+   * Returns true if an operation that began at `atMs` or later was answered, or if no clients
+   * exist.
+   */
   wereServedSince(atMs: number): boolean {
     return this.#clients.length === 0 || this.#latestSuccessBegunMs >= atMs;
   }
@@ -120,8 +129,8 @@ export class Clients {
 
   #think(client: Client): void {
     const { world, settings } = this.#cluster;
-    // After the faults, the time until a client is served must measure the cluster. A client with
-    // long pauses could spend that time on a few servers that are not members.
+    // Shorten the pauses after the last fault, so that the recovery time measures the cluster. With
+    // long pauses, a client could spend that time on a few servers that are not members.
     const isRecovering = world.nowMs >= settings.durationMs;
     const maxMs = isRecovering ? Math.min(settings.thinkMs, PAUSE_MS) : settings.thinkMs;
     world.after(client.random.between(0, maxMs), () => {
@@ -131,7 +140,8 @@ export class Clients {
 
   #invoke(client: Client): void {
     const { nowMs, trace } = this.#cluster.world;
-    const number = ++this.counts.invoked;
+    this.counts.invoked += 1;
+    const number = this.counts.invoked;
     const operation = this.#workload({
       random: client.random.next,
       client: client.number,
@@ -173,8 +183,9 @@ export class Clients {
       if (!isOver) this.#onReply(call, reply);
       isOver = true;
     };
-    const travel = (arrive: () => void): void =>
-      void world.after(client.random.between(0.1, 2), arrive);
+    const travel = (arrive: () => void): void => {
+      world.after(client.random.between(0.1, 2), arrive);
+    };
     travel(() => {
       const { target } = client;
       const answer = (reply: Reply): void => travel(() => end(reply));
@@ -186,38 +197,37 @@ export class Clients {
     world.after(TIMEOUT_MS, () => end(isWrite ? "info" : "refused"));
   }
 
-  /** The request is at the node. */
+  /** Handles a request that has arrived at a machine. */
   #serve(target: Machine, attempt: Attempt): void {
     const { world, inspector } = this.#cluster;
     const { call, command, answer } = attempt;
     const { operation, seenBefore } = call;
-    if (target.running?.node === undefined) return this.#refuse(attempt);
+    if (target.running?.node === undefined) {
+      this.#refuse(attempt);
+      return;
+    }
     const { node, process } = target.running;
     const onError = (error: unknown): void => this.#onError(attempt, error);
     if ("command" in operation) {
-      if (!target.log.hasData || !joinCluster(call, target.clusterId)) return this.#refuse(attempt);
+      if (!target.log.hasData || !joinCluster(call, target.clusterId)) {
+        this.#refuse(attempt);
+        return;
+      }
       inspector.notify("onAttempt", command);
       const onResult = ({ index, term, result }: Proposed<unknown>): void => {
         inspector.notify("onAcknowledged", command, { index, term });
         answer({ result, index });
       };
-      return process.reply(
-        node.propose(command.data, { timeoutMs: CALL_TIMEOUT_MS }),
-        onResult,
-        onError,
-      );
+      process.reply(node.propose(command.data, { timeoutMs: CALL_TIMEOUT_MS }), onResult, onError);
+      return;
     }
-    const read = {
-      client: command.client,
-      isForwarded: mayForward(call),
-      arrivedMs: world.nowMs,
-    };
+    const read = { client: command.client, isForwarded: mayForward(call), arrivedMs: world.nowMs };
     const onAnswer = ({ answer: result, index, consistency }: Queried<unknown>): void => {
       const seen = { seenBefore: seenBefore[target.clusterId] ?? 0, consistency, index };
       inspector.notify("onRead", target, { ...read, ...seen });
       answer(joinCluster(call, target.clusterId) ? { result, index } : "refused");
     };
-    // Where lease reads are on, half of the reads trust the clock.
+    // If the node allows lease reads, every second read is one.
     const consistency =
       target.settings?.raft.leaseReads && call.number % 2 === 0 ? "lease" : "linearizable";
     const options = { consistency, forward: read.isForwarded, timeoutMs: CALL_TIMEOUT_MS } as const;
@@ -227,16 +237,18 @@ export class Clients {
   #onError(attempt: Attempt, error: unknown): void {
     const { machines, world } = this.#cluster;
     const { client, operation } = attempt.call;
-    // By its code: the node may run a build that has an error class of its own.
+    // `instanceof` would not work, because the node's build may have its own error class.
     if (!isQuorateError(error)) {
       this.#reportMistake(attempt.call, error);
-      return attempt.answer("refused");
+      attempt.answer("refused");
+      return;
     }
     client.target =
       machines.find(({ id }) => id === error.details["leaderId"]) ?? client.random.pick(machines);
     if (error.code === "QUORATE_PROPOSAL_DROPPED") world.reached.proposalsDropped += 1;
-    if (error.code === "QUORATE_NO_LEADER" && !("command" in operation))
+    if (error.code === "QUORATE_NO_LEADER" && !("command" in operation)) {
       world.reached.readsLost += 1;
+    }
     if (error.outcome === "unknown" && "command" in operation) attempt.answer("info");
     else this.#refuse(attempt);
   }
@@ -247,21 +259,26 @@ export class Clients {
     answer("refused");
   }
 
-  /** A query or a record that throws is a mistake of the workload or of the state machine. */
+  /** Reports an error that the state machine's `query` or the workload's `record` has thrown. */
   #reportMistake({ number }: Call, error: unknown): void {
     this.#cluster.report("workload", `operation ${number} failed: ${String(error)}`);
   }
 
-  /** The reply to an attempt is at the client, or the attempt has timed out. */
+  /** Handles a reply that has arrived at the client, or the timeout of an attempt. */
   #onReply(call: Call, reply: Reply): void {
     const { world, machines } = this.#cluster;
     const { client, operation } = call;
-    if (typeof reply === "object") return this.#end(call, this.#interpret(call, reply));
+    if (typeof reply === "object") {
+      this.#end(call, this.#interpret(call, reply));
+      return;
+    }
     if (reply === "info") call.isUnknown = true;
     const mayRepeat =
       "command" in operation && operation.repeatable && world.nowMs - call.begunMs <= REPEAT_MS;
-    if (!mayRepeat || call.hasMetOtherCluster)
-      return this.#end(call, { type: call.isUnknown ? "info" : "refused" });
+    if (!mayRepeat || call.hasMetOtherCluster) {
+      this.#end(call, { type: call.isUnknown ? "info" : "refused" });
+      return;
+    }
     world.reached.repetitions += 1;
     if (!client.target.isLeader) client.target = client.random.pick(machines);
     world.after(client.random.between(0, PAUSE_MS), () => this.#attempt(call));
@@ -269,7 +286,7 @@ export class Clients {
 
   #interpret(call: Call, { result, index }: Extract<Reply, object>): Ending {
     try {
-      // Without a record of its own, an operation must have a result that is JSON.
+      // An operation without `record` must have a result that is JSON.
       const { type, value } = call.operation.record?.(result) ?? {
         type: "ok",
         value: result as Json,
@@ -295,8 +312,10 @@ export class Clients {
       this.counts.unknown += 1;
       world.reached.unknownOutcomes += 1;
       this.#events.set(this.#eventOf(call, type, call.operation.value), call);
-      // It may still take effect, so the history must not complete it: the client continues as a new process.
-      client.process = this.#processes++;
+      // The operation may still take effect, so it stays open in the history. A process has at most
+      // one open operation, so the client continues as a new process.
+      client.process = this.#processes;
+      this.#processes += 1;
     } else {
       this.counts.ok += 1;
       this.#events.set(this.#eventOf(call, type, value), call);
@@ -305,23 +324,25 @@ export class Clients {
     }
     client.clusterId = call.clusterId;
     if (call.hasMetOtherCluster) this.#replace(client);
-    if (index === undefined && !client.target.isLeader)
+    if (index === undefined && !client.target.isLeader) {
       client.target = client.random.pick(machines);
+    }
     this.#think(client);
   }
 
-  /** The map is replaced, because open calls keep the one with which they began. */
+  /** Records the index of an answer. Copies the record, because open calls refer to the old one. */
   #learnIndex({ clusterId = "" }: Call, index: number): void {
     if (index <= (this.#knownIndexes[clusterId] ?? 0)) return;
     this.#knownIndexes = { ...this.#knownIndexes, [clusterId]: index };
   }
 
   /**
-   * Workloads keep their sessions by the number of the client, so a new number ends the session.
+   * Ends the session of a client by giving it a new number. Workloads keep sessions by that number.
    */
   #replace(client: Client): void {
     this.#cluster.world.reached.callersOutlived += 1;
-    client.number = this.#numbers++;
+    client.number = this.#numbers;
+    this.#numbers += 1;
     client.clusterId = undefined;
   }
 
@@ -337,14 +358,14 @@ export class Clients {
   }
 }
 
-/** Binds a call to the first cluster that it meets. Returns false if this is another one. */
+/** Binds a call to the first cluster id that it meets. Returns false for any other cluster id. */
 function joinCluster(call: Call, clusterId: string): boolean {
   call.clusterId ??= clusterId;
   if (call.clusterId !== clusterId) call.hasMetOtherCluster = true;
   return call.clusterId === clusterId;
 }
 
-/** Whether a read may be sent to any node, which forwards it to its leader. */
+/** Returns true for every third read, which goes to a random node and may be forwarded. */
 function mayForward({ number }: Call): boolean {
   return number % 3 === 0;
 }

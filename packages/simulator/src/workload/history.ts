@@ -1,11 +1,16 @@
-// The history of all clients in the order of events, in the format of history checkers.
+// The history of all clients' operations, in the format of `@quorate/linearizability`.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Json } from "./operation.ts";
 
-/** One event of a history. `info`: the outcome is unknown, the operation may take effect at any later time or never. */
+/**
+ * One event of a history. `info` means that the outcome is unknown: the operation may take effect
+ * at any later time, or never.
+ */
 export type HistoryEvent = {
-  /** Has at most one operation open. A client whose operation ends as `info` goes on under a new number. */
+  /**
+   * A process has at most one open operation. After `info`, the client gets a new process number.
+   */
   readonly process: number;
   readonly type: "invoke" | "ok" | "fail" | "info";
   readonly f: string;
@@ -15,7 +20,7 @@ export type HistoryEvent = {
   readonly time: number;
 };
 
-/** The history as JSON lines. */
+/** Formats a history as JSON lines, the input of the command of `@quorate/linearizability`. */
 export function historyText(history: readonly HistoryEvent[]): string {
   checkArgument(shape.listOf(shape.anyObject), "history", history);
   return history.map((event) => `${JSON.stringify(event)}\n`).join("");

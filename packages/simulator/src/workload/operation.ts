@@ -9,9 +9,12 @@ export type Json =
   | readonly Json[]
   | { readonly [name: string]: Json };
 
-/** How an operation goes into the history once its result is known. */
+/** The entry that ends an operation in the history. */
 export type Recorded = {
-  /** `fail`: the state machine rejected it without effect. `info`: the state machine no longer knows the outcome. */
+  /**
+   * `fail`: the state machine rejected the operation, without effect. `info`: the state machine no
+   * longer has the outcome.
+   */
   readonly type: "ok" | "fail" | "info";
   readonly value?: Json;
 };
@@ -19,55 +22,60 @@ export type Recorded = {
 type Description = {
   /** Name of the operation, for example `write`. */
   readonly f: string;
-  /** The object that it is about. */
+  /** The object that the operation reads or changes. */
   readonly key?: string;
-  /** Its input. */
+  /** The input of the operation. */
   readonly value?: Json;
 };
 
-/** Changes the replicated state. */
+/** An operation that changes the replicated state. */
 export type CommandOperation<Result> = Description & {
   readonly command: Uint8Array;
-  /** Default: `ok` with the result as value. */
+  /** Converts the result for the history. Default: `ok`, with the result as the value. */
   readonly record?: (result: Result) => Recorded;
   /**
-   * The client repeats the command, at any node, until it is answered: the state machine recognises repetitions. All of them
-   * must have the same {@link Repeatable.answer}.
+   * Set it if the state machine recognises repetitions. The client then repeats the command, at any
+   * node, until it is answered. All repetitions must have the same {@link Repeatable.answer}.
    */
   readonly repeatable?: Repeatable<Result>;
 };
 
 export type Repeatable<Result> = {
-  /** Returns the answer in a result as text; undefined if the state machine has discarded it, as it may after an acknowledgement. */
+  /**
+   * Returns the answer in a result as a string. Returns undefined if the state machine has
+   * discarded the answer, as it may after an acknowledgement.
+   */
   readonly answer: (result: Result) => string | undefined;
   /**
-   * Returns true if the state machine no longer knows the client: then it must not answer the operation any more, and whether
-   * it took effect before is unknown. Record it as `info`. Default: never.
+   * Returns true if the result means that the client's session has expired. The state machine must
+   * not answer the operation afterwards. An earlier attempt may have taken effect, so record the
+   * operation as `info`. Default: never.
    */
   readonly isExpired?: (result: Result) => boolean;
 };
 
-/** Reads the replicated state. */
+/** An operation that reads the replicated state. */
 export type QueryOperation<Query, Answer> = Description & {
   readonly query: Query;
-  /** Default: `ok` with the answer as value. */
+  /** Converts the answer for the history. Default: `ok`, with the answer as the value. */
   readonly record?: (answer: Answer) => Recorded;
 };
 
-/** One thing that a client does. */
 export type Operation<Query, Answer, Result> =
   | CommandOperation<Result>
   | QueryOperation<Query, Answer>;
 
-/** The inputs for the next operation. A workload must use nothing else, or runs cannot be repeated. */
-export type Draw = {
-  /** Uniform in [0, 1). */
+/** The inputs of a workload. If a workload uses anything else, its runs cannot be repeated. */
+export type WorkloadContext = {
+  /** Returns a random number from 0, inclusive, to 1, exclusive. */
   readonly random: () => number;
   /** Number of the client, from 0. A client that meets another cluster id gets a new number. */
   readonly client: number;
-  /** Number of the operation in this run, from 1: different for each, so good for unique values. */
+  /** The number of the operation in this run, from 1. Use it to create unique values. */
   readonly operation: number;
 };
 
-/** Makes the next operation of a client. */
-export type Workload<Query, Answer, Result> = (draw: Draw) => Operation<Query, Answer, Result>;
+/** Creates the next operation of a client. */
+export type Workload<Query, Answer, Result> = (
+  context: WorkloadContext,
+) => Operation<Query, Answer, Result>;

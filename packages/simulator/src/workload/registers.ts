@@ -8,10 +8,13 @@ type RegisterCommand =
   | { readonly f: "write"; readonly key: string; readonly value: Json }
   | { readonly f: "cas"; readonly key: string; readonly expected: Json; readonly value: Json };
 
-/** The answer to a command: whether it changed the register. Bytes that are no command change nothing, on every server. */
+/** The result of a command. A command that cannot be decoded changes nothing. */
 export type RegisterResult = { readonly changed: boolean };
 
-/** Named registers with write and compare-and-set. A query names a key; `null` is the answer for one never written. */
+/**
+ * Named registers with write and compare-and-set. A query is a key. The answer is `null` for a key
+ * that was never written.
+ */
 export class Registers implements StateMachine<string, Json, RegisterResult> {
   #values = new Map<string, Json>();
 
@@ -39,7 +42,7 @@ export class Registers implements StateMachine<string, Json, RegisterResult> {
   }
 }
 
-/** Shapes of the register workload. */
+/** The mix of operations in the register workload. */
 export type RegisterOptions = {
   /** How many registers. Default 3. */
   readonly keys?: number;
@@ -47,11 +50,14 @@ export type RegisterOptions = {
   readonly reads?: number;
   /** Share of compare-and-sets, 0 to 1; the rest are writes. Default 0.2. */
   readonly compareAndSets?: number;
-  /** Share of writes whose bytes are damaged before they come to a node, 0 to 1. Default 0.02. */
+  /** The share of writes whose bytes are damaged before they reach a node, 0 to 1. Default 0.02. */
   readonly damaged?: number;
 };
 
-/** The state machine and the workload for `simulate({ …, ...registers() })`. Histories fit the model `register`. */
+/**
+ * Returns a state machine and a workload for `simulate({ seed, ...registers() })`. The history of
+ * such a run fits the model `register` of `@quorate/linearizability`.
+ */
 export function registers(options: RegisterOptions = {}): {
   readonly stateMachine: () => Registers;
   readonly workload: Workload<string, Json, RegisterResult>;
@@ -81,7 +87,7 @@ export function registers(options: RegisterOptions = {}): {
       const command = encode(write);
       const isWhole = kind <= 1 - damaged * (1 - reads - compareAndSets);
       if (isWhole) return { ...write, command, record: (): Recorded => ({ type: "ok", value }) };
-      // Without the end of its bytes, every server has to refuse the write alike.
+      // Cut the command in half. Every server must reject it in the same way.
       return {
         ...write,
         command: command.subarray(0, command.byteLength / 2),

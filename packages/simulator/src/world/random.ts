@@ -1,6 +1,6 @@
 // The only source of randomness in a simulation: generators that are derived from one seed.
 
-/** A seeded source of chance: the same seed gives the same sequence on every machine. */
+/** A random number generator. The same seed gives the same sequence on every machine. */
 export class SeededRandom {
   #a: number;
   #b: number;
@@ -12,29 +12,29 @@ export class SeededRandom {
     this.#a = seed | 0;
     this.#b = Math.floor(seed / 2 ** 32) | 0;
     this.#c = 0x9e3779b9 | 0;
-    // Neighbouring seeds begin alike; a few rounds drive them apart.
+    // Similar seeds give similar first outputs, so discard those outputs.
     for (let round = 0; round < 12; round++) this.#next32();
   }
 
-  /** Uniform in [0, 1). */
+  /** Returns a number from 0, inclusive, to 1, exclusive. */
   readonly next = (): number => this.#next32() / 2 ** 32;
 
-  /** True with this probability. */
+  /** Returns true with this probability. */
   chance(probability: number): boolean {
     return probability > 0 && this.next() < probability;
   }
 
-  /** Uniform between two numbers, the upper one exclusive. */
+  /** Returns a number from `min`, inclusive, to `max`, exclusive. */
   between(min: number, max: number): number {
     return min + this.next() * (max - min);
   }
 
-  /** A whole number from 0 to `below - 1`. */
+  /** Returns a whole number from 0 to `below - 1`. */
   integer(below: number): number {
     return Math.floor(this.next() * below);
   }
 
-  /** One of a list that is not empty. */
+  /** Returns a random item. Throws if the list is empty. */
   pick<T>(list: readonly T[]): T {
     const picked = list[this.integer(list.length)];
     if (picked === undefined) throw new RangeError("cannot pick from an empty list");
@@ -42,7 +42,8 @@ export class SeededRandom {
   }
 
   /**
-   * Mostly near `typical`, now and then far beyond it, never above `max`. Uses no operation that engines round differently.
+   * Returns a number with the median `typical` and a heavy tail up to `max`. It avoids `Math.log`
+   * and `Math.pow`, whose results differ between JavaScript engines.
    */
   heavyTail(typical: number, max: number): number {
     return Math.min(max, (typical * 0.5) / (1 - this.next()));

@@ -1,13 +1,5 @@
-// Counts rare situations, in which defects usually appear. They show how much a run has covered.
-
-import type { Configuration, NodeId } from "@quorate/contracts";
-import {
-  isElected,
-  leaderLeaseMsOf,
-  type Observer,
-  type Surroundings,
-} from "../checkers/checker.ts";
-import { isMember } from "../checkers/configurations.ts";
+// The counters for rare situations, in which defects usually appear. They show how much a run has
+// covered.
 
 /** Every rare situation, with a count of 0. */
 export const nothingReached = {
@@ -35,11 +27,11 @@ export const nothingReached = {
   reorderedMessages: 0,
   /** Nodes stopped because of a disk error. */
   failStops: 0,
-  /** A proposal was replaced by another entry, and its client received that result. */
+  /** A proposal was replaced by another entry, and its client received that error. */
   proposalsDropped: 0,
   /** Clients repeated an operation. Only in workloads with repeatable operations. */
   repetitions: 0,
-  /** Clients did not learn the outcome of an operation. */
+  /** An operation ended with an unknown outcome. */
   unknownOutcomes: 0,
   /** Linearizable reads that were answered. */
   readsAnswered: 0,
@@ -71,7 +63,7 @@ export const nothingReached = {
   damageRefused: 0,
   /** A node stopped, or did not start, because a peer recognised its store as an older copy. */
   oldCopiesRefused: 0,
-  /** A node refused to start with the id of another cluster. */
+  /** A node refused to start with the name of another cluster. */
   identityRefused: 0,
   /** Nodes that were restarted with an earlier build. Only with several builds. */
   rollbacks: 0,
@@ -89,7 +81,7 @@ export const nothingReached = {
   chunksRepeated: 0,
   /** Snapshot chunks that arrived among those of another snapshot. */
   chunksMixed: 0,
-  /** A server that did not know of its removal requested votes. */
+  /** A removed server requested votes. */
   outsiderCampaigns: 0,
   /** Two leaders of different terms had uncommitted membership changes at the same time. */
   rivalChanges: 0,
@@ -103,11 +95,13 @@ export const nothingReached = {
   crashesInApply: 0,
   /** A process crashed while its state machine installed a snapshot. */
   crashesInInstall: 0,
-  /** A client repeated an operation after its session had expired. Only in workloads with sessions. */
+  /**
+   * A client repeated an operation after its session had expired. Only in workloads with sessions.
+   */
   expiredSessions: 0,
   /** Operations that were refused with the guarantee that they have no effect. */
   definiteRefusals: 0,
-  /** A server went to a later term, without a leader or a vote there, while an earlier leader could count on its lease. */
+  /** A server entered a later term without a leader or a vote, while its leader lease still ran. */
   termsPastPromises: 0,
   /** A node restarted with other settings. */
   settingsChanged: 0,
@@ -123,9 +117,9 @@ export const nothingReached = {
   storesOfEarlierLives: 0,
   /** A node refused to start on the store of another member. */
   clonesRefused: 0,
-  /** A machine was set back with its memory. */
+  /** A machine was reverted to a snapshot with its memory. */
   machinesReverted: 0,
-  /** All servers of a list lost their disks, and the other members were enough to go on. */
+  /** All servers of a list lost their disks, and the other members still had a quorum. */
   foundersOutlived: 0,
   /** All servers of a list lost their disks, and the cluster needed them. */
   clustersLost: 0,
@@ -140,7 +134,10 @@ export const nothingReached = {
 /** How often each rare situation occurred. */
 export type ReachedCounters = typeof nothingReached;
 
-/** Returns the counters that prove faults of the network and the disks. The recovery must not add to them. */
+/**
+ * Returns the counters that prove faults of the network and the disks. The recovery must not add to
+ * them.
+ */
 export function damageIn(reached: ReachedCounters): Partial<ReachedCounters> {
   const {
     lostWrites,
@@ -157,121 +154,5 @@ export function damageIn(reached: ReachedCounters): Partial<ReachedCounters> {
     lostStoreMessages,
     chunksRepeated,
     chunksMixed,
-  };
-}
-
-/** Counts the situations of leaders. */
-export function countLeaderships(reached: ReachedCounters): Observer {
-  const leaders = new Set<NodeId>();
-  const termsWithLeader = new Set<number>();
-  let highestTerm = 0;
-  return {
-    onCrash: ({ id }) => leaders.delete(id),
-    onTurn: (node, status) => {
-      const { id, log, status: before } = node;
-      if (isElected(node, status)) {
-        termsWithLeader.add(status.term);
-        reached.leaderships += 1;
-        if (leaders.add(id).size > 1) reached.twoLeaders += 1;
-      }
-      if (status.role === "leader") {
-        const firstNew = (before?.commitIndex ?? 0) + 1;
-        const isOld = (log.termAt(firstNew) ?? status.term) < status.term;
-        if (status.commitIndex >= firstNew && isOld) reached.oldTermCommits += 1;
-      } else if (before?.role === "leader") {
-        leaders.delete(id);
-        if (!status.configuration.voters.includes(id)) reached.leadersRemoved += 1;
-        if (before.lastIndex > before.commitIndex) reached.deposedWithUncommitted += 1;
-      }
-      highestTerm = Math.max(highestTerm, status.term);
-      reached.termsWithoutLeader = Math.max(0, highestTerm - termsWithLeader.size);
-    },
-  };
-}
-
-/** Counts the situations of logs, and of the configurations in them. */
-export function countLogChanges(reached: ReachedCounters): Observer {
-  /** Leaders with an uncommitted membership change. */
-  const changing = new Set<NodeId>();
-  /** Learners that have received a snapshot. */
-  const fedLearners = new Set<NodeId>();
-  let highestTerm = 0;
-  /** The configuration of the leader of the highest term. */
-  let newest: Configuration | undefined;
-  return {
-    onCrash: ({ id }) => changing.delete(id),
-    onTurn: (
-      { id, status: before },
-      { role, term, configuration, configurationIndex, commitIndex },
-    ) => {
-      highestTerm = Math.max(highestTerm, term);
-      if (role !== "leader" || configurationIndex <= commitIndex) changing.delete(id);
-      else if (!changing.has(id) && changing.add(id).size > 1) reached.rivalChanges += 1;
-      if (role !== "leader" || configurationIndex === before?.configurationIndex) return;
-      if (configuration.outgoing !== undefined) reached.jointConfigurations += 1;
-      if (term === highestTerm) newest = configuration;
-      for (const voter of configuration.voters)
-        if (fedLearners.delete(voter)) reached.promotedAfterSnapshot += 1;
-    },
-    onSend: ({ id }, { type }) => {
-      const isCampaign = type === "voteRequest" || type === "preVoteRequest";
-      if (isCampaign && newest !== undefined && !isMember(newest, id))
-        reached.outsiderCampaigns += 1;
-    },
-    onWrite: ({ log }, { truncateFrom }) => {
-      if (truncateFrom === undefined || truncateFrom > log.lastIndex) return;
-      reached.logsRepaired += 1;
-      if ((log.configuration?.index ?? 0) >= truncateFrom) reached.configurationsCutOff += 1;
-    },
-    onSnapshot: () => (reached.snapshots += 1),
-    onCompact: ({ id, log, configuration }, base) => {
-      const term = log.termAt(base.index);
-      if (base.index <= log.base.index || term === base.term) return;
-      reached[term === undefined ? "snapshotsInstalled" : "snapshotsOverConflict"] += 1;
-      if (!configuration.voters.includes(id)) fedLearners.add(id);
-    },
-  };
-}
-
-/** Counts the restarts with other settings. */
-export function countSettings(reached: ReachedCounters): Observer {
-  const latest = new Map<NodeId, string>();
-  return {
-    onStart: ({ id, settings }) => {
-      const text = JSON.stringify(settings);
-      if ((latest.get(id) ?? text) !== text) reached.settingsChanged += 1;
-      latest.set(id, text);
-    },
-  };
-}
-
-/** Counts the situations of reads, and of the leases that they may rely on. */
-export function countReads(
-  reached: ReachedCounters,
-  { nowMs }: Pick<Surroundings, "nowMs">,
-): Observer {
-  /** When each server last answered a leader's heartbeat. */
-  const answeredMs = new Map<NodeId, number>();
-  return {
-    onSend: ({ id }, message) => {
-      if (message.type === "heartbeatResponse" && message.round > 0) answeredMs.set(id, nowMs());
-    },
-    onTurn: (node, { term, leaderId, votedFor }) => {
-      const { id, status: before } = node;
-      if (
-        before === undefined ||
-        term <= before.term ||
-        leaderId !== undefined ||
-        votedFor !== undefined
-      )
-        return;
-      if (nowMs() - (answeredMs.get(id) ?? -Infinity) < leaderLeaseMsOf(node))
-        reached.termsPastPromises += 1;
-    },
-    onRead: ({ status }, { isForwarded, consistency }) => {
-      reached.readsAnswered += 1;
-      if (isForwarded && status?.role !== "leader") reached.readsForwarded += 1;
-      if (consistency === "lease") reached.leaseReads += 1;
-    },
   };
 }

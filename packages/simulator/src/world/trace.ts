@@ -1,9 +1,9 @@
-// A hash of all events, and the latest events for failure reports. Two runs with the same hash had the same events at the
-// same times.
+// A hash of all events, and the latest events for failure reports. Two runs with the same hash had
+// the same events at the same times.
 
-import { getOrInsert } from "../checkers/checker.ts";
+import { getOrInsert } from "./get-or-insert.ts";
 
-/** How many of the latest events a failure shows. */
+/** How many of the latest events a failure contains. */
 const KEPT_EVENTS = 120;
 
 /** One event. */
@@ -30,25 +30,28 @@ export class Trace {
     this.#time = time;
   }
 
-  /** Notes one event. `number` and the strings go into the hash; `detail` only into the report. */
+  /**
+   * Records an event. The hash covers the time, `kind`, `subject` and `number`, but not `detail`.
+   */
   note(kind: string, subject: string, number = 0, detail: unknown = number): void {
     const note = { atMs: this.#time.nowMs, kind, subject, number, detail };
     this.#fold(Math.round(note.atMs * 1000) | 0);
     this.#fold(getOrInsert(this.#codes, kind, this.#codes.size + 1));
     this.#fold(getOrInsert(this.#codes, subject, this.#codes.size + 1));
     this.#fold(number | 0);
-    if (this.#latest.push(note) > KEPT_EVENTS) this.#latest.shift();
+    this.#latest.push(note);
+    if (this.#latest.length > KEPT_EVENTS) this.#latest.shift();
     this.onNote?.(note);
   }
 
-  /** Sixteen hexadecimal digits. */
+  /** Returns the hash as sixteen hexadecimal digits. */
   hash(): string {
     return [this.#high, this.#low]
       .map((half) => (half >>> 0).toString(16).padStart(8, "0"))
       .join("");
   }
 
-  /** The latest events, oldest first, one a line. */
+  /** Returns one line for each of the latest events, oldest first. */
   describeLatest(): readonly string[] {
     return this.#latest.map(
       (note) => `${note.atMs.toFixed(3).padStart(11)} ms  ${describeNote(note)}`,
@@ -61,7 +64,7 @@ export class Trace {
   }
 }
 
-/** An event in one line, without its time. */
+/** Formats an event as one line, without its time. */
 export function describeNote({ kind, subject, detail }: Note): string {
   const words =
     typeof detail === "object" && detail !== null
@@ -78,7 +81,8 @@ function describeValue(value: unknown): string {
 
 /** Describes entries as index:term, without their bytes. */
 function describeEntry(item: unknown): string {
-  if (typeof item !== "object" || item === null || !("index" in item && "term" in item))
+  if (typeof item !== "object" || item === null || !("index" in item && "term" in item)) {
     return describeValue(item);
+  }
   return `${describeValue(item.index)}:${describeValue(item.term)}`;
 }

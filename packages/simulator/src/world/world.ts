@@ -1,49 +1,61 @@
-// Virtual time: runs one scheduled event after the other, and waits until the promises that it has settled have run. Does
-// not use real time. Also holds what all parts of a run share: the strengths of the faults, the counters and the trace.
+// Virtual time. The world runs one scheduled event at a time, and lets the promises that the event
+// has settled run before the next event. It never waits for real time.
+//
+// The world also holds what all parts of a run share: the strengths of the faults, the counters and
+// the trace.
 
 import { type FaultKind, type FaultOptions, noFaults } from "../faults/fault-options.ts";
-import { nothingReached, type ReachedCounters } from "./reached.ts";
 import type { SeededRandom } from "./random.ts";
+import { nothingReached, type ReachedCounters } from "./reached.ts";
 import { Trace } from "./trace.ts";
 
 /**
- * How many links a chain of promises may have to be through before the next event. Longer chains go on during later
- * events, which changes nothing about determinism: jobs run in the order in which they were queued.
+ * The number of microtask rounds after an event that has settled promises. A longer chain of
+ * promises continues after later events. That is still deterministic, because microtasks run in the
+ * order in which they were queued.
  */
 const PROMISE_HOPS = 6;
-/** The same for applications, whose chains are longer and may begin in any event. */
+/** The number of rounds after every event of an application, which has longer chains. */
 const APPLICATION_HOPS = 40;
 
-/** A scheduled event. Set `isCancelled` to call it off. */
-export type Planned = { readonly atMs: number; readonly run: () => void; isCancelled: boolean };
+/** A scheduled event. Set `isCancelled` to cancel it. */
+export type ScheduledEvent = {
+  readonly atMs: number;
+  readonly run: () => void;
+  isCancelled: boolean;
+};
 
 export class World {
   /** Milliseconds since the simulation began. */
   nowMs = 0;
-  /** Events that have happened. */
+  /** The number of events so far. */
   events = 0;
-  /** The strengths that are in force. */
+  /** The current strengths of the faults. */
   faults: FaultOptions = noFaults;
   /** How often each fault was injected. */
   readonly injected: Record<FaultKind, number> = { ...noFaults };
   readonly reached: ReachedCounters = { ...nothingReached };
   readonly trace: Trace = new Trace(this);
-  /** Called when an event and all that it settled is over, and before the first one. */
-  onPause: (() => void) | undefined;
-  /** Sorted by time, the next event last. Events of the same time happen in the order of their scheduling. */
-  readonly #queue: Planned[] = [];
+  /** Called before the first event, and after each event and its microtasks. */
+  afterEvent: (() => void) | undefined;
+  /**
+   * Sorted by time, the next event last. Events of the same time happen in the order of their
+   * scheduling.
+   */
+  readonly #queue: ScheduledEvent[] = [];
   #hopsDue = 0;
   #hopsOfEvent = 0;
   #isStopped = false;
 
-  after(delayMs: number, run: () => void): Planned {
+  after(delayMs: number, run: () => void): ScheduledEvent {
     return this.at(this.nowMs + delayMs, run);
   }
 
-  /** Plans an event for a moment; one in the past happens now. */
-  at(atMs: number, run: () => void): Planned {
+  /** Schedules an event at `atMs`, or at the current time if `atMs` is in the past. */
+  at(atMs: number, run: () => void): ScheduledEvent {
     const event = { atMs: Math.max(this.nowMs, atMs), run, isCancelled: false };
-    let [low, high] = [0, this.#queue.length];
+    let low = 0;
+    let high = this.#queue.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if ((this.#queue[middle] ?? event).atMs > event.atMs) low = middle + 1;
@@ -53,7 +65,7 @@ export class World {
     return event;
   }
 
-  /** Draws whether a fault with a probability strikes now, and counts it. */
+  /** Returns true, and counts the fault, with the probability that is set for this fault. */
   strikes(fault: FaultKind, random: SeededRandom): boolean {
     const isHit = random.chance(this.faults[fault]);
     if (isHit) this.injected[fault] += 1;
@@ -70,7 +82,7 @@ export class World {
     this.#hopsOfEvent = APPLICATION_HOPS;
   }
 
-  /** Ends `run` after the event that is happening. */
+  /** Ends `run` after the current event. */
   stop(): void {
     this.#isStopped = true;
   }
@@ -79,21 +91,19 @@ export class World {
   async run(untilMs: number): Promise<void> {
     this.#isStopped = false;
     await this.#settle();
-    this.onPause?.();
-    for (
-      let event = this.#queue.at(-1);
-      event !== undefined && event.atMs <= untilMs;
-      event = this.#queue.at(-1)
-    ) {
+    this.afterEvent?.();
+    while (true) {
+      const event = this.#queue.at(-1);
+      if (event === undefined || event.atMs > untilMs) break;
       this.#queue.pop();
       if (event.isCancelled) continue;
       this.nowMs = event.atMs;
       this.events += 1;
       this.#hopsDue += this.#hopsOfEvent;
       event.run();
-      // Most events settle nothing, and waiting costs as much as they do.
+      // Most events settle no promise, and an `await` costs as much as a whole event.
       if (this.#hopsDue > 0) await this.#settle();
-      this.onPause?.();
+      this.afterEvent?.();
       if (this.#isStopped) return;
     }
     this.nowMs = Math.max(this.nowMs, untilMs);

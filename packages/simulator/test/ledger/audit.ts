@@ -1,4 +1,4 @@
-// Compares what the callers of the ledger were told with its final journal.
+// Compares the results that the callers of the ledger received with its final journal.
 import assert from "node:assert/strict";
 import {
   checkHistory,
@@ -17,7 +17,7 @@ type Operation = Pick<HistoryEvent, "f" | "key" | "value"> & {
   readonly end: Moment | undefined;
 };
 
-/** Throws at the first promise that was broken. */
+/** Throws at the first result that contradicts the journal. */
 export function audit(records: Records, entries: readonly JournalEntry[]): void {
   const journal = new Map(entries.map((entry) => [entry.id, entry]));
   for (const record of records.writes) checkWrite(record, journal.get(record.write.id));

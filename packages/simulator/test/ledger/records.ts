@@ -1,4 +1,4 @@
-// What the callers of the ledger were told, in the order in which it happened.
+// The results that the callers of the ledger received, in order.
 import { isDeepStrictEqual } from "node:util";
 import { QuorateError } from "@quorate/contracts";
 import { refusalOf } from "@quorate/state";
@@ -7,12 +7,12 @@ import type { JournalEntry, releases, Write } from "./releases.ts";
 /** `step` orders all moments of a run. */
 export type Moment = { readonly step: number; readonly trueMs: number };
 
-/** The end of a write, which no repetition may change. */
+/** The final outcome of a write. No repetition may change it. */
 export type Verdict =
   | { readonly type: "written"; readonly entry: JournalEntry }
   /** The command has seen the write `previous`, and has refused or thrown. */
   | { readonly type: "refused"; readonly previous: number | null }
-  /** Quorate has refused the call for good. */
+  /** Quorate has rejected the call permanently. */
   | { readonly type: "rejected"; readonly code: string };
 
 export type WriteRecord = {

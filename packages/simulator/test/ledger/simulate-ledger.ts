@@ -6,7 +6,9 @@ import { Callers } from "./callers.ts";
 import { Records } from "./records.ts";
 import { releases } from "./releases.ts";
 
-/** Leaves the cluster enough time to commit, and often puts the leader's batches in doubt. */
+/**
+ * Faults that leave the cluster enough time to commit, but often make a batch's outcome unknown.
+ */
 const aroundTheLayer: ApplicationFaultChoice = {
   rejectedProposal: 0.04,
   timedOutProposal: 0.02,

@@ -1,5 +1,8 @@
-// Runs in a process of its own: simulates clusters in which some packages are replaced by those of a folder, until a property
-// does not hold. Arguments: folder, names of the packages, workload, its options, first seed, number of seeds. Prints a line of JSON.
+// The process of one hunt. It replaces some packages by their mutated copies, and simulates seeds
+// until a property is violated. It prints the finding as one line of JSON.
+//
+// Arguments: the folder of the copies, the names of the packages, the workload, its options, the
+// first seed, and the number of seeds.
 import { readFileSync } from "node:fs";
 import { registerHooks } from "node:module";
 import { join } from "node:path";
@@ -16,7 +19,7 @@ const { faults = "swarm", deploys } = JSON.parse(chosen) as Pick<Mutant, "faults
 const names = packages.split(",").filter((name) => name !== "");
 const copies = pathToFileURL(folder).href;
 
-/** Returns the file of a copy that an import such as `@quorate/core/internal` names, according to the original manifest. */
+/** Returns the file in a copy for an import such as `@quorate/core/internal`. */
 function copyOf(name: string, path: string): string {
   const manifest = readFileSync(new URL(`../../../${name}/package.json`, import.meta.url), "utf8");
   const { exports } = JSON.parse(manifest) as {
@@ -30,21 +33,15 @@ function copyOf(name: string, path: string): string {
 registerHooks({
   resolve: (specifier, context, next) => {
     const [, name = "", path = ""] = /^@quorate\/([a-z-]+)\/?(.*)$/.exec(specifier) ?? [];
-    if (names.includes(name))
+    if (names.includes(name)) {
       return { url: pathToFileURL(copyOf(name, path)).href, shortCircuit: true };
-    // A copy finds its imports where the original package finds them.
-    const [, copied] =
-      context.parentURL?.startsWith(copies) === true
-        ? context.parentURL.slice(copies.length).split("/")
-        : [];
-    const original =
-      name === "" || copied === undefined ? undefined : `../../../${copied}/src/index.ts`;
-    return next(
-      specifier,
-      original === undefined
-        ? context
-        : { ...context, parentURL: new URL(original, import.meta.url).href },
-    );
+    }
+    const { parentURL = "" } = context;
+    if (name === "" || !parentURL.startsWith(copies)) return next(specifier, context);
+    // A copy has no node_modules, so resolve its imports from the original package.
+    const [, copied] = parentURL.slice(copies.length).split("/");
+    const original = new URL(`../../../${copied}/src/index.ts`, import.meta.url);
+    return next(specifier, { ...context, parentURL: original.href });
   },
 });
 

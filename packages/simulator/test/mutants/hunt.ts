@@ -1,4 +1,4 @@
-// Looks for a mutant: how many seeds until the simulator notices, and which property tells.
+// Hunts one mutant: runs seeds until a property detects its mistake.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,11 +6,11 @@ import { runProgram } from "../support/run-program.ts";
 import type { Mutant } from "./mutants.ts";
 import { writeMutant } from "./mutate.ts";
 
-/** What a hunt has brought. */
+/** The result of a hunt. */
 export type Finding =
   | {
       readonly found: true;
-      /** Seeds tried, the last one included. */
+      /** The number of seeds that were tried, including the failing seed. */
       readonly seeds: number;
       readonly seed: number;
       readonly property: string;
@@ -21,8 +21,9 @@ export type Finding =
 type Range = { readonly firstSeed?: number; readonly seeds: number };
 
 /**
- * Simulates clusters with this mistake until a property does not hold. A node that only stops says nothing about the checkers, so
- * the hunt goes on behind that seed, for a law that the mistake breaks.
+ * Simulates clusters with a mistake until a property is violated. An "unexpected stop" comes from
+ * the node's own assertions and does not test the checkers, so the hunt continues with the next
+ * seed.
  */
 export async function hunt(mutant: Mutant, range: Range): Promise<Finding> {
   const finding = await huntAnything(mutant, range);

@@ -1,5 +1,8 @@
-// The program behind `pnpm mutants`: hunts every mutant and prints the table. Arguments: seeds for each (default 2000), part of a
-// name (default all). Exit code 1 if one survives.
+// The program behind `pnpm mutants`. It hunts every mutant and prints a table. The exit code is 1
+// if a mutant survives.
+//
+// Arguments: the number of seeds for each mutant (default 2000), and a part of a name to select
+// mutants.
 import { hunt } from "./hunt.ts";
 import { mutants } from "./mutants.ts";
 
@@ -12,7 +15,7 @@ row("mutant", "found by", "after seeds");
 row("---", "---", "---");
 for (const mutant of chosen) {
   const finding = await hunt(mutant, { seeds: Number(seeds) });
-  // A mistake that only breaks the program says nothing about the checkers: it has to be made anew, so that it runs.
+  // A mutant that only stops the node does not test the checkers. It must be rewritten.
   const isBroken = finding.found && finding.property === "unexpected stop";
   if (!finding.found || isBroken) survivors += 1;
   if (finding.found) row(mutant.name, finding.property, String(finding.seeds));

@@ -1,4 +1,4 @@
-// Copies the sources of the packages that a mutant is about to a folder and makes the mistake there.
+// Copies the sources of packages to a folder, and applies a mutant's edits there.
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,8 +10,9 @@ const packages = fileURLToPath(new URL("../../..", import.meta.url));
 export function writeMutant({ name, edits }: Mutant, folder: string): readonly string[] {
   const names = [...new Set(edits.map((edit) => edit.package ?? "core"))];
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }\n');
-  for (const each of names)
+  for (const each of names) {
     cpSync(join(packages, each, "src"), join(folder, each), { recursive: true });
+  }
   for (const edit of edits) {
     const path = join(folder, edit.package ?? "core", edit.file);
     writeFileSync(path, mutate(readFileSync(path, "utf8"), edit, name));
@@ -19,11 +20,12 @@ export function writeMutant({ name, edits }: Mutant, folder: string): readonly s
   return names;
 }
 
-/** Makes one replacement. Throws unless there is exactly one place for it. */
+/** Makes one replacement. Throws unless the string occurs exactly once. */
 export function mutate(source: string, { file, find, replace }: Edit, name: string): string {
   const parts = source.split(find);
   if (parts.length === 2) return parts.join(replace);
   throw new Error(
-    `mutant "${name}": ${file} has ${parts.length - 1} places like\n${find}\nWrite it anew for this source.`,
+    `mutant "${name}": ${file} has ${parts.length - 1} places like\n${find}\n` +
+      "Adapt the mutant to the current source, so that it makes the same mistake.",
   );
 }

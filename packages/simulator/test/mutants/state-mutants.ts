@@ -125,9 +125,9 @@ export const stateMutants: readonly Mutant[] = [
       {
         package: "simulator",
         file: "ports/storage.ts",
-        find: "refuseRotten(disk.rottenEntries[0]);",
+        find: "refuseDamaged(disk.damagedEntries[0]);",
         replace:
-          'const [bad] = disk.rottenEntries; for (const image of bad === undefined ? [] : [disk.durable, disk.visible]) image.take({ kind: "write", write: { truncateFrom: bad, entries: [] } });',
+          'const [bad] = disk.damagedEntries; for (const image of bad === undefined ? [] : [disk.durable, disk.visible]) image.apply({ kind: "write", write: { truncateFrom: bad, entries: [] } });',
       },
     ],
   },

@@ -1,10 +1,10 @@
-// A node for checkers: a log, a disk and a status that a test writes itself.
+// A node for the tests of checkers. The test writes its log, its disk and its status directly.
 import type { Configuration, LogWrite } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/node";
 import type { ObservedNode } from "../../src/checkers/checker.ts";
 import { LogImage } from "../../src/ports/log-image.ts";
 
-/** Who forms the cluster of fake nodes. */
+/** The initial configuration of the fake nodes. */
 export const founders: Configuration = { voters: ["n1", "n2", "n3"], learners: [] };
 
 export class FakeNode implements ObservedNode {
@@ -35,12 +35,12 @@ export class FakeNode implements ObservedNode {
 
   /** Writes and flushes. */
   store(write: LogWrite): void {
-    this.log.take({ kind: "write", write });
-    this.durable.take({ kind: "write", write });
+    this.log.apply({ kind: "write", write });
+    this.durable.apply({ kind: "write", write });
   }
 }
 
-type Told = {
+type StatusFields = {
   readonly role?: NodeStatus["role"];
   readonly term?: number;
   readonly commitIndex?: number;
@@ -51,10 +51,10 @@ type Told = {
   readonly matches?: Readonly<Record<string, number>>;
 };
 
-/** A status in which only what matters to a story is set; the rest is as the node's log has it. */
+/** Returns a status with the given fields. The other fields follow from the node's log. */
 export function statusOf(
   { id, log, configuration }: FakeNode,
-  { matches = {}, ...told }: Told,
+  { matches = {}, ...fields }: StatusFields,
 ): NodeStatus {
   const peers = Object.entries(matches).map(([peer, matchIndex]) => ({ id: peer, matchIndex }));
   const { lastIndex, lastTerm, base } = log;
@@ -72,5 +72,5 @@ export function statusOf(
     configuration,
   };
   // Checkers read no other fields.
-  return { ...status, ...told, peers } as unknown as NodeStatus;
+  return { ...status, ...fields, peers } as unknown as NodeStatus;
 }

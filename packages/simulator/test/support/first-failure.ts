@@ -2,8 +2,8 @@
 import { type Build, registers, simulate, SimulationFailure } from "../../src/index.ts";
 
 /**
- * Returns the first failure in the seeds from 1 on. One mistake may violate several properties, and the seed decides which is
- * reported: `passedOver` lists the other properties that the mistake is expected to violate.
+ * Returns the first failure in the seeds from 1 on. One mistake may violate several properties, and
+ * the seed decides which is reported. `passedOver` lists the properties to skip for that reason.
  */
 export async function firstFailure(
   builds: readonly Build[],

@@ -1,17 +1,18 @@
-// A codec of its own for builds in tests: JSON with bytes as lists of numbers, and room for what a build does differently.
+// A JSON codec for the builds in tests. Each build can give it quirks, to simulate a change of the
+// wire format.
 import { type Codec, type Envelope, type Message, QuorateError } from "@quorate/contracts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Changes made to the fields of a message after it is written out and before it is read. */
-export type Habits = {
+/** Changes to the fields of a message, after encoding and before decoding. */
+export type Quirks = {
   readonly onWrite?: (fields: Fields) => Fields;
   readonly onRead?: (fields: Fields) => Fields;
 };
 
 const same = (fields: Fields): Fields => fields;
 
-/** Which fields every message must have, besides those of all. */
+/** The required fields of each type of message, in addition to the common fields. */
 const needed: Readonly<Partial<Record<Message["type"], readonly string[]>>> = {
   preVoteRequest: ["campaignTerm", "lastLogIndex", "lastLogTerm"],
   voteRequest: ["lastLogIndex", "lastLogTerm"],
@@ -19,7 +20,7 @@ const needed: Readonly<Partial<Record<Message["type"], readonly string[]>>> = {
   heartbeatRequest: ["commitIndex", "round"],
 };
 
-export function jsonCodec({ onWrite = same, onRead = same }: Habits = {}): Codec {
+export function jsonCodec({ onWrite = same, onRead = same }: Quirks = {}): Codec {
   return {
     name: "json",
     version: 1,

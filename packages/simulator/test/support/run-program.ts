@@ -1,4 +1,5 @@
-// Runs TypeScript programs of this package as processes. Many tests do, so their compiled modules are cached.
+// Runs TypeScript programs of this package as processes. It caches their compiled modules, because
+// many tests start them.
 import { execFile } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,7 +14,9 @@ export type Ended = {
 
 const env = { ...process.env, NODE_COMPILE_CACHE: join(tmpdir(), "quorate-compiled") };
 
-/** Resolves when the program has ended, with whatever exit code. `path` is relative to this package. */
+/**
+ * Resolves when the program has ended, with whatever exit code. `path` is relative to this package.
+ */
 export function runProgram(path: string, ...args: readonly string[]): Promise<Ended> {
   const { promise, resolve } = Promise.withResolvers<Ended>();
   const program = fileURLToPath(new URL(`../../${path}`, import.meta.url));

@@ -1,4 +1,4 @@
-// What `quorate-simulate --builds` takes: a module with builds, here twice the same one.
+// A module for `quorate-simulate --builds`. It exports the present build under two names.
 import { presentBuild } from "../../src/index.ts";
 
 export const builds = [presentBuild, { ...presentBuild, name: "another" }];

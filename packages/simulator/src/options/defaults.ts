@@ -1,0 +1,147 @@
+// Validates the options of a simulation, and lets the seed choose the missing ones.
+
+import { check } from "@quorate/contracts/internal";
+import type { TimedAction } from "../faults/action.ts";
+import { expandFaults, faultKinds, isRate } from "../faults/fault-options.ts";
+import type { SeededRandom } from "../world/random.ts";
+import { checkOption, invalidOption } from "./invalid-option.ts";
+import { drawLastingDelay, lastingDelayShape } from "./lasting-delay.ts";
+import { drawTuning } from "./member-settings.ts";
+import type { AnyOptions, Forming, Settings } from "./options.ts";
+
+/** The smaller of the two message sizes. A snapshot chunk fills half of a message. */
+const SMALL_MESSAGE_BYTES = 8 * 1024;
+
+/** Fills in the defaults. Throws `QUORATE_OPTIONS_INVALID` if an option is invalid. */
+export function expandOptions(
+  options: Omit<AnyOptions, "stateMachine" | "workload">,
+  random: SeededRandom,
+): Settings {
+  // Each group has its own generator, so that setting an option does not change the other groups.
+  const faultSource = random.fork();
+  const tuningSource = random.fork();
+  const snapshotSource = random.fork();
+  const faults = expandFaults(options.faults ?? "swarm", faultSource);
+  const drawnRaft = drawTuning(tuningSource, faults);
+  const drawnSpares = faults.membership > 0 ? tuningSource.integer(3) : 0;
+  const drawnSnapshots = drawSnapshots(snapshotSource);
+  const {
+    seed,
+    nodes = 3,
+    spares = drawnSpares,
+    durationMs = 10_000,
+    recoveryMs = 10_000,
+    raft = drawnRaft,
+    snapshots = drawnSnapshots.snapshots,
+    clients = 4,
+    thinkMs = 200,
+    maxMessageBytes = drawnSnapshots.maxMessageBytes,
+    stretch,
+    script,
+  } = options;
+  let settings: Settings = {
+    seed,
+    nodes,
+    spares,
+    durationMs,
+    recoveryMs,
+    faults,
+    raft,
+    ...expandVariety({ ...options, raft }, tuningSource, options.raft === undefined),
+    ...expandForming(options, tuningSource),
+    snapshots,
+    clients,
+    thinkMs,
+    maxMessageBytes,
+  };
+  if (stretch !== undefined) settings = { ...settings, stretch };
+  if (script !== undefined) settings = { ...settings, script };
+  checkSettings(settings);
+  return settings;
+}
+
+function checkSettings(settings: Settings): void {
+  const { seed, snapshots, script } = settings;
+  if (!Number.isSafeInteger(seed)) throw invalidOption(`seed is ${seed}: give a safe integer`);
+  checkOption("nodes", settings.nodes, [1, 9]);
+  checkOption("spares", settings.spares, [0, 4]);
+  checkOption("durationMs", settings.durationMs, [0, 1e9]);
+  checkOption("recoveryMs", settings.recoveryMs, [1, 1e9]);
+  checkOption("clients", settings.clients, [0, 1000]);
+  checkOption("thinkMs", settings.thinkMs, [0, 1e9]);
+  if (snapshots !== false) {
+    checkOption("snapshots.ballastBytes", snapshots.ballastBytes ?? 0, [0, 2 ** 24]);
+  }
+  checkOption("maxMessageBytes", settings.maxMessageBytes, [8192, 2 ** 30]);
+  checkOption("stretch", settings.stretch ?? 1, [1, 1000]);
+  if (script !== undefined) checkScript(script);
+}
+
+/** Fills in `mixedSettings` and `lastingDelay`. */
+function expandVariety(
+  options: Pick<AnyOptions, "faults" | "raft" | "mixedSettings" | "lastingDelay">,
+  random: SeededRandom,
+  mayMix: boolean,
+): Pick<Settings, "mixedSettings" | "lastingDelay"> {
+  const isSwarm = (options.faults ?? "swarm") === "swarm";
+  const drawsMixed = random.chance(0.4) && isSwarm && mayMix;
+  const drawsDelay = random.chance(0.3) && isSwarm;
+  const { mixedSettings = drawsMixed } = options;
+  const isAdaptive = !mixedSettings && options.raft?.adaptive === true;
+  const { lastingDelay = drawsDelay && drawLastingDelay(random, isAdaptive) } = options;
+  if (typeof mixedSettings !== "boolean") throw invalidOption("mixedSettings is not a boolean");
+  if (lastingDelay !== false) {
+    const hint = "correct this option of simulate";
+    check(lastingDelayShape, { name: "lastingDelay", value: lastingDelay, hint });
+  }
+  return { mixedSettings, lastingDelay };
+}
+
+/** Fills in the options that control how a cluster forms. */
+function expandForming(
+  options: Pick<AnyOptions, "faults" | Forming>,
+  random: SeededRandom,
+): Pick<Settings, Forming> {
+  const isSwarm = (options.faults ?? "swarm") === "swarm";
+  const drawsExpiry = random.chance(0.75) || !isSwarm;
+  const drawsChanges = random.chance(0.6) && isSwarm;
+  const { formUntil = drawsExpiry, changingLists = drawsChanges, mayLoseCluster = true } = options;
+  const drawsAlone = random.chance(0.15) && isSwarm;
+  const { startsAlone = drawsAlone } = options;
+  const forming = { startsAlone, formUntil, changingLists, mayLoseCluster };
+  for (const [name, value] of Object.entries(forming)) {
+    if (typeof value !== "boolean") throw invalidOption(`${name} is not a boolean`);
+  }
+  return forming;
+}
+
+/** Validates a script, which may come from a file or a link. */
+function checkScript(script: unknown): void {
+  if (!Array.isArray(script)) throw invalidOption("script is not a list of actions");
+  for (const action of script as readonly (Partial<TimedAction> | null)[]) {
+    const isAction =
+      faultKinds.some((kind) => kind === action?.fault && isRate(kind)) &&
+      Number(action?.atMs) >= 0;
+    if (!isAction) {
+      throw invalidOption(
+        `script has ${JSON.stringify(action)}: give actions with a fault and atMs`,
+      );
+    }
+  }
+}
+
+/**
+ * Chooses frequent snapshots, so that logs are compacted often. Some snapshots are padded, so that
+ * they need many chunks.
+ */
+function drawSnapshots(random: SeededRandom): Pick<Settings, "snapshots" | "maxMessageBytes"> {
+  const everyEntries = 3 + Math.round(random.heavyTail(10, 200));
+  const retainEntries = random.chance(0.5) ? 0 : random.integer(20);
+  const chunks = Math.round(random.heavyTail(6, 40));
+  const isSmall = random.chance(0.3);
+  const maxMessageBytes = isSmall ? SMALL_MESSAGE_BYTES : 65_536;
+  const takesSnapshots = random.chance(0.75);
+  if (!takesSnapshots) return { snapshots: false, maxMessageBytes };
+  const ballast = isSmall ? { ballastBytes: (chunks * SMALL_MESSAGE_BYTES) / 2 } : {};
+  return { snapshots: { everyEntries, retainEntries, ...ballast }, maxMessageBytes };
+}
