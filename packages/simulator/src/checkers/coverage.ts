@@ -52,8 +52,9 @@ export function countLogChanges(reached: ReachedCounters): Observer {
       { role, term, configuration, configurationIndex, commitIndex },
     ) => {
       highestTerm = Math.max(highestTerm, term);
-      if (role !== "leader" || configurationIndex <= commitIndex) changing.delete(id);
-      else if (!changing.has(id)) {
+      if (role !== "leader" || configurationIndex <= commitIndex) {
+        changing.delete(id);
+      } else if (!changing.has(id)) {
         changing.add(id);
         if (changing.size > 1) reached.rivalChanges += 1;
       }

@@ -36,8 +36,9 @@ export const electionCheckers: Checkers = {
         // An empty store that changes its cluster id still names the leader of its previous
         // cluster. So check the leader only when it changes.
         const hasChanged = leaderId !== before?.leaderId || term !== before?.term;
-        if (role === "leader") claim(id, term);
-        else if (hasChanged && leaderId !== undefined && leaderOfTerm.get(term) !== leaderId) {
+        if (role === "leader") {
+          claim(id, term);
+        } else if (hasChanged && leaderId !== undefined && leaderOfTerm.get(term) !== leaderId) {
           const leader = leaderOfTerm.get(term) ?? "no server";
           report(`${id} follows ${leaderId} in term ${term}, but ${leader} leads that term`);
         }

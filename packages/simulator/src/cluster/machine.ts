@@ -25,6 +25,7 @@ import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
 import type { Lives } from "./lives.ts";
 import type { MemberLists } from "./member-lists.ts";
+import { classifyFailedStart, hasClonedStore, mayBeOutdated, mayBeOutvoted } from "./refusals.ts";
 import { type SlowCall, WatchedStateMachine } from "./watched-state-machine.ts";
 
 const CLUSTER_NAME = "simulated";
@@ -61,9 +62,7 @@ export type Boot = {
   /** Undefined until the node has started. */
   node?: SimulatedNode<unknown, unknown, unknown>;
   hasStartFailed?: true;
-  /**
-   * Set if the node may stop: its state machine threw on request, or it rightly refused its store.
-   */
+  /** Set if the node may stop, because of an injected error or a store that it must refuse. */
   mayStop?: true;
   /** Set if the node stopped because most servers in its list belong to another cluster. */
   isOutvoted?: true;
@@ -196,8 +195,7 @@ export class Machine implements ObservedNode {
   start(clusterName: string = CLUSTER_NAME): void {
     const { world, rollout, inspector, report } = this.#cluster;
     this.crash();
-    // The previous process may have died in an effect outside of a turn, and still needs its
-    // cleanup.
+    // The previous process may have died between two turns, and still needs its cleanup.
     if (this.#boot !== undefined) this.#cleanUpProcess();
     const boot = this.#newBoot(clusterName);
     this.#boot = boot;
@@ -404,34 +402,19 @@ export class Machine implements ObservedNode {
   /** Allows the node to stop if it has correctly refused its store. */
   #onEvent(boot: Boot, event: NodeEvent): void {
     if (event.type !== "failed" || this.running !== boot) return;
-    const { reached } = this.#cluster.world;
-    if (event.code === "QUORATE_STORE_OUTDATED" && this.#mayBeOutdated()) {
+    const { world, machines } = this.#cluster;
+    const { reached } = world;
+    if (event.code === "QUORATE_STORE_OUTDATED" && mayBeOutdated(this)) {
       boot.mayStop = true;
       reached.oldCopiesRefused += 1;
     }
     // A leader's heartbeat can show the missing entries before a hello shows the old generation.
     if (event.code === "QUORATE_LOG_CORRUPT" && boot.isReverted) boot.mayStop = true;
-    if (event.code === "QUORATE_CLUSTER_MISMATCH" && this.#mayBeOutvoted()) {
+    if (event.code === "QUORATE_CLUSTER_MISMATCH" && mayBeOutvoted(this, machines)) {
       boot.mayStop = true;
       boot.isOutvoted = true;
       reached.foreignStoresRefused += 1;
     }
-  }
-
-  /** Returns true if the store is an older copy now, or may have been one in an earlier life. */
-  #mayBeOutdated(): boolean {
-    const { disk, incarnation } = this;
-    return disk.isOutdated || disk.lost.some((old) => old.identity?.incarnation === incarnation);
-  }
-
-  /** True if most servers in its list have, or once had, the data of another cluster. */
-  #mayBeOutvoted(): boolean {
-    const { voters } = this.list;
-    const isOther = (store: LogImage) => store.hasData && store.clusterId !== this.clusterId;
-    const others = this.#cluster.machines.filter(
-      ({ id, stores }) => id !== this.id && voters.includes(id) && stores.some(isOther),
-    );
-    return 2 * others.length > voters.length;
   }
 
   #onStarted(boot: Boot, node: SimulatedNode<unknown, unknown, unknown>): void {
@@ -449,14 +432,10 @@ export class Machine implements ObservedNode {
     if (this.running !== boot) return;
     boot.hasStartFailed = true;
     const { world, report } = this.#cluster;
-    const code = codeOf(error);
-    const isCorrupt = code === "QUORATE_LOG_CORRUPT" || code === "QUORATE_SNAPSHOT_CORRUPT";
-    if (this.disk.isDamaged && isCorrupt) world.reached.damageRefused += 1;
-    else if (boot.clusterName !== CLUSTER_NAME && code === "QUORATE_CLUSTER_MISMATCH") {
-      world.reached.identityRefused += 1;
-    } else if (this.#isClone && code === "QUORATE_NODE_MISMATCH") world.reached.clonesRefused += 1;
-    else if (this.#mayBeOutdated() && code === "QUORATE_STORE_OUTDATED") {
-      world.reached.oldCopiesRefused += 1;
+    const hasWrongName = boot.clusterName !== CLUSTER_NAME;
+    const counter = classifyFailedStart(this, { code: codeOf(error), hasWrongName });
+    if (counter !== undefined) {
+      world.reached[counter] += 1;
     } else if (this.disk.failure === undefined) {
       report("unexpected stop", `${this.id} did not start: ${String(error)}`);
     }

@@ -94,7 +94,9 @@ function atMost(
       bytes += chunk.byteLength;
       if (bytes > maxBytes) {
         controller.error(invalidOption(`a scenario of more than ${maxBytes} bytes`));
-      } else controller.enqueue(chunk);
+      } else {
+        controller.enqueue(chunk);
+      }
     },
   });
 }

@@ -1,5 +1,5 @@
 // Mistakes in the layer for calls and in its engine for tables: at least one for each rule.
-import type { DirectedMutant, Edit, Mutant } from "./mutants.ts";
+import type { DirectedMutant, Edit, Mutant } from "./mutant.ts";
 
 function inLayer(file: string, find: string, replace: string): Edit {
   return { package: "node", file: `calls/${file}`, find, replace };

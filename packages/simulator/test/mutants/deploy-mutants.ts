@@ -1,5 +1,5 @@
 // Mistakes in the rules by which instances without names form a cluster, join it and leave it.
-import type { Edit, Mutant } from "./mutants.ts";
+import type { Edit, Mutant } from "./mutant.ts";
 
 function inNode(file: string, find: string, replace: string): Edit {
   return { package: "node", file, find, replace };

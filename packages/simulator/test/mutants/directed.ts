@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { runProgram } from "../support/run-program.ts";
-import type { DirectedMutant } from "./mutants.ts";
+import type { DirectedMutant } from "./mutant.ts";
 import { writeMutant } from "./mutate.ts";
 
 type Report = {

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as Simulator from "../../src/index.ts";
 import type { Finding } from "./hunt.ts";
-import type { Mutant } from "./mutants.ts";
+import type { Mutant } from "./mutant.ts";
 
 const [folder = "", packages = "", workload = "registers", chosen = "", ...range] =
   process.argv.slice(2);

@@ -1,5 +1,5 @@
 // Mistakes about who a cluster is, who may form one, and which stores belong to it.
-import type { Mutant } from "./mutants.ts";
+import type { Mutant } from "./mutant.ts";
 
 export const identityMutants: readonly Mutant[] = [
   {

@@ -1,5 +1,5 @@
 // Mistakes about the time for which a leader may count on its voters. Thesis 4.2.3, 6.4.1.
-import type { Mutant } from "./mutants.ts";
+import type { Mutant } from "./mutant.ts";
 
 export const leaseMutants: readonly Mutant[] = [
   {

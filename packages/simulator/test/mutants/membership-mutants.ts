@@ -1,5 +1,5 @@
 // Mistakes about who belongs to the cluster and who decides. Thesis chapter 4.
-import type { Mutant } from "./mutants.ts";
+import type { Mutant } from "./mutant.ts";
 
 export const membershipMutants: readonly Mutant[] = [
   {

@@ -1,5 +1,5 @@
 // Mistakes about snapshots and damaged disks. Thesis chapter 5.
-import type { Mutant } from "./mutants.ts";
+import type { Mutant } from "./mutant.ts";
 
 export const stateMutants: readonly Mutant[] = [
   {

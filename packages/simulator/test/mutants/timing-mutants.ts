@@ -1,5 +1,5 @@
 // Mistakes that show only on slow disks or links. Thesis 3.9.
-import type { Mutant } from "./mutants.ts";
+import type { Mutant } from "./mutant.ts";
 
 export const timingMutants: readonly Mutant[] = [
   {

@@ -1,0 +1,34 @@
+// A mutant is a known mistake, written as edits of the sources. The simulator must detect every
+// mutant. If an edit no longer fits its file, a test fails, and the edit must be adapted.
+import type { DeployOptions, FaultOptions } from "../../src/index.ts";
+
+export type Mutant = {
+  /** Completes the sentence "A server that …". */
+  readonly name: string;
+  readonly edits: readonly Edit[];
+  /** True if so few seeds detect the mistake that every test run can include it. */
+  readonly isFast?: boolean;
+  /** The application in `test/ledger`, or `simulateDeploys`. Default: registers. */
+  readonly workload?: "ledger" | "deploys";
+  /** Narrows the deploys that the seeds choose. */
+  readonly deploys?: Omit<DeployOptions, "seed">;
+  /** The faults to inject, if those that the seeds choose would need too many runs. */
+  readonly faults?: Partial<FaultOptions>;
+};
+
+/**
+ * A mistake in `@quorate/node` that no property detects, and the test of that package that does.
+ */
+export type DirectedMutant = Pick<Mutant, "name" | "edits"> & {
+  readonly test: { readonly file: string; readonly title: string };
+};
+
+/** One replacement. `find` must occur exactly once in the file. */
+export type Edit = {
+  /** Default: core. */
+  readonly package?: "core" | "contracts" | "node" | "state" | "simulator";
+  /** A path within the package's `src`. */
+  readonly file: string;
+  readonly find: string;
+  readonly replace: string;
+};
