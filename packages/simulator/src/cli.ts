@@ -132,7 +132,7 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
   if (goals > 0) console.error(describeClasses({ ...totals.faults, ...totals.reached }).join("\n"));
   const missed = missedGoals(totals, { least: goals, hasBuilds: task.builds !== undefined });
   if (missed.length > 0) {
-    console.error(`These came up less than ${goals} times: ${missed.join(", ")}`);
+    console.error(`These counters missed the goal of ${goals}: ${missed.join(", ")}`);
   }
   return totals.failures > 0 || missed.length > 0 ? 1 : 0;
 }

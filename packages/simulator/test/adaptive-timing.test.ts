@@ -26,12 +26,10 @@ test.each([1, 2, 3])(
   "starved nodes elect at most once more, and often with fixed timeouts: seed %i",
   async (seed) => {
     const options = { ...calm, seed, durationMs: 30_000, script: starvation(seed) };
-    expect(
-      (await simulate({ ...options, ...registers() })).reached.leaderships,
-    ).toBeLessThanOrEqual(2);
-    expect(
-      (await simulate({ ...options, raft: {}, ...registers() })).reached.leaderships,
-    ).toBeGreaterThan(5);
+    const adaptive = await simulate({ ...options, ...registers() });
+    const fixed = await simulate({ ...options, raft: {}, ...registers() });
+    expect(adaptive.reached.leaderships).toBeLessThanOrEqual(2);
+    expect(fixed.reached.leaderships).toBeGreaterThan(5);
   },
 );
 

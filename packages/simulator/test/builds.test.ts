@@ -41,7 +41,7 @@ describe("a cluster of two builds", () => {
     expect(sumOf(results, ({ reached }) => reached.mixedCommits)).toBeGreaterThan(10);
   });
 
-  test("gives the same trace again, also when it follows its own script", async () => {
+  test("gives the same trace again, even when it follows its own script", async () => {
     const options = {
       seed: 3,
       faults: "all",

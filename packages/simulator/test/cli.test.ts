@@ -122,7 +122,7 @@ describe("quorate-simulate", () => {
     );
     expect(ended.code).toBe(1);
     expect(ended.stderr).toContain("network     messages are lost: loss 0\n");
-    expect(ended.stderr).toContain("These came up less than 1 times: loss 0,");
+    expect(ended.stderr).toContain("These counters missed the goal of 1: loss 0,");
   });
 
   test("names the seeds that failed", () => {

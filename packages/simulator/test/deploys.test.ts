@@ -1,5 +1,5 @@
-// `simulateDeploys` and its check of the writes. To repeat the seed 17, run `pnpm
-// --filter @quorate/simulator deploys --first 17 --seeds 1`.
+// `simulateDeploys` and its check of the writes. To repeat the seed 17, run
+// `pnpm --filter @quorate/simulator deploys --first 17 --seeds 1`.
 import process from "node:process";
 import { describe, expect, test } from "vitest";
 import { steps } from "../src/deploys/steps.ts";

@@ -28,7 +28,7 @@ describe("a command that is repeated takes effect once", () => {
     expect(verdicts.filter((verdict) => verdict !== "linearizable")).toEqual([]);
   });
 
-  test("without sessions, the checker detects that a command is applied twice", async () => {
+  test("unless snapshots lose the sessions, which fails the run", async () => {
     const { stateMachine, workload } = sessionCounter();
     const forgetful = (): ReturnType<typeof stateMachine> => {
       const machine = stateMachine();

@@ -32,7 +32,7 @@ class Throwing extends Registers {
   }
 }
 
-class Unwilling extends Registers {
+class ThrowingOnRestore extends Registers {
   override restore(): never {
     throw new Error("no such snapshot");
   }
@@ -47,7 +47,10 @@ class Shallow extends Registers {
 describe("a failed run explains itself", () => {
   test("a state machine that throws when it is restored is reported with its error message", async () => {
     const snapshots = { everyEntries: 5, retainEntries: 0 };
-    const failure = await failureWith(() => new Unwilling(), { faults: { crash: 60 }, snapshots });
+    const failure = await failureWith(() => new ThrowingOnRestore(), {
+      faults: { crash: 60 },
+      snapshots,
+    });
     expect(failure.property).toBe("unexpected stop");
     expect(failure.finding).toContain("no such snapshot");
   });

@@ -4,7 +4,7 @@ import { checkHistory, register } from "@quorate/linearizability";
 import { describe, expect, test } from "vitest";
 import { type HistoryEvent, historyText, registers, simulate } from "../src/index.ts";
 
-/** Changes the last read of a history to return the value from two writes earlier. */
+/** Appends two writes to a history, and then a read that returns the value of the first. */
 function withStaleRead(history: readonly HistoryEvent[]): readonly HistoryEvent[] {
   const process = Math.max(...history.map((event) => event.process)) + 1;
   const event = (type: "invoke" | "ok", f: string, value?: number): HistoryEvent => {

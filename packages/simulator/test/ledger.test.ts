@@ -30,7 +30,7 @@ const situations = [
   "snapshotsInstalled",
 ];
 
-test("each call takes effect as its caller was told, in a linearizable order", async () => {
+test("each call takes effect as its result says, in a linearizable order", async () => {
   const runs: Record<string, number>[] = [];
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const { counts, faults, reached } = await simulateLedger(seed);

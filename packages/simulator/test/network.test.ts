@@ -39,7 +39,9 @@ async function startPair() {
     await transport.start({
       identity: { clusterName: "c", nodeId, incarnation: "i" },
       onMessage: ({ from }) => log.push(`${from} to ${nodeId}`),
-      onEvent: ({ type }) => void (type === "peerConnected" && log.push(`${nodeId} connected`)),
+      onEvent: ({ type }) => {
+        if (type === "peerConnected") log.push(`${nodeId} connected`);
+      },
     });
     return transport;
   };
@@ -79,29 +81,29 @@ describe("the address book", () => {
 describe("snapshot chunks are counted", () => {
   test("when they are lost, and other messages are not", () => {
     const counters = { ...nothingReached };
-    const watch = new ChunkCounter(counters);
-    watch.lost(chunk(5, 0));
-    watch.lost({ type: "timeoutNow", from: "n1", to: "n2", term: 1 });
+    const chunks = new ChunkCounter(counters);
+    chunks.lost(chunk(5, 0));
+    chunks.lost({ type: "timeoutNow", from: "n1", to: "n2", term: 1 });
     expect(counters).toEqual({ ...nothingReached, chunksLost: 1 });
   });
 
   test("when they come again", () => {
     const counters = { ...nothingReached };
-    const watch = new ChunkCounter(counters);
-    for (const offset of [0, 10, 0]) watch.arrived(chunk(5, offset));
+    const chunks = new ChunkCounter(counters);
+    for (const offset of [0, 10, 0]) chunks.arrived(chunk(5, offset));
     expect(counters.chunksRepeated).toBe(1);
   });
 
   test("when a chunk of another snapshot interrupts a transfer, but not after its end", () => {
     const counters = { ...nothingReached };
-    const watch = new ChunkCounter(counters);
+    const chunks = new ChunkCounter(counters);
     for (const [index, offset] of [
       [5, 0],
       [6, 0],
       [6, 10],
       [7, 0],
     ] as const) {
-      watch.arrived(chunk(index, offset));
+      chunks.arrived(chunk(index, offset));
     }
     expect(counters.chunksMixed).toBe(1);
   });

@@ -6,7 +6,7 @@ import { type LinkName, registers, simulate, type TimedAction } from "../src/ind
 const oldCopy = { fault: "oldCopy", node: "n1", generations: 1, downMs: 100, atMs: 3_000 } as const;
 const links: readonly LinkName[] = ["n1>n2", "n2>n1", "n1>n3", "n3>n1"];
 
-/** Returns how often an older copy was injected, and how often it was detected. */
+/** Returns how often an older copy was injected, and 1 if any copy was detected. */
 async function copiesOf(
   nodes: number,
   script: readonly TimedAction[],
@@ -47,7 +47,7 @@ describe("an older copy of a disk", () => {
     expect(faults).toMatchObject({ oldCopy: 1, wipe: wipes });
   });
 
-  test("is not put in place where the other disks are too few to go on", async () => {
+  test("is not put in place where the other disks are too few for a quorum", async () => {
     expect(await copiesOf(1, [oldCopy])).toEqual([0, 0]);
     expect(await copiesOf(2, [oldCopy])).toEqual([0, 0]);
   });

@@ -55,7 +55,7 @@ describe("every property holds, and the cluster recovers", () => {
     },
   );
 
-  test("every class of faults was injected, and every rare situation came up", async () => {
+  test("every class of faults was injected, and every rare situation occurred", async () => {
     const builds = [presentBuild, { ...presentBuild, name: "another" }];
     for (const seed of seedsOf(1, 12)) {
       const options = {
@@ -77,7 +77,7 @@ describe("every property holds, and the cluster recovers", () => {
       const faults = { membership: 240, isolate: 120, transfer: 60, slowFlush: 0.3 };
       everything.push(await simulate({ seed, nodes: 5, faults, clients: 1, ...registers() }));
     }
-    // Founders outlive their lists, or run into the rule about short lists, only in a growing
+    // Founders outlive their lists, or fail the check for short lists, only in a growing
     // cluster.
     for (const seed of seedsOf(1, 8)) {
       const faults = { membership: 240, wipeFounders: 12, foreignStore: 30 };
@@ -100,7 +100,7 @@ describe("every property holds, and the cluster recovers", () => {
   });
 });
 
-test("commands whose bytes are damaged are refused, everywhere alike", async () => {
+test("commands whose bytes are damaged are rejected on every server", async () => {
   const options = { seed: 1, faults: "all", thinkMs: 20, ...registers({ damaged: 0.3 }) } as const;
   const { history, committed } = await simulate(options);
   const refused = history.filter(({ f, type }) => f === "write" && type === "fail");
@@ -108,7 +108,7 @@ test("commands whose bytes are damaged are refused, everywhere alike", async () 
   expect(refused.length).toBeGreaterThan(10);
 });
 
-test("a calm network elects once, refuses nothing for long and recovers at once", async () => {
+test("without faults, a cluster elects once, answers every call and recovers at once", async () => {
   const result = await simulate({ seed: 1, nodes: 5, faults: "none", ...registers() });
   expect(result.reached.leaderships).toBe(1);
   expect(result.operations.unknown).toBe(0);
@@ -127,7 +127,7 @@ test("messages that overtake each other during the recovery do not count as a fa
   expect(reached.reorderedMessages).toBe(0);
 });
 
-test("a leader that takes itself out is needed until that is committed", async () => {
+test("a leader that removes itself keeps running until the removal is committed", async () => {
   const raft = { preVote: false, leaderLease: false };
   const { operations } = await simulate({ seed: 100_863, raft, ...registers() });
   expect(operations.ok).toBeGreaterThan(0);

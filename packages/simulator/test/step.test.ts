@@ -18,15 +18,12 @@ async function stepsOf(
 }
 
 describe("a watched run", () => {
-  test.each([2, 3, 4, 5])(
-    "has the same trace as one that nobody watches: seed %i",
-    async (seed) => {
-      const options = { seed, nodes: 5, faults: "swarm", ...registers() } as const;
-      const alone = await simulate(options);
-      const watched = await simulate({ ...options, onStep: () => undefined });
-      expect(watched.traceHash).toBe(alone.traceHash);
-    },
-  );
+  test.each([2, 3, 4, 5])("has the same trace as an unwatched run: seed %i", async (seed) => {
+    const options = { seed, nodes: 5, faults: "swarm", ...registers() } as const;
+    const alone = await simulate(options);
+    const watched = await simulate({ ...options, onStep: () => undefined });
+    expect(watched.traceHash).toBe(alone.traceHash);
+  });
 
   test("begins with the start of every node and goes on in the order of time", async () => {
     const steps = await stepsOf({ nodes: 3 });
@@ -59,7 +56,7 @@ describe("a watched run", () => {
     expect(types).toContain("heal");
   });
 
-  test("shows who is down, and what is on the disk meanwhile", async () => {
+  test("shows a node that is down with the content of its disk", async () => {
     const script = [{ fault: "crash", node: "n2", downMs: 500, atMs: 1000 }] as const;
     const steps = await stepsOf({ script });
     const whileDown = steps.find(({ nodes }) => nodes[1]?.condition === "down")?.nodes[1];

@@ -195,7 +195,7 @@ describe("the simulated disk", () => {
   });
 
   test.each(["diskError", "diskFull"] as const)(
-    "refuses everything after a failure (%s) until it is opened anew",
+    "refuses everything after a failure (%s) until it is opened again",
     async (kind) => {
       const place = newPlace();
       const storage = driven(place.world, open(place));

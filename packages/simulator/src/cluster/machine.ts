@@ -147,11 +147,7 @@ export class Machine implements ObservedNode {
   /** True if its disk is damaged, outdated, or belongs to another member or cluster. */
   get needsEmptyDisk(): boolean {
     const { isDamaged, isOutdated } = this.disk;
-    return isDamaged || isOutdated || this.#isClone || this.#cluster.lives.isForeign(this);
-  }
-
-  get #isClone(): boolean {
-    return (this.durable.identity?.nodeId ?? this.id) !== this.id;
+    return isDamaged || isOutdated || hasClonedStore(this) || this.#cluster.lives.isForeign(this);
   }
 
   get mayStart(): boolean {
@@ -424,7 +420,8 @@ export class Machine implements ObservedNode {
     if (boot.clusterName !== CLUSTER_NAME) {
       report("identity", `${this.id} started under the name of another cluster`);
     }
-    if (this.#isClone) report("identity", `${this.id} started on the store of another member`);
+    if (hasClonedStore(this))
+      report("identity", `${this.id} started on the store of another member`);
     if (this.disk.isDamaged) report("no damaged log", `${this.id} started on a damaged disk`);
   }
 

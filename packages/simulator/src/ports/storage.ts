@@ -131,29 +131,35 @@ export function simulatedSnapshots(handle: Handle): SnapshotStore {
       },
     };
   };
-  const readerOf = (snapshot: SnapshotImage | undefined): SnapshotReader | undefined => {
-    if (snapshot === undefined) return undefined;
-    let isOver = false;
-    return {
-      snapshot: snapshot.stored,
-      read: (offsetBytes, lengthBytes) =>
-        whileUsable(() => {
-          refuseIfClosed(isOver);
-          if (disk.snapshotDamage !== undefined) throw snapshotCorrupt();
-          return snapshot.content.subarray(offsetBytes, offsetBytes + lengthBytes);
-        }),
-      close: async () => {
-        isOver = true;
-      },
-    };
-  };
 
   return {
     load: () => whileUsable(() => readableOn(disk)?.stored),
     create: (position) => whileUsable(() => writerAt(position)),
-    openLatest: () => whileUsable(() => readerOf(readableOn(disk))),
+    openLatest: () => whileUsable(() => openReader(disk, whileUsable)),
     close: async () => {
       isClosed = true;
+    },
+  };
+}
+
+/** Returns a reader of the latest snapshot, or undefined if the disk has none. */
+function openReader(
+  disk: Disk,
+  whileUsable: <T>(work: () => T) => Promise<T>,
+): SnapshotReader | undefined {
+  const snapshot = readableOn(disk);
+  if (snapshot === undefined) return undefined;
+  let isOver = false;
+  return {
+    snapshot: snapshot.stored,
+    read: (offsetBytes, lengthBytes) =>
+      whileUsable(() => {
+        refuseIfClosed(isOver);
+        if (disk.snapshotDamage !== undefined) throw snapshotCorrupt();
+        return snapshot.content.subarray(offsetBytes, offsetBytes + lengthBytes);
+      }),
+    close: async () => {
+      isOver = true;
     },
   };
 }

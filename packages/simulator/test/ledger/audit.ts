@@ -50,7 +50,7 @@ function checkOrder(entries: readonly JournalEntry[]): void {
     const { id, account, revision, elapsedMs } = entry;
     assert(revision !== before?.revision, `writes ${before?.id} and ${id} share a revision`);
     assert(elapsedMs >= (before?.elapsedMs ?? 0), `write ${id} saw the time go back`);
-    assert(entry.previous === (lastOf.get(account) ?? null), `write ${id} rests on a lost write`);
+    assert(entry.previous === (lastOf.get(account) ?? null), `write ${id} follows a lost write`);
     lastOf.set(account, id);
     before = entry;
     if (!entry.hasLease) continue;

@@ -18,7 +18,7 @@ import type { JournalEntry, releases } from "./releases.ts";
 export type Member = InstanceOf<typeof releases>;
 type Answer = { readonly entry: JournalEntry };
 
-/** A request of the outside client that has a name, so it may be repeated. */
+/** A request of the outside client. It has a sequence number or a key, so it may be repeated. */
 type NamedRequest = { readonly record: WriteRecord; readonly bytes: Uint8Array; place?: string };
 
 const WORKERS = 2;
@@ -39,7 +39,7 @@ export class Callers {
     this.#keysLast = keysLast;
   }
 
-  /** Begins operations without waiting for earlier ones, so that a fault meets many of them. */
+  /** Begins operations without waiting for earlier ones, so that a fault hits many of them. */
   readonly main = async (member: Member): Promise<void> => {
     const { signal, sleep, random, report } = member;
     const running: Promise<void>[] = [];
@@ -88,7 +88,7 @@ export class Callers {
     return record;
   }
 
-  /** The answers that a crashed process receives do not count. */
+  /** Records the result of one attempt, unless the process has crashed before receiving it. */
   async #attempt(member: Member, record: WriteRecord, answer: Promise<Answer>): Promise<void> {
     const { isRunning, trueMs } = member;
     record.possibleAttempts += 1;

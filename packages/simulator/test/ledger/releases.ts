@@ -77,7 +77,7 @@ const second = defineState({
   },
 });
 
-/** The earlier releases must keep its new table without knowing it. */
+/** Adds a table, which the earlier releases must keep although they do not define it. */
 const third = defineState({
   queries: first.queries,
   tables: { ...tables, latest: table<number>("latest") },

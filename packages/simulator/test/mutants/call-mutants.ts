@@ -253,7 +253,7 @@ export const directedMutants: readonly DirectedMutant[] = [
       inLayer("committed/committed-state.ts", "if (name.term !== entry.term) return false;", ""),
     ],
   },
-  // Random runs find it at once, but only because the joined bytes stop the members.
+  // Random runs detect this mistake at once, but only because the joined bytes stop the members.
   {
     name: "joins the parts of a batch across a gap",
     test: { file: "calls/batches.test.ts", title: "a batch with a lost fragment has no effect" },

@@ -87,7 +87,7 @@ export const coreMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "the leader counts itself before its own disk has the entry",
+    name: "counts itself as a replica before its own disk has the entry",
     isFast: true,
     edits: [
       {
@@ -98,7 +98,7 @@ export const coreMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "a follower acknowledges before its disk has the entry",
+    name: "acknowledges before its disk has the entry",
     isFast: true,
     edits: [
       {
@@ -160,7 +160,7 @@ export const coreMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "a leader does not step down when an answer has a higher term",
+    name: "does not step down when a response has a higher term",
     edits: [
       {
         file: "raft.ts",
@@ -170,7 +170,8 @@ export const coreMutants: readonly Mutant[] = [
   }
   const leader = server.role;`,
         replace:
-          '  if (message.term > server.term) return "staleResponse";\n  const leader = server.role;',
+          '  if (message.term > server.term) return "staleResponse";\n' +
+          "  const leader = server.role;",
       },
     ],
   },
@@ -190,7 +191,9 @@ export const coreMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/election.ts",
-        find: 'if (message.reason === "hearsLeader") reportResponse(server, message);\n    return "staleResponse";',
+        find:
+          'if (message.reason === "hearsLeader") reportResponse(server, message);\n' +
+          '    return "staleResponse";',
         replace: "",
       },
     ],
@@ -206,7 +209,7 @@ export const coreMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "lowers what is known of a follower on a late answer",
+    name: "lowers the progress of a follower on a late response",
     edits: [
       {
         file: "state/progress.ts",
@@ -216,24 +219,26 @@ export const coreMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "a pre-vote changes the term",
+    name: "changes its term for a pre-vote",
     edits: [
       {
         file: "rules/election.ts",
         find: "const reason = preVoteRefusal(server, message);",
         replace:
-          "if (message.campaignTerm > server.term) server.adoptTerm(message.campaignTerm);\n  const reason = preVoteRefusal(server, message);",
+          "if (message.campaignTerm > server.term) server.adoptTerm(message.campaignTerm);\n" +
+          "  const reason = preVoteRefusal(server, message);",
       },
     ],
   },
   {
-    name: "a pre-vote changes the vote",
+    name: "changes its vote for a pre-vote",
     edits: [
       {
         file: "rules/election.ts",
         find: "const reason = preVoteRefusal(server, message);",
         replace:
-          "const reason = preVoteRefusal(server, message);\n  if (reason === undefined) server.voteFor(message.from);",
+          "const reason = preVoteRefusal(server, message);\n" +
+          "  if (reason === undefined) server.voteFor(message.from);",
       },
     ],
   },
@@ -282,11 +287,13 @@ export const coreMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "a late completion makes a rewritten entry durable",
+    name: "considers a rewritten entry durable after a late completion",
     edits: [
       {
         file: "state/durability.ts",
-        find: "for (const write of this.#inFlight) write.lastIndex = Math.min(write.lastIndex, index - 1);",
+        find:
+          "for (const write of this.#inFlight) " +
+          "write.lastIndex = Math.min(write.lastIndex, index - 1);",
         replace: "",
       },
     ],

@@ -37,7 +37,8 @@ const mistakes: readonly Mutant[] = [
       inNode(
         "members/peers/route.ts",
         "    this.#known.set(source, address);\n",
-        '    this.#known.set(source, address);\n    if (source === "logged") this.#address = address;\n',
+        "    this.#known.set(source, address);\n" +
+          '    if (source === "logged") this.#address = address;\n',
       ),
       inNode(
         "members/peers/route.ts",
@@ -68,7 +69,8 @@ const mistakes: readonly Mutant[] = [
     edits: [
       inPolicy(
         "const demoted = ranking.slice(seats).filter(({ isVoter }) => isVoter);",
-        "const demoted = ranking.filter((each, at) => each.isVoter && (at >= seats || unfit.includes(each)));",
+        "const demoted = ranking.filter((each, at) => " +
+          "each.isVoter && (at >= seats || unfit.includes(each)));",
       ),
     ],
     deploys: { steps: ["restartAll"], voters: 3, ephemeral: false },

@@ -1,9 +1,9 @@
-// Mistakes about who a cluster is, who may form one, and which stores belong to it.
+// Mistakes about the identity of a cluster, its forming, and the stores that belong to it.
 import type { Mutant } from "./mutant.ts";
 
 export const identityMutants: readonly Mutant[] = [
   {
-    name: "knows its cluster only by its name",
+    name: "identifies its cluster only by its name",
     isFast: true,
     edits: [
       {

@@ -1,4 +1,4 @@
-// Mistakes about who belongs to the cluster and who decides. Thesis chapter 4.
+// Mistakes about membership changes and quorums. Thesis chapter 4.
 import type { Mutant } from "./mutant.ts";
 
 export const membershipMutants: readonly Mutant[] = [
@@ -14,7 +14,8 @@ export const membershipMutants: readonly Mutant[] = [
         file: "data/quorum.ts",
         find: "const reached = reachedBy(voters, valueOf);",
         replace:
-          "const voters = [...members, ...learners];\n  const reached = reachedBy(voters, valueOf);",
+          "const voters = [...members, ...learners];\n" +
+          "  const reached = reachedBy(voters, valueOf);",
       },
     ],
   },
@@ -23,7 +24,9 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: "data/quorum.ts",
-        find: "return outgoing === undefined ? reached : Math.min(reached, reachedBy(outgoing, valueOf));",
+        find:
+          "return outgoing === undefined ? reached : " +
+          "Math.min(reached, reachedBy(outgoing, valueOf));",
         replace: "return reached;",
       },
       {
@@ -40,13 +43,15 @@ export const membershipMutants: readonly Mutant[] = [
         file: "data/quorum.ts",
         find: "const reached = reachedBy(voters, valueOf);",
         replace:
-          "const reached = reachedBy([...new Set([...voters, ...(outgoing ?? [])])], valueOf);\n  if (reached >= 0) return reached;",
+          "const reached = reachedBy([...new Set([...voters, ...(outgoing ?? [])])], " +
+          "valueOf);\n  if (reached >= 0) return reached;",
       },
       {
         file: "data/quorum.ts",
         find: "const verdict = tallyOf(voters, votes);",
         replace:
-          "const verdict = tallyOf([...new Set([...voters, ...(outgoing ?? [])])], votes);\n  if (verdict !== undefined) return verdict;",
+          "const verdict = tallyOf([...new Set([...voters, ...(outgoing ?? [])])], votes);\n" +
+          "  if (verdict !== undefined) return verdict;",
       },
     ],
   },
@@ -82,7 +87,7 @@ export const membershipMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "goes on with a configuration that was cut off the log",
+    name: "keeps a configuration that was truncated from its log",
     edits: [
       {
         file: "state/server.ts",
@@ -92,7 +97,7 @@ export const membershipMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "counts the word of a server that has lost its disk",
+    name: "counts the responses of a server that has lost its disk",
     isFast: true,
     edits: [
       {

@@ -77,19 +77,23 @@ export const stateMutants: readonly Mutant[] = [
         file: "raft/snapshots/snapshots.ts",
         find: "const stored = await taken;",
         replace:
-          "const { raft, replica, scheduleTurn } = this.#parts;\n      raft.compact(replica.last.index);\n      scheduleTurn();\n      const stored = await taken;",
+          "const { raft, replica, scheduleTurn } = this.#parts;\n" +
+          "      raft.compact(replica.last.index);\n      scheduleTurn();\n" +
+          "      const stored = await taken;",
       },
     ],
   },
   {
-    name: "goes on behind a batch at which its state machine has thrown",
+    name: "continues after a batch in which its state machine has thrown",
     edits: [
       {
         package: "node",
         file: "raft/replica.ts",
         find: "const results = commands.length === 0 ? [] : startBatch(this.machine, commands);",
         replace:
-          "let results = []; try { if (commands.length > 0) results = startBatch(this.machine, commands); } catch {}",
+          "let results = []; " +
+          "try { if (commands.length > 0) results = startBatch(this.machine, commands); " +
+          "} catch {}",
       },
     ],
   },
@@ -107,7 +111,7 @@ export const stateMutants: readonly Mutant[] = [
     ],
   },
   {
-    name: "goes on from an older copy of its store",
+    name: "starts from an older copy of its store",
     isFast: true,
     faults: { oldCopy: 60, crash: 60, isolate: 40 },
     edits: [
@@ -127,7 +131,9 @@ export const stateMutants: readonly Mutant[] = [
         file: "ports/storage.ts",
         find: "refuseDamaged(disk.damagedEntries[0]);",
         replace:
-          'const [bad] = disk.damagedEntries; for (const image of bad === undefined ? [] : [disk.durable, disk.visible]) image.apply({ kind: "write", write: { truncateFrom: bad, entries: [] } });',
+          "const [bad] = disk.damagedEntries; " +
+          "for (const image of bad === undefined ? [] : [disk.durable, disk.visible]) " +
+          'image.apply({ kind: "write", write: { truncateFrom: bad, entries: [] } });',
       },
     ],
   },
