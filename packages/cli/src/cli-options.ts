@@ -26,7 +26,7 @@ export type CliOptions<S extends State> = ServiceDefinition<S> & {
   readonly descriptors?: readonly number[];
 };
 
-const { anyObject, callback, count, exactObject, is, listOf, optional, text } = shape;
+const { anyObject, callback, count, exactObject, is, listOf, optional, port, text } = shape;
 
 const cliOptions = exactObject<CliOptions<State>>({
   name: is(
@@ -36,7 +36,7 @@ const cliOptions = exactObject<CliOptions<State>>({
   version: text,
   description: optional(text),
   state: anyObject,
-  routes: optional(callback),
+  routes: optional(port("a Hono app", "fetch", "route")),
   describeRefusal: optional(callback),
   commands: optional(callback),
   wrapTransport: optional(callback),
