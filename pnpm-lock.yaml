@@ -487,6 +487,9 @@ importers:
       '@quorate/certificates':
         specifier: workspace:^
         version: link:../../tooling/certificates
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

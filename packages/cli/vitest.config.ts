@@ -1,4 +1,5 @@
 // Runs this package's tests with the settings that all packages share.
 import { packageTests } from "../../tooling/checks/src/vitest-config.ts";
 
-export default packageTests();
+// One file at a time, because a busy machine would disturb the elections of the clusters.
+export default packageTests({ fileParallelism: false });

@@ -9,7 +9,7 @@ import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test } from "vitest";
 import { type InitResult, initTls } from "@quorate/cli/src/tls/init.ts";
 import type { ServiceState } from "../src/index.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
 const nodes = ["n1", "n2", "n3"];

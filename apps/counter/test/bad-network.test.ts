@@ -10,7 +10,7 @@ import { NatsServer } from "@quorate/transport-nats/test-server";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, onTestFinished, test } from "vitest";
 import type { ServiceState } from "../src/index.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
 type MakeTransport = (id: string) => Transport;

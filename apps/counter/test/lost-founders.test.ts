@@ -4,7 +4,7 @@
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, test } from "vitest";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
 const refusal = /has no data and forms no cluster: n4 has the data of cluster/;

@@ -10,7 +10,7 @@ import { checkConfig } from "@quorate/cli/src/config/check.ts";
 import { recoverInto } from "@quorate/cli/src/offline/new-cluster.ts";
 import { startServer } from "@quorate/cli/src/service/server.ts";
 import { definition } from "../src/definition.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 
 /** Starts a cluster of one and closes it again. */
 async function startOn(data: string, storage: object, cluster = "demo"): Promise<void> {

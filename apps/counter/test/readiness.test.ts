@@ -3,7 +3,7 @@
 import type { Transport } from "@quorate/contracts";
 import { memoryNetwork } from "@quorate/memory";
 import { expect, test } from "vitest";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
 type Message = Parameters<Transport["send"]>[0];

@@ -7,7 +7,7 @@ import { memoryDisk, memoryLogStorage } from "@quorate/memory";
 import { RaftNode } from "@quorate/node";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, test } from "vitest";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 
 const ids = ["n1", "n2", "n3"];
 

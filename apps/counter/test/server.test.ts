@@ -23,7 +23,7 @@ import { type RunningServer, startServer } from "@quorate/cli/src/service/server
 import { definition } from "../src/definition.ts";
 import { initTls } from "@quorate/cli/src/tls/init.ts";
 import { replyOf } from "./http/fake-node.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 
 const hit = { name: "hits", by: 1 };
 

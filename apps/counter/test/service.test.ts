@@ -6,7 +6,7 @@ import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import type { NodeStatus } from "@quorate/server/http";
 import { expect, test } from "vitest";
 import { startService } from "../src/index.ts";
-import { eventually } from "./support/eventually.ts";
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "./support/memory-cluster.ts";
 
 const increments = "/v1/counters/hits/increments";

@@ -9,7 +9,7 @@ import type { Selected } from "./selection.ts";
 import { root, workspacePackages } from "./workspace.ts";
 
 /** Their tests mostly wait for clusters of real processes, so they run beside all others. */
-const clusterFolders = new Set(["apps/counter", "apps/demo"]);
+const clusterFolders = new Set(["apps/counter", "apps/demo", "packages/cli"]);
 
 /** They start first. If one of them started last, it would keep running while a core is idle. */
 const slowFolders = new Set(["packages/core", "packages/simulator"]);

@@ -4,7 +4,7 @@ import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { fakeClusterId, FakeService } from "../http/fake-node.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
 import { isCall, oneNode, run } from "./run.ts";
 

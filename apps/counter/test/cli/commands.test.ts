@@ -2,7 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { noLeader, timedOut } from "../http/errors.ts";
+import { noLeader, timedOut } from "@quorate/cli/test/support/errors.ts";
 import { FakeService } from "../http/fake-node.ts";
 import { oneNode, run } from "./run.ts";
 

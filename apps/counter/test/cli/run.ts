@@ -6,7 +6,7 @@ import { type Nodes, reaching, type Run, runProgram } from "@quorate/cli/test/su
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { FakeService } from "../http/fake-node.ts";
 
-export type { Nodes, Run };
+export type { Run };
 
 /** Runs a command of `quorate`. `QUORATE_ENDPOINTS` lists the nodes. */
 export function run(

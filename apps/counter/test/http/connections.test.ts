@@ -1,4 +1,5 @@
-// Clients that keep connections, send without reading, or read nothing: each costs a bounded amount, and health checks go on.
+// Clients that keep connections, send without reading, or read nothing: each costs a bounded
+// amount, and health checks go on.
 
 import { connect, type Socket } from "node:net";
 import { PassThrough } from "node:stream";
@@ -6,7 +7,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { answerClientError } from "@quorate/server/src/http/responses/early-problems.ts";
 import type { HttpLimits } from "@quorate/server/src/http/listener/limits.ts";
 import { type HttpListener, listenHttp } from "@quorate/server/src/http/listener/listener.ts";
-import { eventually } from "../support/eventually.ts";
+import { eventually } from "@quorate/cli/test/support/eventually.ts";
 import { FakeService } from "./fake-node.ts";
 
 let service: FakeService;
@@ -47,7 +48,8 @@ class TestClient {
 
   /** Sends the beginning of a write, with this many bytes of its body. */
   sendPart(bytes: number): this {
-    const headers = `host: localhost\r\ncontent-type: application/json\r\ncontent-length: ${bytes + 1}`;
+    const headers =
+      `host: localhost\r\ncontent-type: application/json\r\n` + `content-length: ${bytes + 1}`;
     this.socket.write(`PUT /v1/registers/r HTTP/1.1\r\n${headers}\r\n\r\n${" ".repeat(bytes)}`);
     return this;
   }
@@ -75,7 +77,10 @@ class TestClient {
   }
 }
 
-/** A snapshot that never ends; `reads` counts the clients that are being sent it, `ends` those that no longer are. */
+/**
+ * A snapshot that never ends; `reads` counts the clients that are being sent it, `ends` those that
+ * no longer are.
+ */
 function endlessSnapshot(): { reads: number; ends: number } {
   const state = { reads: 0, ends: 0 };
   const configuration = { voters: ["n1"], learners: [] };

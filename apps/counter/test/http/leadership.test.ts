@@ -1,7 +1,13 @@
 // Moving leadership over HTTP: what is passed on to the node, and how each of its refusals looks.
 
 import { beforeEach, expect, test } from "vitest";
-import { noLeader, notLeader, timedOut, transferAborted, transferRefused } from "./errors.ts";
+import {
+  noLeader,
+  notLeader,
+  timedOut,
+  transferAborted,
+  transferRefused,
+} from "@quorate/cli/test/support/errors.ts";
 import { FakeService } from "./fake-node.ts";
 
 const path = "/v1/cluster/leader-transfer";

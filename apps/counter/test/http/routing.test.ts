@@ -2,7 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { beforeEach, expect, test } from "vitest";
-import { noLeader, notLeader, timedOut } from "./errors.ts";
+import { noLeader, notLeader, timedOut } from "@quorate/cli/test/support/errors.ts";
 import { FakeService } from "./fake-node.ts";
 
 let service: FakeService;

@@ -1,7 +1,7 @@
 // The route of backups: its facts, its bytes, and how many clients may read one at once.
 
 import { expect, test } from "vitest";
-import { notLeader } from "./errors.ts";
+import { notLeader } from "@quorate/cli/test/support/errors.ts";
 import { FakeService } from "./fake-node.ts";
 
 const path = "/v1/cluster/snapshot";

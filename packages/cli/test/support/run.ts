@@ -1,10 +1,10 @@
 // Runs the command line without a process: arguments in, exit code and both outputs out.
 
-import { locks } from "@quorate/locks";
 import type { State } from "@quorate/state";
 import type { CliOptions } from "../../src/cli-options.ts";
 import type { CliIo } from "../../src/program/cli.ts";
 import { runCommand } from "../../src/program/program.ts";
+import { locksService } from "./locks-service.ts";
 
 /** How a command ended. */
 export type Run = { readonly exitCode: number; readonly stdout: string; readonly stderr: string };
@@ -14,7 +14,7 @@ export type Nodes = Readonly<
   Record<string, { handle(request: Request): Response | Promise<Response> }>
 >;
 
-const quorate = { name: "quorate", version: "9.9.9", state: { locks: locks.state } };
+const quorate = { ...locksService, name: "quorate" };
 
 /** Runs a built-in command. `QUORATE_ENDPOINTS` lists the nodes. */
 export function run(

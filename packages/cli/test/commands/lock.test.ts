@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
 import { eventually } from "../support/eventually.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
-import { run } from "./run.ts";
+import { run } from "../support/run.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 const cluster = await MemoryCluster.start(1);

@@ -1,8 +1,8 @@
 // The command `status` prints one table of all nodes, including those that do not respond.
 
 import { expect, test } from "vitest";
-import { FakeService } from "../http/fake-node.ts";
-import { oneNode, run } from "./run.ts";
+import { FakeService, oneNode } from "../support/fake-node.ts";
+import { run } from "../support/run.ts";
 
 test("the table shows the status of reachable nodes, and marks unreachable nodes", async () => {
   const { nodes } = oneNode();
@@ -23,7 +23,7 @@ test("the table shows the status of reachable nodes, and marks unreachable nodes
 
 test("members are found through one endpoint, and a follower shows how far it is behind", async () => {
   const { service, nodes } = oneNode();
-  await service.request("POST", "/v1/counters/hits/increments");
+  service.status = { commitIndex: 2, lastApplied: 2, lastIndex: 2 };
   const follower = new FakeService({ id: "n2" });
   follower.status = { role: "follower", leaderId: "n1", commitIndex: 2, lastApplied: 1, peers: [] };
   const argv = ["status", "--endpoints", "127.0.0.1:8101"];

@@ -4,7 +4,7 @@ import { connect } from "@quorate/client";
 import { locks } from "@quorate/locks";
 import { afterAll, expect, test, vi } from "vitest";
 import { MemoryCluster } from "../support/memory-cluster.ts";
-import { run } from "./run.ts";
+import { run } from "../support/run.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 const YEAR_MS = 365 * 86_400_000;

@@ -9,8 +9,8 @@ import { Authority } from "@quorate/certificates";
 import { createCredentials } from "@quorate/connection/certificates/internal";
 import forge from "node-forge";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { FakeService } from "../http/fake-node.ts";
-import { run } from "./run.ts";
+import { FakeService } from "../support/fake-node.ts";
+import { run } from "../support/run.ts";
 
 const ids = ["n1", "n2", "n3"];
 let directory = "";

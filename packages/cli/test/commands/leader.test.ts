@@ -1,10 +1,16 @@
 // The commands `leader show` and `leader transfer`.
 
 import { expect, test } from "vitest";
-import { noLeader, notLeader, timedOut, transferAborted, transferRefused } from "../http/errors.ts";
-import { FakeService } from "../http/fake-node.ts";
+import {
+  noLeader,
+  notLeader,
+  timedOut,
+  transferAborted,
+  transferRefused,
+} from "../support/errors.ts";
+import { FakeService, oneNode } from "../support/fake-node.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
-import { oneNode, run } from "./run.ts";
+import { run } from "../support/run.ts";
 
 function follower(id: string, term: number, leaderId: string | undefined): FakeService {
   const service = new FakeService({ id });

@@ -2,11 +2,11 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { noLeader, notLeader, timedOut } from "../http/errors.ts";
-import { FakeService } from "../http/fake-node.ts";
+import { noLeader, notLeader, timedOut } from "../support/errors.ts";
+import { FakeService, oneNode } from "../support/fake-node.ts";
 import { eventually } from "../support/eventually.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
-import { oneNode, run } from "./run.ts";
+import { run } from "../support/run.ts";
 
 test("list prints every member with its role, addresses and lag", async () => {
   const { service, nodes } = oneNode();

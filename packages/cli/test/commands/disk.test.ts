@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { LogStorage } from "@quorate/contracts";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { storesIn } from "@quorate/cli/src/service/compose.ts";
-import { checkConfig } from "@quorate/cli/src/config/check.ts";
-import { FakeService } from "../http/fake-node.ts";
-import { run } from "./run.ts";
+import { storesIn } from "../../src/service/compose.ts";
+import { checkConfig } from "../../src/config/check.ts";
+import { FakeService } from "../support/fake-node.ts";
+import { run } from "../support/run.ts";
 
 let directory: string;
 

@@ -6,7 +6,8 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { crc32 } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
-import { type Nodes, oneNode, run } from "./run.ts";
+import { oneNode } from "../support/fake-node.ts";
+import { type Nodes, run } from "../support/run.ts";
 
 const old = ["01T01", "02T01", "02T02", "03T01", "03T02", "03T03"].map(
   (time) => `demo-200001${time}0000Z-c1.snapshot`,

@@ -1,0 +1,284 @@
+// A node without Raft, which applies each proposal at once or fails as the test says. With it, a
+// test can produce every response of the HTTP interface without sockets, clocks or elections.
+
+import {
+  type ChecksummedSnapshot,
+  type Clock,
+  QuorateError,
+  systemClock,
+} from "@quorate/contracts";
+import {
+  type CallOptions,
+  type MembershipChange,
+  NodeMonitor,
+  type NodeStatus,
+  type QueryOptions,
+  type SnapshotSource,
+} from "@quorate/node";
+import { AddressBook } from "@quorate/node/internal";
+import { InstantState } from "@quorate/node/test/support/instant-state.ts";
+import type { State, StateLimits } from "@quorate/state";
+import type { Call } from "@quorate/state/internal";
+import { NodeAnswers, type ServedNode } from "@quorate/server/src/client-port/node-answers.ts";
+import { clientRoutes } from "@quorate/server/src/http/routes/client.ts";
+import { createHttpApp, type HttpApp, type HttpOptions } from "@quorate/server/src/http/app.ts";
+import { ChangeStreams } from "@quorate/server/src/http/streams/change-streams.ts";
+import { EventStreams } from "@quorate/server/src/http/streams/event-streams.ts";
+import type { Service } from "@quorate/server/src/http/service.ts";
+import type { ServiceNode } from "@quorate/server/src/node/service-node.ts";
+import type { ServiceDefinition } from "../../src/service/start-service.ts";
+import { locksService } from "./locks-service.ts";
+
+/** The id of the cluster of every fake node, unless its `status` has another one. */
+export const fakeClusterId = "5f0c2a9e41d7b386";
+
+export type FakeOptions = HttpOptions & {
+  readonly id?: string;
+  readonly stateLimits?: Partial<StateLimits>;
+};
+
+/** A fake node, its state machine, and the HTTP interface over them. */
+export class FakeService {
+  readonly state: InstantState;
+  readonly machine: InstantState["machine"];
+  readonly monitor = new NodeMonitor({ id: "n1" });
+  readonly defects: unknown[] = [];
+  readonly clock: Clock = systemClock;
+  readonly handle: HttpApp["handle"];
+  /** Overrides parts of the status. */
+  status: Partial<NodeStatus> = {};
+  /** While set, proposals, transfers and linearizable reads end with it. */
+  failure: Error | undefined;
+  /** While set, proposals wait for it. */
+  gate: Promise<void> | undefined;
+  draining = false;
+  /** The diagnosis that the node reports. */
+  explanation: string | undefined;
+  /** How long ago any entry was committed. */
+  lagMs: number | undefined = 70;
+  /** The snapshot that the node returns. */
+  snapshot: SnapshotSource<ChecksummedSnapshot> | undefined;
+  /** The changes of members that were requested. */
+  readonly changes: { readonly changes: readonly MembershipChange[]; readonly options: object }[] =
+    [];
+  /** When n3 last answered. */
+  peerContactMs = 480;
+  /** Whether lease reads are answered as such. */
+  hasLease = false;
+  proposals = 0;
+  /** Called while a query is answered. */
+  onQuery: () => void = () => {};
+  /** The options of the latest query. */
+  lastQuery: QueryOptions | undefined;
+  /** The targets of the transfers that were requested. */
+  readonly transfers: (string | undefined)[] = [];
+  readonly #id: string;
+  readonly #limits: HttpOptions["limits"];
+
+  constructor(options: FakeOptions = {}, definition: ServiceDefinition<State> = locksService) {
+    this.state = new InstantState(definition.state, options.stateLimits);
+    this.machine = this.state.machine;
+    this.#id = options.id ?? "n1";
+    this.#limits = options.limits;
+    const service = this.#service(definition);
+    // The fake has the parts of a node that calls and queries use.
+    const node = service.node as unknown as ServedNode;
+    const answers = new NodeAnswers(node, () => undefined, this.clock);
+    const nodeRoutes = [clientRoutes(answers, this.clock)];
+    this.handle = createHttpApp(service, {
+      ...options,
+      routes: definition.routes,
+      nodeRoutes,
+    }).handle;
+  }
+
+  /** Sends a request to the interface. */
+  async request(method: string, path: string, options: RequestOptions = {}): Promise<Reply> {
+    const { body, headers = {} } = options;
+    const text = typeof body === "object" ? JSON.stringify(body) : body;
+    const type: Record<string, string> =
+      text === undefined ? {} : { "content-type": "application/json" };
+    const response = await this.handle(
+      new Request(`http://node.test${path}`, {
+        method,
+        headers: { ...type, ...headers },
+        ...(text === undefined ? {} : { body: text }),
+      }),
+    );
+    return replyOf(response);
+  }
+
+  #service({ describeRefusal = () => undefined }: ServiceDefinition<State>): Service {
+    const node = this.#node();
+    const maxStreams = this.#limits?.maxWatches ?? 512;
+    const events = new EventStreams({
+      node: node.raft,
+      machine: this.machine,
+      clock: this.clock,
+      maxStreams,
+      onDefect: (error) => this.defects.push(error),
+    });
+    return {
+      node,
+      version: "1.2.3",
+      explain: () => this.explanation,
+      committedMsAgo: () => this.lagMs,
+      events,
+      changes: new ChangeStreams({ node, watches: events, clock: this.clock, maxStreams }),
+      describeRefusal,
+      isDraining: () => this.draining,
+      onDefect: (error) => this.defects.push(error),
+    };
+  }
+
+  #node(): ServiceNode {
+    const places = ["n1", "n2", "n3"].map(
+      (id, i) =>
+        [id, { peer: `127.0.0.1:${7101 + i}`, http: `http://127.0.0.1:${8101 + i}` }] as const,
+    );
+    const raft = this.#raft();
+    const configuration = () => raft.currentStatus().configuration;
+    return {
+      id: this.#id,
+      cluster: "demo",
+      addresses: new AddressBook({ id: this.#id, members: new Map(places), configuration }),
+      machine: this.machine,
+      monitor: this.monitor,
+      raft,
+      propose: async (data: Uint8Array, _options?: CallOptions) => {
+        this.proposals += 1;
+        if (this.gate !== undefined) await this.gate;
+        if (this.failure !== undefined) throw this.failure;
+        const result = await this.state.propose(data);
+        return { index: result.index, term: result.term, result };
+      },
+      writeRefusals: () => Promise.resolve([]),
+      takeSnapshot: () => Promise.resolve(this.snapshot?.snapshot),
+      openSnapshot: () => Promise.resolve(this.snapshot),
+    };
+  }
+
+  #raft(): ServiceNode["raft"] {
+    const currentStatus = () => ({ ...this.leaderStatus(), ...this.status });
+    return {
+      get clusterId() {
+        return currentStatus().clusterId;
+      },
+      query: async (query: Call, options?: QueryOptions) => {
+        this.lastQuery = options;
+        this.onQuery();
+        const asked = options?.consistency ?? "linearizable";
+        const consistency = asked === "lease" && !this.hasLease ? "linearizable" : asked;
+        if (this.failure !== undefined && consistency !== "stale") throw this.failure;
+        if ((options?.minIndex ?? 0) > this.state.index) {
+          throw indexNotReached(options?.minIndex, this.state.index);
+        }
+        return { index: this.state.index, term: 2, answer: this.machine.query(query), consistency };
+      },
+      changeMembership: async (changes: readonly MembershipChange[], options: object) => {
+        this.changes.push({ changes, options });
+        if (this.failure !== undefined) throw this.failure;
+        const { configuration } = this.leaderStatus();
+        return { index: 9, term: 2, configuration };
+      },
+      transferLeadership: async (to?: string) => {
+        this.transfers.push(to);
+        if (this.failure !== undefined) throw this.failure;
+        return { leaderId: to ?? "n2", term: 3 };
+      },
+      currentStatus,
+    };
+  }
+
+  /** Returns the status of a healthy leader. */
+  leaderStatus(): NodeStatus {
+    const index = this.state.index;
+    const status = {
+      clusterName: "demo",
+      clusterId: fakeClusterId,
+      incarnation: "0000",
+      state: "running" as const,
+      isShortOfSpace: false,
+      warnings: [],
+      isWaitingToBeAdded: false,
+      desiredVoters: undefined,
+      isAwaitingVoters: false,
+      isLeaving: false,
+      incomingSnapshot: undefined,
+      id: this.#id,
+      role: "leader" as const,
+      term: 2,
+      votedFor: "n1",
+      leaderId: "n1",
+      configuration: { voters: ["n1", "n2", "n3"], learners: [] },
+      configurationIndex: 0,
+      isRemoved: false,
+      commitIndex: index,
+      lastApplied: index,
+      lastIndex: index,
+      lastTerm: 2,
+      firstIndex: 1,
+      durableIndex: index,
+      leaderHeardMsAgo: undefined,
+      stateAgeMs: 12,
+      contactTimeoutMs: 300,
+      electionBackoffMs: 0,
+      slowWriteMs: undefined,
+      transferringTo: undefined,
+      peers: [peer("n2", 12), peer("n3", this.peerContactMs)],
+    };
+    return status;
+  }
+}
+
+/** What a test sends besides method and path. An object becomes JSON, a string is sent as it is. */
+export type RequestOptions = {
+  readonly body?: string | object;
+  readonly headers?: Readonly<Record<string, string>>;
+};
+
+/** An answer, read completely. */
+export type Reply = {
+  readonly status: number;
+  readonly headers: Headers;
+  readonly text: string;
+  /** The body as JSON; an empty object for an empty body. */
+  readonly json: Readonly<Record<string, unknown>>;
+};
+
+/** Reads an answer. */
+export async function replyOf(response: Response): Promise<Reply> {
+  const text = await response.text();
+  const json = text === "" ? {} : JSON.parse(text);
+  return { status: response.status, headers: response.headers, text, json };
+}
+
+/** The error of a node whose wait for an index has timed out. */
+function indexNotReached(minIndex: number | undefined, lastApplied: number): QuorateError {
+  const facts = {
+    code: "QUORATE_INDEX_NOT_REACHED",
+    message: "not reached",
+    hint: "ask another node",
+  } as const;
+  return new QuorateError({ ...facts, retryable: true, details: { minIndex, lastApplied } });
+}
+
+function peer(id: string, lastContactMs: number): NodeStatus["peers"][number] {
+  return {
+    id,
+    mode: "replicate",
+    matchIndex: 1,
+    nextIndex: 2,
+    inflightMessages: 0,
+    inflightBytes: 0,
+    lastContactMs,
+    silentMs: 0,
+    slowWriteMs: undefined,
+    mismatchedIncarnation: undefined,
+  };
+}
+
+/** Returns one node that leads, and the endpoint at which it advertises itself. */
+export function oneNode(service = new FakeService()) {
+  return { service, nodes: { "127.0.0.1:8101": service } };
+}

@@ -1,0 +1,168 @@
+// A cluster of real nodes in one process. Disks and network are in memory, and HTTP requests reach
+// the nodes without sockets.
+
+import type { LogStorage, Transport } from "@quorate/contracts";
+import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
+import type { NodeEvent, RaftTuning } from "@quorate/node";
+import type { Notice } from "@quorate/server";
+import type { State } from "@quorate/state";
+import {
+  type RunningService,
+  type ServiceDefinition,
+  startService,
+} from "../../src/service/start-service.ts";
+import { type Reply, replyOf, type RequestOptions } from "./fake-node.ts";
+import { eventually } from "./eventually.ts";
+import { locksService } from "./locks-service.ts";
+
+/** A cluster of the service whose nodes can be stopped and started again. */
+export class MemoryCluster implements AsyncDisposable {
+  /** The founders, and the nodes that were added later. */
+  readonly ids: string[];
+  /** The service that the nodes run. */
+  readonly definition: ServiceDefinition<State> = locksService;
+  readonly defects: unknown[] = [];
+  readonly network = memoryNetwork();
+  /** The option `formUntil` of the nodes that start from now on. */
+  formUntil: string | undefined;
+  readonly #founders: readonly string[];
+  readonly #disks: Map<string, ReturnType<typeof memoryDisk>>;
+  readonly #notices = new Map<string, Notice[]>();
+  readonly #running = new Map<string, RunningService<State>>();
+  readonly #raft: RaftTuning;
+  readonly #transportOf: (id: string) => Transport;
+
+  constructor(size: number, raft: RaftTuning = {}, transportOf?: (id: string) => Transport) {
+    this.#raft = raft;
+    this.#transportOf = transportOf ?? ((id) => this.network.transport(id));
+    this.ids = Array.from({ length: size }, (_, i) => `n${i + 1}`);
+    this.#founders = [...this.ids];
+    this.#disks = new Map(this.ids.map((id) => [id, memoryDisk()]));
+  }
+
+  static async start(
+    size: number,
+    raft: RaftTuning = {},
+    transportOf?: (id: string) => Transport,
+  ): Promise<MemoryCluster> {
+    const cluster = new this(size, raft, transportOf);
+    await Promise.all(cluster.ids.map((id) => cluster.startNode(id)));
+    return cluster;
+  }
+
+  /** `decorate` may wrap the storage of the node. */
+  async startNode(
+    id: string,
+    decorate: (storage: LogStorage) => LogStorage = (storage) => storage,
+  ): Promise<void> {
+    const disk = this.#disks.get(id);
+    if (disk === undefined) throw new Error(`${id} is not a member`);
+    const isAdded = !this.#founders.includes(id);
+    const service = await startService(this.definition, {
+      cluster: "test",
+      id,
+      members: Object.fromEntries(
+        // A node that is added lists other addresses than those in the log.
+        [...this.#founders, id].map((member) => [
+          member,
+          {
+            http: `http://${member}.${isAdded && member !== id ? "told" : "test"}`,
+            client: `${member}.test:1`,
+          },
+        ]),
+      ),
+      formUntil: this.formUntil,
+      onNotice: (notice) => this.#notices.set(id, [...this.noticesOf(id), notice]),
+      storage: decorate(memoryLogStorage(disk)),
+      snapshots: { store: memorySnapshotStore(disk), retainEntries: 0 },
+      transport: this.#transportOf(id),
+      raft: this.#raft,
+      onDefect: (error) => this.defects.push(error),
+    });
+    this.#running.set(id, service);
+  }
+
+  /** Starts a node that is to be added. */
+  async startNewNode(id: string): Promise<void> {
+    this.ids.push(id);
+    this.#disks.set(id, memoryDisk());
+    await this.startNode(id);
+  }
+
+  /** Restarts a node with an empty disk. */
+  async wipeNode(id: string): Promise<void> {
+    await this.stopNode(id);
+    this.#disks.set(id, memoryDisk());
+    await this.startNode(id);
+  }
+
+  /** Returns the notices that a node has reported. */
+  noticesOf(id: string): readonly Notice[] {
+    return this.#notices.get(id) ?? [];
+  }
+
+  eventsOf(id: string): AsyncIterable<NodeEvent> {
+    return this.#service(id).node.raft.events();
+  }
+
+  drainNode(id: string): Promise<void> {
+    return this.#service(id).drain();
+  }
+
+  #service(id: string): RunningService<State> {
+    const service = this.#running.get(id);
+    if (service === undefined) throw new Error(`${id} is not running`);
+    return service;
+  }
+
+  /** Ends a node without a transfer of its leadership. */
+  async stopNode(id: string): Promise<void> {
+    const service = this.#running.get(id);
+    await service?.node.close({ timeoutMs: 0 });
+    await service?.close();
+    this.#running.delete(id);
+  }
+
+  /** Sends a request to one node. */
+  async request(
+    id: string,
+    method: string,
+    path: string,
+    options: RequestOptions = {},
+  ): Promise<Reply> {
+    const { body, headers = {} } = options;
+    const text = typeof body === "object" ? JSON.stringify(body) : body;
+    return this.fetch(`http://${id}.test${path}`, {
+      method,
+      headers: {
+        ...(text === undefined ? {} : { "content-type": "application/json" }),
+        ...headers,
+      },
+      ...(text === undefined ? {} : { body: text }),
+    }).then(replyOf);
+  }
+
+  /** Like the global function, but the hosts are this cluster's nodes. */
+  async fetch(url: string, init: RequestInit): Promise<Response> {
+    const service = this.#running.get(new URL(url).hostname.split(".")[0] ?? "");
+    if (service === undefined) {
+      throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
+    }
+    return service.handle(new Request(url, init));
+  }
+
+  /** The running node that leads, once there is one that has committed in its term. */
+  leader(): Promise<string> {
+    return eventually("a leader", async () => {
+      for (const id of this.#running.keys()) {
+        const read = await this.request(id, "GET", "/v1/cluster/members?redirect=never");
+        if (read.status === 200) return id;
+      }
+      return undefined;
+    });
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all([...this.#running.keys()].map((id) => this.stopNode(id)));
+  }
+}
