@@ -1,6 +1,7 @@
 // The parts that only Quorate's own packages use. They trust their arguments, and may change in any
 // release.
 
+export { optionRules } from "@quorate/core/internal";
 export { AddressBook, decodeAddress } from "./members/peers/addresses.ts";
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
 export { printProblem } from "./raft/events.ts";

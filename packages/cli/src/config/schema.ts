@@ -4,6 +4,7 @@
 // This file checks each value alone. check.ts applies the rules that involve several keys.
 
 import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/node";
+import { optionRules } from "@quorate/node/internal";
 import type { ClientLimits } from "@quorate/server";
 import {
   defaultClientLimits,
@@ -242,12 +243,17 @@ const storage = section({
   ),
 });
 
+const { timing, protection, reads, membership } = optionRules;
+
 const raft = section({
   electionTimeoutMs: v.optional(
     described(millisecondsRange, "bounds of the election timeout"),
-    [150, 300],
+    timing.electionTimeoutMs.default,
   ),
-  heartbeatMs: v.optional(described(milliseconds, "a leader's heartbeat interval"), 50),
+  heartbeatMs: v.optional(
+    described(milliseconds, "a leader's heartbeat interval"),
+    timing.heartbeatMs.default,
+  ),
   adaptive: v.optional(
     described(
       trueOrFalse,
@@ -257,34 +263,34 @@ const raft = section({
   ),
   preVote: v.optional(
     described(trueOrFalse, "before an election, check that a majority would vote for this node"),
-    true,
+    protection.preVote.default,
   ),
   leaderLease: v.optional(
     described(trueOrFalse, "refuse to vote while the leader is in contact"),
-    true,
+    protection.leaderLease.default,
   ),
   checkQuorum: v.optional(
     described(trueOrFalse, "a leader without contact to a majority steps down"),
-    true,
+    protection.checkQuorum.default,
   ),
   leaseReads: v.optional(
     described(trueOrFalse, "answer lease reads without a round trip, if a majority sets this key"),
-    false,
+    reads.lease.default,
   ),
   maxClockDrift: v.optional(
     described(shareOfTime, "largest difference in clock speed, as a share of elapsed time"),
-    0.1,
+    reads.maxClockDrift.default,
   ),
   diskStallMs: v.optional(
     described(milliseconds, "a node whose disk completes no write for this long does not lead"),
-    1000,
+    timing.diskStallMs.default,
   ),
   readmission: v.optional(
     described(
       v.picklist(["automatic", "manual"]),
       "readmission of a member that lost its disk; manual: by the command members readmit",
     ),
-    "automatic",
+    membership.readmission.default,
   ),
 } satisfies EntriesFor<RaftTuning>);
 

@@ -206,10 +206,13 @@ export type CompleteOptions = Pick<RaftOptions, "id" | "configuration" | "random
   readonly checkInvariants: boolean;
 };
 
-/** The rules of all options by group. A node checks its own options with them. */
-export const optionRules: Readonly<
-  Record<"timing" | "protection" | "reads" | "membership" | "limits", OptionRules>
-> = {
+type GroupName = "timing" | "protection" | "reads" | "membership" | "limits";
+
+/**
+ * The rules of all options by group. A node checks its own options with them, and the configuration
+ * of a service takes its defaults from them.
+ */
+export const optionRules: { readonly [Name in GroupName]: Rules<CompleteOptions[Name]> } = {
   timing: timingRules,
   protection: protectionRules,
   reads: readRules,

@@ -13,6 +13,7 @@
 import { type Clock, type LoadedCertificate, type Message, systemClock } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Configuration, NodeId, Ready, TimingOptions } from "@quorate/core";
+import { optionRules } from "@quorate/core/internal";
 import type { NodeEvent } from "../api.ts";
 import type { Input } from "../raft/loop.ts";
 import { type ElectionCompleted, Elections } from "./elections.ts";
@@ -81,7 +82,10 @@ export class NodeMonitor {
   broker: BrokerStatus | undefined;
   lastElection: ElectionCompleted | undefined;
   /** The timing of the node. These defaults apply until the node has started. */
-  timing: Timing = { electionTimeoutMs: [150, 300], heartbeatMs: 50 };
+  timing: Timing = {
+    electionTimeoutMs: optionRules.timing.electionTimeoutMs.default,
+    heartbeatMs: optionRules.timing.heartbeatMs.default,
+  };
   #calls: Calls | undefined;
   /** The index of the last written entry, and since when entries have waited for a commit. */
   readonly #written: { index: number; waitsSinceMs: number | undefined } = {
