@@ -5,10 +5,14 @@ import * as v from "valibot";
 import { optional } from "../requests/schemas.ts";
 
 const text = v.string();
-const whole = v.pipe(v.number(), v.integer());
-const leader = v.object({ id: text, http: text });
+export const whole: v.GenericSchema = v.pipe(v.number(), v.integer());
+export const leader: v.GenericSchema = v.object({ id: text, http: text });
 const address = v.nullable(text);
-const progress = { matchIndex: v.optional(whole), lastContactMs: v.optional(whole) };
+/** The members that only a leader reports about a member of the cluster. */
+export const progress: Record<"matchIndex" | "lastContactMs", v.GenericSchema> = {
+  matchIndex: v.optional(whole),
+  lastContactMs: v.optional(whole),
+};
 
 /** Returns the schema of the body that `answer` sends: these members, with `index` and `term`. */
 export function answerSchema(members: v.ObjectEntries): v.GenericSchema {
@@ -66,62 +70,6 @@ export const members: v.GenericSchema = v.object({
     }),
   ),
   warnings: v.array(v.object({ code: text, detail: text, hint: text, peer: v.optional(text) })),
-});
-
-const lastError = v.optional(
-  v.object({ code: text, detail: text, timeMs: v.number(), current: v.boolean() }),
-);
-const certificate = v.object({
-  fingerprint: text,
-  validUntilMs: whole,
-  issuer: text,
-  authorities: v.array(text),
-});
-const election = v.object({
-  ...v.entriesFromList(["type", "leaderId", "reason"], text),
-  ...v.entriesFromList(["term", "rounds"], whole),
-  ...v.entriesFromList(
-    ["silentMs", "startedAtMs", "wonAtMs", "committedAtMs", "pauseMs"],
-    v.number(),
-  ),
-  ...v.entriesFromList(["asked", "votes"], v.array(text)),
-  previousLeaderId: v.optional(text),
-  refusals: v.array(v.object({ from: text, reason: text })),
-});
-
-export const status: v.GenericSchema = v.object({
-  ...v.entriesFromList(["cluster", "id", "role", "stateHash"], text),
-  ...v.entriesFromList(["term", "commitIndex", "lastApplied", "lastIndex", "firstIndex"], whole),
-  ...v.entriesFromList(["heartbeatMs", "timeMs"], v.number()),
-  ...v.entriesFromList(["leaderContactMs", "tolerates"], v.optional(whole)),
-  ...v.entriesFromList(["diagnosis", "version"], v.optional(text)),
-  limits: v.record(text, whole),
-  electionTimeoutMs: v.array(v.number()),
-  clusterId: v.nullable(text),
-  votedFor: v.nullable(text),
-  leader: v.nullable(leader),
-  members: v.array(
-    v.object({
-      id: text,
-      voter: v.boolean(),
-      state: text,
-      http: address,
-      lastError,
-      roundTripMs: v.optional(v.number()),
-      ...progress,
-    }),
-  ),
-  problems: v.array(
-    v.object({
-      code: text,
-      detail: text,
-      peer: v.optional(text),
-      refusesWrites: v.optional(v.boolean()),
-    }),
-  ),
-  broker: v.optional(v.object({ name: text, connected: v.boolean(), lastError })),
-  certificates: v.optional(v.record(text, certificate)),
-  lastElection: v.optional(election),
 });
 
 /** Further members depend on the type. */

@@ -11,8 +11,9 @@ import {
   type MemberHealth,
 } from "@quorate/node";
 import { Hono } from "hono";
+import * as v from "valibot";
 import { operation } from "../operation.ts";
-import * as schemas from "../responses/schemas.ts";
+import { leader, progress, whole } from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
 import { serverStatus } from "../../node/status.ts";
 import { jsonAnswer } from "../responses/answers.ts";
@@ -47,10 +48,68 @@ export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
   readonly version?: string | undefined;
 };
 
+const text = v.string();
+const lastError = v.optional(
+  v.object({ code: text, detail: text, timeMs: v.number(), current: v.boolean() }),
+);
+const certificate = v.object({
+  fingerprint: text,
+  validUntilMs: whole,
+  issuer: text,
+  authorities: v.array(text),
+});
+const election = v.object({
+  ...v.entriesFromList(["type", "leaderId", "reason"], text),
+  ...v.entriesFromList(["term", "rounds"], whole),
+  ...v.entriesFromList(
+    ["silentMs", "startedAtMs", "wonAtMs", "committedAtMs", "pauseMs"],
+    v.number(),
+  ),
+  ...v.entriesFromList(["asked", "votes"], v.array(text)),
+  previousLeaderId: v.optional(text),
+  refusals: v.array(v.object({ from: text, reason: text })),
+});
+
+/** The schema for the OpenAPI document. The compiler requires an entry for each field. */
+const statusSchema = v.object({
+  ...v.entriesFromList(["cluster", "id", "role", "stateHash"], text),
+  ...v.entriesFromList(["term", "commitIndex", "lastApplied", "lastIndex", "firstIndex"], whole),
+  ...v.entriesFromList(["heartbeatMs", "timeMs"], v.number()),
+  ...v.entriesFromList(["leaderContactMs", "tolerates"], v.optional(whole)),
+  ...v.entriesFromList(["diagnosis", "version"], v.optional(text)),
+  limits: v.record(text, whole),
+  electionTimeoutMs: v.array(v.number()),
+  clusterId: v.nullable(text),
+  votedFor: v.nullable(text),
+  leader: v.nullable(leader),
+  members: v.array(
+    v.object({
+      id: text,
+      voter: v.boolean(),
+      state: text,
+      http: v.nullable(text),
+      lastError,
+      roundTripMs: v.optional(v.number()),
+      ...progress,
+    }),
+  ),
+  problems: v.array(
+    v.object({
+      code: text,
+      detail: text,
+      peer: v.optional(text),
+      refusesWrites: v.optional(v.boolean()),
+    }),
+  ),
+  broker: v.optional(v.object({ name: text, connected: v.boolean(), lastError })),
+  certificates: v.optional(v.record(text, certificate)),
+  lastElection: v.optional(election),
+} satisfies Record<keyof NodeStatus, v.GenericSchema>);
+
 export function statusRoutes(service: Service): Hono {
   return new Hono().get(
     "/v1/status",
-    operation({ summary: "This node's view of the cluster", responses: { 200: schemas.status } }),
+    operation({ summary: "This node's view of the cluster", responses: { 200: statusSchema } }),
     (c) => {
       const { clusterId, lastApplied: index, term } = service.node.raft.currentStatus();
       const facts = { clusterId, position: { index, term }, consistency: "stale" } as const;
