@@ -2,7 +2,7 @@
 // the arguments of each call. Commands continue in `commands.ts`, watches in `query-watch.ts`, and
 // all other requests in `pending-call.ts`.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, needsLeader, shape } from "@quorate/contracts/internal";
 import type { Batch, Calls, Changes, PlannedCalls, Reads, State, Watches } from "@quorate/state";
 import {
   answerOf,
@@ -247,8 +247,9 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
         maxAgeMs = Infinity,
       } = options;
       const { timeoutMs = this.#timeoutMs } = options;
-      // The node waits no longer than its client. It waits only half as long for `minIndex`, so that
-      // QUORATE_INDEX_NOT_REACHED arrives before the client gives up. The client then asks again.
+      // The node waits no longer than its client. It waits only half as long for `minIndex`, so
+      // that QUORATE_INDEX_NOT_REACHED arrives before the client gives up. The client then asks
+      // again.
       const conditions = {
         consistency,
         forward,
@@ -258,7 +259,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
       };
       const kind: CallKind = {
         name: path,
-        needsLeader: consistency !== "stale" && !forward,
+        needsLeader: needsLeader[consistency] && !forward,
         effect: "none",
       };
       const call = encodeCall({ path, input });

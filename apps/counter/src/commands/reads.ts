@@ -2,7 +2,7 @@
 
 import { type ReadingClient, UsageError, wholeNumber } from "@quorate/cli";
 import type { ClientReadOptions } from "@quorate/client";
-import { consistencies } from "@quorate/contracts/internal";
+import { consistencies, needsLeader } from "@quorate/contracts/internal";
 import { type Command, Option } from "commander";
 import type { ServiceState } from "../state/service-state.ts";
 import type { Context } from "./arguments.ts";
@@ -35,11 +35,12 @@ export function addReadOptions(command: Command): Command {
 }
 
 /** Throws `UsageError` for flags that exclude each other. */
-export function checkReadFlags({ consistency, maxAgeMs, forward }: ReadFlags): void {
-  if (maxAgeMs !== undefined && consistency !== "stale") {
+export function checkReadFlags(flags: ReadFlags): void {
+  const { consistency = "linearizable", maxAgeMs, forward } = flags;
+  if (maxAgeMs !== undefined && needsLeader[consistency]) {
     throw new UsageError("--max-age-ms is only for stale reads", "Add --consistency stale.");
   }
-  if (forward && consistency === "stale") {
+  if (forward && !needsLeader[consistency]) {
     const hint = "Remove it: any node answers stale reads.";
     throw new UsageError("--forward is not for stale reads", hint);
   }

@@ -1,5 +1,5 @@
 // The consistency levels of reads. Nodes, servers, clients and the command line derive their checks
-// from this list. `run` in raft/reads.ts of `@quorate/node` implements the levels.
+// from this file. `run` in raft/reads.ts of `@quorate/node` implements the levels.
 
 /** The position of a level is its code on the wire, so only append to this list. */
 export const consistencies = ["linearizable", "lease", "stale"] as const;
@@ -13,3 +13,13 @@ export const consistencies = ["linearizable", "lease", "stale"] as const;
  * - `stale` is answered by any node from its own state, which may be old.
  */
 export type Consistency = (typeof consistencies)[number];
+
+/**
+ * Whether a read of each level needs the leader. Such a read goes to the leader, unless it has the
+ * option `forward`. Any node answers the other reads, which accept the option `maxAgeMs` instead.
+ */
+export const needsLeader: Readonly<Record<Consistency, boolean>> = {
+  linearizable: true,
+  lease: true,
+  stale: false,
+};

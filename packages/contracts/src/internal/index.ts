@@ -3,7 +3,7 @@
 // Validation of options and arguments
 export { check, checkArgument } from "./shape.ts";
 export * as shape from "./shape.ts";
-export { type Consistency, consistencies } from "./consistency.ts";
+export { type Consistency, consistencies, needsLeader } from "./consistency.ts";
 export { wholeNumbersOf } from "./whole-number.ts";
 
 // Driving a state machine

@@ -51,12 +51,19 @@ export class PendingReads<Query, Answer> {
    * Returns the answer, or a promise if the read must wait. May throw the caller's error at once.
    */
   run(query: Query, options: QueryOptions): Queried<Answer> | Promise<Queried<Answer>> {
-    if (options.consistency === "stale") return this.#stale(query, options);
-    if (options.consistency !== "lease") return this.#linearizable(query, options);
-    const underLease = this.#replica.isBusy
-      ? this.#leasedLater(query, options)
-      : this.#underLease(query, options);
-    return underLease ?? this.#linearizable(query, options);
+    const { consistency = "linearizable" } = options;
+    switch (consistency) {
+      case "linearizable":
+        return this.#linearizable(query, options);
+      case "lease": {
+        const underLease = this.#replica.isBusy
+          ? this.#leasedLater(query, options)
+          : this.#underLease(query, options);
+        return underLease ?? this.#linearizable(query, options);
+      }
+      case "stale":
+        return this.#stale(query, options);
+    }
   }
 
   /**

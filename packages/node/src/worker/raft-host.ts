@@ -9,6 +9,7 @@ import {
   type SnapshotStore,
   type Transport,
 } from "@quorate/contracts";
+import { needsLeader } from "@quorate/contracts/internal";
 import type { QueryOptions } from "../api.ts";
 import { failureOf } from "../errors.ts";
 import { peerAddressIn } from "../members/peers/addresses.ts";
@@ -148,7 +149,7 @@ export class RaftHost {
 
   async #query(readId: number, options: QueryOptions): Promise<protocol.Confirmed> {
     const queried = await this.#raft.query(readId, options);
-    if (options.consistency !== "stale" || options.maxAgeMs === undefined) return queried;
+    if (needsLeader[queried.consistency] || options.maxAgeMs === undefined) return queried;
     const { stateAgeMs = 0 } = this.#raft.currentStatus();
     return { ...queried, contactAtMs: this.#parts.clock.now() - stateAgeMs };
   }

@@ -2,7 +2,7 @@
 // take the idempotency key, the consistency level and the user from the context of the request.
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, needsLeader, shape } from "@quorate/contracts/internal";
 import type { Calls, Reads, State } from "@quorate/state";
 import {
   batchCaller,
@@ -84,7 +84,7 @@ export async function readQuery(c: Context, call: Call): Promise<unknown> {
   // Without a valid lease, the node answers a lease read as linearizable and returns that level.
   const result = await countedQuery(raft, call, options);
   const { index, term, consistency } = result;
-  const ageMs = options.consistency === "stale" ? raft.currentStatus().stateAgeMs : undefined;
+  const ageMs = needsLeader[consistency] ? undefined : raft.currentStatus().stateAgeMs;
   scope.facts = { clusterId: raft.clusterId, position: { index, term }, consistency, ageMs };
   return result.answer;
 }

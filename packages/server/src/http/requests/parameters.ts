@@ -1,6 +1,6 @@
 // The headers and query parameters that all reads, writes, watches, feeds or pages share.
 
-import { consistencies } from "@quorate/contracts/internal";
+import { consistencies, needsLeader } from "@quorate/contracts/internal";
 import type { QueryOptions } from "@quorate/node";
 import { maxPageEntries } from "@quorate/state";
 import type { CallName } from "@quorate/state/internal";
@@ -113,7 +113,7 @@ export function queryOptionsOf(c: Context): QueryOptions {
   const minIndex = checkHeaders(c, readHeaders)["Raft-Min-Index"];
   const query = c.req.url.includes("?") ? checkQuery(c, readQuery) : undefined;
   const consistency = query?.consistency ?? "linearizable";
-  const field = consistency === "stale" ? "forward" : "max_age_ms";
+  const field = needsLeader[consistency] ? "max_age_ms" : "forward";
   if (query?.[field] !== undefined) {
     const message = `${field} is not for consistency=${consistency}.`;
     throw requestError("QUORATE_REQUEST_INVALID", message, { field });
