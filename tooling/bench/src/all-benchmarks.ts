@@ -2,8 +2,10 @@
 import type { Benchmark } from "./measure.ts";
 
 /**
- * Leaves out a file that cannot be loaded, and prints the reason. With `--against`, these files run
- * on the packages of another commit. An export that is missing there must not stop all benchmarks.
+ * Loads all benchmarks. If a file cannot be loaded, prints the reason and leaves that file out.
+ *
+ * With `--against`, these files run on the packages of another commit. An export that is missing
+ * there must not stop the benchmarks that do not use it.
  */
 export async function loadBenchmarks({
   keys,

@@ -1,4 +1,6 @@
-// A process that returns all that it receives, to measure the cost of HTTP and TCP themselves: `echo-server HTTP_PORT TCP_PORT`.
+// A server that sends back all that it receives. It shows the cost of HTTP and TCP themselves.
+//
+// Usage: `node echo-server.ts HTTP_PORT TCP_PORT`
 import http from "node:http";
 import net from "node:net";
 

@@ -4,7 +4,10 @@ import type { Benchmark } from "./measure.ts";
 
 const requested = new Map<ProgramName, Promise<Program>>();
 
-/** Finds a program or unpacks Debian's package, once. Rejects with the package to install. */
+/**
+ * Finds a program, or unpacks its Debian package. Rejects with the name of the package to install.
+ * The result is cached.
+ */
 export function foreignProgram(name: ProgramName): Promise<Program> {
   const program = requested.get(name) ?? getProgram(name);
   requested.set(name, program);

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sample } from "./measure.ts";
 
-/** One operation of the caller with this number. */
+/** Performs one operation. The callers of a load are numbered from 0. */
 export type Operation = (caller: number) => Promise<unknown>;
 
 export interface Load {
@@ -19,7 +19,8 @@ export function repeating(unitsPerCall: number, work: () => unknown): (sampleMs:
   return (sampleMs) => {
     const start = performance.now();
     let calls = 0;
-    // Reads the clock once per ten calls, so that reading it is not what is measured.
+    // Reads the clock only once in ten calls, so that the cost of the clock does not distort the
+    // result.
     for (; performance.now() - start < sampleMs; calls += 10) {
       for (let call = 0; call < 10; call += 1) work();
     }
@@ -27,7 +28,10 @@ export function repeating(unitsPerCall: number, work: () => unknown): (sampleMs:
   };
 }
 
-/** Each of `inFlight` callers begins its next operation when the previous one has ended. Rejects with the first failure. */
+/**
+ * Runs `inFlight` callers for `forMs`. Each caller begins its next operation when its previous
+ * operation has ended. Rejects with the first failure.
+ */
 export async function closedLoop(
   operation: Operation,
   inFlight: number,
@@ -36,21 +40,23 @@ export async function closedLoop(
   const start = performance.now();
   const latencies: number[] = [];
   const callers = Array.from({ length: inFlight }, async (_, caller) => {
-    let now = performance.now();
+    let previousMs = performance.now();
     do {
       await operation(caller);
-      const then = performance.now();
-      latencies.push(then - now);
-      now = then;
-    } while (now < start + forMs);
+      const nowMs = performance.now();
+      latencies.push(nowMs - previousMs);
+      previousMs = nowMs;
+    } while (previousMs < start + forMs);
   });
   await Promise.all(callers);
   return loadOf(latencies, performance.now() - start);
 }
 
 /**
- * Begins operations at a fixed rate, also while earlier ones wait. Each latency counts from the planned beginning, so a pause of the
- * system or of this loop shows in every operation that it delays: there is no coordinated omission.
+ * Begins operations at a fixed rate, even while earlier operations are in flight.
+ *
+ * Each latency counts from the planned beginning. A pause of the system or of this loop therefore
+ * shows in every operation that it delays. This avoids coordinated omission.
  */
 export async function openLoop(
   operation: Operation,
@@ -63,7 +69,8 @@ export async function openLoop(
     const plannedAt = start + (number * 1000) / perSecond;
     while (now() < plannedAt) await wait();
     const latency = operation(number).then(() => now() - plannedAt);
-    latency.catch(() => {}); // reported below
+    // Prevents an unhandled rejection. `Promise.all` below reports the failure.
+    latency.catch(() => {});
     latencies.push(latency);
   }
   return loadOf(await Promise.all(latencies), now() - start);

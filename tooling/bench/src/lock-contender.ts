@@ -1,5 +1,11 @@
-// A process that competes for one lock: `lock-contender SYSTEM TTL_MS POSITION PORT…`. It sends its parent "ready" before it waits,
-// "holds" when it has the lock, "acts" every 10 ms while its signal is not aborted, and "lost" after that.
+// A process that competes for one lock. It sends these events to its parent:
+//
+// - "ready" before it waits for the lock
+// - "holds" when it has the lock
+// - "acts" every 10 ms, until the lock's signal is aborted
+// - "lost" after that
+//
+// Usage: `node lock-contender.ts SYSTEM TTL_MS POSITION PORT…`
 import { setTimeout as delay } from "node:timers/promises";
 import { connect } from "@quorate/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
@@ -11,20 +17,33 @@ import { tcp } from "@quorate/transport-tcp";
 const [system = "", ttl, position = "", ...ports] = process.argv.slice(2);
 const ttlMs = Number(ttl);
 const state = { locks: locks.state };
-const tell = (event: string) => process.send?.({ event, atMs: Date.now() });
+const report = (event: string) => process.send?.({ event, atMs: Date.now() });
 process.on("disconnect", () => process.exit());
 
+const contenders = new Map(Object.entries({ service, member, redlock, etcd }));
+await contenders.get(system)?.();
+
 async function work(signal: { readonly aborted: boolean }): Promise<void> {
-  for (tell("holds"); !signal.aborted; await delay(10)) tell("acts");
-  tell("lost");
+  report("holds");
+  while (!signal.aborted) {
+    report("acts");
+    await delay(10);
+  }
+  report("lost");
 }
 
 async function lead(caller: LocksCaller): Promise<void> {
-  tell("ready");
+  report("ready");
   for await (const { signal } of locks(caller).lead("lock", { ttlMs })) await work(signal);
 }
 
-/** Each contender is a member of the cluster. */
+/** Competes as a client of the service. */
+async function service(): Promise<void> {
+  const endpoints = ports.map((port) => `tcp://127.0.0.1:${port}`);
+  await lead(connect<typeof state>({ endpoints }));
+}
+
+/** Competes as a member of a cluster that the contenders form themselves. */
 async function member(): Promise<void> {
   const members = Object.fromEntries(ports.map((port, at) => [at, `127.0.0.1:${port}`]));
   const place = {
@@ -38,7 +57,10 @@ async function member(): Promise<void> {
   await lead(node);
 }
 
-/** Polls at the default interval of redlock, and renews after a third of the time like the others. */
+/**
+ * Competes with redlock. Polls at its default interval, and renews after a third of the TTL like
+ * the other contenders.
+ */
 async function redlock(): Promise<void> {
   const { Redis } = await import("ioredis");
   // @ts-expect-error The package does not export its types.
@@ -54,32 +76,32 @@ async function redlock(): Promise<void> {
     automaticExtensionThreshold: (2 * ttlMs) / 3,
   });
   await client.ping();
-  tell("ready");
-  // Retries inside of redlock would also repeat a failed renewal, and so delay its signal.
+  report("ready");
+  // Redlock's own retries would also repeat a failed renewal, and so delay the abort of its signal.
   for (;;) await lock.using(["lock"], ttlMs, work).catch(() => delay(200));
 }
 
-/** Uses the lock service of etcd through its JSON gateway. */
+/** Competes with the lock service of etcd, through its JSON gateway. */
 async function etcd(): Promise<void> {
   const post = async (path: string, body: object) => {
-    const answer = await fetch(`http://127.0.0.1:${ports[0]}/v3/${path}`, {
+    const response = await fetch(`http://127.0.0.1:${ports[0]}/v3/${path}`, {
       method: "POST",
       body: JSON.stringify(body),
     });
-    return (await answer.json()) as { ID?: string; key?: string; result?: { TTL?: string } }; // etcd's API
+    // The fields are those of etcd's API.
+    return (await response.json()) as { ID?: string; key?: string; result?: { TTL?: string } };
   };
-  for (tell("ready"); ; ) {
+  report("ready");
+  for (;;) {
     const { ID } = await post("lease/grant", { TTL: ttlMs / 1000 });
     const lease = { aborted: false };
-    const renew = async () =>
-      (lease.aborted = (await post("lease/keepalive", { ID })).result?.TTL === undefined);
+    const renew = async () => {
+      const { result } = await post("lease/keepalive", { ID });
+      lease.aborted = result?.TTL === undefined;
+    };
     const timer = setInterval(() => void renew().catch(() => {}), ttlMs / 3);
-    if ((await post("lock/lock", { name: btoa("lock"), lease: ID })).key !== undefined)
-      await work(lease);
+    const { key } = await post("lock/lock", { name: btoa("lock"), lease: ID });
+    if (key !== undefined) await work(lease);
     clearInterval(timer);
   }
 }
-
-const service = () =>
-  lead(connect<typeof state>({ endpoints: ports.map((port) => `tcp://127.0.0.1:${port}`) }));
-await new Map(Object.entries({ service, member, redlock, etcd })).get(system)?.();

@@ -1,21 +1,36 @@
-// Runs benchmarks in turns: one sample of each per round. On a machine that others use too, a slow moment then hits all
-// of them, and the ratios keep their meaning when the absolute numbers do not.
+// Runs benchmarks in turns, with one sample of each benchmark in a round. On a shared machine, a
+// slow moment then affects all of them. The ratios stay meaningful even if the absolute numbers do
+// not.
 import type { ProgramName } from "../../programs/src/programs.ts";
 
 export interface Benchmark {
   readonly name: string;
   readonly unit: string;
-  /** Name of the benchmark that this one is measured against; the two take turns, so that both see the same machine. */
+  /**
+   * The name of the benchmark that this one is compared with. Both belong to the same group, so
+   * that they take turns.
+   */
   readonly comparedTo?: string | undefined;
-  /** The benchmarks of a group take turns. Groups run one after the other, so that their servers do not compete. */
+  /**
+   * The benchmarks of a group take turns. Groups run one after the other, so that their servers do
+   * not compete.
+   */
   readonly group?: string;
-  /** The programs of other projects that it starts. It is left out if one of them is missing. */
+  /**
+   * The programs of other projects that the benchmark starts. It is left out if a program is
+   * missing.
+   */
   readonly needs?: readonly ProgramName[] | undefined;
-  /** Prepares what the samples share. `resources` is disposed after the last sample of the group. */
+  /**
+   * Prepares what the samples share. `resources` is disposed after the last sample of the group.
+   */
   readonly open: (resources: AsyncDisposableStack) => Sampler | Promise<Sampler>;
 }
 
-/** Works for about `sampleMs`, or a fixed multiple of it. The first sample warms up and does not count. */
+/**
+ * Takes one sample, which lasts about `sampleMs` or a fixed multiple of it. The first sample warms
+ * up and does not count.
+ */
 export type Sampler = (
   sampleMs: number,
   isWarmUp: boolean,
@@ -24,7 +39,10 @@ export type Sampler = (
 export interface Sample {
   /** In the unit of the benchmark. */
   readonly value: number;
-  /** By name, such as `p99`, which is reported as `<benchmark>-p99`. NaN: this machine does not provide the value. */
+  /**
+   * Further values by name. The detail `p99` is reported as `<benchmark>-p99`. NaN means that this
+   * machine does not provide the value.
+   */
   readonly details: Readonly<Record<string, readonly [value: number, unit: string]>>;
 }
 
@@ -33,7 +51,7 @@ export type Series = Pick<Benchmark, "name" | "unit" | "comparedTo"> & {
   readonly samples: readonly number[];
 };
 
-/** One line of the report; the names are part of the command's interface. */
+/** One line of the report. `--json` writes these fields, so their names must not change. */
 export interface Result {
   readonly name: string;
   readonly unit: string;
@@ -47,8 +65,10 @@ export interface Result {
 }
 
 /**
- * Returns the named benchmarks, and those that they are compared to. A name also selects all names that begin with it; no name
- * selects everything. Throws if a name selects nothing.
+ * Returns the named benchmarks, and the benchmarks that they are compared with.
+ *
+ * The name `port` also selects `port-put`. An empty list selects everything. Throws if a name
+ * selects nothing.
  */
 export function select(all: readonly Benchmark[], names: readonly string[]): readonly Benchmark[] {
   const named = (wanted: string) =>
@@ -116,7 +136,7 @@ export function median(samples: readonly number[]): number {
   return middle.reduce((sum, each) => sum + each, 0) / middle.length;
 }
 
-/** Four significant digits: more would claim a precision that no shared machine has. */
+/** Rounds to four significant digits. No shared machine measures more precisely. */
 export function rounded(value: number): number {
   return Number(value.toPrecision(4));
 }

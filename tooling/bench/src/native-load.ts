@@ -1,4 +1,5 @@
-// Generates load with programs in C. They leave the shared processors to the servers.
+// Generates load with programs that are written in C. They need little processor time, which leaves
+// more for the servers on the same machine.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { temporaryFolder } from "../../programs/src/clean-up.ts";
@@ -8,7 +9,10 @@ import { type Load, loadOf } from "./load.ts";
 import type { Member } from "./systems/system.ts";
 
 export interface Plan {
-  /** Requests in flight on all connections together; a multiple of `connections`. */
+  /**
+   * The number of requests in flight on all connections together. It is a multiple of
+   * `connections`.
+   */
   readonly inFlight: number;
   readonly connections: number;
   readonly forMs: number;
@@ -67,23 +71,20 @@ export async function h2load(
 
 /** Returns a client that repeats a command of Redis. It rejects at the first error. */
 export function redisBenchmark(command: readonly string[]): NativeClient {
-  // The program takes a number of requests, not a duration. The previous rate converts them.
+  // redis-benchmark takes a number of requests, not a duration. The rate of the previous sample
+  // converts the duration to that number.
   let perSecond = 20_000;
   return async ({ client }, { inFlight, connections, forMs }) => {
     const completed = inFlight * Math.ceil((perSecond * forMs) / 1000 / inFlight);
     const { path, env } = await foreignProgram("redis-benchmark");
-    const args = [
-      "--csv",
-      "-p",
-      client,
-      "-c",
-      connections,
-      "-P",
-      inFlight / connections,
-      "-n",
-      completed,
-    ];
-    const output = await run([path, ...args.map(String), ...command], { env });
+    const options = {
+      "-p": client,
+      "-c": connections,
+      "-P": inFlight / connections,
+      "-n": completed,
+    };
+    const args = Object.entries(options).flat().map(String);
+    const output = await run([path, "--csv", ...args, ...command], { env });
     // The columns: command, requests per second, and the mean, min, p50, p95, p99 and max in ms.
     const columns = output.trimEnd().split("\n").at(-1)?.split('","') ?? [];
     const rate = Number(columns[1]);

@@ -1,4 +1,5 @@
-// Runs a program to its end and keeps its output. Reads the memory and the processor time of processes from /proc, which only Linux has.
+// Runs a program to its end and keeps its output. Reads the memory and the processor time of
+// processes from `/proc`, which only Linux has.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
@@ -12,11 +13,14 @@ export type Command = {
 };
 
 export interface Ended {
-  /** `undefined` if it could not be started, or was killed. */
+  /** `undefined` if the program could not be started, or was killed. */
   readonly exitCode: number | undefined;
   readonly stdout: string;
   readonly stderr: string;
-  /** Peak memory of the processes that it started, or its own if it started none; `undefined` if it is unknown. */
+  /**
+   * The peak memory of the program's descendants, or of the program itself if it started no
+   * process. `undefined` if it is unknown.
+   */
   readonly memoryBytes: number | undefined;
 }
 
@@ -24,7 +28,8 @@ const MEASURE_EVERY_MS = 500;
 
 export async function execute({ program, args, cwd }: Command): Promise<Ended> {
   const child = spawn(program, args, { cwd, stdio: ["ignore", "pipe", "pipe"] });
-  let [ownBytes, startedBytes] = [0, 0];
+  let ownBytes = 0;
+  let startedBytes = 0;
   const timer = setInterval(() => {
     const now = peakMemory(child.pid);
     ownBytes = Math.max(ownBytes, now.ownBytes);
@@ -50,7 +55,10 @@ export async function execute({ program, args, cwd }: Command): Promise<Ended> {
   }
 }
 
-/** Returns the peak resident memory of a process, and the sum for its running descendants; 0 if it is unknown. */
+/**
+ * Returns the peak resident memory of a process, and the sum of the peaks of its running
+ * descendants. An unknown value is 0.
+ */
 export function peakMemory(pid: number | undefined): {
   readonly ownBytes: number;
   readonly startedBytes: number;
@@ -68,18 +76,20 @@ export function highestPeakMiB(pids: readonly number[]): number {
   return Math.max(...pids.map((pid) => statusOf(pid)?.bytes ?? Number.NaN)) / 2 ** 20;
 }
 
-/** The time that the present threads of these processes have run, in ms; NaN if it is unknown. */
+/**
+ * Returns the processor time that the current threads of these processes have used, in ms. Returns
+ * NaN if it is unknown.
+ */
 export function cpuMs(pids: readonly number[]): number {
   try {
     const threads = pids.flatMap((pid) =>
       readdirSync(`/proc/${pid}/task`).map((id) => `/proc/${pid}/task/${id}`),
     );
-    return (
-      threads.reduce(
-        (sum, path) => sum + Number.parseInt(readFileSync(`${path}/schedstat`, "utf8")),
-        0,
-      ) / 1e6
-    );
+    let totalNs = 0;
+    for (const thread of threads) {
+      totalNs += Number.parseInt(readFileSync(`${thread}/schedstat`, "utf8"));
+    }
+    return totalNs / 1e6;
   } catch {
     return Number.NaN;
   }
@@ -94,17 +104,18 @@ export function ownCpuMs(): number {
   return fieldsFromThird.slice(11, 15).reduce((sum, ticks) => sum + 10 * Number(ticks), 0);
 }
 
-/** `undefined` for a process that has ended meanwhile, and for threads of the kernel. */
+/**
+ * Returns the parent and the peak memory of a process. Returns `undefined` for a process that has
+ * ended, and for a kernel thread.
+ */
 function statusOf(
   pid: number,
 ): { readonly pid: number; readonly parent: number; readonly bytes: number } | undefined {
   try {
-    const found = /^PPid:\s+(\d+)$[^]*^VmHWM:\s+(\d+) kB$/m.exec(
-      readFileSync(`/proc/${pid}/status`, "utf8"),
-    );
-    return found === null
-      ? undefined
-      : { pid, parent: Number(found[1]), bytes: Number(found[2]) * 1024 };
+    const status = readFileSync(`/proc/${pid}/status`, "utf8");
+    const found = /^PPid:\s+(\d+)$[^]*^VmHWM:\s+(\d+) kB$/m.exec(status);
+    if (found === null) return undefined;
+    return { pid, parent: Number(found[1]), bytes: Number(found[2]) * 1024 };
   } catch {
     return undefined;
   }

@@ -1,5 +1,7 @@
-// Reads a whole log by ranges in a process of its own and prints by how many MiB the process grew at most, counted from when
-// the log was open: `node read-log.ts DIRECTORY`.
+// Reads a whole log in ranges, and prints the highest growth of this process's memory in MiB. The
+// growth counts from the moment when the log is open.
+//
+// Usage: `node read-log.ts DIRECTORY`
 import { fileLogStorage } from "@quorate/storage-file";
 
 const mebibyte = 1024 * 1024;

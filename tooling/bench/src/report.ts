@@ -1,4 +1,5 @@
-// The results as tables, and the report on the service: a table, a picture, and the figures in the README and the documents.
+// Formats results as tables, and writes the report on the service: a table, a picture, and the
+// figures in the README and the documents.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus } from "node:os";
 import { join } from "node:path";
@@ -7,8 +8,8 @@ import type { Comparison } from "./against.ts";
 import { type Figure, figuresOf } from "./figures.ts";
 import type { Result, Series } from "./measure.ts";
 
-const between = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
-const alternative = "Throughput, latency and resource use of Quorate beside etcd and Redis";
+const betweenMarks = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
+const altText = "Throughput, latency and resource use of Quorate beside etcd and Redis";
 
 export function describeResults(results: readonly Result[]): string {
   const rows = results.map(({ name, unit, median, min, max, ratio, ratio_to }) => {
@@ -22,7 +23,7 @@ export function describeResults(results: readonly Result[]): string {
   return table(3, [["benchmark", "median", "min", "max", "unit", "ratio"], ...rows]);
 }
 
-/** `commit` is the version that this one was compared with. */
+/** Formats the comparison of the working tree with `commit` as a table. */
 export function describeComparisons(comparisons: readonly Comparison[], commit: string): string {
   const rows = comparisons.map(({ name, unit, ratio: { median, min, max }, here, there }) => {
     return [
@@ -48,7 +49,7 @@ export function publishReport(
   if (figures.length === 0) return;
   const cells = [["What", "Quorate", "Compared with", "Ratio"], ...figures.map(cellsOf)];
   const conditions = describeConditions(series[0]?.samples.length ?? 0, versions);
-  const report = `![${alternative}](benchmarks.svg)\n\n${markdown(cells)}\n\n${conditions}`;
+  const report = `![${altText}](benchmarks.svg)\n\n${markdown(cells)}\n\n${conditions}`;
   const folder = join(root, "tooling/bench/reports");
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "benchmarks.svg"), pictureOf(figures));
@@ -59,18 +60,20 @@ export function publishReport(
   if (!toDocuments) return;
   writeFileSync(join(root, "docs/benchmarks.svg"), pictureOf(figures));
   replaceFigures(join(root, "docs/scaling.md"), report);
-  const picture = `![${alternative}](docs/benchmarks.svg)`;
+  const picture = `![${altText}](docs/benchmarks.svg)`;
   const summary = `${picture}\n\n${conditions}\n[All figures](docs/scaling.md).`;
-  for (const name of readdirSync(root))
+  for (const name of readdirSync(root)) {
     if (/^README.*\.md$/.test(name)) replaceFigures(join(root, name), summary);
+  }
 }
 
 /** Replaces the text between the two marks of a document. */
 export function replaceFigures(file: string, figures: string): void {
   const text = readFileSync(file, "utf8");
-  if (!between.test(text))
+  if (!betweenMarks.test(text)) {
     throw new Error(`${file} lacks the lines <!-- bench:start --> and <!-- bench:end -->`);
-  const replaced = text.replace(between, () => `\n${figures}\n`);
+  }
+  const replaced = text.replace(betweenMarks, () => `\n${figures}\n`);
   writeFileSync(file, replaced);
 }
 
@@ -90,8 +93,9 @@ export function pictureOf(figures: readonly Figure[]): string {
     ),
   ];
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 880 ${height}" font-family="sans-serif" font-size="12" fill="#1f2328">`,
-    `<title>${alternative}</title><rect width="880" height="${height}" rx="8" fill="#fff"/>`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 880 ${height}" ` +
+      'font-family="sans-serif" font-size="12" fill="#1f2328">',
+    `<title>${altText}</title><rect width="880" height="${height}" rx="8" fill="#fff"/>`,
     ...column(16, "More is better", rates),
     ...column(450, "Less is better", costs),
     "</svg>\n",
@@ -100,13 +104,15 @@ export function pictureOf(figures: readonly Figure[]): string {
 
 function barsOf({ title, unit, value, other }: Figure): string {
   const bar = (y: number, fill: string, shown: NonNullable<Figure["other"]>): string => {
-    // A single time has a scale of one second.
+    // A time without a comparison is drawn on a scale of one second.
     const width = Math.ceil((220 * shown.value) / Math.max(value, other?.value ?? 1000));
-    const text = `<text x="${width + 6}" y="${y + 11}">${shown.label}: ${short(shown.value)} ${unit}</text>`;
+    const label = `${shown.label}: ${short(shown.value)} ${unit}`;
+    const text = `<text x="${width + 6}" y="${y + 11}">${label}</text>`;
     return `<rect y="${y}" width="${width}" height="14" rx="2" fill="${fill}"/>${text}`;
   };
+  const ours = bar(8, "#0969da", { label: "Quorate", value });
   const theirs = other === undefined ? "" : bar(25, "#afb8c1", other);
-  return `<text font-weight="700">${title}</text>${bar(8, "#0969da", { label: "Quorate", value })}${theirs}`;
+  return `<text font-weight="700">${title}</text>${ours}${theirs}`;
 }
 
 function cellsOf({ title, unit, value, other }: Figure): readonly string[] {
@@ -119,11 +125,11 @@ function cellsOf({ title, unit, value, other }: Figure): readonly string[] {
   ];
 }
 
-/** Aligns the columns. Those after the first are `numbers` columns of numbers, then words. */
-function table(numbers: number, rows: readonly (readonly string[])[]): string {
+/** Aligns the columns. The `numberColumns` columns after the first are aligned to the right. */
+function table(numberColumns: number, rows: readonly (readonly string[])[]): string {
   const aligned = (cell: string, column: number): string => {
     const width = Math.max(...rows.map((row) => row[column]?.length ?? 0));
-    return column >= 1 && column <= numbers ? cell.padStart(width) : cell.padEnd(width);
+    return column >= 1 && column <= numberColumns ? cell.padStart(width) : cell.padEnd(width);
   };
   return rows.map((row) => row.map(aligned).join("  ").trimEnd()).join("\n");
 }

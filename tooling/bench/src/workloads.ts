@@ -9,19 +9,25 @@ import type { Deployment, Member, Store } from "./systems/system.ts";
 /** The lengths of a sample and of the warm-up, as multiples of `--sample-ms`. */
 export const SAMPLE_LENGTH = 5;
 export const WARM_UP_LENGTH = 10;
-/** One call at a time would need half a minute until V8 has compiled its path. */
+/**
+ * The lowest number of calls in flight during a warm-up. With one call at a time, V8 would need
+ * half a minute to compile the path of a call.
+ */
 export const MIN_WARM_UP_IN_FLIGHT = 64;
 
-/** Systems that are compared get the same shape. */
+/**
+ * The numbers of connections and of requests in flight. Systems that are compared get the same
+ * shape.
+ */
 export type Shape = Pick<Plan, "inFlight" | "connections">;
 
 export interface Workload<S> extends Shape {
   readonly operation: (store: S, caller: number) => Promise<unknown>;
-  /** Begins operations at this rate instead of waiting for earlier ones. */
+  /** If set, operations begin at this rate, without waiting for earlier operations. */
   readonly perSecond?: number;
-  /** Calls in an operation. */
+  /** The number of calls in one operation. Default: 1. */
   readonly callsEach?: number;
-  /** Of a sample, as a multiple of `--sample-ms`. */
+  /** The length of a sample, as a multiple of `--sample-ms`. Default: `SAMPLE_LENGTH`. */
   readonly length?: number;
   /** Runs before the warm-up. */
   readonly fill?: (store: S, sampleMs: number) => Promise<unknown>;
@@ -56,12 +62,15 @@ export function loadedBy(client: NativeClient, shape: Shape): (cluster: Deployme
 
 interface Accounting {
   readonly leader: Member;
-  /** The member that makes the calls. Its time does not count as that of a follower. */
+  /**
+   * The member that makes the calls. Its processor time is reported as `client-cpu`, and is left
+   * out of `follower-cpu`.
+   */
   readonly caller?: Member;
   readonly callsEach?: number;
 }
 
-/** Runs a load. Returns the rate of its successful calls, and the processor time for each one. */
+/** Runs a load. Returns the rate of its successful calls, and the processor time for each call. */
 export async function withCosts(
   cluster: Deployment,
   { leader, caller, callsEach = 1 }: Accounting,

@@ -9,11 +9,14 @@ import type { Command, Ended } from "../src/processes.ts";
 const hash = "0123456789abcdef0123456789abcdef01234567";
 const succeeded: Ended = { exitCode: 0, stdout: "", stderr: "", memoryBytes: undefined };
 
-/** Plays git, pnpm and the benchmark programs. A key of `failures` is the beginning of a command. */
+/**
+ * Simulates git, pnpm and the benchmark programs. A key of `failures` is the beginning of a command
+ * that fails.
+ */
 class Machine {
   readonly commands: string[] = [];
   readonly progress: string[] = [];
-  /** The texts of the benchmark programs that ran. */
+  /** The source code of each benchmark program that ran. */
   readonly programs = new Set<string>();
   hasBenchmarks = true;
   failures: Readonly<Record<string, string>> = {};
@@ -86,7 +89,7 @@ test("both versions run the same benchmarks in turns, and their memory is compar
 test("the other commit is measured by this version's benchmarks, which it may lack", async () => {
   const machine = new Machine();
   await machine.compare();
-  const own = readFileSync(join(import.meta.dirname, "../src/main.ts"), "utf8");
+  const own = readFileSync(join(import.meta.dirname, "../src/one-version.ts"), "utf8");
   expect([...machine.programs]).toEqual([own]);
 });
 

@@ -1,21 +1,35 @@
-// The command measures for real, keeps its results where it is told, and refuses what it does not understand.
+// The command runs real benchmarks, writes their results to a file, and rejects invalid arguments.
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { temporaryFolder } from "../../programs/src/clean-up.ts";
 import { loadBenchmarks } from "../src/all-benchmarks.ts";
 
 const allBenchmarks = await loadBenchmarks({ keys: 1000 });
 const main = resolve(import.meta.dirname, "../src/main.ts");
 
+/** A module that hides all packages except those that `benchmarks/machines.ts` needs. */
+const withoutMostPackages = `
+  import { registerHooks } from "node:module";
+  registerHooks({
+    resolve(specifier, context, next) {
+      const isHidden = /^@quorate.(?!core|contracts|codec-msgpack)/.test(specifier);
+      if (isHidden) throw new Error(specifier + " is missing");
+      return next(specifier, context);
+    },
+  });`;
 function bench(...args: string[]) {
   return spawnSync(process.execPath, ["--conditions=quorate-source", main, ...args], {
     encoding: "utf8",
   });
 }
 
-/** With CI=true all but the long ones of the service and the locks. A benchmark that breaks is noticed there. */
+/**
+ * With CI=true, all benchmarks without a group run, so that CI notices a broken one. The groups
+ * start clusters and take long.
+ */
 const chosen = allBenchmarks.filter(
   ({ name, group }) =>
     (process.env["CI"] === "true" && group === undefined) ||
@@ -54,6 +68,24 @@ test("benchmarks run, and their results are in the file", () => {
     expect.objectContaining({ name: "http-write-64-p99", unit: "ms" }),
   );
   expect(stdout.trimEnd().split("\n")).toHaveLength(results.length + 1);
+});
+
+test("a version is measured even if it lacks the packages of other benchmarks", () => {
+  using folder = temporaryFolder("bench");
+  const file = join(folder.path, "results.json");
+  const hooks = join(folder.path, "hooks.mjs");
+  writeFileSync(hooks, withoutMostPackages);
+  const program = resolve(import.meta.dirname, "../src/one-version.ts");
+  const nodeArgs = ["--conditions=quorate-source", "--import", hooks, program];
+  const args = ["machines-near-3", "--runs=1", "--json", file];
+
+  const { status, stderr } = spawnSync(process.execPath, [...nodeArgs, ...args], {
+    encoding: "utf8",
+  });
+
+  expect({ status, stderr }).toEqual({ status: 0, stderr: expect.stringContaining("is missing") });
+  const results: unknown = JSON.parse(readFileSync(file, "utf8"));
+  expect(results).toContainEqual(expect.objectContaining({ name: "machines-near-3" }));
 });
 
 test.each([

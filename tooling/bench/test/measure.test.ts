@@ -1,4 +1,4 @@
-// Samples are taken in turns, the first round does not count, and ratios are those of medians.
+// Samples are taken in turns, the first round does not count, and a ratio compares two medians.
 import { expect, test } from "vitest";
 import { type Benchmark, measure as takeSamples, median, summarise } from "../src/measure.ts";
 
@@ -63,7 +63,7 @@ test("latencies are lines of their own, compared with the same latency of the ot
   );
 });
 
-test("what was opened is closed although a sample fails", async () => {
+test("resources are closed even if a sample fails", async () => {
   const log: string[] = [];
   const broken: Benchmark = {
     name: "broken",

@@ -2,7 +2,9 @@
 import { expect, test } from "vitest";
 import { comparePairs, type Side } from "../src/against.ts";
 
-/** Returns these rates, one for each run, and notes when it runs. */
+/**
+ * Returns a version that reports the next of `rates` in each run, and appends its name to `log`.
+ */
 function side(
   name: string,
   rates: readonly number[],

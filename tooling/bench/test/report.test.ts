@@ -1,4 +1,4 @@
-// The report shows what was measured, and changes only its own part of a document.
+// The report shows the measured values, and changes only the marked part of a document.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// Names select benchmarks, and a comparison brings its other half along.
+// Names select benchmarks, together with the benchmarks that they are compared with.
 import { expect, test } from "vitest";
 import { type Benchmark, select } from "../src/measure.ts";
 
@@ -22,11 +22,11 @@ test("no name selects everything", () => {
   expect(names()).toEqual(["json-encode", "codec-encode", "core-commit"]);
 });
 
-test("a comparison brings along what it is compared to", () => {
+test("a benchmark also selects the benchmark that it is compared with", () => {
   expect(names("codec-encode")).toEqual(["json-encode", "codec-encode"]);
 });
 
-test("a name's beginning selects all that share it", () => {
+test("a prefix selects all benchmarks whose names begin with it", () => {
   expect(names("core")).toEqual(["core-commit"]);
 });
 

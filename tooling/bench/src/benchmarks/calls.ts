@@ -1,6 +1,6 @@
-// The cost of a call, in three built processes with files and TCP. In `embedded`, an application
-// calls its own member. In `port`, one binary client calls the service. Both are short, so that
-// `--against` can repeat them.
+// The cost of a call in a cluster of three processes, with built packages, files and TCP. In the
+// group `embedded`, an application calls its own member. In the group `port`, one client calls the
+// service over the client port. Both groups are short, so that `--against` can repeat them.
 import type { OperationName } from "../embedded-member.ts";
 import { type Benchmark, median, type Sampler } from "../measure.ts";
 import { ask, embedded } from "../systems/embedded.ts";
@@ -43,7 +43,7 @@ export function embeddedBenchmarks({
   ];
 }
 
-/** `program` returns the command `quorate`. */
+/** Returns the group `port`. `program` returns the command line that starts the service. */
 export function portBenchmarks(program = builtCommand): readonly Benchmark[] {
   const onCluster = sharing(quorate(program));
   const shape = { inFlight: 256, connections: 1 };

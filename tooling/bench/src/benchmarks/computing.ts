@@ -9,7 +9,10 @@ import type { Benchmark, Sampler } from "../measure.ts";
 
 const BATCH = 100;
 
-/** How fast three cores agree when disk and network cost nothing: the upper bound that the algorithm itself sets. */
+/**
+ * The rate at which three cores commit if disk and network cost nothing. It is an upper bound for
+ * every real cluster.
+ */
 export const coreBenchmarks: readonly Benchmark[] = [
   { name: "core-commit-1", unit: "proposals/s", open: () => commits(1) },
   {
@@ -20,7 +23,10 @@ export const coreBenchmarks: readonly Benchmark[] = [
   },
 ];
 
-/** The cost per command: with few keys, and with so many that each command misses the processor's caches. */
+/**
+ * The rate of commands with few keys, and with so many keys that each command misses the
+ * processor's caches.
+ */
 export const stateBenchmarks: readonly Benchmark[] = [1000, 1_000_000].map((keys) => {
   return { name: `local-state-${keys}`, unit: "commands/s", open: () => increments(keys) };
 });
@@ -31,7 +37,7 @@ export const simulatorBenchmark: Benchmark = {
   open: () => simulations,
 };
 
-/** Proposals are handed over `batch` at a time and committed before the next ones. */
+/** Proposes `batch` commands at a time, and commits them before it proposes the next batch. */
 function commits(batch: number): Sampler {
   const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
   const cores = new Map(
@@ -42,9 +48,10 @@ function commits(batch: number): Sampler {
   );
   /** Delivers messages until no core sends another one. */
   const settle = (): void => {
-    const sent = () => [...cores.values()].flatMap(perform);
-    for (let waiting = sent(); waiting.length > 0; waiting = sent()) {
-      for (const message of waiting) cores.get(message.to)?.step(message, 0);
+    let inFlight = [...cores.values()].flatMap(perform);
+    while (inFlight.length > 0) {
+      for (const message of inFlight) cores.get(message.to)?.step(message, 0);
+      inFlight = [...cores.values()].flatMap(perform);
     }
   };
   const leader = cores.get("n1") ?? assert.fail();
@@ -66,7 +73,10 @@ function commits(batch: number): Sampler {
   };
 }
 
-/** Completes the writes and commits of a core at once, and returns the messages that it sends. */
+/**
+ * Reports the writes of a core as persisted and its committed entries as applied. Returns the
+ * messages that the core sends.
+ */
 function perform(core: Raft): readonly Message[] {
   const messages: Message[] = [];
   for (;;) {
@@ -97,15 +107,21 @@ async function increments(keys: number): Promise<Sampler> {
   };
 }
 
-/** Five nodes, busy clients, all faults at once. Measured in CPU time, because a run needs one core and nothing else. */
+/**
+ * Simulates five nodes with busy clients and all kinds of faults. Returns the simulated time
+ * divided by the CPU time, so that other work on the machine does not change the result.
+ */
 async function simulations(sampleMs: number): Promise<number> {
   const options = { nodes: 5, faults: "all", durationMs: 20_000, thinkMs: 50 } as const;
   const before = process.cpuUsage();
-  let [simulatedMs, spentMs] = [0, 0];
+  let simulatedMs = 0;
+  let spentMs = 0;
   while (spentMs < sampleMs) {
-    // Seeds differ a lot, so every sample consists of whole rounds of the same ones.
-    for (const seed of [1, 2, 3, 4])
-      simulatedMs += (await simulate({ seed, ...options, ...registers() })).simulatedMs;
+    // The cost differs much between seeds, so every sample consists of whole rounds of these seeds.
+    for (const seed of [1, 2, 3, 4]) {
+      const result = await simulate({ seed, ...options, ...registers() });
+      simulatedMs += result.simulatedMs;
+    }
     const { user, system } = process.cpuUsage(before);
     spentMs = (user + system) / 1000;
   }

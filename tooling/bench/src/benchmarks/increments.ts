@@ -1,4 +1,5 @@
-// Durable increments in three processes that run the sources: over HTTP beside a bare echo server, and with the binary client.
+// Durable increments in a cluster of three processes that run the sources. HTTP is compared with a
+// bare echo server, and the client port is compared with HTTP.
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
 import { serverCommand } from "@quorate/demo/server-command";
@@ -10,14 +11,16 @@ import { type Deployment, sharing } from "../systems/system.ts";
 import { httpCallers, jsonRequest } from "../wire.ts";
 
 const onEcho = sharing(echo, 1);
-// On a machine that others use too, the usual timeouts would now and then depose the leader that is measured.
+// The election timeout is long. On a shared machine, the default would sometimes cause an election
+// during a sample.
 const onCluster = sharing(
   quorate(serverCommand, { raft: { electionTimeoutMs: [2000, 4000], heartbeatMs: 100 } }),
   3,
 );
 
 export const incrementBenchmarks: readonly Benchmark[] = [1, 64, 256].flatMap((inFlight) => {
-  const [bare, http] = [`http-echo-${inFlight}`, `http-write-${inFlight}`];
+  const bare = `http-echo-${inFlight}`;
+  const http = `http-write-${inFlight}`;
   const requests = (servers: Deployment) => overHttp(servers, inFlight);
   return [
     { name: bare, unit: "requests/s", open: onEcho(requests) },
@@ -39,9 +42,8 @@ async function overHttp(servers: Deployment, inFlight: number): Promise<Sampler>
   return async (sampleMs) => {
     // New connections for each sample, because servers close idle ones.
     using http = await httpCallers(member.http, inFlight);
-    return sampleOf(
-      await closedLoop((caller) => http.send(caller, requests[caller] ?? ""), inFlight, sampleMs),
-    );
+    const send = (caller: number) => http.send(caller, requests[caller] ?? "");
+    return sampleOf(await closedLoop(send, inFlight, sampleMs));
   };
 }
 

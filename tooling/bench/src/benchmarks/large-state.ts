@@ -7,7 +7,10 @@ import { highestPeakMiB } from "../processes.ts";
 import { ask, embedded } from "../systems/embedded.ts";
 import { type Deployment, type Member, separately } from "../systems/system.ts";
 
-/** Keys in one request to the member, so that no request reaches the timeout of `fetch`. */
+/**
+ * The number of keys in one request to the member. It keeps each request below the timeout of
+ * `fetch`.
+ */
 const FILL_STEP = 100_000;
 const STALL_UNIT = "ms of CPU";
 
@@ -66,7 +69,10 @@ async function fill(cluster: Deployment, keys: number): Promise<void> {
   await askAll(cluster, (member) => ask(member, "catchUp", mark));
 }
 
-/** Kills a follower and starts it again. Measures until it has applied a write that it missed. */
+/**
+ * Kills a follower and starts it again. Measures the time until the follower has applied a write
+ * that it missed.
+ */
 async function restartFollower(
   cluster: Deployment,
   { losesDisk }: { readonly losesDisk: boolean },

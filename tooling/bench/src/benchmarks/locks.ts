@@ -1,5 +1,9 @@
-// The handover of a lock among three processes: from SIGKILL of the holder until another one holds it, and `-stop` the same for SIGSTOP.
-// `-stale` counts the steps that the stopped holder takes after SIGCONT, because its signal is not aborted yet.
+// The handover of a lock among three processes. Each benchmark reports three values:
+//
+// - Its main value is the time from SIGKILL of the holder until another process holds the lock.
+// - `-stop` is the same time for SIGSTOP.
+// - `-stale` counts the steps that the stopped holder takes after SIGCONT, before its abort signal
+//   fires.
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -16,6 +20,8 @@ type Report = { readonly event: string; readonly atMs: number; readonly position
 const TTL_MS = 3000;
 /** The time for which a resumed holder is observed. */
 const RESUMED_MS = 1000;
+// Each kind of lock, the system that provides it, and the number of servers to start. Contenders of
+// the kind `member` form a cluster themselves.
 const contenders: readonly (readonly [kind: string, system: System, count: number])[] = [
   ["member", quorate(builtCommand), 0],
   ["service", quorate(builtCommand), 3],
@@ -42,9 +48,9 @@ async function handover(
     kind === "member" ? await findFreePorts(3) : servers.members.map(({ client }) => client);
   const children: ChildProcess[] = [];
   let reports: Report[] = [];
-  const next = (event: string, isMeant: (position: number) => boolean = () => true) =>
+  const waitFor = (event: string, isWanted: (position: number) => boolean = () => true) =>
     servers.retry(async () => {
-      const found = reports.find((report) => report.event === event && isMeant(report.position));
+      const found = reports.find((report) => report.event === event && isWanted(report.position));
       if (found === undefined) throw new Error(`no contender of ${kind} reports "${event}"`);
       return found;
     });
@@ -53,29 +59,32 @@ async function handover(
     const child = fork(join(import.meta.dirname, "../lock-contender.ts"), args, {
       cwd: servers.folder.path,
     });
-    children[position] = child.on("message", (report: Report) =>
-      reports.push({ ...report, position }),
-    );
-    await next("ready", (each) => each === position);
+    child.on("message", (report: Report) => reports.push({ ...report, position }));
+    children[position] = child;
+    await waitFor("ready", (each) => each === position);
   };
-  const kill = async (child: ChildProcess | undefined) =>
-    child?.kill("SIGKILL") === true && once(child, "exit");
-  /** Signals the holder at a random moment between two renewals. */
-  const strike = async (signal: NodeJS.Signals) => {
+  const kill = async (child: ChildProcess | undefined) => {
+    if (child?.kill("SIGKILL") === true) await once(child, "exit");
+  };
+  /** Signals the holder at a random moment between two renewals, and measures the handover. */
+  const signalHolder = async (signal: NodeJS.Signals) => {
     await delay(200 + (Math.random() * TTL_MS) / 3);
     reports = [];
-    const { position } = await next("acts");
-    const struckAt = Date.now();
+    const { position } = await waitFor("acts");
+    const signalledAtMs = Date.now();
     children[position]?.kill(signal);
-    return { position, ms: (await next("holds", (each) => each !== position)).atMs - struckAt };
+    const successor = await waitFor("holds", (each) => each !== position);
+    return { position, ms: successor.atMs - signalledAtMs };
   };
-  resources.defer(async () => void (await Promise.all(children.map(kill))));
+  resources.defer(async () => {
+    await Promise.all(children.map(kill));
+  });
   await Promise.all([0, 1, 2].map(start));
   return async (_sampleMs, isWarmUp) => {
     if (isWarmUp) return 0;
-    const killed = await strike("SIGKILL");
+    const killed = await signalHolder("SIGKILL");
     await start(killed.position);
-    const { position, ms } = await strike("SIGSTOP");
+    const { position, ms } = await signalHolder("SIGSTOP");
     reports = [];
     children[position]?.kill("SIGCONT");
     await delay(RESUMED_MS);
@@ -83,8 +92,10 @@ async function handover(
       (report) => report.event === "acts" && report.position === position,
     ).length;
     // A holder that has not noticed the loss would disturb the next sample.
-    if (!reports.some(({ event }) => event === "lost"))
-      await kill(children[position]).then(() => start(position));
+    if (!reports.some(({ event }) => event === "lost")) {
+      await kill(children[position]);
+      await start(position);
+    }
     return { value: killed.ms, details: { stop: [ms, "ms"], stale: [steps, "steps"] } };
   };
 }

@@ -1,12 +1,13 @@
-// Real cores on separate machines, in virtual time. Network and disks take time and processors take none, so the results are upper
-// bounds. They are the same on every computer.
+// Runs real cores as if they were on separate machines, in virtual time. The network and the disks
+// take time, but the processors take none, so the results are upper bounds. They are the same on
+// every computer.
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { Raft, type Ready } from "@quorate/core";
 import type { Benchmark, Sample } from "../measure.ts";
 
 const STEP_MS = 0.05;
 const SYNC_MS = 1;
-/** 1 Gbit/s for all that a machine sends. */
+/** Each machine sends at most 1 Gbit/s, to all of its peers together. */
 const BYTES_PER_MS = 125_000;
 const IN_FLIGHT = 256;
 const WRITES = 40 * IN_FLIGHT;
@@ -14,18 +15,18 @@ const WRITES = 40 * IN_FLIGHT;
 const data = new Uint8Array(175);
 const codec = msgpackCodec();
 
-export const machineBenchmarks: readonly Benchmark[] = Object.entries({
-  near: 0.5,
-  far: 30,
-}).flatMap(([name, ms]) =>
-  [3, 5, 7].map((nodes) => ({
-    name: `machines-${name}-${nodes}`,
-    unit: "writes/s",
-    open: () => () => run(nodes, ms),
-  })),
+const roundTripsMs = { near: 0.5, far: 30 };
+
+export const machineBenchmarks: readonly Benchmark[] = Object.entries(roundTripsMs).flatMap(
+  ([name, roundTripMs]) =>
+    [3, 5, 7].map((nodes) => ({
+      name: `machines-${name}-${nodes}`,
+      unit: "writes/s",
+      open: () => () => run(nodes, roundTripMs),
+    })),
 );
 
-/** The callers are in the process of the leader. */
+/** Commits `WRITES` writes. The callers are in the leader's process, so calls cross no network. */
 function run(nodes: number, roundTripMs: number): Sample {
   const configuration = { voters: Array.from({ length: nodes }, (_, at) => `${at}`), learners: [] };
   const machines = configuration.voters.map((id) => {
@@ -40,11 +41,15 @@ function run(nodes: number, roundTripMs: number): Sample {
     const step = Math.round(timeMs / STEP_MS);
     eventsByStep.set(step, [...(eventsByStep.get(step) ?? []), event]);
   };
-  let [nowMs, startMs, proposed, committed] = [0, 0, 0, 0];
+  let nowMs = 0;
+  let startMs = 0;
+  let proposed = 0;
+  let committed = 0;
   const perform = (machine: (typeof machines)[number], ready: Ready): void => {
     const { write, messages } = ready;
-    if (write !== undefined)
+    if (write !== undefined) {
       schedule(nowMs + SYNC_MS, () => machine.core.persisted(write.sequence));
+    }
     for (const message of messages) {
       const { length } = codec.encode({
         clusterName: "bench",
@@ -73,11 +78,12 @@ function run(nodes: number, roundTripMs: number): Sample {
       if (!core.isLeader || ready.committed.length === 0) continue;
       startMs ||= nowMs;
       committed += ready.committed.filter(({ kind }) => kind === "command").length;
-      if (committed === WRITES)
+      if (committed === WRITES) {
         return {
           value: (1000 * WRITES) / (nowMs - startMs),
           details: { sent: [sentBytes / WRITES, "bytes/write"] },
         };
+      }
       for (; proposed < Math.min(WRITES, committed + IN_FLIGHT); proposed += 1) core.propose(data);
     }
   }

@@ -11,7 +11,10 @@ import { temporaryFolder } from "../../../programs/src/clean-up.ts";
 import { repeating } from "../load.ts";
 import type { Benchmark, Sampler } from "../measure.ts";
 
-/** Messages that are sent and not yet received: enough to keep both ends busy, far below the queues' bounds. */
+/**
+ * The number of messages in flight. It keeps both ends busy, and is far below the limits of the
+ * queues.
+ */
 const WINDOW = 64;
 
 // An append of 64 entries of 128 bytes, as in a busy cluster.
@@ -51,10 +54,16 @@ const json = (): Format<string> => ({
     return { ...parsed, message: { ...parsed.message, entries: read } };
   },
 });
-/** The library of the codec. It checks nothing, writes the names of all fields, and shares no state with the other end. */
+/**
+ * Plain MessagePack with msgpackr. It validates nothing, writes the names of all fields, and shares
+ * no state with the other end.
+ */
 const bare = (): Format<Uint8Array> => new Packr({ useRecords: false });
 
-/** A codec without cost: every message has the same bytes, so that the transport alone is measured. */
+/**
+ * A codec that costs nothing: every message has the same bytes. With it, the transport alone is
+ * measured.
+ */
 const free: Codec = {
   name: "free",
   version: 1,
@@ -81,7 +90,10 @@ export const codecBenchmarks: readonly Benchmark[] = [
   },
 ].map((row) => ({ ...row, unit: "entries/s" }));
 
-/** Two transports of one process, against bare sockets: the cost of framing, checksums, codec, lanes and encryption. */
+/**
+ * Compares two transports in one process with bare sockets. The difference is the cost of framing,
+ * checksums, codec, lanes and encryption.
+ */
 export const transportBenchmarks: readonly Benchmark[] = [
   { name: "tcp-socket", open: sockets },
   { name: "transport-tcp-frames", comparedTo: "tcp-socket", open: transports(free) },
@@ -90,7 +102,8 @@ export const transportBenchmarks: readonly Benchmark[] = [
 ].map((row) => ({ ...row, unit: "messages/s" }));
 
 function encoding<Encoded>(format: Format<Encoded>): Sampler {
-  // A new list each time: the codec keeps the bytes of a list for the next peer, and would have nothing to do.
+  // Each call gets a new array. The codec caches the bytes of an array for the next peer, and would
+  // otherwise have nothing to do.
   return repeating(entries.length, () =>
     format.encode({ ...envelope, message: { ...append, entries: [...entries] } }),
   );
@@ -101,12 +114,16 @@ function decoding<Encoded>(format: Format<Encoded>): Sampler {
   return repeating(entries.length, () => format.decode(encoded));
 }
 
-/** Sends while the window has room, and continues when the receiver calls `onArrival` with a number of messages. */
+/**
+ * Returns a sampler that keeps `WINDOW` messages in flight. The receiver calls `onArrival` with the
+ * number of messages that it has received.
+ */
 function flow(send: () => void): {
   readonly sampler: Sampler;
   readonly onArrival: (count: number) => void;
 } {
-  let [sent, arrived] = [0, 0];
+  let sent = 0;
+  let arrived = 0;
   let wake = (): void => {};
   return {
     onArrival(count) {
@@ -114,21 +131,28 @@ function flow(send: () => void): {
       wake();
     },
     async sampler(sampleMs) {
-      const [start, before] = [performance.now(), arrived];
+      const start = performance.now();
+      const before = arrived;
       do {
         for (; sent - arrived < WINDOW; sent += 1) send();
-        await new Promise<void>((resolve) => (wake = resolve));
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
       } while (performance.now() - start < sampleMs);
       return ((arrived - before) * 1000) / (performance.now() - start);
     },
   };
 }
 
-/** The same bytes in the same pieces, unread: one write per message, and the other end counts bytes. */
+/**
+ * Sends the same bytes over a bare socket, with one write for each message. The receiver only
+ * counts bytes.
+ */
 async function sockets(resources: AsyncDisposableStack): Promise<Sampler> {
   const server = resources.use(createServer({ noDelay: true }).listen(0, "127.0.0.1"));
   await once(server, "listening");
-  const { port } = server.address() as AddressInfo; // of a TCP server that listens
+  // A TCP server that listens has an address of this type.
+  const { port } = server.address() as AddressInfo;
   const sender = connect({ host: "127.0.0.1", port, noDelay: true });
   const receiver: Socket = (await once(server, "connection"))[0];
   resources.defer(() => [sender, receiver].forEach((socket) => socket.destroy()));
@@ -163,8 +187,9 @@ function transports(
       await transport.start({
         identity: { clusterName: envelope.clusterName, nodeId, incarnation: `${nodeId}-1` },
         onMessage: () => onArrival(1),
-        onEvent: ({ type }) =>
-          void (nodeId === "n1" && type === "peerConnected" && connected.resolve()),
+        onEvent({ type }) {
+          if (nodeId === "n1" && type === "peerConnected") connected.resolve();
+        },
       });
       running.set(nodeId, transport);
     }

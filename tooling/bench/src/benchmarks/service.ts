@@ -1,5 +1,5 @@
-// The built service beside etcd and Redis. Each benchmark has a new cluster of its own. Systems
-// that are compared get the same numbers of connections and of requests in flight.
+// Compares the built service with etcd and Redis. Each benchmark has a new cluster of its own.
+// Systems that are compared get the same numbers of connections and of requests in flight.
 import { closedLoop } from "../load.ts";
 import type { Benchmark } from "../measure.ts";
 import type { NativeClient } from "../native-load.ts";
@@ -90,7 +90,7 @@ const reads = loaded<ServiceStore>({
   fill: (store) => store.putAll(0, keysFrom(0), smallValue),
 });
 
-/** `program` returns the command `quorate`. */
+/** Returns the benchmarks. `program` returns the command line that starts the service. */
 export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] {
   const ours = quorate(program);
   return [...writeRates(ours), ...otherLoads(ours), ...situations(ours)];
@@ -145,7 +145,7 @@ function otherLoads(ours: Service): readonly Benchmark[] {
 function situations(ours: Service): readonly Benchmark[] {
   const both = (group: string, groupUnit: string, open: (system: System) => Benchmark["open"]) =>
     besideEtcd({ group, unit: groupUnit }, open(ours), { open: open(etcd) });
-  // Servers extend their timeouts after a failover, so each sample has new ones.
+  // Servers extend their timeouts after a failover, so each sample starts new servers.
   const failovers = Object.entries(failures).flatMap(([name, failure]) =>
     both(`failover-${name}`, "ms", (system) =>
       separately(system, (cluster) => failover(cluster, failure)),
@@ -156,7 +156,7 @@ function situations(ours: Service): readonly Benchmark[] {
     ...both("idle", "% of a core", (system) => on(system, idle)),
     ...failovers,
     { group: "starved", name: "service-starved", unit, open: on(overHttp(ours), starved) },
-    // Not selected by `service`, because it takes another minute.
+    // The name `service` does not select this benchmark, because it takes another minute.
     { group: "etcd", name: "etcd-starved", unit, needs: ["etcd"], open: on(etcd, starved) },
   ];
 }

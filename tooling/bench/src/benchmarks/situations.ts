@@ -1,4 +1,5 @@
-// Measures a cluster that starts, idles, loses its leader or lacks processor time, and the lowest latency that the machine permits.
+// Measures a cluster that starts, idles, loses its leader or lacks processor time. Also measures
+// the lowest write latency that the machine permits.
 import assert from "node:assert";
 import { spawn } from "node:child_process";
 import { closeSync, fdatasyncSync, openSync, writeSync } from "node:fs";
@@ -11,7 +12,10 @@ import { cpuMs } from "../processes.ts";
 import { Deployment, smallValue, type System } from "../systems/system.ts";
 import { Wire } from "../wire.ts";
 
-/** Beside a loaded cluster, this many take about 85 % of a core. The report has the measured share. */
+/**
+ * Beside a loaded cluster, this many busy loops take about 85 % of a core. The report shows the
+ * measured share.
+ */
 const BUSY_LOOPS_PER_CORE = 7;
 
 /** The time from empty directories to the first acknowledged write, in ms. */
@@ -20,8 +24,10 @@ export function coldStart(system: System): Sampler {
     await using cluster = await Deployment.start(system);
     const { members } = cluster;
     // Waits for open ports first, so that the backoff of a client is not measured.
-    for (const { client } of members)
-      (await cluster.retry(() => Wire.open(client, () => true))).close();
+    for (const { client } of members) {
+      const wire = await cluster.retry(() => Wire.open(client, () => true));
+      wire.close();
+    }
     using store = await system.connect(members[0] ?? assert.fail(), members, 1);
     await cluster.retry(() => store.put(0, "key", smallValue));
     return performance.now() - cluster.startedAtMs;
@@ -35,7 +41,8 @@ export function idle(cluster: Deployment): Sampler {
       using store = await cluster.connect(1);
       await store.put(0, "key", smallValue);
     }
-    const [start, before] = [performance.now(), cpuMs(cluster.pids)];
+    const start = performance.now();
+    const before = cpuMs(cluster.pids);
     await delay(7 * sampleMs);
     return (100 * (cpuMs(cluster.pids) - before)) / (performance.now() - start);
   };
@@ -44,7 +51,10 @@ export function idle(cluster: Deployment): Sampler {
 export interface Failure {
   /** SIGKILL closes the connections. SIGSTOP leaves them open, as a vanished machine does. */
   readonly signal: "SIGKILL" | "SIGSTOP";
-  /** No client has written for two seconds, at the default length of a sample. */
+  /**
+   * If true, no client writes for about two seconds before the signal, at the default length of a
+   * sample.
+   */
   readonly isIdle: boolean;
 }
 
@@ -80,7 +90,11 @@ export function failover(cluster: Deployment, { signal, isIdle }: Failure): Samp
 async function firstSuccess(attempt: () => Promise<unknown>): Promise<void> {
   const outcome = Promise.withResolvers<unknown>();
   let cause: unknown;
-  const begin = () => void attempt().then(outcome.resolve, (error: unknown) => (cause = error));
+  const begin = (): void => {
+    attempt().then(outcome.resolve, (error: unknown) => {
+      cause = error;
+    });
+  };
   const giveUp = () => outcome.reject(new Error("no write succeeded within a minute", { cause }));
   using timers = new DisposableStack();
   timers.use(setInterval(begin, 20));
@@ -89,18 +103,24 @@ async function firstSuccess(attempt: () => Promise<unknown>): Promise<void> {
   await outcome.promise;
 }
 
-/** Writes with 64 callers while other programs take most of every core. Five samples of the default length are one minute. */
+/**
+ * Writes with 64 callers while other programs take most of every core. Five samples of the default
+ * length take one minute.
+ */
 export function starved(cluster: Deployment): Sampler {
   return async (sampleMs, isWarmUp) => {
     using store = await cluster.connect(64);
     const { term } = await cluster.leader();
     let failed = 0;
     const put = (caller: number) =>
-      store.put(caller, `key-${caller}`, smallValue).catch(() => delay(20, (failed += 1)));
+      store.put(caller, `key-${caller}`, smallValue).catch(() => {
+        failed += 1;
+        return delay(20);
+      });
     if (isWarmUp) return sampleOf(await closedLoop(put, 64, sampleMs));
     const cores = availableParallelism();
     const start = performance.now();
-    // The loops end with this process, also if it is killed.
+    // The loops end with this process, even if it is killed.
     const loops = Array.from({ length: BUSY_LOOPS_PER_CORE * cores }, () =>
       spawn("sh", ["-c", "while kill -0 $PPID; do :; done"], { stdio: "ignore" }),
     );
@@ -120,10 +140,11 @@ export function starved(cluster: Deployment): Sampler {
   };
 }
 
-/** The steps that every replicated write needs: two round trips to an echo server and one `fdatasync`. */
+/** Measures the steps that every replicated write needs: two round trips and one `fdatasync`. */
 export function latencyFloor(server: Deployment, resources: AsyncDisposableStack): Sampler {
   const file = resources.adopt(openSync(join(server.folder.path, "log"), "w"), closeSync);
-  // Filled in advance like a segment of the log, so that `fdatasync` has no size to store.
+  // The file is filled in advance, like a segment of the log. `fdatasync` then has no new file size
+  // to store.
   const sizeBytes = writeSync(file, Buffer.alloc(2 ** 20));
   let offset = 0;
   return async (sampleMs) => {

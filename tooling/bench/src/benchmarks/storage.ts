@@ -1,5 +1,8 @@
-// The cost of durability: the logs in files and in SQLite, against the minimum of any log, one append and one flush per write.
-// Then the cost of existing data: the time to open a log or a snapshot from the page cache, and the memory for reading a large log.
+// The cost of durability. The logs in files and in SQLite are compared with the minimum that any
+// log must do: one append and one flush for each write.
+//
+// Also the cost of existing data: the time to open a log or a snapshot from the page cache, and the
+// memory for reading a large log.
 import { execFile } from "node:child_process";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
@@ -15,7 +18,7 @@ const GIGABYTE = 1e9;
 const RECOVERED_BYTES = 32 * 2 ** 20;
 /** Bytes that the log adds to an entry. */
 const OVERHEAD_BYTES = 28;
-/** Samples that are shorter than this only try whether the benchmark works. */
+/** Shorter samples only test that the benchmark works, so they get a smaller log. */
 const SERIOUS_SAMPLE_MS = 100;
 const data = new Uint8Array(128).fill(1);
 const configuration = { voters: ["n1"], learners: [] };
@@ -24,7 +27,8 @@ type Open = (directory: string, resources: AsyncDisposableStack) => Sampler | Pr
 
 export const storageBenchmarks: readonly Benchmark[] = [
   ...[1, 16, 64, 256].flatMap((batch) => {
-    const [unit, comparedTo] = ["entries/s", `append-and-flush-${batch}`];
+    const unit = "entries/s";
+    const comparedTo = `append-and-flush-${batch}`;
     return [
       { name: comparedTo, unit, open: inFolder(appendAndFlush(batch)) },
       {
@@ -50,7 +54,7 @@ function inFolder(prepare: Open): Benchmark["open"] {
   return (resources) => prepare(resources.use(temporaryFolder("bench")).path, resources);
 }
 
-/** Raw bytes of the same size, without framing, checksums or index. */
+/** Appends the data of the entries as raw bytes, without framing, checksums or index. */
 function appendAndFlush(batch: number): Open {
   return async (directory, resources) => {
     const file = resources.use(await open(join(directory, "log"), "a"));
@@ -71,8 +75,11 @@ function writes(create: (options: { directory: string }) => LogStorage, batch: n
       incarnation: "0a1b2c3d",
     });
     let lastIndex = 0;
-    const write = () =>
-      storage.write({ entries: Array.from({ length: batch }, () => entryAt((lastIndex += 1))) });
+    const nextEntry = (): Entry => {
+      lastIndex += 1;
+      return entryAt(lastIndex);
+    };
+    const write = () => storage.write({ entries: Array.from({ length: batch }, nextEntry) });
     return async (sampleMs) => batch * (await closedLoop(write, 1, sampleMs)).perSecond;
   };
 }
@@ -82,14 +89,15 @@ async function openLog(directory: string): Promise<Sampler> {
   return () => loadSecondsPerGigabyte(fileLogStorage({ directory }));
 }
 
-/** Opening the store verifies all of the latest snapshot. */
+/** Measures the time to open a snapshot store, which verifies every byte of the latest snapshot. */
 async function openSnapshot(directory: string): Promise<Sampler> {
   const store = fileSnapshotStore({ directory });
   await store.load();
   const writer = await store.create({ clusterId: "c1", index: 1, term: 1, configuration });
   const piece = new Uint8Array(2 ** 20).fill(7);
-  for (let written = 0; written < RECOVERED_BYTES; written += piece.length)
+  for (let written = 0; written < RECOVERED_BYTES; written += piece.length) {
     await writer.write(piece);
+  }
   await writer.commit();
   await store.close();
   return () => loadSecondsPerGigabyte(fileSnapshotStore({ directory }));
@@ -106,7 +114,10 @@ async function loadSecondsPerGigabyte(store: {
   return elapsedMs / 1000 / (RECOVERED_BYTES / GIGABYTE);
 }
 
-/** By how much a process grows, at most, from the opened log to the end of reading a gigabyte of it by ranges. */
+/**
+ * Measures the highest growth in memory of a process while it reads a log of one gigabyte in
+ * ranges, in MiB.
+ */
 function readLargeLog(directory: string): Sampler {
   const args = [
     "--conditions=quorate-source",
@@ -114,13 +125,18 @@ function readLargeLog(directory: string): Sampler {
     directory,
   ];
   return async (sampleMs, isWarmUp) => {
-    if (isWarmUp)
+    if (isWarmUp) {
       await fillLog(directory, sampleMs < SERIOUS_SAMPLE_MS ? RECOVERED_BYTES : GIGABYTE);
-    return Number((await promisify(execFile)(process.execPath, args)).stdout);
+    }
+    const { stdout } = await promisify(execFile)(process.execPath, args);
+    return Number(stdout);
   };
 }
 
-/** Writes a log of about this size as fast as the disk allows: four writes of 2,000 entries at a time. */
+/**
+ * Writes a log of about `sizeBytes` as fast as the disk allows, with four writes of 2,000 entries
+ * in flight.
+ */
 async function fillLog(directory: string, sizeBytes: number): Promise<void> {
   const storage = fileLogStorage({ directory });
   await storage.load();

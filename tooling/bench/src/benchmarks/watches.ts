@@ -1,5 +1,5 @@
-// What watches add to writes that they do not read. One member without disk and network has the
-// cheapest writes, so the ratio is an upper bound for a real cluster.
+// The cost that watches add to writes of keys that they do not watch. A single member without disk
+// and network has the cheapest writes, so the ratio is an upper bound for a real cluster.
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { defineState, table } from "@quorate/state";

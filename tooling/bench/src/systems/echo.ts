@@ -11,7 +11,8 @@ export const echo: System = {
     `${client}`,
   ],
   async status({ client }) {
-    (await Wire.open(client, () => true)).close();
+    const wire = await Wire.open(client, () => true);
+    wire.close();
     return { isLeader: true, term: 0 };
   },
   async connect({ client }) {

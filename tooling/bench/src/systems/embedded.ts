@@ -14,7 +14,10 @@ export interface EmbeddedOptions {
   readonly usesWorker?: boolean;
 }
 
-/** More than a key with a value of 128 bytes takes in the quota, or in the heap. */
+/**
+ * An upper bound for the size of a key with a value of 128 bytes, both in the state's quota and in
+ * the heap.
+ */
 const BYTES_PER_KEY = 400;
 const MiB = 2 ** 20;
 

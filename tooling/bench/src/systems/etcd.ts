@@ -18,7 +18,7 @@ export const etcd: System = {
     `--listen-peer-urls=${url(peer)}`,
     `--initial-advertise-peer-urls=${url(peer)}`,
     `--initial-cluster=${members.map((member) => `${member.id}=${url(member.peer)}`).join(",")}`,
-    // etcd keeps old values, so large ones would reach the default quota.
+    // etcd keeps old values, so large values would reach the default quota.
     `--quota-backend-bytes=${8 * 2 ** 30}`,
     "--logger=zap",
     "--log-level=error",
@@ -70,12 +70,12 @@ function grpcRequest({ client }: Member, method: string, fields: readonly string
 }
 
 async function statusOf({ client }: Member) {
-  const answer = await fetch(`${url(client)}/v3/maintenance/status`, {
+  const response = await fetch(`${url(client)}/v3/maintenance/status`, {
     method: "POST",
     body: "{}",
   });
   // The StatusResponse of etcd's API.
-  return (await answer.json()) as {
+  return (await response.json()) as {
     header: { member_id: string; revision: string };
     leader?: string;
     raftTerm: string;
@@ -89,23 +89,29 @@ function put(session: ClientHttp2Session, message: Buffer): Promise<void> {
       ":path": "/etcdserverpb.KV/Put",
       "content-type": "application/grpc",
     };
-    let last: IncomingHttpHeaders = {};
-    const keep = (received: IncomingHttpHeaders) => (last = received);
+    // The status is in the trailers, or in the headers if the response has no body.
+    const keep = (received: IncomingHttpHeaders) => {
+      last = received;
+    };
     const stream = session
       .request(headers)
       .on("response", keep)
       .on("trailers", keep)
       .on("error", reject);
-    stream.on("close", () =>
-      last["grpc-status"] === "0"
-        ? resolve()
-        : reject(new Error(`etcd: ${String(last["grpc-message"])}`)),
-    );
+    stream.on("close", () => {
+      if (last["grpc-status"] === "0") resolve();
+      else reject(new Error(`etcd: ${String(last["grpc-message"])}`));
+    });
     stream.resume().end(message);
   });
 }
 
-/** Returns a gRPC message whose Protobuf fields 1, 2, … are these ASCII texts. */
+/**
+ * Returns a gRPC message whose Protobuf fields 1, 2, … are these ASCII strings.
+ *
+ * The message begins with five bytes that hold its length. Each field consists of a tag, its length
+ * as a varint, and its bytes.
+ */
 function messageOf(fields: readonly string[]): Buffer {
   const bytes = Buffer.allocUnsafe(fields.reduce((sum, { length }) => sum + 6 + length, 5));
   let end = 5;

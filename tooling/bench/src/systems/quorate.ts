@@ -35,7 +35,10 @@ export function builtCommand(): readonly string[] {
   return [process.execPath, join(root, "apps/counter/dist/bin.js")];
 }
 
-/** `settings` are added to the configuration of each node. */
+/**
+ * Describes the service. `program` returns the command line that starts it. `settings` are added to
+ * the configuration of each node.
+ */
 export function quorate(
   program: () => readonly string[],
   settings: object = {},
@@ -52,8 +55,9 @@ export function quorate(
       return [...program(), "start", "--config", `${id}.json`];
     },
     async status({ http }) {
-      const answer = await fetch(`http://127.0.0.1:${http}/v1/status`);
-      const { role, term } = (await answer.json()) as { role: string; term: number }; // the published interface
+      const response = await fetch(`http://127.0.0.1:${http}/v1/status`);
+      // These fields are part of the published HTTP API.
+      const { role, term } = (await response.json()) as { role: string; term: number };
       return { isLeader: role === "leader", term };
     },
     connect(first, members, connections) {

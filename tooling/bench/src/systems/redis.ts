@@ -9,6 +9,7 @@ import { type NativeClient, redisBenchmark } from "../native-load.ts";
 import { Wire } from "../wire.ts";
 import { smallValue, type System } from "./system.ts";
 
+const waitForOneReplica = "*3\r\n$4\r\nWAIT\r\n$1\r\n1\r\n$5\r\n60000\r\n";
 export const redis: System = {
   program: "redis-server",
   command({ id, client }, [primary], directory) {
@@ -22,24 +23,21 @@ export const redis: System = {
     ];
   },
   async status({ client }) {
-    const wire = await Wire.open(client, (answer) => answer.endsWith("\r\n"));
+    const wire = await Wire.open(client, (reply) => reply.endsWith("\r\n"));
     const info = await wire.ask("INFO replication\r\n").finally(() => wire.close());
     return { isLeader: info.match(/state=online/g)?.length === 2, term: 0 };
   },
   async connect({ client }, _members, connections) {
-    const wires = await Promise.all(
-      Array.from({ length: connections }, () =>
-        Wire.open(client, (answer) => /\n.*\r\n$/.test(answer)),
-      ),
-    );
+    // A write has two replies of one line each: for SET and for WAIT.
+    const open = () => Wire.open(client, (replies) => /\n.*\r\n$/.test(replies));
+    const wires = await Promise.all(Array.from({ length: connections }, open));
     return {
       async put(caller, key, value) {
-        const set = `*3\r\n$3\r\nSET\r\n$${key.length}\r\n${key}\r\n$${value.length}\r\n${value}\r\n`;
-        const answer = await wires[caller]?.ask(
-          `${set}*3\r\n$4\r\nWAIT\r\n$1\r\n1\r\n$5\r\n60000\r\n`,
-        );
-        if (answer !== "+OK\r\n:1\r\n" && answer !== "+OK\r\n:2\r\n")
-          throw new Error(`Redis: ${answer}`);
+        const set = `*3\r\n$3\r\nSET\r\n${bulkString(key)}${bulkString(value)}`;
+        const replies = await wires[caller]?.ask(set + waitForOneReplica);
+        if (replies !== "+OK\r\n:1\r\n" && replies !== "+OK\r\n:2\r\n") {
+          throw new Error(`Redis: ${replies}`);
+        }
       },
       [Symbol.dispose]: () => wires.forEach((wire) => wire.close()),
     };
@@ -49,4 +47,9 @@ export const redis: System = {
 /** Returns a client in C that writes `keys` random keys. */
 export function redisWrites(keys: number): NativeClient {
   return redisBenchmark(["-r", `${keys}`, "SET", "key-__rand_int__", smallValue]);
+}
+
+/** Encodes an ASCII string in the protocol of Redis. */
+function bulkString(text: string): string {
+  return `$${text.length}\r\n${text}\r\n`;
 }

@@ -1,4 +1,5 @@
-// A replicated store under measurement, and its processes on this machine.
+// The interface of a system under measurement (Quorate, etcd, Redis), and the processes of its
+// servers on this machine.
 import { type ChildProcess, spawn } from "node:child_process";
 import { setTimeout as delay } from "node:timers/promises";
 import { findFreePorts } from "@quorate/demo/ports";
@@ -68,7 +69,10 @@ export function on<S extends Store>(
   return async (resources) => open(resources.use(await Deployment.start(system, count)), resources);
 }
 
-/** Like `on`, but all benchmarks of a group share the servers. The first one starts them. */
+/**
+ * Returns a function that opens benchmarks on shared servers. The first benchmark of a group starts
+ * the servers.
+ */
 export function sharing<S extends Store>(
   system: System<S>,
   count?: number,
@@ -97,7 +101,7 @@ export function separately<S extends Store>(
 export class Deployment<S extends Store = Store> implements AsyncDisposable {
   readonly members: readonly Member[];
   readonly folder = temporaryFolder("bench");
-  /** By `performance.now()`. */
+  /** The time at which the processes were started, by `performance.now()`. */
   readonly startedAtMs: number;
   readonly #system: System<S>;
   readonly #commands: ReadonlyMap<Member, readonly string[]>;
@@ -149,8 +153,9 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
       env: this.#program?.env,
       stdio: ["ignore", "ignore", "pipe"],
     });
-    const note = (text: Buffer | Error) =>
-      (this.#errorOutput = (this.#errorOutput + String(text)).slice(-2000));
+    const note = (text: Buffer | Error) => {
+      this.#errorOutput = (this.#errorOutput + String(text)).slice(-2000);
+    };
     child.on("error", note).stderr.on("data", note);
     this.#running.set(member, {
       child,
@@ -165,15 +170,16 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
     if (signal === "SIGKILL") await running?.closed;
   }
 
-  /** Resolves when all servers answer and one of them leads. */
+  /** Resolves when all servers respond, are in the same term, and one of them is the leader. */
   leader(): Promise<{ readonly member: Member; readonly term: number }> {
     return this.retry(async () => {
       const all = await Promise.all(
         this.members.map(async (member) => ({ member, ...(await this.#system.status(member)) })),
       );
       const leader = all.find(({ isLeader }) => isLeader);
-      if (leader === undefined || all.some(({ term }) => term !== leader.term))
+      if (leader === undefined || all.some(({ term }) => term !== leader.term)) {
         throw new Error("no leader");
+      }
       return leader;
     });
   }
@@ -195,8 +201,9 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
       try {
         return await attempt();
       } catch (cause) {
-        if (performance.now() > deadline)
+        if (performance.now() > deadline) {
           throw new Error(`the servers do not work:\n${this.#errorOutput}`, { cause });
+        }
       }
     }
   }

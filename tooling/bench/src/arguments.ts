@@ -1,0 +1,83 @@
+// Parses and checks the arguments of `pnpm bench`.
+import assert from "node:assert";
+import { parseArgs } from "node:util";
+import { loadBenchmarks } from "./all-benchmarks.ts";
+import { type Benchmark, select } from "./measure.ts";
+
+export interface Options {
+  /** The names as the user wrote them. */
+  readonly names: readonly string[];
+  /** The benchmarks that the names select. */
+  readonly benchmarks: readonly Benchmark[];
+  /** The number of samples of each benchmark, without the warm-up. */
+  readonly runs: number;
+  readonly sampleMs: number;
+  /** The number of keys in the benchmark `large-state`. */
+  readonly keys: number;
+  /** The path of the file for the results. */
+  readonly json: string | undefined;
+  /** If true, the figures are written into the README and the documents. */
+  readonly readme: boolean;
+  /** The commit to compare the working tree with. */
+  readonly against: string | undefined;
+  /** The number of times that `--against` runs both versions. */
+  readonly pairs: number;
+}
+
+const usage = `usage: bench [NAME...] [OPTION...] [--readme]
+       bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
+options: --json FILE, --runs N, --sample-ms MS, --keys N (of large-state),
+         --only-quorate (leaves out etcd and Redis)`;
+
+const flags = {
+  json: { type: "string" },
+  readme: { type: "boolean", default: false },
+  runs: { type: "string", default: "5" },
+  "sample-ms": { type: "string", default: "300" },
+  keys: { type: "string", default: "1000000" },
+  "only-quorate": { type: "boolean", default: false },
+  against: { type: "string" },
+  pairs: { type: "string" },
+} as const;
+
+/** Returns the options of this process. Prints the usage and exits with 2 if they are invalid. */
+export async function readArguments(): Promise<Options> {
+  let known: readonly Benchmark[] = [];
+  try {
+    const { values, positionals: names } = parseArgs({ allowPositionals: true, options: flags });
+    const { json, against, readme, "only-quorate": onlyQuorate } = values;
+    const runs = parseCount("--runs", values.runs);
+    const keys = parseCount("--keys", values.keys);
+    known = await loadBenchmarks({ keys });
+
+    const sampleMs = Number(values["sample-ms"]);
+    assert(sampleMs > 0, "--sample-ms must be a number above 0");
+    const pairs = parseCount("--pairs", values.pairs ?? "15");
+    assert(values.pairs === undefined || against !== undefined, "--pairs needs --against COMMIT");
+    if (readme) {
+      const includesService = names.length === 0 || names.includes("service");
+      assert(includesService, "--readme needs the benchmarks `service`");
+      assert(against === undefined, "--readme cannot be combined with --against");
+      assert(!onlyQuorate, "--readme needs the figures of etcd and Redis");
+    }
+
+    const selected = select(known, names);
+    const benchmarks = onlyQuorate ? selected.filter(measuresQuorateAlone) : selected;
+    assert(benchmarks.length > 0, "the named benchmarks do not measure Quorate alone");
+    return { names, benchmarks, runs, sampleMs, keys, json, readme, against, pairs };
+  } catch (error) {
+    console.error(`${error instanceof Error ? error.message : String(error)}\n${usage}`);
+    if (known.length > 0) console.error(`names: ${known.map(({ name }) => name).join(", ")}`);
+    return process.exit(2);
+  }
+}
+
+function parseCount(flag: string, value: string): number {
+  const count = Number(value);
+  assert(Number.isInteger(count) && count >= 1, `${flag} must be a whole number of at least 1`);
+  return count;
+}
+
+function measuresQuorateAlone({ needs = [] }: Benchmark): boolean {
+  return !needs.includes("etcd") && !needs.includes("redis-server");
+}
