@@ -1,5 +1,6 @@
-// An authority for tests: it signs whatever a test wants signed, also what no good authority would. node-forge writes the
-// certificates, because Node can read them but not make them; the keys are Node's own.
+// A certificate authority for tests. It signs any certificate, even one that a real authority would
+// reject. Node generates the keys. node-forge writes the certificates, because Node can only read
+// them.
 
 import { createPublicKey, generateKeyPairSync, randomBytes } from "node:crypto";
 import forge from "node-forge";
@@ -7,21 +8,24 @@ import forge from "node-forge";
 const { pki } = forge;
 const dayMs = 24 * 60 * 60 * 1000;
 
-/** A certificate and its private key, as PEM texts. */
+/** A certificate and its private key, as PEM strings. */
 export type CertificateAndKey = { readonly cert: string; readonly key: string };
 
 /** The content of a certificate. */
-export type Wish = {
+export type CertificateRequest = {
   /** The common name of its subject. Empty for a certificate without a subject. */
   readonly name: string;
   readonly uris?: readonly string[];
   readonly dnsNames?: readonly string[];
   readonly ips?: readonly string[];
-  /** Days from now, fractions included. Default -1 and 365. */
+  /**
+   * The beginning and the end of the validity, in days from now. Fractions are allowed. Default:
+   * `[-1, 365]`.
+   */
   readonly validDays?: readonly [number, number];
   /** The extended key usages. Default: both. */
   readonly uses?: readonly ("serverAuth" | "clientAuth")[];
-  /** The private key as PEM, for a renewal. Default: a new one. */
+  /** The private key as PEM, for a renewal. Default: a new key. */
   readonly key?: string;
 };
 
@@ -29,24 +33,26 @@ type Pair = { readonly certificate: forge.pki.Certificate; readonly privateKey: 
 
 const ofAuthority = [{ name: "basicConstraints", cA: true }];
 
-/** Signs certificates. */
 export class Authority {
   readonly #name: string;
-  readonly #above: Pair | undefined;
+  readonly #parent: Pair | undefined;
   readonly #pair: Pair;
 
-  /** Without an authority above it, it signs its own certificate. */
+  /**
+   * Creates an intermediate authority below `parent`. Without a parent, creates a root that signs
+   * its own certificate.
+   */
   constructor(
     name = "Test authority",
-    above?: Authority,
+    parent?: Authority,
     validDays: readonly [number, number] = [-1, 3650],
   ) {
     this.#name = name;
-    this.#above = above === undefined ? undefined : above.#pair;
-    this.#pair = makePair({ name, validDays, extensions: ofAuthority }, this.#above);
+    this.#parent = parent === undefined ? undefined : parent.#pair;
+    this.#pair = makePair({ name, validDays, extensions: ofAuthority }, this.#parent);
   }
 
-  /** Its own certificate. */
+  /** The certificate of this authority. */
   get pem(): string {
     return pki.certificateToPem(this.#pair.certificate);
   }
@@ -54,14 +60,14 @@ export class Authority {
   /** Returns another certificate of this authority with the same key and issuer, as PEM. */
   renewed(validDays: readonly [number, number]): string {
     const facts = { name: this.#name, validDays, extensions: ofAuthority };
-    const { certificate } = makePair({ ...facts, key: this.#pair.privateKey }, this.#above);
+    const { certificate } = makePair({ ...facts, key: this.#pair.privateKey }, this.#parent);
     return pki.certificateToPem(certificate);
   }
 
-  /** A certificate for a server or a client, and its key. */
-  issue({ name, validDays = [-1, 365], key, ...wish }: Wish): CertificateAndKey {
-    const { uris = [], dnsNames = [], ips = [], uses = ["serverAuth", "clientAuth"] } = wish;
-    // The numbers of the kinds of alternative names, in RFC 5280.
+  /** Returns a certificate for a server or a client, and its key. */
+  issue({ name, validDays = [-1, 365], key, ...request }: CertificateRequest): CertificateAndKey {
+    const { uris = [], dnsNames = [], ips = [], uses = ["serverAuth", "clientAuth"] } = request;
+    // RFC 5280 defines the numbers for the types of alternative names.
     const altNames = [
       ...dnsNames.map((value) => ({ type: 2, value })),
       ...uris.map((value) => ({ type: 6, value })),

@@ -1,7 +1,7 @@
-// Bundles as renewals leave them behind: each contains a valid chain, beside certificates that do
-// not count. A program must accept every one of them.
+// Bundles of certificates as renewals leave them behind. Each contains a valid chain beside
+// expired, duplicate or not yet valid certificates. A program must accept all of these bundles.
 
-import { Authority, type Wish } from "./authority.ts";
+import { Authority, type CertificateRequest } from "./authority.ts";
 
 /** The three PEM strings of one server or client. */
 export type Bundle = { readonly ca: string; readonly cert: string; readonly key: string };
@@ -11,10 +11,14 @@ const endingSoon = [-20, 1] as const;
 const notYetValid = [5, 4000] as const;
 
 /**
- * Returns a function that makes the bundles of one holder, by their names. Each case appears in
- * both orders. Holders trust each other within a case, and every chain is usable for 364 days.
+ * Returns a function that creates the bundles of one server or client, by the name of the case.
+ *
+ * Each case also appears with its certificates in reverse order. All bundles of one case trust each
+ * other, and every chain is usable for 364 days.
  */
-export function renewedBundles(): (wish: Wish) => Readonly<Record<string, Bundle>> {
+export function renewedBundles(): (
+  request: CertificateRequest,
+) => Readonly<Record<string, Bundle>> {
   const root = new Authority("Root");
   const middle = new Authority("Department", root);
   const oldRoot = root.renewed(expired);
@@ -24,18 +28,18 @@ export function renewedBundles(): (wish: Wish) => Readonly<Record<string, Bundle
   const endingRoot = root.renewed(endingSoon);
   const endingMiddle = middle.renewed(endingSoon);
   const futureMiddle = middle.renewed(notYetValid);
-  const namesake = new Authority("Root", undefined, expired).pem;
-  return (wish) => {
-    const { cert: own, key } = middle.issue(wish);
-    const oldOwn = middle.issue({ ...wish, key, validDays: expired }).cert;
-    const futureOwn = middle.issue({ ...wish, key, validDays: [400, 800] }).cert;
+  const rootWithOtherKey = new Authority("Root", undefined, expired).pem;
+  return (request) => {
+    const { cert: own, key } = middle.issue(request);
+    const oldOwn = middle.issue({ ...request, key, validDays: expired }).cert;
+    const futureOwn = middle.issue({ ...request, key, validDays: [400, 800] }).cert;
     const chain = [own, middle.pem];
     const cases = {
       "an expired root": { ca: [oldRoot, root.pem], cert: chain },
       "a root that expires tomorrow": { ca: [endingRoot, root.pem], cert: chain },
       "a root that is not valid yet": { ca: [futureRoot, root.pem], cert: chain },
       "a root whose successor is not valid yet": { ca: [shortRoot, futureRoot], cert: chain },
-      "an expired root with another key": { ca: [namesake, root.pem], cert: chain },
+      "an expired root with another key": { ca: [rootWithOtherKey, root.pem], cert: chain },
       duplicates: { ca: [root.pem, root.pem], cert: [...chain, ...chain] },
       "two intermediates in ca": { ca: [oldMiddle, middle.pem], cert: [own] },
       "an expired intermediate in ca": { ca: [oldMiddle, root.pem], cert: chain },

@@ -1,10 +1,11 @@
-// What the suites that use these certificates rely on, seen with Node's own eyes.
+// Checks the certificates with Node's own parser, because other tests rely on their content.
 
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { expect, test } from "vitest";
 import { Authority } from "@quorate/certificates";
 
-const [authority, other] = [new Authority("One"), new Authority("Another")];
+const authority = new Authority("One");
+const other = new Authority("Another");
 
 function isSignedBy(certificate: X509Certificate, { pem }: Authority): boolean {
   const signer = new X509Certificate(pem);
@@ -14,14 +15,12 @@ function isSignedBy(certificate: X509Certificate, { pem }: Authority): boolean {
 test("a certificate is signed by its authority and no other, and belongs to its key", () => {
   const { cert, key } = authority.issue({ name: "n1" });
   const certificate = new X509Certificate(cert);
-  expect([isSignedBy(certificate, authority), isSignedBy(certificate, other)]).toEqual([
-    true,
-    false,
-  ]);
+  expect(isSignedBy(certificate, authority)).toBe(true);
+  expect(isSignedBy(certificate, other)).toBe(false);
   expect(certificate.checkPrivateKey(createPrivateKey(key))).toBe(true);
 });
 
-test("a certificate carries the names and the time that were wished", () => {
+test("a certificate has the requested names and validity", () => {
   const names = { uris: ["quorate://c-1/n1"], dnsNames: ["localhost"], ips: ["127.0.0.1"] };
   const certificate = new X509Certificate(
     authority.issue({ name: "n1", ...names, validDays: [-2, -1] }).cert,

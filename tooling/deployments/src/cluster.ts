@@ -1,4 +1,5 @@
-// Three members in processes of their own. Each can be replaced by another release.
+// A cluster of three members, each in a process of its own. A test can replace any member with
+// another release of the application.
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -39,7 +40,7 @@ export class Cluster {
     return cluster;
   }
 
-  /** The members whose process has ended by itself. */
+  /** The ids of the members whose process has ended without `stop` or `kill`. */
   get deaths(): string[] {
     return this.processes.filter(({ hasDied }) => hasDied).map(({ setup }) => setup.id);
   }

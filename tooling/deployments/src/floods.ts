@@ -1,4 +1,5 @@
-// Ways in which an application can use up the memory of its member. They run in that member.
+// Loads with which an application can use up the memory of its member. They run in the process of
+// that member.
 
 import { codeOf } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
@@ -15,16 +16,16 @@ export type Flood = {
   readonly kind: keyof typeof steps;
   readonly seed: number;
   readonly inFlight: number;
-  /** Each caller ends at its first error, or when so many calls were made. */
+  /** The limit for the calls of all callers together. A caller also stops at its first error. */
   readonly maxCalls: number;
 };
 
 const KiB = 1024;
 const patient = { timeoutMs: 60_000 };
-/** A call is repeated until its timeout if the kept answers are full. */
+/** A short timeout. While the store of results is full, a call is repeated until its timeout. */
 const impatient = { timeoutMs: 2000 };
 
-/** Each returns a value, and the number of keys under which one call stores it. */
+/** Each function returns a value, and the number of keys under which one call stores that value. */
 const shapes: readonly ((draw: Draw) => readonly [Data, number])[] = [
   (draw) => [Array.from({ length: draw(20_000) }, () => null), 20],
   (draw) => [Array.from({ length: draw(5000) }, () => ({})), 20],
@@ -41,7 +42,10 @@ const steps = {
     const ttlMs = draw(2) === 0 ? 3_600_000 : undefined;
     return node.call.app.put({ keys, value, ttlMs }, patient);
   },
-  /** The keys come last in a snapshot, which must therefore save their old values. */
+  /**
+   * These keys come last in a snapshot, so a snapshot in progress must keep their old values in
+   * memory.
+   */
   overwrites(node, draw, count) {
     const value = new Uint8Array(400 * KiB).fill(draw(256));
     return node.call.app.put({ keys: [`z${count % 100}`], value }, patient);
@@ -60,12 +64,18 @@ const steps = {
 
 const largeValue = new Uint8Array(400 * KiB).fill(1);
 
-/** Returns how many calls have ended with each code, or as `answered`. */
+/**
+ * Runs a flood. Returns the number of calls for each error code, and the number of successful calls
+ * as `answered`.
+ */
 export async function flood(node: Node, plan: Flood): Promise<Record<string, number>> {
   const ends: Record<string, number> = {};
-  const note = (end: string) => (ends[end] = (ends[end] ?? 0) + 1);
+  const note = (end: string) => {
+    ends[end] = (ends[end] ?? 0) + 1;
+  };
   const step: Step = steps[plan.kind];
   let state = plan.seed;
+  // The Lehmer generator, so that a seed repeats its flood.
   const draw: Draw = (end) => {
     state = (state * 48_271) % 2_147_483_647;
     return Math.floor((state / 2_147_483_647) * end);

@@ -1,4 +1,4 @@
-// Calls every command of each member's release without a pause, and records the outcomes.
+// Keeps calling every command of each member's release, and records the outcomes.
 
 import { setTimeout } from "node:timers/promises";
 import { until } from "@quorate/demo/wait";
@@ -32,6 +32,7 @@ export class Load {
     );
   }
 
+  /** Waits until more than 20 further calls are acknowledged. */
   async acknowledgeMore(): Promise<void> {
     const goal = this.acknowledged.size + 20;
     await until({ what: "more answers", withinMs: 60_000 }, () =>
@@ -56,7 +57,9 @@ export class Load {
       // These commands return their payment.
       await member.ask("call", name, key, TIMEOUT_MS).then(
         (payment) => this.acknowledged.set(key, payment as Payment),
-        (error: { outcome?: string }) => error.outcome === "none" && this.refused.push(key),
+        (error: { outcome?: string }) => {
+          if (error.outcome === "none") this.refused.push(key);
+        },
       );
     }
   }

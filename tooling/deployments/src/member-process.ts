@@ -1,4 +1,4 @@
-// The parent's end of a process that runs `member.ts`.
+// Starts `member.ts` in a child process, and calls its operations.
 
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
@@ -22,7 +22,9 @@ export class MemberProcess {
       serialization: "advanced",
       stdio: ["ignore", "ignore", "pipe", "ipc"],
     });
-    this.#child.stderr?.on("data", (chunk: Buffer) => (this.#output += chunk.toString()));
+    this.#child.stderr?.on("data", (chunk: Buffer) => {
+      this.#output += chunk.toString();
+    });
     this.#child.on("message", (reply: Reply) => this.#onReply(reply));
     this.#child.on("close", () => this.#onExit());
   }
@@ -42,7 +44,7 @@ export class MemberProcess {
     return reply.promise as Promise<Awaited<ReturnType<Operations[Name]>>>;
   }
 
-  /** Closes the node first, as a deployment does. */
+  /** Closes the node and then ends the process, as a graceful deploy does. */
   async stop(): Promise<void> {
     this.isRunning = false;
     await this.ask("close");

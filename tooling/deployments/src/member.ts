@@ -14,11 +14,14 @@ export type Setup = {
   readonly members: Readonly<Record<string, string>>;
   readonly directory: string;
   readonly release: Release;
-  /** The limit that a container would report. Nothing enforces it: see `peakBytes`. */
+  /**
+   * The memory limit that a container would report. Nothing enforces it, so tests compare it with
+   * `peakBytes`.
+   */
   readonly processBytes?: number | undefined;
 };
 export type Operations = typeof operations;
-export type Order = { readonly id: number; readonly name: keyof Operations; readonly args: [] };
+export type Request = { readonly id: number; readonly name: keyof Operations; readonly args: [] };
 export type Reply = { readonly id: number; readonly value?: unknown; readonly error?: object };
 
 type Functions = Record<string, (input: Data, options: object) => Promise<unknown>>;
@@ -57,22 +60,27 @@ const operations = {
   close: () => node.close(),
 };
 
-/** The names come from the parent, so they have no types. */
+/**
+ * Looks up a command or query. Its name comes from the parent process, so it has no static type.
+ */
 function invoke(functions: object, name: string): Functions[string] {
   const found = (functions as Functions)[name];
   if (found === undefined) throw new Error(`the release ${release} has no function ${name}`);
   return found;
 }
 
-async function answer(order: Order): Promise<Reply> {
+async function answer(request: Request): Promise<Reply> {
   try {
-    const operation: (...args: never[]) => unknown = operations[order.name];
-    return { id: order.id, value: await operation(...order.args) };
+    const operation: (...args: never[]) => unknown = operations[request.name];
+    return { id: request.id, value: await operation(...request.args) };
   } catch (error) {
     const outcome = isQuorateError(error) ? error.outcome : undefined;
-    return { id: order.id, error: { message: String(error), code: codeOf(error), outcome } };
+    return { id: request.id, error: { message: String(error), code: codeOf(error), outcome } };
   }
 }
 
-process.on("message", (order: Order) => void answer(order).then((reply) => process.send?.(reply)));
+process.on(
+  "message",
+  (request: Request) => void answer(request).then((reply) => process.send?.(reply)),
+);
 process.on("disconnect", () => process.exit());

@@ -15,7 +15,10 @@ const tables = { payments: table<Payment>("payments"), counts: table<number>("co
 type Writable = { payments: WritableTable<Payment>; counts: WritableTable<number> };
 type Readable = { payments: ReadableTable<Payment>; counts: ReadableTable<number> };
 
-/** The count shows a call that has taken effect twice. */
+/**
+ * Returns a command that stores `payment`. The command also counts its calls, which reveals a call
+ * that has taken effect twice.
+ */
 const pays = (payment: Payment) => (shop: Writable, id: string) => {
   shop.payments.set(id, payment);
   shop.counts.set("calls", (shop.counts.get("calls") ?? 0) + 1);
@@ -64,7 +67,7 @@ const third = defineState({
   migrations: { currency },
 });
 
-/** Has a step after which the first release must not use the records. */
+/** Has a breaking migration. After it has run, the first release must not use the records. */
 const breaking = defineState({
   tables,
   queries,
@@ -72,6 +75,7 @@ const breaking = defineState({
   migrations: { currency: { ...currency, breaking: true } },
 });
 
+// Has commands that stop their process.
 const faulty = defineState({
   tables,
   queries,
@@ -89,7 +93,7 @@ const faulty = defineState({
   },
 });
 
-/** Stores and returns whatever its caller asks for. */
+/** Stores any value, and returns a result of any length. The floods use it. */
 export const store = defineState({
   tables: { values: table<Data>("values") },
   commands: {

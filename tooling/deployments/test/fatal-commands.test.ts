@@ -1,4 +1,4 @@
-// A command that stops its process does not stop one leader after the other.
+// A command that stops its process must not go on to stop each following leader.
 
 import { expect, test } from "vitest";
 import { Cluster, type Id, ids } from "../src/cluster.ts";
@@ -11,7 +11,7 @@ async function expectRecovery(cluster: Cluster): Promise<void> {
   expect(await cluster.member("a").ask("read", "all")).toMatchObject({ calls: 3 });
 }
 
-test("an endless loop stops one member, and its caller is told so", async () => {
+test("an endless loop stops one member, and its caller gets QUORATE_COMMAND_ABANDONED", async () => {
   const cluster = await Cluster.start("faulty");
   await cluster.elect("a");
 

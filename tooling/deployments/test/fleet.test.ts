@@ -1,5 +1,6 @@
-// Instances without names find each other through DNS and survive every usual deploy. All of them
-// write and compete for a lock meanwhile. No test changes the members itself.
+// Instances without configured ids find each other through DNS, and survive every usual kind of
+// deploy. Meanwhile, all instances write and compete for a lock. No test changes the membership
+// itself.
 
 import { expect, onTestFailed, onTestFinished, test } from "vitest";
 import { audit } from "../src/fleet/audit.ts";
@@ -55,15 +56,16 @@ test("three voters grow to five, and shrink to three", async () => {
   fleet.template = { ...fleet.template, voters: 3 };
   await fleet.restartInTurn();
   const { status } = await fleet.settle(3);
-  // The worst choice of a platform: the majority of the voters at once.
+  // The worst case: the platform stops a majority of the voters at once.
   const voters = fleet.running.filter(({ id = "" }) => status.voters.includes(id));
   await fleet.stop(...voters.slice(0, 2));
   await fleet.settle(3);
   expect(await audit(fleet)).toEqual([]);
 });
 
-test("the secret is rotated, and the old one then learns nothing and changes nothing", async () => {
-  const [old, next] = [newSecret(), newSecret()];
+test("after a rotation, an instance with the old secret can neither read nor change the cluster", async () => {
+  const old = newSecret();
+  const next = newSecret();
   const fleet = await emptyFleet();
   fleet.template = { ...fleet.template, secret: old };
   await fleet.add(3, { formUntil: inOneHour() });

@@ -1,5 +1,5 @@
-// With the default limits, members with little memory refuse calls. They never die, and never need
-// more memory than their container would allow.
+// With the default limits, members with little memory reject calls. They never crash, and never
+// need more memory than their container would allow.
 
 import { expect, test } from "vitest";
 import { Cluster, type Id } from "../src/cluster.ts";

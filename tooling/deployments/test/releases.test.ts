@@ -12,7 +12,10 @@ const outdated = { code: "QUORATE_RELEASE_OUTDATED" };
 const shopAt = async (cluster: Cluster, id: Id) =>
   (await cluster.member(id).ask("read", "all")) as Shop;
 
-/** Repeats the call until it has a definite error: on a busy machine, its time may end first. */
+/**
+ * Repeats the call until it fails with the expected error. On a busy machine, an attempt may time
+ * out first.
+ */
 function expectError(call: () => Promise<unknown>) {
   return expect.poll(() => call().catch((error: unknown) => error));
 }

@@ -15,7 +15,7 @@ export type DnsServer = {
   readonly records: Map<string, readonly DnsRecord[]>;
   /** The names of all questions, in order of arrival. */
   readonly asked: readonly string[];
-  /** Decides how to treat a question; `type` is "A", "AAAA" or "SRV". */
+  /** Decides how the server treats a question. `type` is "A", "AAAA" or "SRV". */
   treat: (type: string, name: string) => "answer" | "fail" | "ignore";
   [Symbol.asyncDispose](): Promise<void>;
 };
@@ -42,11 +42,8 @@ export async function startDnsServer(): Promise<DnsServer> {
     if (treatment === "ignore") return;
     const content =
       treatment === "fail" ? { flags: responseCodes.serverFailure } : answer(question, server);
-    socket.send(
-      encode({ type: "response", id, questions, ...content }),
-      sender.port,
-      sender.address,
-    );
+    const response = encode({ type: "response", id, questions, ...content });
+    socket.send(response, sender.port, sender.address);
   });
   return server;
 }

@@ -9,13 +9,19 @@ const missing = process.env["QUORATE_CHROMIUM_MISSING"];
 let browser: Promise<Browser> | undefined;
 afterAll(async () => (await browser)?.close());
 
-/** A test that needs a browser: skipped where there is none, with the reason in its title. */
+/**
+ * Declares a test that needs a browser. Without a browser, the test is skipped, and its title gives
+ * the reason.
+ */
 export function browserTest(title: string, expectations: () => Promise<void>): void {
   const reason = missing === undefined ? "" : ` (skipped: ${missing})`;
   test.skipIf(missing !== undefined)(`${title}${reason}`, () => expectations());
 }
 
-/** Opens an address until the end of the test. `complaints` collects the errors of the page. */
+/**
+ * Opens a page that is closed at the end of the test. `complaints` collects the page's uncaught
+ * errors and its calls of `console.error`.
+ */
 export async function visit(
   address: string,
   options: BrowserContextOptions = {},
@@ -36,7 +42,7 @@ export async function visit(
   return { page, complaints };
 }
 
-/** Returns the violations of the rules for accessible pages. */
+/** Returns the accessibility violations that axe finds in a page. */
 export async function violationsIn(page: Page): Promise<readonly string[]> {
   await page.evaluate(axe.source);
   const { violations } = await page.evaluate<axe.AxeResults>(

@@ -1,5 +1,5 @@
-// A program out of Debian's packages without installing anything: from the PATH, or unpacked into a cache folder, which needs
-// no special rights.
+// Provides a program without installing it. If the program is not on the PATH, its Debian packages
+// are unpacked into a cache folder. That needs no root privileges.
 
 import { execFile } from "node:child_process";
 import { constants, existsSync } from "node:fs";
@@ -11,24 +11,30 @@ import { root } from "../../checks/src/workspace.ts";
 export const execute = promisify(execFile);
 const downloadWithinMs = 120_000;
 
-/** A program and the packages that it comes with. */
+/** A program, and the Debian packages that provide it. */
 export type DebianProgram = {
-  /** Its file name. */
+  /** The name of the executable file. */
   readonly program: string;
-  /** Where the package puts it, such as `usr/bin/strace`. */
+  /** The path of the program inside its package, such as `usr/bin/strace`. */
   readonly path: string;
-  /** The package and further ones. Their dependencies are added if the system lacks them. */
+  /** The packages to unpack. Their dependencies are added if the system lacks them. */
   readonly packages: readonly string[];
 };
 
 /** A program that can be started. */
 export type ProvidedProgram = {
   readonly path: string;
-  /** Its `LD_LIBRARY_PATH`, including that of this process; empty for a program of the system. */
+  /**
+   * The `LD_LIBRARY_PATH` for the program, including the folders that this process uses. Empty for
+   * an installed program.
+   */
   readonly libraries: string;
 };
 
-/** Finds the program, or unpacks its packages into the cache. Rejects with the output of apt-get or dpkg-deb. */
+/**
+ * Finds the program, or unpacks its packages into the cache. Rejects with the output of apt-get or
+ * dpkg-deb.
+ */
 export async function provideProgram(
   wanted: DebianProgram,
   cache: string = cacheFolder(wanted.program),
@@ -40,7 +46,7 @@ export async function provideProgram(
   return { path, libraries: await librariesIn(cache) };
 }
 
-/** The program on the `PATH`, or in the folders for administrators. */
+/** Returns the path of a program on the `PATH` or in the `sbin` folders. */
 export async function findInstalled(program: string): Promise<string | undefined> {
   const folders = (process.env["PATH"] ?? "").split(delimiter).filter((folder) => folder !== "");
   for (const folder of [...folders, "/usr/sbin", "/usr/local/sbin"]) {
@@ -49,18 +55,21 @@ export async function findInstalled(program: string): Promise<string | undefined
   return undefined;
 }
 
-/** The folder for a download. */
+/** Returns the folder in which the download with this name is kept. */
 export function cacheFolder(name: string): string {
   return join(root, "node_modules/.cache/quorate", name);
 }
 
-/** Unpacks the packages next to the cache and moves them into place, so that two processes may do it at once. */
+/**
+ * Unpacks the packages beside the cache, and then renames the result. Two processes can therefore
+ * do this at the same time.
+ */
 async function unpackPackages({ packages, path }: DebianProgram, cache: string): Promise<void> {
   await mkdir(dirname(cache), { recursive: true });
   const work = await mkdtemp(`${cache}-`);
-  // Without `using`, because `pnpm demo` also loads this file in Node 22.
+  // This is not a `using`, because `pnpm demo` also loads this file in Node 22.
   try {
-    // The user apt downloads as must be able to write here, if it runs as root.
+    // If apt runs as root, it may download as another user, who needs access to this folder.
     await chmod(work, 0o755);
     await download(packages, work);
     const archives = (await readdir(work)).filter((name) => name.endsWith(".deb"));
@@ -78,27 +87,20 @@ async function unpackPackages({ packages, path }: DebianProgram, cache: string):
   }
 }
 
-/** Downloads with the system's package lists, or else with separate ones, which need no special rights. */
+/**
+ * Downloads the packages into `work`. If that fails with the system's package lists, fetches
+ * separate lists, which needs no root privileges.
+ */
 async function download(packages: readonly string[], work: string): Promise<void> {
+  const commonArgs = ["-q", "-o", "APT::Sandbox::User=root", "-o", "Acquire::Retries=3"];
   const get = (...args: readonly string[]) =>
-    execute(
-      "apt-get",
-      ["-q", "-o", "APT::Sandbox::User=root", "-o", "Acquire::Retries=3", ...args],
-      {
-        cwd: work,
-        timeout: downloadWithinMs,
-      },
-    );
-  /** Lists missing packages by a simulated installation. */
+    execute("apt-get", [...commonArgs, ...args], { cwd: work, timeout: downloadWithinMs });
+  /** Returns the packages and their missing dependencies, by a simulated installation. */
   const lacking = async (...args: readonly string[]): Promise<readonly string[]> => {
-    const { stdout } = await get(
-      ...args,
-      "install",
-      "--simulate",
-      "--no-install-recommends",
-      ...packages,
-    );
-    return [...new Set([...packages, ...(stdout.match(/(?<=^Inst )\S+/gm) ?? [])])];
+    const simulate = ["install", "--simulate", "--no-install-recommends"];
+    const { stdout } = await get(...args, ...simulate, ...packages);
+    const missing = stdout.match(/(?<=^Inst )\S+/gm) ?? [];
+    return [...new Set([...packages, ...missing])];
   };
   try {
     await get("download", ...(await lacking()));
@@ -116,7 +118,7 @@ async function download(packages: readonly string[], work: string): Promise<void
   }
 }
 
-/** Whether there is a file that can be run. */
+/** Returns true if the path is executable. */
 async function isProgram(path: string): Promise<boolean> {
   return access(path, constants.X_OK).then(
     () => true,
@@ -124,7 +126,10 @@ async function isProgram(path: string): Promise<boolean> {
   );
 }
 
-/** All folders with shared libraries, and those that this process uses: the program may start others that need them. */
+/**
+ * Returns the `LD_LIBRARY_PATH` for an unpacked tree. It includes the folders that this process
+ * uses, because the program may start other programs that need them.
+ */
 async function librariesIn(tree: string): Promise<string> {
   const roots = ["lib", "usr/lib"]
     .map((folder) => join(tree, folder))
@@ -134,7 +139,6 @@ async function librariesIn(tree: string): Promise<string> {
   );
   const libraries = files.flat().filter(({ name }) => /\.so(\.|$)/.test(name));
   const inherited = process.env["LD_LIBRARY_PATH"]?.split(delimiter) ?? [];
-  return [...new Set([...libraries.map(({ parentPath }) => parentPath), ...inherited])].join(
-    delimiter,
-  );
+  const folders = new Set([...libraries.map(({ parentPath }) => parentPath), ...inherited]);
+  return [...folders].join(delimiter);
 }

@@ -5,34 +5,46 @@ import { cleanUp } from "./clean-up.ts";
 
 /** A program and its arguments. */
 export type Command = readonly [string, ...string[]];
+
 export type Place = {
   readonly cwd: string;
+  /** Variables that are added to the environment of this process. */
   readonly env?: NodeJS.ProcessEnv;
+  /** The program is killed after this time. Default: ten minutes. */
   readonly deadlineMs?: number;
 };
-/** `exitCode` is `undefined` if the program was killed or could not start. `output` includes standard error. */
-export type Ended = { readonly exitCode: number | undefined; readonly output: string };
+
+export type Ended = {
+  /** `undefined` if the program was killed or could not start. */
+  readonly exitCode: number | undefined;
+  /** Standard output and standard error together. */
+  readonly output: string;
+};
 
 export interface Started extends AsyncDisposable {
   readonly ended: Promise<Ended>;
-  /** Resolves when the output contains `text`. Rejects if the program ends before. */
+  /** Resolves when the output contains `text`. Rejects if the program ends first. */
   printed(text: string): Promise<void>;
 }
 
-/** Resolves with the output. Rejects with its last lines unless the exit code is 0. */
+/**
+ * Runs a program, and resolves with its output. Unless the exit code is 0, rejects with the last
+ * lines of the output.
+ */
 export async function run(command: Command, place: Partial<Place> = {}): Promise<string> {
   const ended = await start(command, place).ended;
   if (ended.exitCode !== 0) throw failure(command, ended);
   return ended.output;
 }
 
+/** Starts a program. Disposing of the result kills the program and its children. */
 export function start(
   command: Command,
   { cwd, env, deadlineMs = 600_000 }: Partial<Place> = {},
 ): Started {
   let output = "";
   let grown = Promise.withResolvers<undefined>();
-  // A process group of its own, so that its children end with it.
+  // The program gets a process group of its own, so that one signal also ends its children.
   const child = spawn(command[0], command.slice(1), {
     cwd,
     env: { ...process.env, NO_COLOR: "1", ...env },

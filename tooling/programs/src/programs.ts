@@ -1,4 +1,5 @@
-// The programs that come from Debian's packages where the system lacks them.
+// The programs of other projects that tests and benchmarks need. If the system lacks a program, it
+// is taken from Debian's packages.
 
 import { type DebianProgram, execute, provideProgram } from "./debian-package.ts";
 
@@ -36,7 +37,10 @@ export const programs = {
   },
 } as const satisfies Readonly<Record<string, DebianProgram>>;
 
-/** Finds a program, and gets Debian's package if it must. Rejects with what went wrong. */
+/**
+ * Finds a program, or unpacks its Debian package. Rejects with the cause and the command that
+ * installs the program.
+ */
 export async function getProgram(name: ProgramName): Promise<Program> {
   const { path, libraries } = await provideProgram(programs[name]).catch((cause: unknown) => {
     const hint = `Debian and Ubuntu: apt-get install ${programs[name].packages.join(" ")}`;

@@ -1,48 +1,57 @@
-// Set-up of tests in a real browser: finds Chromium, or unpacks Debian's packages into a cache folder, which needs no special
-// rights. Tests find its path in QUORATE_CHROMIUM and its environment, as JSON, in QUORATE_CHROMIUM_ENV; without a browser,
-// QUORATE_CHROMIUM_MISSING has the reason.
+// The global setup for tests in a real browser. It finds Chromium, or unpacks Debian's packages
+// into a cache folder. Tests read the result from the environment:
+//
+// - QUORATE_CHROMIUM is the path of the browser.
+// - QUORATE_CHROMIUM_ENV has the variables that the browser needs, as JSON.
+// - QUORATE_CHROMIUM_MISSING has the reason if there is no browser.
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { cacheFolder, execute, findInstalled, provideProgram } from "./debian-package.ts";
 
-/** Chromium without windows, and letters for it to draw. */
+/** Headless Chromium, and fonts for it. */
 const headlessShell = {
   program: "chromium-headless-shell",
   path: "usr/lib/chromium/chromium-headless-shell",
   packages: ["chromium-headless-shell", "fonts-dejavu-core"],
 };
-/** Names under which systems install a whole browser. */
+/** The names under which systems install a complete browser. */
 const browsers = ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
 
-/** A browser and what its environment needs besides. */
+/** The path of a browser, and the additional environment variables that it needs. */
 type Chromium = { readonly path: string; readonly env: Readonly<Record<string, string>> };
 
 const STARTS_WITHIN_MS = 30_000;
 
-/** Called by vitest before the first test; the processes that run the tests inherit what is set here. */
+/**
+ * Vitest calls this before the first test. The processes that run the tests inherit the variables
+ * that it sets.
+ */
 export async function setup(): Promise<void> {
   try {
     const { path, env } = await findChromium();
     process.env["QUORATE_CHROMIUM"] = path;
     process.env["QUORATE_CHROMIUM_ENV"] = JSON.stringify(env);
   } catch (cause) {
-    const hint =
-      "Install Chromium (Debian: apt-get install chromium), or set CHROMIUM to the path of its program";
-    if (process.env["CI"] === "true")
-      throw new Error(`there is no browser to test in. ${hint}`, { cause });
-    process.env["QUORATE_CHROMIUM_MISSING"] = `there is no browser to test in. ${hint}`;
+    const reason =
+      "there is no browser to test in. Install Chromium (Debian: apt-get install chromium), " +
+      "or set CHROMIUM to the path of its program";
+    if (process.env["CI"] === "true") throw new Error(reason, { cause });
+    process.env["QUORATE_CHROMIUM_MISSING"] = reason;
   }
 }
 
-/** The one that the user names, an installed one, or Debian's. Rejects if none of them starts. */
+/**
+ * Returns the browser that CHROMIUM names, or else an installed browser, or else Debian's. Rejects
+ * if that browser does not start.
+ */
 export async function findChromium(): Promise<Chromium> {
   const named = process.env["CHROMIUM"];
   if (named !== undefined && named !== "") return started({ path: named, env: {} });
   for (const program of browsers) {
     const path = await findInstalled(program);
+    if (path === undefined) continue;
     // On some systems, a program with this name only prints how to install a browser.
-    const installed =
-      path === undefined ? undefined : await started({ path, env: {} }).catch(() => undefined);
+    const installed = await started({ path, env: {} }).catch(() => undefined);
     if (installed !== undefined) return installed;
   }
   const cache = cacheFolder("chromium");
@@ -62,15 +71,17 @@ async function started(chromium: Chromium): Promise<Chromium> {
   return chromium;
 }
 
-/** A small system has neither fonts nor a configuration for them: the cache provides both. */
+/**
+ * Writes a configuration for fontconfig, and returns its path. A minimal system has neither fonts
+ * nor such a configuration.
+ */
 async function writeFontSettings(cache: string): Promise<string> {
   const file = join(cache, "fonts.conf");
   const folders = ["/usr/share/fonts", join(cache, "usr/share/fonts")].map(
     (folder) => `<dir>${folder}</dir>`,
   );
-  const settings = [...folders, `<cachedir>${join(cache, "var/cache/fontconfig")}</cachedir>`].join(
-    "",
-  );
+  const cacheDir = `<cachedir>${join(cache, "var/cache/fontconfig")}</cachedir>`;
+  const settings = folders.join("") + cacheDir;
   await writeFile(file, `<?xml version="1.0"?><fontconfig>${settings}</fontconfig>\n`);
   return file;
 }

@@ -1,9 +1,9 @@
-// Set-up of tests and of the demo that start a NATS broker: sets NATS_SERVER to an installed nats-server, or to one that is
-// unpacked from Debian's package.
+// The setup for the tests and the demo that start a NATS broker. It sets NATS_SERVER to an
+// installed nats-server, or to a copy that it unpacks from Debian's package.
 import { provideProgram } from "./debian-package.ts";
 import { programs } from "./programs.ts";
 
-/** Called by vitest before the first test; child processes inherit the variable. */
+/** Vitest calls this before the first test. Child processes inherit the variable. */
 export async function setup(): Promise<void> {
   if ((process.env["NATS_SERVER"] ?? "") !== "") return;
   try {

@@ -1,4 +1,4 @@
-// A program that was unpacked before, with libraries beside it.
+// Uses a cache that already contains an unpacked program and its libraries.
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,8 +13,9 @@ afterEach(() => vi.unstubAllEnvs());
 function filledCache(): string {
   const cache = mkdtempSync(join(tmpdir(), "quorate-debian-"));
   onTestFinished(() => rmSync(cache, { recursive: true }));
-  for (const folder of ["usr/bin", "usr/lib/some-machine"])
+  for (const folder of ["usr/bin", "usr/lib/some-machine"]) {
     mkdirSync(join(cache, folder), { recursive: true });
+  }
   writeFileSync(join(cache, wanted.path), "", { mode: 0o755 });
   writeFileSync(join(cache, "usr/lib/some-machine/libneeded.so.1"), "");
   return cache;
@@ -29,7 +30,7 @@ test("a program in the cache gets the libraries beside it", async () => {
   });
 });
 
-test("a program in the cache that starts Node leaves it the libraries that Node itself needs", async () => {
+test("a program in the cache also gets the library folders of this process", async () => {
   vi.stubEnv("LD_LIBRARY_PATH", "/opt/for-node");
   const cache = filledCache();
   const { libraries } = await provideProgram(wanted, cache);

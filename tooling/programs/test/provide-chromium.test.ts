@@ -1,11 +1,12 @@
-// A run without a browser says so: quietly on a contributor's machine, by failing in CI.
+// Without a browser, the browser tests are skipped on a contributor's machine, and the run fails in
+// CI.
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { setup } from "../src/provide-chromium.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
 describe("without a browser that starts", () => {
-  test("the tests learn why they are skipped", async () => {
+  test("the reason for skipping the tests is set in the environment", async () => {
     vi.stubEnv("CI", "");
     vi.stubEnv("CHROMIUM", "/nowhere/chromium");
     vi.stubEnv("QUORATE_CHROMIUM_MISSING", "");

@@ -1,4 +1,5 @@
-// Uses a node, a lock, the HTTP server and a client, in whichever host runs this module.
+// Uses a node, a lock, the HTTP server and a client. Each host (a bundler, Jest or Next.js) runs
+// this module.
 import { reactive } from "@vue/reactivity";
 import { connect, defineState, locks, start, table } from "quorate";
 import { serve } from "quorate/server";

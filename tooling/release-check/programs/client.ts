@@ -1,4 +1,5 @@
-// Uses the client against cluster.ts, on any platform, and returns its observations.
+// Uses the client against the servers of `cluster.ts`, on any platform, and returns the results as
+// one string.
 import { connect } from "@quorate/client";
 import { refusalOf } from "@quorate/state";
 import type { state } from "./cluster.ts";

@@ -1,4 +1,5 @@
-// Serves a counter with the members in its argument, for client.ts. The leader stops when the counter reaches 10.
+// Serves a counter for `client.ts`. The argument lists the members as JSON. The leader stops when
+// the counter reaches 10.
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { serve } from "@quorate/server";

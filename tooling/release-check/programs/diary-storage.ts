@@ -1,5 +1,6 @@
-// A log storage as a third party would write it from the published documentation: everything in one file, rewritten for every
-// group of writes. Slow, and correct; unless it is told to make a mistake.
+// A log storage as a third party would write it from the published documentation. It keeps
+// everything in one file, and rewrites that file for every group of writes. It is slow but correct,
+// unless its caller selects a mistake.
 import { mkdirSync } from "node:fs";
 import { open, readFile, rename, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -47,7 +48,7 @@ async function readDiary(path: string): Promise<LogContent | undefined> {
   if (file.toString("latin1", 0, 8) === checksumOf(bytes)) return deserialize(bytes);
   throw new QuorateError({
     code: "QUORATE_LOG_CORRUPT",
-    message: `${path} is not as it was written.`,
+    message: `${path} is corrupt: its checksum does not match its content.`,
   });
 }
 

@@ -1,4 +1,4 @@
-// The test of a third party's storage, with Node's test runner alone.
+// Runs the published conformance suite on `diary-storage.ts`, with nothing but Node's test runner.
 import { cpSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -23,7 +23,7 @@ function copy(directory: string): string {
   return other;
 }
 
-/** The content that a process leaves when it ends right after a call. */
+/** Yields a copy of the directory after each call, as if the process had crashed at that moment. */
 async function* crashes(calls: readonly StorageCall[]): AsyncGenerator<StorageCrash<string>> {
   const directory = newLocation();
   const storage = open(directory);

@@ -1,4 +1,5 @@
-// Prints `name@version` of every copy of a Quorate package that this project loads, directly or through other packages.
+// Prints `name@version` for every copy of a Quorate package that this project loads, directly or
+// through other packages.
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 

@@ -12,15 +12,17 @@ export async function check(title: string, body: () => unknown): Promise<boolean
     counts.passed++;
     return true;
   } catch (error) {
-    console.log(
-      `✗ ${title}\n${(error instanceof Error ? error.message : String(error)).replaceAll(/^/gm, "    ")}`,
-    );
+    const message = error instanceof Error ? error.message : String(error);
+    console.log(`✗ ${title}\n${message.replaceAll(/^/gm, "    ")}`);
     counts.failed++;
     return false;
   }
 }
 
-/** Works on up to four items at a time. Rejects at the end, with the errors of all items. */
+/**
+ * Works on up to four items at a time. Rejects after the last item, with the errors of all items.
+ * An empty list is an error too, because it would check nothing.
+ */
 export async function forAll<T>(
   items: readonly T[],
   work: (item: T) => Promise<unknown>,
@@ -28,8 +30,9 @@ export async function forAll<T>(
   const problems: string[] = items.length === 0 ? ["there is nothing to check"] : [];
   const queue = items.values();
   const worker = async (): Promise<void> => {
-    for (const item of queue)
+    for (const item of queue) {
       await work(item).catch((error: unknown) => problems.push(String(error)));
+    }
   };
   await Promise.all(Array.from({ length: Math.min(4, availableParallelism()) }, worker));
   assertNone(problems);

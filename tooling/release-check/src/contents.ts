@@ -1,25 +1,31 @@
-// Downloads each package from the local registry and checks its files, manifest, links, imports and types.
+// The stage `contents`: downloads each package from the local registry, and checks its files,
+// manifest, links, imports and types.
 import assert from "node:assert/strict";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import { publint } from "publint";
 import { formatMessage } from "publint/utils";
-import { installScripts, type Manifest, publishedPackages } from "../../checks/src/workspace.ts";
+import {
+  installScripts,
+  type Manifest,
+  publishedPackages,
+  type WorkspacePackage,
+} from "../../checks/src/workspace.ts";
 import { run } from "../../programs/src/processes.ts";
 import { packageName, parseSource } from "../../tidy/src/source.ts";
 import { assertNone, check, forAll } from "./checks.ts";
-import { brokenLinks } from "./links.ts";
+import { brokenLinks, type Host } from "./links.ts";
 import { lookUp, readText, type Rehearsal, testRepository } from "./rehearsal.ts";
 
-/** `files` are relative to the folder `unpacked`. */
+/** A downloaded package. The paths in `files` are relative to the folder `unpacked`. */
 type Packed = {
   readonly tarball: string;
   readonly unpacked: string;
   readonly files: readonly string[];
 };
 
-/** The code, and documents with names in capitals. */
+/** A package may contain code, and documents whose names are in capitals. */
 const allowed = /^((dist|src|templates)\/.+|[A-Z]+\.md|LICENSE|package\.json)$/;
 const unwanted = /\.tsbuildinfo$|\.test\.[cm]?[jt]s$|(^|\/)\.[^/]+$/;
 const required = ["README.md", "CHANGELOG.md", "LICENSE", "package.json"];
@@ -28,48 +34,50 @@ const attw = join(import.meta.dirname, "../node_modules/.bin/attw");
 
 export async function checkContents(rehearsal: Rehearsal): Promise<void> {
   const { checkout } = rehearsal;
-  const host = {
-    checkout,
-    commits: (await run(["git", "rev-list", "HEAD"], { cwd: checkout })).trim().split("\n"),
-  };
+  const history = await run(["git", "rev-list", "HEAD"], { cwd: checkout });
+  const host = { checkout, commits: history.trim().split("\n") };
   await forAll(publishedPackages(checkout), (each) =>
-    check(`${each.manifest.name}: files, manifest, links, imports and types`, async () => {
-      const { tarball, unpacked, files } = await download(rehearsal, each.manifest);
-      const manifest = JSON.parse(readText(unpacked, "package.json"));
-      const isLibrary = "." in manifest.exports;
-      const declared = [
-        manifest.name,
-        ...Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies }),
-      ];
-      const inFiles = (pattern: RegExp, find: (file: string, text: string) => readonly string[]) =>
-        files
-          .filter((file) => pattern.test(file))
-          .flatMap((file) => find(file, readText(unpacked, file)));
-      assertNone([
-        ...fileProblems(files, isLibrary),
-        ...manifestProblems(manifest),
-        ...inFiles(/\.md$/, (file, text) =>
-          brokenLinks(text, host).map((link) => `${file}: ${link} does not resolve`),
-        ),
-        ...inFiles(/^dist\/.*\.([cm]?js|d\.[cm]?ts)$/, (file, text) =>
-          undeclaredImports(file, text, declared),
-        ),
-      ]);
-      assert.deepEqual(manifest.repository, {
-        type: "git",
-        url: `git+${testRepository}.git`,
-        directory: each.folder,
-      });
-      assert.deepEqual(manifest.bugs, { url: `${testRepository}/issues` });
-      assert.deepEqual(brokenLinks(`[homepage](${manifest.homepage})`, host), []);
-      await assertPublint({ unpacked });
-      if (isLibrary)
-        await run(
-          [attw, "--profile=esm-only", "--format=ascii", "--no-definitely-typed", tarball],
-          { cwd: unpacked },
-        );
-    }),
+    check(`${each.manifest.name}: files, manifest, links, imports and types`, () =>
+      checkPackage(rehearsal, each, host),
+    ),
   );
+}
+
+async function checkPackage(
+  rehearsal: Rehearsal,
+  source: WorkspacePackage,
+  host: Host,
+): Promise<void> {
+  const { tarball, unpacked, files } = await download(rehearsal, source.manifest);
+  const manifest = JSON.parse(readText(unpacked, "package.json"));
+  const isLibrary = "." in manifest.exports;
+  const dependencies = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
+  const declared = [manifest.name, ...dependencies];
+
+  const problems = [...fileProblems(files, isLibrary), ...manifestProblems(manifest)];
+  for (const file of files) {
+    if (file.endsWith(".md")) {
+      const links = brokenLinks(readText(unpacked, file), host);
+      problems.push(...links.map((link) => `${file}: ${link} does not resolve`));
+    }
+    if (/^dist\/.*\.([cm]?js|d\.[cm]?ts)$/.test(file)) {
+      problems.push(...undeclaredImports(file, readText(unpacked, file), declared));
+    }
+  }
+  assertNone(problems);
+
+  assert.deepEqual(manifest.repository, {
+    type: "git",
+    url: `git+${testRepository}.git`,
+    directory: source.folder,
+  });
+  assert.deepEqual(manifest.bugs, { url: `${testRepository}/issues` });
+  assert.deepEqual(brokenLinks(`[homepage](${manifest.homepage})`, host), []);
+  await assertPublint({ unpacked });
+  if (isLibrary) {
+    const flags = ["--profile=esm-only", "--format=ascii", "--no-definitely-typed"];
+    await run([attw, ...flags, tarball], { cwd: unpacked });
+  }
 }
 
 export async function download(rehearsal: Rehearsal, { name, version }: Manifest): Promise<Packed> {
@@ -77,10 +85,8 @@ export async function download(rehearsal: Rehearsal, { name, version }: Manifest
   assert(published !== undefined, `${name}@${version} is not in the registry`);
   const cwd = mkdtempSync(join(rehearsal.projects, "packed-"));
   const tarball = join(cwd, "packed.tgz");
-  writeFileSync(
-    tarball,
-    await (await fetch(published.dist.tarball, { headers: { connection: "close" } })).bytes(),
-  );
+  const response = await fetch(published.dist.tarball, { headers: { connection: "close" } });
+  writeFileSync(tarball, await response.bytes());
   const listing = await run(["tar", "-xvzf", tarball], { cwd });
   return {
     tarball,
@@ -97,7 +103,10 @@ export async function assertPublint({ unpacked }: Pick<Packed, "unpacked">): Pro
   );
 }
 
-/** A test inside the workspace would not notice these imports. */
+/**
+ * Describes each import of a package that is not among the `declared` ones. Such an import can work
+ * inside the workspace and still fail for users.
+ */
 export function undeclaredImports(
   file: string,
   text: string,
@@ -115,28 +124,29 @@ export function undeclaredImports(
 }
 
 export function fileProblems(files: readonly string[], isLibrary: boolean): readonly string[] {
+  const forbidden = files.filter((file) => !allowed.test(file) || unwanted.test(file));
+  const expected = isLibrary ? [...required, ...requiredOfLibraries] : required;
+  const missing = expected.filter((file) => !files.includes(file));
   return [
-    ...files
-      .filter((file) => !allowed.test(file) || unwanted.test(file))
-      .map((file) => `${file} must not be packed`),
-    ...[...required, ...(isLibrary ? requiredOfLibraries : [])]
-      .filter((file) => !files.includes(file))
-      .map((file) => `${file} is missing`),
+    ...forbidden.map((file) => `${file} must not be packed`),
+    ...missing.map((file) => `${file} is missing`),
   ];
 }
 
 export function manifestProblems(manifest: Manifest): readonly string[] {
-  // Scripts that do not run at install concern only contributors.
+  const problems: string[] = [];
+  for (const name of installScripts) {
+    if (name in (manifest.scripts ?? {})) {
+      problems.push(`the script "${name}" would run at install`);
+    }
+  }
+  // The other scripts concern only contributors, so they may refer to the workspace.
   const text = JSON.stringify({ ...manifest, scripts: {} });
-  return [
-    ...installScripts
-      .filter((name) => name in (manifest.scripts ?? {}))
-      .map((name) => `the script "${name}" would run at install`),
-    ...["workspace:", "catalog:", "quorate-source"]
-      .filter((part) => text.includes(part))
-      .map((part) => `"${part}" means nothing outside of this workspace`),
-    ...(/"(provenance|registry)":/.test(text)
-      ? ["provenance and registry belong in the environment of the release"]
-      : []),
-  ];
+  for (const part of ["workspace:", "catalog:", "quorate-source"]) {
+    if (text.includes(part)) problems.push(`"${part}" means nothing outside of this workspace`);
+  }
+  if (/"(provenance|registry)":/.test(text)) {
+    problems.push("provenance and registry belong in the environment of the release");
+  }
+  return problems;
 }

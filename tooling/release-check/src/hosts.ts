@@ -1,4 +1,5 @@
-// The package `quorate` inside the programs that bundle, serve and test applications.
+// The stage `hosts`: runs the package `quorate` inside the programs that bundle, serve and test
+// applications.
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { join } from "node:path";
@@ -48,14 +49,12 @@ export async function checkHosts(rehearsal: Rehearsal): Promise<void> {
       project,
     ),
   );
-  await check("they run in a test of Jest that is CommonJS", async () => {
+  await check("a node, its server and a client run in a CommonJS test of Jest", async () => {
     const env = { ...project.env, NODE_OPTIONS: "--experimental-vm-modules" };
-    assert.match(
-      await run(installed("jest --runInBand --testRegex in-jest.cjs"), { ...project, env }),
-      success,
-    );
+    const jest = installed("jest --runInBand --testRegex in-jest.cjs");
+    assert.match(await run(jest, { ...project, env }), success);
   });
-  await check("they run in a route of Next.js", () => tryNext(project));
+  await check("a node, its server and a client run in a route of Next.js", () => tryNext(project));
 }
 
 async function tryNext(project: Place): Promise<void> {

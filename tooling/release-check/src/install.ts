@@ -1,5 +1,5 @@
-// New projects install all packages from the local registry, one project for each package manager, and run the first example of
-// every README and every command.
+// The stage `install`: each package manager installs all packages from the local registry into a
+// new project. That project runs the first example of every README, and every command.
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync } from "node:fs";
@@ -33,7 +33,7 @@ export const npm: Manager = {
 export const managers: readonly Manager[] = [
   npm,
   { name: "pnpm", add: ["pnpm", "add"], update: ["pnpm", "update"], exec: ["pnpm", "exec"], node },
-  // With its default, Plug'n'Play: no node_modules, and an undeclared import fails.
+  // Yarn uses its default, Plug'n'Play. There is no node_modules, and an undeclared import fails.
   {
     name: "yarn",
     add: [...yarn, "add"],
@@ -112,20 +112,29 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
   );
 }
 
-/** This README begins with a file and lines for a shell. Its ports are replaced, and curl is left out: it may not be installed. */
+/**
+ * Runs the first example in the README of the service: a configuration file and a shell script. The
+ * ports are replaced. The script ends before its call of curl, which may not be installed.
+ */
 async function runServiceExample({ cwd }: Place): Promise<void> {
   let readme = readText(cwd, "node_modules/@quorate/counter/README.md");
-  for (const address of new Set(readme.match(/127\.0\.0\.1:\d+/g)))
+  for (const address of new Set(readme.match(/127\.0\.0\.1:\d+/g))) {
     readme = readme.replaceAll(address, await freeAddress());
+  }
   const [, config = "", lines = ""] =
     /```json\n([^`]+)```\s+```sh\n([^`]+)^curl /m.exec(readme) ?? [];
   writeFiles(cwd, { "cluster.json": config });
-  const script = `PATH=$PWD/node_modules/.bin:$PATH\n${lines}echo "hits is $(quorate counter get hits)"; wait`;
+  const script =
+    `PATH=$PWD/node_modules/.bin:$PATH\n${lines}` +
+    'echo "hits is $(quorate counter get hits)"; wait';
   await using shell = start(["sh", "-ec", script], { cwd, deadlineMs: 120_000 });
   await shell.printed("hits is 5");
 }
 
-/** The command is a bundle, which the demo does not use. */
+/**
+ * Starts one node with the command `quorate`, and writes to it. The command is a bundle, so the
+ * demo does not cover it.
+ */
 async function runService({ exec }: Manager, project: Place, storage: string): Promise<void> {
   const n1 = { peer: await freeAddress(), http: await freeAddress() };
   const config = `${storage}.json`;
@@ -137,20 +146,15 @@ async function runService({ exec }: Manager, project: Place, storage: string): P
     project,
   );
   await server.printed(n1.http);
-  const add: Command = [
-    ...exec,
-    "quorate",
-    "counter",
-    "add",
-    "hits",
-    "5",
-    "--endpoints",
-    `http://${n1.http}`,
-  ];
-  assert.match(await run(add, project), /\b5\b/);
+  const endpoints = `--endpoints=http://${n1.http}`;
+  const output = await run([...exec, "quorate", "counter", "add", "hits", "5", endpoints], project);
+  assert.match(output, /\b5\b/);
 }
 
-/** Returns the project of a package manager, with the compiled examples and programs in `out`. Installs it at the first call. */
+/**
+ * Returns the project of a package manager. Its folder `out` has the compiled examples and
+ * programs. The first call installs the project.
+ */
 export function install(rehearsal: Rehearsal, manager: Manager): Promise<Place> {
   const project = projects.get(manager) ?? createProject(rehearsal, manager);
   projects.set(manager, project);
@@ -171,13 +175,14 @@ export function runExamples(runtime: Command, project: Place): Promise<void> {
   });
 }
 
-/** This README begins with a program for three terminals, which does not end by itself. Only its ports are replaced. */
+/**
+ * Runs the first example in the README of the locks in three processes, until one of them is
+ * elected. Only the ports are replaced.
+ */
 async function runLocksExample(rehearsal: Rehearsal, manager: Manager): Promise<void> {
   const project = await install(rehearsal, manager);
-  const readme = readText(
-    (await install(rehearsal, npm)).cwd,
-    "node_modules/@quorate/locks/README.md",
-  );
+  const npmProject = await install(rehearsal, npm);
+  const readme = readText(npmProject.cwd, "node_modules/@quorate/locks/README.md");
   const addresses = [await freeAddress(), await freeAddress(), await freeAddress()];
   const program = /^```js\n([^]*?)^```/m.exec(readme)?.[1] ?? "";
   writeFiles(project.cwd, {
@@ -216,7 +221,10 @@ export async function runTenLines(
   await Promise.race(running.map((instance) => instance.printed(" runs the report ")));
 }
 
-/** With pnpm, a project cannot import the dependencies of its dependencies. */
+/**
+ * Installs only `quorate`, and starts a node with it. It uses pnpm, which does not let a project
+ * import the dependencies of its dependencies.
+ */
 async function runWithQuorateAlone(rehearsal: Rehearsal): Promise<void> {
   const cwd = join(rehearsal.projects, "quorate-alone");
   writeFiles(cwd, {
@@ -232,34 +240,46 @@ async function runWithQuorateAlone(rehearsal: Rehearsal): Promise<void> {
   assert.match(await run([...node, "app.mjs"], { cwd, deadlineMs: 120_000 }), /^import$/m);
 }
 
-/** Only a scope can have a registry of its own. A package without one is named by its address. */
+/**
+ * Returns the argument that installs a package from the local registry. Only a scope can have a
+ * registry of its own, so a package without a scope is installed by the URL of its tarball.
+ */
 export function specifierOf({ checkout, registry }: Rehearsal, name: string): string {
   if (name.startsWith("@")) return name;
   const found = publishedPackages(checkout).find(({ manifest }) => manifest.name === name);
   return `${name}@${registry}${name}/-/${name}-${found?.manifest.version}.tgz`;
 }
 
-/** Fails unless the project and all its packages use one copy of each package, in the latest version. */
+/** Rejects unless the project loads exactly one copy of each package, in the latest version. */
 export async function assertVersions(rehearsal: Rehearsal, manager: Manager): Promise<void> {
-  const output = await run(
-    [...manager.node, "--no-warnings", "out/installed.js"],
-    await install(rehearsal, manager),
-  );
+  const project = await install(rehearsal, manager);
+  const output = await run([...manager.node, "--no-warnings", "out/installed.js"], project);
   const expected = publishedPackages(rehearsal.checkout).map(
     ({ manifest }) => `${manifest.name}@${manifest.version}`,
   );
   assert.deepEqual(output.trim().split("\n").toSorted(), expected.toSorted());
 }
 
-/** Takes Quorate from the local registry, and everything else from the usual one. */
+/**
+ * Returns an `.npmrc` that takes Quorate from the local registry, and everything else from the
+ * user's registry.
+ */
 export function npmSettings({ registry, upstream, projects: folder }: Rehearsal): string {
-  return `registry=${upstream}\n@quorate:registry=${registry}\ncache=${folder}/npm-cache\naudit=false\nfund=false\n`;
+  const lines = [
+    `registry=${upstream}`,
+    `@quorate:registry=${registry}`,
+    `cache=${folder}/npm-cache`,
+    "audit=false",
+    "fund=false",
+  ];
+  return `${lines.join("\n")}\n`;
 }
 
 async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Place> {
   const { registry, upstream, checkout } = rehearsal;
   const cwd = join(rehearsal.projects, manager.name);
-  // Every rehearsal publishes other files under the same versions, so caches must not outlive it.
+  // Each rehearsal publishes different files under the same versions, so a cache must not outlive
+  // its rehearsal.
   const cache = join(rehearsal.projects, `${manager.name}-cache`);
   const project = {
     cwd,
@@ -274,7 +294,6 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
     "package.json": { name: "consumer", private: true, type: "module" },
     ".npmrc": npmSettings(rehearsal),
     "pnpm-workspace.yaml": `minimumReleaseAge: 0\ncacheDir: ${cache}\n`,
-    ...(manager.name === "yarn" && { "yarn.lock": "" }),
     ".yarnrc.yml": {
       npmRegistryServer: upstream,
       npmScopes: { quorate: { npmRegistryServer: registry } },
@@ -284,17 +303,25 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
       enableTelemetry: false,
     },
   });
+  // Without its own lockfile, Yarn would search the parent folders for a project.
+  if (manager.name === "yarn") writeFiles(cwd, { "yarn.lock": "" });
   const wanted = publishedPackages(checkout).map(({ manifest }) =>
     specifierOf(rehearsal, manifest.name),
   );
   await run([...manager.add, ...wanted], project);
-  if (manager === npm) await compile(checkout, cwd);
-  else
-    cpSync(join((await install(rehearsal, npm)).cwd, "out"), join(cwd, "out"), { recursive: true });
+  if (manager === npm) {
+    await compile(checkout, cwd);
+  } else {
+    const npmProject = await install(rehearsal, npm);
+    cpSync(join(npmProject.cwd, "out"), join(cwd, "out"), { recursive: true });
+  }
   return project;
 }
 
-/** Compiles the examples of the installed READMEs and of the repository's introductions against the installed types. */
+/**
+ * Compiles the examples of the installed READMEs and of the repository's introductions against the
+ * installed types.
+ */
 async function compile(checkout: string, cwd: string): Promise<void> {
   const names = publishedPackages(checkout).map(({ manifest }) => manifest.name);
   const readmes = names.map((name) => ({
@@ -306,10 +333,12 @@ async function compile(checkout: string, cwd: string): Promise<void> {
     path: join(checkout, name),
   }));
   for (const { name, path } of [...readmes, ...introductions]) {
-    // A house rule requires an example of every package that has something to import.
+    // A package that has nothing to import may lack an example. `tooling/tidy` requires one of all
+    // other packages.
     const example = firstExample(readText(path));
-    if (example !== undefined)
+    if (example !== undefined) {
       writeFiles(cwd, { [`src/examples/${basename(name, ".md")}.ts`]: example });
+    }
   }
   cpSync(join(import.meta.dirname, "../programs"), join(cwd, "src"), { recursive: true });
   const typeRoots = [join(root, "node_modules/@types")];
@@ -326,7 +355,10 @@ async function compile(checkout: string, cwd: string): Promise<void> {
   assertNone(compileProblems(await start(tsc, { cwd }).ended));
 }
 
-/** Ignores errors inside the declarations of other libraries, which are not written for these strict options. */
+/**
+ * Returns the errors in the compiler's output. Ignores errors in the declarations of other
+ * libraries, which are not written for these strict options.
+ */
 export function compileProblems({ exitCode, output }: Ended): readonly string[] {
   const errors = output.split(/\n(?! )/).filter((text) => text.includes("error TS"));
   if (exitCode !== 0 && errors.length === 0) return [`the compiler did not run: ${output}`];

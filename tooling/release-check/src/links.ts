@@ -1,4 +1,5 @@
-// Follows the links of a published document as the host of the repository would: to a file of a commit, and to a heading in it.
+// Follows the links of a published document as the host of the repository would: to a file in a
+// commit, and to a heading in that file.
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { isPicture, linkTargets } from "../../release/src/repository.ts";
@@ -7,7 +8,10 @@ import { readText, testRepository } from "./rehearsal.ts";
 /** The folder of the repository, and the hashes of its commits. */
 export type Host = { readonly checkout: string; readonly commits: readonly string[] };
 
-/** Links to other sites must use HTTPS. They are not fetched, so that the check does not depend on those sites. */
+/**
+ * Returns the targets of the links that do not resolve. A link to another site must use HTTPS. It
+ * is not fetched, so that the check does not depend on that site.
+ */
 export function brokenLinks(markdown: string, host: Host): readonly string[] {
   return linkTargets(markdown).filter((target) => !resolves(target, markdown, host));
 }
@@ -23,10 +27,8 @@ function resolves(target: string, markdown: string, { checkout, commits }: Host)
     !parts.some((part) => ["..", "dist", "node_modules"].includes(part));
   if (!isCommitted || !existsSync(path) || isPicture(path) !== (view === "raw")) return false;
   const document = statSync(path).isDirectory() ? join(path, "README.md") : path;
-  return (
-    anchor === undefined ||
-    (existsSync(document) && ["readme", ...anchorsOf(readText(document))].includes(anchor))
-  );
+  if (anchor === undefined) return true;
+  return existsSync(document) && ["readme", ...anchorsOf(readText(document))].includes(anchor);
 }
 
 function anchorsOf(markdown: string): readonly string[] {

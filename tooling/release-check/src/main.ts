@@ -1,5 +1,6 @@
-// The program behind `pnpm release-check`: releases a copy of the working tree to a local registry, and uses the packages as
-// users would. Prints one line for each check, and the counts as its last line.
+// The program behind `pnpm release-check`. It releases a copy of the working tree to a local
+// registry, and uses the packages as users would. It prints one line for each check, and then the
+// counts.
 import { mkdirSync, realpathSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { describeCounts, nothing } from "../../checks/src/report.ts";
@@ -34,9 +35,8 @@ if (
   Object.keys(unknown).length > 0 ||
   positionals.some((name) => !names.includes(name))
 ) {
-  console.error(
-    `Usage: release-check [STAGE…] [--keep FOLDER]\nStages: ${names.join(", ")}. See RELEASING.md.`,
-  );
+  console.error("Usage: release-check [STAGE…] [--keep FOLDER]");
+  console.error(`Stages: ${names.join(", ")}. See RELEASING.md.`);
   process.exit(2);
 }
 

@@ -1,4 +1,5 @@
-// `pnpm mix` can take the other version of a cluster from a registry.
+// The stage `mix`: `pnpm mix` installs the published node from the local registry, and simulates
+// clusters of that node and the working tree.
 import { join } from "node:path";
 import { root } from "../../checks/src/workspace.ts";
 import { run } from "../../programs/src/processes.ts";

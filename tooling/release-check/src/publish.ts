@@ -1,4 +1,5 @@
-// The two releases of a rehearsal, both by `pnpm release` in a copy of the repository: all packages, and later one adapter alone.
+// The two releases of a rehearsal. The stage `publish` releases all packages, and the stage `patch`
+// releases one adapter alone. Both run `pnpm release` in a copy of the repository.
 import assert from "node:assert/strict";
 import { appendFileSync, cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
@@ -9,13 +10,15 @@ import { check, forAll } from "./checks.ts";
 import { assertVersions, install, managers } from "./install.ts";
 import { lookUp, readText, type Rehearsal, testRepository, writeFiles } from "./rehearsal.ts";
 
-/** Rejects if the release fails: every other stage needs it. */
+/** Releases all packages. Rejects if the release fails, because every other stage needs it. */
 export async function publish(rehearsal: Rehearsal): Promise<void> {
   const { checkout } = rehearsal;
-  if (!existsSync(checkout)) await copyRepository(checkout);
-  else {
+  if (existsSync(checkout)) {
     console.log(`Using the release of an earlier run, from ${checkout}`);
-    if ((await git(checkout, "tag")) !== "") return;
+    const hasReleased = (await git(checkout, "tag")) !== "";
+    if (hasReleased) return;
+  } else {
+    await copyRepository(checkout);
   }
   const manifest = JSON.parse(readText(checkout, "package.json"));
   writeFiles(checkout, { "package.json": { ...manifest, repository: undefined } });
@@ -30,19 +33,18 @@ export async function publish(rehearsal: Rehearsal): Promise<void> {
     release(rehearsal),
   );
   assert(isPublished, "the other stages need the published packages");
-  await check("each has a tag, and was published after its dependencies", async () => {
+  await check("each package has a tag, and was published after its dependencies", async () => {
     const tags = (await git(checkout, "tag")).split("\n");
-    const createdMs = async (name: string) =>
-      Date.parse((await lookUp(rehearsal, name)).time["created"] ?? "");
+    const createdMs = async (name: string) => {
+      const { time } = await lookUp(rehearsal, name);
+      return Date.parse(time["created"] ?? "");
+    };
     await forAll(packages, async ({ manifest: { name, version, dependencies = {} } }) => {
       assert(tags.includes(`${name}@${version}`), `${name} has no tag`);
-      for (const other of Object.keys(dependencies).filter((each) =>
-        each.startsWith("@quorate/"),
-      )) {
-        assert(
-          (await createdMs(other)) < (await createdMs(name)),
-          `${name} was published before ${other}`,
-        );
+      const own = Object.keys(dependencies).filter((each) => each.startsWith("@quorate/"));
+      for (const dependency of own) {
+        const isInOrder = (await createdMs(dependency)) < (await createdMs(name));
+        assert(isInOrder, `${name} was published before ${dependency}`);
       }
     });
   });
@@ -51,16 +53,15 @@ export async function publish(rehearsal: Rehearsal): Promise<void> {
   );
 }
 
+/** Releases a patch of one adapter, and updates the project of each package manager to it. */
 export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
   const { checkout } = rehearsal;
   const name = "@quorate/storage-file";
   const folder = join(checkout, "packages/storage-file");
   await forAll(managers, (manager) => install(rehearsal, manager));
 
-  const version = String(JSON.parse(readText(folder, "package.json")).version).replace(
-    /\d+$/,
-    (patch) => String(Number(patch) + 1),
-  );
+  const previous: string = JSON.parse(readText(folder, "package.json")).version;
+  const version = previous.replace(/\d+$/, (patch) => String(Number(patch) + 1));
   const mark = `This is the patch ${version}.`;
   appendFileSync(join(folder, "src/index.ts"), `console.log("${mark}");\n`);
   writeFiles(checkout, { ".changeset/rehearsal.md": `---\n"${name}": patch\n---\n\n${mark}\n` });
@@ -86,7 +87,7 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
   });
   await forAll(managers, (manager) =>
     check(
-      `${manager.name} updates it, and it replicates with the other packages of the first release`,
+      `${manager.name} installs the patch, which works with the packages of the first release`,
       async () => {
         const project = await install(rehearsal, manager);
         await run([...manager.update, name], project);
@@ -104,9 +105,8 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
 }
 
 async function copyRepository(checkout: string): Promise<void> {
-  for (const path of (
-    await git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard")
-  ).split("\0")) {
+  const listing = await git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard");
+  for (const path of listing.split("\0")) {
     if (path !== "" && existsSync(join(root, path))) cpSync(join(root, path), join(checkout, path));
   }
   await git(checkout, "init", "--initial-branch=main");
@@ -114,10 +114,14 @@ async function copyRepository(checkout: string): Promise<void> {
   await commit(checkout);
 }
 
-/** Does what the pull request of a release does. */
+/**
+ * Turns the waiting changesets into versions and commits them, as the pull request of a release
+ * does.
+ */
 async function commitVersions(checkout: string): Promise<void> {
-  if (waitingChangesets(checkout).length > 0)
+  if (waitingChangesets(checkout).length > 0) {
     await run(["pnpm", "run", "changeset", "version"], { cwd: checkout });
+  }
   await commit(checkout);
 }
 
@@ -126,7 +130,8 @@ async function release(
   { checkout, publisher }: Rehearsal,
   more: NodeJS.ProcessEnv = {},
 ): Promise<readonly string[]> {
-  // Reuses the builds of the workspace, and installs nothing: the local registry has no libraries of others.
+  // Reuses the builds of the workspace. Installs nothing, because the local registry has no
+  // third-party libraries.
   const reuse = {
     TURBO_CACHE_DIR: join(root, ".turbo/cache"),
     pnpm_config_verify_deps_before_run: "false",
@@ -141,8 +146,9 @@ async function release(
 async function commit(checkout: string): Promise<void> {
   await git(checkout, "add", "--all");
   const author = ["-c", "user.name=Rehearsal", "-c", "user.email=rehearsal@example.org"];
-  if ((await git(checkout, "status", "--porcelain")) !== "")
+  if ((await git(checkout, "status", "--porcelain")) !== "") {
     await git(checkout, ...author, "commit", "--no-gpg-sign", "--message=Rehearse");
+  }
 }
 
 function git(cwd: string, ...args: readonly string[]): Promise<string> {

@@ -1,4 +1,5 @@
-// The setting of a rehearsal: its tools, its folders, and a registry on loopback that forwards nothing.
+// Sets up a rehearsal of a release: its tools, its folders, and a registry on loopback that
+// forwards nothing to other registries.
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
@@ -14,13 +15,16 @@ export interface Rehearsal extends AsyncDisposable {
   readonly projects: string;
   /** The URL of the local registry, with a final slash. */
   readonly registry: string;
-  /** The registry in the user's npm configuration. It provides the libraries of others. */
+  /** The registry in the user's npm configuration. It provides the third-party libraries. */
   readonly upstream: string;
-  /** The environment of every command that publishes: the local registry, and none of the user's npm settings. */
+  /**
+   * The environment of every command that publishes. It names the local registry, and removes the
+   * user's npm settings and tokens.
+   */
   readonly publisher: NodeJS.ProcessEnv;
 }
 
-/** The test value of the setting "repository". */
+/** The value of `"repository"` in the root's package.json during a rehearsal. */
 export const testRepository = "https://git.example/owner/quorate";
 
 const toolsFolder = join(import.meta.dirname, "../tools");
@@ -37,15 +41,16 @@ export const tools = {
 export async function startRehearsal(folder: string): Promise<Rehearsal> {
   console.log("Installing verdaccio, Yarn, Bun, Deno and the oldest supported Node");
   await run(["pnpm", "install", "--frozen-lockfile"], { cwd: toolsFolder });
-  const upstream = (
-    await run(["npm", "config", "get", "registry", "--loglevel=error"], { cwd: root })
-  ).trim();
-  // npx and pnpm export their own state, such as the folder of the workspace, which must not reach other projects.
+  const getRegistry: Command = ["npm", "config", "get", "registry", "--loglevel=error"];
+  const upstream = (await run(getRegistry, { cwd: root })).trim();
+  // npx and pnpm put their own state into the environment, such as the folder of the workspace. It
+  // must not reach other projects.
   for (const name of Object.keys(process.env)) {
-    if (/^npm_(?!config_)|^npm_config_(local_prefix|package|call|user_agent)$/.test(name))
+    if (/^npm_(?!config_)|^npm_config_(local_prefix|package|call|user_agent)$/.test(name)) {
       delete process.env[name];
+    }
   }
-  // npm and Yarn start a hundred times.
+  // npm and Yarn start about a hundred times, so a cache of their compiled code saves time.
   process.env["NODE_COMPILE_CACHE"] = join(folder, "compiled");
   process.env["npm_config_update_notifier"] = "false";
 
@@ -61,7 +66,9 @@ export async function startRehearsal(folder: string): Promise<Rehearsal> {
       packages: { "**": { access: "$all", publish: "$all" } },
       log: { type: "stdout", level: "warn" },
     },
-    npmrc: `registry=${registry}\n@quorate:registry=${registry}\n//${address}/:_authToken=rehearsal\ncache=${folder}/npm\nupdate-notifier=false\n`,
+    npmrc:
+      `registry=${registry}\n@quorate:registry=${registry}\n` +
+      `//${address}/:_authToken=rehearsal\ncache=${folder}/npm\nupdate-notifier=false\n`,
   });
   const server = start([...tools.verdaccio, "--config", "verdaccio.yaml"], {
     cwd: folder,
@@ -99,26 +106,30 @@ export async function lookUp({ registry }: Rehearsal, name: string): Promise<Pub
   return JSON.parse(await response.text());
 }
 
-/** Ports are handed out once, and below the range that the system uses for outgoing connections. */
+/**
+ * Each port is used once. All are below the range that the system uses for outgoing connections.
+ */
 let nextPort = randomInt(10_000, 30_000);
 
 /** Returns `host:port` of a loopback port that nothing listens on. */
 export async function freeAddress(): Promise<string> {
   const port = nextPort++;
   const server = createServer().listen(port, "127.0.0.1");
-  if (!(await once(server, "listening").catch(() => false))) return freeAddress();
+  const isListening = await once(server, "listening").then(
+    () => true,
+    () => false,
+  );
+  if (!isListening) return freeAddress();
   await once(server.close(), "close");
   return `127.0.0.1:${port}`;
 }
 
-/** Writes texts as they are, and objects as JSON, which is valid YAML too. */
+/** Writes strings as they are, and objects as JSON, which is also valid YAML. */
 export function writeFiles(folder: string, files: Readonly<Record<string, string | object>>): void {
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(
-      join(folder, path),
-      typeof content === "string" ? content : JSON.stringify(content, undefined, 2),
-    );
+    const text = typeof content === "string" ? content : JSON.stringify(content, undefined, 2);
+    writeFileSync(join(folder, path), text);
   }
 }
 

@@ -1,4 +1,5 @@
-// The installed packages on other platforms: the oldest supported Node, Bun, Deno and a browser.
+// The stages `runtimes` and `client`: run the installed packages in the oldest supported Node, Bun,
+// Deno and a browser.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { chromium } from "playwright-core";
@@ -48,7 +49,8 @@ export async function checkClient(rehearsal: Rehearsal): Promise<void> {
   const title = "the client calls, reads and watches across the loss of the leader";
   writeFiles(project.cwd, {
     "use-client.js":
-      'import { useClient } from "./out/client.js";\nconsole.log(await useClient(process.argv.slice(2)));',
+      'import { useClient } from "./out/client.js";\n' +
+      "console.log(await useClient(process.argv.slice(2)));",
   });
   for (const [name, runtime] of runtimes) {
     const use = (endpoints: readonly string[]) =>

@@ -1,4 +1,5 @@
-// Every template of `npm create quorate` installs, builds, passes its suite and can be published without a change.
+// The stage `templates`: every template of `npm create quorate` installs, builds, passes its suite,
+// and can be published without a change.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { readdirSync } from "node:fs";
@@ -16,23 +17,11 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
     (name) => name !== "common",
   );
   const prefix = `rehearsal-${randomUUID()}-`;
-  // One at a time: they share npm's copy of the command.
+  // The templates are created one at a time, because they share npm's copy of the command.
   for (const template of templates) {
-    await run(
-      [
-        "npm",
-        "create",
-        "--yes",
-        "quorate",
-        template,
-        "--",
-        "--template",
-        template,
-        "--name",
-        prefix + template,
-      ],
-      { cwd: projects, env: publisher },
-    );
+    const options = ["--template", template, "--name", prefix + template];
+    const place = { cwd: projects, env: publisher };
+    await run(["npm", "create", "--yes", "quorate", template, "--", ...options], place);
   }
   await forAll(templates, (template) =>
     check(
@@ -44,13 +33,11 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
         await run(["npm", "install", ...unscoped], { cwd });
         writeFiles(cwd, { ".npmrc": "" });
         // Publishing runs the build and the tests.
-        assert.match(
-          await run(["npm", "publish", `--registry=${registry}`], { cwd, env: publisher }),
-          /pass [1-9]\d*\n. fail 0/,
-        );
-        await assertPublint(
-          await download(rehearsal, { name: prefix + template, version: "0.1.0" }),
-        );
+        const place = { cwd, env: publisher };
+        const output = await run(["npm", "publish", `--registry=${registry}`], place);
+        assert.match(output, /pass [1-9]\d*\n. fail 0/);
+        const packed = await download(rehearsal, { name: prefix + template, version: "0.1.0" });
+        await assertPublint(packed);
       },
     ),
   );

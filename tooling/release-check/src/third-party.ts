@@ -1,13 +1,16 @@
-// The published storage suite passes a correct storage of a third party, and names each deliberate mistake in it.
+// Checks that the published conformance suite accepts a correct third-party storage, and explains
+// each deliberate mistake in it.
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { type Command, type Ended, run, start } from "../../programs/src/processes.ts";
 import { assertNone, check, forAll } from "./checks.ts";
 
-/** A mistake of the example, and the expected report: the law that it breaks, and how. */
+/** A deliberate mistake of the example storage, and the report that the suite must give. */
 export interface ExpectedFailure {
   readonly mistake: string;
+  /** The title of the test that must fail. */
   readonly law: string;
+  /** Matches the message of the failure. */
   readonly says: RegExp;
 }
 
@@ -24,7 +27,7 @@ const expectedFailures: readonly ExpectedFailure[] = [
   },
 ];
 
-/** `cwd` is a project that has installed only the contracts. */
+/** Runs the suite in `cwd`, a project that has installed only the contracts. */
 export async function checkThirdParty(cwd: string): Promise<void> {
   cpSync(join(import.meta.dirname, "../programs"), join(cwd, "programs"), { recursive: true });
   const suite: Command = [process.execPath, "--test-reporter=tap", "programs/diary-suite.ts"];
@@ -44,7 +47,10 @@ export async function checkThirdParty(cwd: string): Promise<void> {
   ]);
 }
 
-/** Returns the problems of a run that had to fail: it passed, or its report does not explain the mistake. */
+/**
+ * Checks a run that had to fail. Returns a problem if it passed, or if its report does not explain
+ * the mistake.
+ */
 export function failureProblems(
   expected: ExpectedFailure,
   { exitCode, output }: Ended,
@@ -53,8 +59,8 @@ export function failureProblems(
   if (exitCode === 0) return [`a storage that ${mistake} passed the suite`];
   if (exitCode === undefined) return [`the suite did not end by itself:\n${output.slice(-2000)}`];
   const failed = new RegExp(`^ *not ok \\d+ - ${law.replaceAll(/[^\w ,]/g, "\\$&")}$`, "m");
-  return [
-    ...(failed.test(output) ? [] : [`the law "${law}" did not fail`]),
-    ...(says.test(output) ? [] : [`no failure says ${String(says)}`]),
-  ];
+  const problems: string[] = [];
+  if (!failed.test(output)) problems.push(`the law "${law}" did not fail`);
+  if (!says.test(output)) problems.push(`no failure says ${String(says)}`);
+  return problems;
 }

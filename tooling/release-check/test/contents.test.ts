@@ -1,4 +1,4 @@
-// What must not reach a user is found in the list of files and in the manifest.
+// The checks find files and manifest fields that must not be published.
 import { expect, test } from "vitest";
 import { fileProblems, manifestProblems } from "../src/contents.ts";
 
@@ -12,7 +12,7 @@ const files = [
   "src/index.ts",
 ];
 
-test("a package of sources, built files and texts is complete", () => {
+test("a package with sources, built files and documents is complete", () => {
   expect(fileProblems([...files, "MEMBERSHIP.md"], true)).toEqual([]);
 });
 
@@ -31,12 +31,8 @@ test.each([
 test.each(files.filter((file) => !file.startsWith("src/")))(
   "a package without %s is incomplete",
   (file) => {
-    expect(
-      fileProblems(
-        files.filter((each) => each !== file),
-        true,
-      ),
-    ).toEqual([`${file} is missing`]);
+    const others = files.filter((each) => each !== file);
+    expect(fileProblems(others, true)).toEqual([`${file} is missing`]);
   },
 );
 

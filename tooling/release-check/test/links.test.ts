@@ -1,4 +1,5 @@
-// A link of a published document is broken unless it leads to a file and a heading of the repository.
+// A link of a published document is broken unless it leads to a file and a heading of the
+// repository.
 import { expect, test } from "vitest";
 import { root } from "../../checks/src/workspace.ts";
 import { brokenLinks } from "../src/links.ts";

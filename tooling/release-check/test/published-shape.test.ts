@@ -1,4 +1,4 @@
-// publint really runs, and its smallest complaint counts.
+// publint runs on each package, and even its suggestions count as errors.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,7 +24,7 @@ function unpack(fields: object): string {
   return folder;
 }
 
-test("a sound package has no problems", async () => {
+test("a correct package has no problems", async () => {
   const exports = { ".": { types: "./dist/index.d.ts", default: "./dist/index.js" } };
   await expect(
     assertPublint({ unpacked: unpack({ exports, engines: { node: ">=22.12" } }) }),

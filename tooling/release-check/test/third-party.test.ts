@@ -1,4 +1,4 @@
-// A run that had to fail is judged by what it says, not by its exit code alone.
+// A run that had to fail is checked by its output, not only by its exit code.
 import { expect, test } from "vitest";
 import { failureProblems } from "../src/third-party.ts";
 
@@ -6,7 +6,7 @@ const expected = { mistake: "forgets", law: "a law (with signs)", says: /got 1, 
 const ended = (exitCode: number | undefined, output: string) => ({ exitCode, output });
 const failure = "    not ok 7 - a law (with signs)\n      error: 'term: got 1, expected 2'\n";
 
-test("a failure that names the law and what was expected is what was wanted", () => {
+test("a failure that names the law and the expected value is accepted", () => {
   expect(failureProblems(expected, ended(1, failure))).toEqual([]);
 });
 
@@ -19,10 +19,10 @@ test.each([
     problem: "did not fail",
   },
   {
-    what: "never reports a lack of space",
+    what: "does not explain the mistake",
     run: ended(1, failure.replace("got 1", "")),
     problem: "no failure says",
   },
-])("one that $what is not", ({ run, problem }) => {
+])("a run that $what is rejected", ({ run, problem }) => {
   expect(failureProblems(expected, run)).toEqual([expect.stringContaining(problem)]);
 });

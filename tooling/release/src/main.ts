@@ -1,5 +1,7 @@
-// The program behind `pnpm release`: publishes every version that is not in the registry yet, dependencies first.
-// The registry, the credentials and provenance come from npm's configuration. After a failure, run it again: it continues.
+// The program behind `pnpm release`. It publishes every version that is not in the registry yet,
+// dependencies first. After a failure, a second run continues with the missing packages.
+//
+// The registry, the credentials and provenance come from npm's configuration.
 import { execFileSync } from "node:child_process";
 import {
   existsSync,
@@ -22,8 +24,9 @@ import { dependenciesFirst, waitingChangesets } from "./plan.ts";
 import { absoluteLinks, manifestLinks, repositoryOf, type Source } from "./repository.ts";
 
 try {
-  if (process.argv.length > 2)
+  if (process.argv.length > 2) {
     throw new Error("This command publishes and has no options. To rehearse, run release-check.");
+  }
   await release();
 } catch (error) {
   console.error(`The release stopped: ${error instanceof Error ? error.message : String(error)}`);
@@ -44,26 +47,17 @@ async function release(): Promise<void> {
 
   if (due.length > 0) {
     // The compiler does not delete the output of deleted sources.
-    for (const { folder } of packages)
+    for (const { folder } of packages) {
       rmSync(join(root, folder, "dist"), { recursive: true, force: true });
+    }
     run("pnpm", ["run", "build", "--output-logs=errors-only"]);
   }
   using temporary = mkdtempDisposableSync(join(tmpdir(), "quorate-publish-"));
   // Packs everything first, so that a package that cannot be packed causes no partial release.
-  for (const folder of due.map((each) =>
-    prepare(each, source, join(temporary.path, each.folder)),
-  )) {
-    run(
-      "npm",
-      [
-        "publish",
-        "--ignore-scripts",
-        "--loglevel=warn",
-        `--registry=${registry}`,
-        `--@quorate:registry=${registry}`,
-      ],
-      folder,
-    );
+  const folders = due.map((each) => prepare(each, source, join(temporary.path, each.folder)));
+  const registryFlags = [`--registry=${registry}`, `--@quorate:registry=${registry}`];
+  for (const folder of folders) {
+    run("npm", ["publish", "--ignore-scripts", "--loglevel=warn", ...registryFlags], folder);
   }
   const tags = outputOf("git", ["tag"]).split("\n");
   for (const tag of packages.map(({ manifest }) => `${manifest.name}@${manifest.version}`)) {
@@ -73,17 +67,21 @@ async function release(): Promise<void> {
 
 function checkReady(packages: readonly WorkspacePackage[]): void {
   const changed = outputOf("git", ["status", "--porcelain"]);
-  if (changed !== "")
+  if (changed !== "") {
     throw new Error(`Published links refer to a commit. Commit these changes first:\n${changed}`);
-  if (waitingChangesets(root).length > 0)
+  }
+  if (waitingChangesets(root).length > 0) {
     throw new Error("Changesets are waiting. Run `changeset version` and commit the result.");
+  }
   for (const { folder, manifest } of packages) {
     const path = join(root, folder, "CHANGELOG.md");
-    if (existsSync(path) && readFileSync(path, "utf8").includes(`\n## ${manifest.version}\n`))
-      continue;
-    throw new Error(
-      `${folder}/CHANGELOG.md does not describe ${manifest.version}. Add a changeset for this package.`,
-    );
+    const changelog = existsSync(path) ? readFileSync(path, "utf8") : "";
+    if (!changelog.includes(`\n## ${manifest.version}\n`)) {
+      throw new Error(
+        `${folder}/CHANGELOG.md does not describe ${manifest.version}. ` +
+          "Add a changeset for this package.",
+      );
+    }
   }
 }
 
@@ -93,11 +91,15 @@ async function isPublished(registry: string, { name, version }: Manifest): Promi
   await response?.body?.cancel();
   if (response?.status === 200 || response?.status === 404) return response.ok;
   throw new Error(
-    `${url} returned ${response?.status ?? "no response"}. Check \`npm config get registry\` and try again.`,
+    `${url} returned ${response?.status ?? "no response"}. ` +
+      "Check `npm config get registry` and try again.",
   );
 }
 
-/** Returns a folder with the files to publish. pnpm resolves the ranges of the workspace; the links are added here. */
+/**
+ * Returns a folder with the files to publish. `pnpm pack` replaces the `workspace:` ranges. This
+ * function then adds the links to the repository.
+ */
 function prepare({ folder }: WorkspacePackage, source: Source, into: string): string {
   mkdirSync(into, { recursive: true });
   outputOf("pnpm", ["--dir", folder, "pack", "--out", join(into, "packed.tgz")]);
@@ -108,8 +110,9 @@ function prepare({ folder }: WorkspacePackage, source: Source, into: string): st
   edit("package.json", (text) =>
     JSON.stringify({ ...JSON.parse(text), ...manifestLinks(source, folder) }, undefined, 2),
   );
-  for (const file of globSync("{*,src/**/*}.md", { cwd }))
+  for (const file of globSync("{*,src/**/*}.md", { cwd })) {
     edit(file, (text) => absoluteLinks(text, source, `${folder}/${file}`));
+  }
   return cwd;
 }
 

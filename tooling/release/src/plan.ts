@@ -6,7 +6,10 @@ export function waitingChangesets(workspace: string): readonly string[] {
   return globSync(".changeset/*.md", { cwd: workspace, exclude: [".changeset/README.md"] });
 }
 
-/** In this order, each package can be installed as soon as it is published. Development dependencies count: templates use them. */
+/**
+ * Sorts packages so that each can be installed as soon as it is published. Development dependencies
+ * count too, because the templates use them. Throws if the dependencies form a cycle.
+ */
 export function dependenciesFirst(
   packages: readonly WorkspacePackage[],
 ): readonly WorkspacePackage[] {
@@ -19,7 +22,8 @@ export function dependenciesFirst(
     };
     return !packages.some((other) => other.manifest.name in needed);
   });
-  if (ready.length === 0)
+  if (ready.length === 0) {
     throw new Error(`There is a cycle among ${packages.map(({ folder }) => folder).join(", ")}.`);
+  }
   return [...ready, ...dependenciesFirst(packages.filter((each) => !ready.includes(each)))];
 }

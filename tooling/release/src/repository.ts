@@ -1,10 +1,14 @@
-// Derives the links of published manifests and documents from one setting: "repository" in the root's package.json.
+// Derives the links of published manifests and documents from one setting: `"repository"` in the
+// root's package.json.
 import { dirname, join } from "node:path/posix";
 
 /** The web address of the repository, and the commit that is published. */
 export type Source = { readonly repository: string; readonly commit: string };
 
-/** Matches code, which has no links, or the target of a link or picture. */
+/**
+ * Matches the target of a link or picture. Also matches code, so that text in code is never taken
+ * for a link.
+ */
 const codeOrTarget =
   /^```[^]*?^```|`[^`\n]*`|(?<=\]\(|^\[[^\]\n]+\]: |\b(?:src|srcset|href)=")[^\s)"]+/gm;
 
@@ -14,7 +18,8 @@ export function repositoryOf({ repository }: { readonly repository?: unknown }):
   if (/^https:\/\/[\w.-]+\/[\w.-]+\/[\w.-]+$/.test(address)) return address;
   const found = repository === undefined ? "not set" : JSON.stringify(repository);
   throw new Error(
-    `"repository" in the root's package.json is ${found}. Set it to "https://github.com/OWNER/NAME": see RELEASING.md.`,
+    `"repository" in the root's package.json is ${found}. ` +
+      'Set it to "https://github.com/OWNER/NAME": see RELEASING.md.',
   );
 }
 
@@ -26,7 +31,10 @@ export function manifestLinks({ repository, commit }: Source, folder: string): o
   };
 }
 
-/** Makes the links of the document at `path` work on the registry's pages. They name the commit, so later moves do not break them. */
+/**
+ * Makes the relative links of the document at `path` absolute, so that they work on the registry's
+ * pages. Each link names the commit, so it survives a later move of its target.
+ */
 export function absoluteLinks(
   markdown: string,
   { repository, commit }: Source,
@@ -35,7 +43,8 @@ export function absoluteLinks(
   return markdown.replaceAll(codeOrTarget, (found) => {
     if (/^(`|#|[a-z]+:)/.test(found)) return found;
     // The host redirects "blob" to "tree" for folders.
-    return `${repository}/${isPicture(found) ? "raw" : "blob"}/${commit}/${join(dirname(path), found)}`;
+    const view = isPicture(found) ? "raw" : "blob";
+    return `${repository}/${view}/${commit}/${join(dirname(path), found)}`;
   });
 }
 

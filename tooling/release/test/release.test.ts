@@ -1,4 +1,5 @@
-// The links and the order of a release. The release check runs the whole program against a local registry.
+// The links and the order of a release. The release check runs the whole program against a local
+// registry.
 import { expect, test } from "vitest";
 import { dependenciesFirst } from "../src/plan.ts";
 import { absoluteLinks, repositoryOf } from "../src/repository.ts";

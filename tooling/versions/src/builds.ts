@@ -47,7 +47,10 @@ export async function mixWith({ name, folder }: Installed): Promise<Mix> {
   }
 }
 
-/** Without this check, a changed port would look like a misunderstanding between the members. */
+/**
+ * Simulates a cluster of one build. Without this check, a changed port would look like an
+ * incompatibility between the members.
+ */
 async function checkAlone(build: Build): Promise<void> {
   await simulate({ seed: 1, builds: [build], faults: "none", shrinkRuns: 0, ...registers() });
 }

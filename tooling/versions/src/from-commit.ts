@@ -20,7 +20,7 @@ export async function installCommit(source: Commit, folder: string): Promise<Ins
   await run(["tar", "-xf", archive], { cwd: folder });
   rmSync(archive);
 
-  // Links, because Node refuses to run TypeScript files inside node_modules.
+  // The packages are linked, because Node refuses to run TypeScript files inside node_modules.
   const scope = join(folder, "node_modules/@quorate");
   mkdirSync(scope, { recursive: true });
   for (const name of readdirSync(join(folder, "packages"))) {
@@ -31,8 +31,8 @@ export async function installCommit(source: Commit, folder: string): Promise<Ins
 
 async function shortHashOf({ repository, commit }: Commit): Promise<string> {
   const args = ["--verify", "--quiet", "--short", "--end-of-options", `${commit}^{commit}`];
-  const { exitCode, output } = await start(["git", "rev-parse", ...args], { cwd: repository })
-    .ended;
+  const git = start(["git", "rev-parse", ...args], { cwd: repository });
+  const { exitCode, output } = await git.ended;
   if (exitCode === 0) return output.trim();
   throw new Error(
     `git has no commit "${commit}". Fetch it, or write npm:VERSION for a published version.`,

@@ -6,7 +6,10 @@ import type { Manifest } from "../../checks/src/workspace.ts";
 import { start } from "../../programs/src/processes.ts";
 import type { Installed } from "./builds.ts";
 
-/** Fills the empty `folder`. Rejects if npm cannot install `versions`: see `dependenciesOf`. */
+/**
+ * Installs `versions` into the empty `folder`. `dependenciesOf` describes their syntax. Rejects if
+ * npm fails.
+ */
 export async function installPublished(versions: string, folder: string): Promise<Installed> {
   const manifest = { dependencies: dependenciesOf(versions) };
   writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));

@@ -9,7 +9,10 @@ import { run } from "../../programs/src/processes.ts";
 import { type Mix, mixWith } from "../src/builds.ts";
 import { installCommit } from "../src/from-commit.ts";
 
-/** Another entry point for a package. It can import the original one as `./original.ts`. */
+/**
+ * A replacement for the `index.ts` of a package. It can import the original file as
+ * `./original.ts`.
+ */
 export type Change = { readonly package: string; readonly index: string };
 
 export async function buildsWithCommit(change?: Change): Promise<Mix["builds"]> {

@@ -6,7 +6,10 @@ import { start } from "../../programs/src/processes.ts";
 import { dependenciesOf } from "../src/from-registry.ts";
 import { buildsWithCommit } from "./committed.ts";
 
-/** Acknowledges with the index after the last stored entry. Members of this version agree on it. */
+/**
+ * The source of a codec that acknowledges with the index after the last stored entry. Two members
+ * with this codec are compatible with each other.
+ */
 const shiftingCodec = `
   import { msgpackCodec as original } from "./original.ts";
   const shift = (envelope, by) => {

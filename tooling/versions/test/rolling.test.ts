@@ -36,7 +36,7 @@ describe("from a commit to the working tree and back", () => {
     expect(sumOf(results, ({ reached }) => reached.snapshotsInstalled)).toBeGreaterThan(0);
   });
 
-  test("without other faults, nobody waits long while the nodes are exchanged one by one", async () => {
+  test("without other faults, few calls end with an unknown outcome during a rolling update", async () => {
     const script = ["n1", "n2", "n3"].map((node, position) => {
       return {
         atMs: 2_000 * (position + 1),

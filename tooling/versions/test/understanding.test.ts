@@ -1,4 +1,5 @@
-// What a later version may add without anybody noticing, and what must not change meaning: a version that does is found.
+// A later version may add fields to messages. If it changes their meaning or their format, the
+// simulator finds that.
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec, Envelope, Message } from "@quorate/contracts";
 import type { SimulationFailure } from "@quorate/simulator";
@@ -10,8 +11,8 @@ import { presentBuild } from "../src/builds.ts";
 const codec = msgpackCodec();
 const packr = new Packr({ useRecords: false, moreTypes: false });
 
-/** Envelopes, and entries in them, with elements at their end that this version does not know. */
-function talkative(): Codec {
+/** Returns a codec that appends unknown elements to each envelope and to each entry in it. */
+function codecWithMoreFields(): Codec {
   const encode = (envelope: Envelope): Uint8Array => {
     const bytes = codec.encode(envelope);
     const known = packr.unpack(bytes.subarray(2)) as readonly unknown[];
@@ -25,17 +26,17 @@ function withMore(fields: readonly unknown[]): readonly unknown[] {
   return [...fields, "more", ["than", "is", "known"]];
 }
 
-/** Messages that mean something else on the wire than they do to this version. */
-function estranged(habits: {
+/** Returns a codec that changes each message before it is encoded and after it is decoded. */
+function codecWithOtherMeaning(change: {
   readonly written: (message: Message) => Message;
   readonly read: (message: Message) => Message;
 }): Codec {
   return {
     ...codec,
-    encode: (envelope) => codec.encode({ ...envelope, message: habits.written(envelope.message) }),
+    encode: (envelope) => codec.encode({ ...envelope, message: change.written(envelope.message) }),
     decode: (bytes) => {
       const envelope = codec.decode(bytes);
-      return { ...envelope, message: habits.read(envelope.message) };
+      return { ...envelope, message: change.read(envelope.message) };
     },
   };
 }
@@ -47,8 +48,8 @@ const shiftMatch =
       ? { ...message, matchIndex: Math.max(0, message.matchIndex + by) }
       : message;
 
-/** Another magic byte: what an incompatible format would look like. */
-function foreign(): Codec {
+/** Returns a codec with another magic byte, as an incompatible format would have. */
+function codecWithOtherFormat(): Codec {
   const mark = (bytes: Uint8Array, first: number): Uint8Array =>
     Uint8Array.of(first, ...bytes.subarray(1));
   return {
@@ -70,19 +71,19 @@ function failureOf(
   });
 }
 
-test("a later version may add elements to messages: this one skips them", async () => {
-  expect((await failureOf(talkative()))?.message).toBeUndefined();
+test("this version skips the elements that a later version adds to messages", async () => {
+  expect((await failureOf(codecWithMoreFields()))?.message).toBeUndefined();
 });
 
 test.each([
   {
     what: "counts an acknowledgement from the next index",
-    later: estranged({ written: shiftMatch(1), read: shiftMatch(-1) }),
+    later: codecWithOtherMeaning({ written: shiftMatch(1), read: shiftMatch(-1) }),
     property: "true progress",
     // The leader may commit the entry that it counted too early.
     passedOver: ["durable commitment"],
   },
-  { what: "writes a format of its own", later: foreign(), property: "liveness" },
+  { what: "writes a format of its own", later: codecWithOtherFormat(), property: "liveness" },
 ])("a later version that $what is found", async ({ later, property, passedOver }) => {
   const failure = await failureOf(later, passedOver);
   expect(failure?.property).toBe(property);

@@ -89,6 +89,7 @@ function put(session: ClientHttp2Session, message: Buffer): Promise<void> {
       ":path": "/etcdserverpb.KV/Put",
       "content-type": "application/grpc",
     };
+    let last: IncomingHttpHeaders = {};
     // The status is in the trailers, or in the headers if the response has no body.
     const keep = (received: IncomingHttpHeaders) => {
       last = received;

@@ -2,7 +2,10 @@
 
 import type { Fleet } from "./fleet.ts";
 
-/** Returns the violations. Waits first until every running instance has written and worked. */
+/**
+ * Returns a description of each failed call, lost write, repeated write and overlap of two lock
+ * holders. Waits first until every running instance has written once more and has held the lock.
+ */
 export async function audit({ running, processes }: Fleet): Promise<readonly string[]> {
   await Promise.all(running.flatMap((each) => [each.next("wrote"), each.next("worked")]));
   const writes = processes.flatMap((each) => each.reported("wrote"));

@@ -91,7 +91,10 @@ export class Fleet {
     }
   }
 
-  /** Waits until so many running instances vote, and all others are learners. */
+  /**
+   * Waits until `voters` running instances are the voters, and all other running instances are
+   * learners.
+   */
   settle(voters: number): Promise<{ readonly leader: InstanceProcess; readonly status: Status }> {
     return until({ what: `${voters} running voters`, withinMs: PATIENCE_MS }, async () => {
       const ids = this.running.map(({ id }) => id ?? "");

@@ -1,11 +1,14 @@
-// The parent's end of a process that runs `instance.ts`.
+// Starts `instance.ts` in a child process, collects its reports, and stops it.
 
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
 import { until } from "@quorate/demo/wait";
 import type { Report, Settings, Status } from "./instance.ts";
 
-/** A loaded machine needs a multiple of the usual few seconds. */
+/**
+ * The timeout of every wait. A step usually takes a few seconds, but much longer on a loaded
+ * machine.
+ */
 export const PATIENCE_MS = 120_000;
 
 type ReportOf<Type> = Extract<Report, { type: Type }>;
@@ -16,7 +19,7 @@ export class InstanceProcess {
   readonly settings: Settings;
   /** Standard output and standard error. */
   output = "";
-  /** False from `stop` or `kill` on. */
+  /** False once `stop` or `kill` was called. */
   isWanted = true;
   readonly #child: ChildProcess;
   readonly #reports: Report[] = [];
@@ -32,10 +35,14 @@ export class InstanceProcess {
       silent: true,
     });
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
-      stream?.on("data", (chunk: Buffer) => (this.output += chunk.toString()));
+      stream?.on("data", (chunk: Buffer) => {
+        this.output += chunk.toString();
+      });
     }
     this.#child.on("message", (report: Report) => this.#reports.push(report));
-    this.#child.on("close", (code, signal) => (this.#exit = code ?? String(signal)));
+    this.#child.on("close", (code, signal) => {
+      this.#exit = code ?? String(signal);
+    });
   }
 
   /** The node id; undefined until the node has started. */

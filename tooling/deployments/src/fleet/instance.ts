@@ -1,5 +1,5 @@
-// The program of one instance without a name. It increments a counter and works under a lock until
-// SIGTERM, and reports both to its parent.
+// The program of one instance that has no configured id. Until SIGTERM, it increments a counter and
+// works under a lock, and reports both to its parent.
 
 import { setServers } from "node:dns";
 import { setTimeout as delay } from "node:timers/promises";
@@ -93,7 +93,8 @@ async function work(): Promise<void> {
   while (!node.signal.aborted) {
     await using lock = await locks(node).acquire("worker", { ttlMs: 4000 });
     for (let step = 0; step < STEPS_PER_LOCK; step += 1) {
-      // The time comes first: a pause of the process after the check must not count as work.
+      // The time is read before the check. If the process is paused after the check, the step still
+      // has a time at which it held the lock.
       const atMs = now();
       if (lock.signal.aborted) break;
       report({ type: "worked", token: lock.token, atMs });
@@ -114,7 +115,7 @@ async function answer(question: unknown): Promise<void> {
   report({ type: "status", status: { clusterId, isLeader, voters, learners, isSettled } });
 }
 
-/** A node that closes rejects the calls in flight. */
+/** Reports an error, except during a stop: a node that closes rejects the calls in flight. */
 function reportFailure(error: unknown): void {
   if (!isStopping) report({ type: "failed", error: String(error) });
 }
