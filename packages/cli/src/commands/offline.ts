@@ -5,13 +5,15 @@ import { randomBytes } from "node:crypto";
 import type { Founder } from "@quorate/node";
 import { parseHostPort, parseHttpAddress, urlOf } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
+import { storageTypes } from "../config/schema.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import type { NewCluster } from "../offline/new-cluster.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { addAddresses, addOutputOption, type Addresses, requireName } from "../program/options.ts";
+import type { StorageType } from "../service/compose.ts";
 
 type Flags = Addresses & { readonly id?: string; readonly data: string; readonly cluster?: string };
-type RestoreFlags = Flags & { readonly storageType: "file" | "sqlite" };
+type RestoreFlags = Flags & { readonly storageType: StorageType };
 type RecoverFlags = Flags & { readonly into: string; readonly yes?: true };
 
 export function addOfflineCommands(cli: Cli, snapshot: Command): void {
@@ -20,7 +22,7 @@ export function addOfflineCommands(cli: Cli, snapshot: Command): void {
   addFounderOptions(snapshot.command("restore <file>"))
     .description("create the first node of a new cluster from a saved snapshot")
     .requiredOption("--data <directory>", "directory to create; it must not exist yet")
-    .addOption(storageType.choices(["file", "sqlite"]).default("file"))
+    .addOption(storageType.choices(storageTypes).default("file"))
     .action((file: string, flags: RestoreFlags) => restore(cli, file, flags));
 
   addFounderOptions(cli.program.command("recover"))

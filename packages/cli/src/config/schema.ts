@@ -228,9 +228,11 @@ const http = section({
   ...limitsWithDefaults(httpLimits, defaultHttpLimits),
 });
 
+export const storageTypes = ["file", "sqlite"] as const;
+
 const storage = section({
   type: v.optional(
-    described(v.picklist(["file", "sqlite"]), "storage of the log and the snapshots"),
+    described(v.picklist(storageTypes), "storage of the log and the snapshots"),
     "file",
   ),
   convert: v.optional(

@@ -23,10 +23,12 @@ export function checkTransport(
     // The rules of a transport that the operator did not choose would only add confusing errors.
     return { type: "tcp", insecure: false, tls: undefined };
   }
-  if (settings.transport.type === "nats") {
-    return checkNats(settings.transport, problems);
+  switch (settings.transport.type) {
+    case "tcp":
+      return checkTcp(settings, members, problems);
+    case "nats":
+      return checkNats(settings.transport, problems);
   }
-  return checkTcp(settings, members, problems);
 }
 
 function checkTcp(

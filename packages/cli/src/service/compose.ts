@@ -7,6 +7,7 @@ import { markerFileName } from "@quorate/contracts/adapter-kit";
 import { type FileLogEvent, fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
 import { type TcpAddress, tcpTransport } from "@quorate/transport-tcp";
+import { storageTypes } from "../config/schema.ts";
 import type { Config } from "../config/types.ts";
 
 // For commands that inspect a directory of the file storage.
@@ -39,7 +40,7 @@ export const storeFiles = {
   identities: Object.values(filesOfStorage).map(({ identity }) => identity) as readonly string[],
   /** Returns the storage that has created the files with these names. */
   typeOf: (names: readonly string[]): StorageType =>
-    names.includes(filesOfStorage.sqlite.identity) ? "sqlite" : "file",
+    storageTypes.findLast((type) => names.includes(filesOfStorage[type].identity)) ?? "file",
 };
 
 type Stores = AsyncDisposable & { readonly storage: LogStorage; readonly snapshots: SnapshotStore };
@@ -53,9 +54,15 @@ export function storesIn(
   directory: string,
   onEvent = (_event: FileLogEvent) => {},
 ): Stores {
-  const isFile = type === "file";
-  const storage = isFile ? fileLogStorage({ directory, onEvent }) : sqliteLogStorage({ directory });
-  const snapshots = isFile ? fileSnapshotStore({ directory }) : sqliteSnapshotStore({ directory });
+  switch (type) {
+    case "file":
+      return storesOf(fileLogStorage({ directory, onEvent }), fileSnapshotStore({ directory }));
+    case "sqlite":
+      return storesOf(sqliteLogStorage({ directory }), sqliteSnapshotStore({ directory }));
+  }
+}
+
+function storesOf(storage: LogStorage, snapshots: SnapshotStore): Stores {
   const close = async (): Promise<void> => {
     await Promise.allSettled([storage.close(), snapshots.close()]);
   };

@@ -11,15 +11,15 @@ import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { copyStores } from "@quorate/node";
 import { filesOfStorage, type StorageType, storesIn } from "./compose.ts";
+import { storageTypes } from "../config/schema.ts";
 import type { Config } from "../config/types.ts";
 import { renameDurably, syncDirectory } from "../files/output-file.ts";
 
 type Conversion = { readonly from: StorageType; readonly to: StorageType };
 
-const conversions: readonly Conversion[] = [
-  { from: "file", to: "sqlite" },
-  { from: "sqlite", to: "file" },
-];
+const conversions: readonly Conversion[] = storageTypes.flatMap((from) =>
+  storageTypes.filter((to) => to !== from).map((to) => ({ from, to })),
+);
 
 /**
  * Completes an interrupted conversion. Then, if `storage.convert` is set, converts the data of
