@@ -1,8 +1,8 @@
 // The short form: log and snapshots of one server in one directory.
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
-import { fileLogStorage } from "./file-log-storage.ts";
-import { fileSnapshotStore } from "./file-snapshot-store.ts";
+import { fileLogStorage } from "./log/file-log-storage.ts";
+import { fileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 
 /** Everything that a node stores. */
 export type Files = {

@@ -1,8 +1,8 @@
 // The public API of @quorate/storage-file.
 
-export { fileLogStorage } from "./file-log-storage.ts";
-export { fileSnapshotStore } from "./file-snapshot-store.ts";
-export type { FileSnapshotStoreOptions } from "./file-snapshot-store.ts";
+export { fileLogStorage } from "./log/file-log-storage.ts";
+export { fileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
+export type { FileSnapshotStoreOptions } from "./snapshots/file-snapshot-store.ts";
 export { files } from "./files.ts";
 export type { Files } from "./files.ts";
 export { inspectFileLog, inspectFileSnapshots } from "./inspect.ts";

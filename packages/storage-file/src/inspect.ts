@@ -9,24 +9,24 @@ import {
   type StoreIdentity,
 } from "@quorate/contracts";
 import { asStorageFailure, dataLocked } from "@quorate/contracts/adapter-kit";
-import type { EntryIndex } from "./entry-index.ts";
-import { type FileSystem, nodeFileSystem, numbersIn, type Place } from "./file-system.ts";
-import { batchKinds } from "./format.ts";
-import { readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
-import { readIdentity, refuseOtherLog } from "./identity-file.ts";
-import type { LockName } from "./lock.ts";
-import { readEntries } from "./log-reader.ts";
-import { readNotes } from "./notes-file.ts";
+import type { EntryIndex } from "./log/entry-index.ts";
+import { type FileSystem, nodeFileSystem, numbersIn, type Place } from "./disk/file-system.ts";
+import { batchKinds } from "./log/format.ts";
+import { readHardStateSlots, refuseForgottenVote } from "./log/hard-state-slots.ts";
+import { readIdentity, refuseOtherLog } from "./log/identity-file.ts";
+import type { LockName } from "./disk/lock.ts";
+import { readEntries } from "./log/log-reader.ts";
+import { readNotes } from "./log/notes-file.ts";
 import { directoryOf } from "./options.ts";
-import { Recovery } from "./recovery.ts";
-import { segmentPath } from "./segment-files.ts";
+import { Recovery } from "./log/recovery.ts";
+import { segmentPath } from "./log/segment-files.ts";
 import {
   openSnapshotFile,
   snapshotName,
   snapshotPath,
   unfinishedSnapshotName,
   verifySnapshotFile,
-} from "./snapshot-file.ts";
+} from "./snapshots/snapshot-file.ts";
 
 /** Data in a directory that differs from what was written. */
 export type Damage = {

@@ -1,9 +1,9 @@
 // Compaction: the log begins later, keeps what follows, and gives its segments back, whatever moment a crash or a read chooses.
 
 import { describe, expect, test } from "vitest";
-import { openFileLogStorage } from "../src/file-log-storage.ts";
-import type { FileSystem } from "../src/file-system.ts";
-import { endOfContent } from "../src/segment-scan.ts";
+import { openFileLogStorage } from "../src/log/file-log-storage.ts";
+import type { FileSystem } from "../src/disk/file-system.ts";
+import { endOfContent } from "../src/log/segment-scan.ts";
 import { codeOfRejection, command, commands, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 

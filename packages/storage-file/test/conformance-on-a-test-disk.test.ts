@@ -9,9 +9,9 @@ import {
   type StorageCrash,
 } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
-import { openFileLogStorage } from "../src/file-log-storage.ts";
-import { openFileSnapshotStore } from "../src/file-snapshot-store.ts";
-import type { FileSystem } from "../src/file-system.ts";
+import { openFileLogStorage } from "../src/log/file-log-storage.ts";
+import { openFileSnapshotStore } from "../src/snapshots/file-snapshot-store.ts";
+import type { FileSystem } from "../src/disk/file-system.ts";
 import { crashImages, diskWith, recording, type Step } from "./recorded-disk.ts";
 import { TestDisk } from "./test-disk.ts";
 

@@ -3,9 +3,9 @@
 
 import { crc32 } from "node:zlib";
 import type { LogStorage, SnapshotStore, StoreIdentity } from "@quorate/contracts";
-import { openFileLogStorage } from "../src/file-log-storage.ts";
-import { openFileSnapshotStore } from "../src/file-snapshot-store.ts";
-import type { FileSystem } from "../src/file-system.ts";
+import { openFileLogStorage } from "../src/log/file-log-storage.ts";
+import { openFileSnapshotStore } from "../src/snapshots/file-snapshot-store.ts";
+import type { FileSystem } from "../src/disk/file-system.ts";
 import {
   apply,
   type Change,

@@ -3,7 +3,7 @@
 
 import type { LogStorage } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { openFileLogStorage } from "../src/file-log-storage.ts";
+import { openFileLogStorage } from "../src/log/file-log-storage.ts";
 import { apply, emptyState, mulberry, randomBase, randomWrite, type State } from "./histories.ts";
 import { findIn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";

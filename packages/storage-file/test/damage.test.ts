@@ -1,8 +1,8 @@
 // Damage to what was durable is never taken for a torn write: the store refuses to open and says where and what.
 
 import { beforeAll, describe, expect, test } from "vitest";
-import { batchMagic, SEGMENT_HEADER_BYTES } from "../src/format.ts";
-import { endOfContent } from "../src/segment-scan.ts";
+import { batchMagic, SEGMENT_HEADER_BYTES } from "../src/log/format.ts";
+import { endOfContent } from "../src/log/segment-scan.ts";
 import {
   codeOfRejection,
   command,

@@ -11,7 +11,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { nodeFileSystem } from "../src/file-system.ts";
+import { nodeFileSystem } from "../src/disk/file-system.ts";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { codeOfRejection, command, findIn } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";

@@ -9,7 +9,7 @@ import {
   getBatchHeader,
   putBatchHeader,
   viewOf,
-} from "../src/format.ts";
+} from "../src/log/format.ts";
 
 const sizeBytes = 64 * 1024;
 const logId = new Uint8Array(16).fill(7);

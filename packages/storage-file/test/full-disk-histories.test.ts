@@ -14,9 +14,9 @@ import {
   type SnapshotStore,
 } from "@quorate/contracts";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { openFileLogStorage } from "../src/file-log-storage.ts";
-import { openFileSnapshotStore } from "../src/file-snapshot-store.ts";
-import type { FileSystem } from "../src/file-system.ts";
+import { openFileLogStorage } from "../src/log/file-log-storage.ts";
+import { openFileSnapshotStore } from "../src/snapshots/file-snapshot-store.ts";
+import type { FileSystem } from "../src/disk/file-system.ts";
 import { inspectLogOn } from "../src/inspect.ts";
 import type { FileLogEvent } from "../src/options.ts";
 import {

@@ -4,9 +4,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { encodeSegmentHeader, FORMAT_VERSION, SEGMENT_HEADER_BYTES } from "../src/format.ts";
-import { hardStateFileName, HardStateSlots } from "../src/hard-state-slots.ts";
-import { endOfContent } from "../src/segment-scan.ts";
+import { encodeSegmentHeader, FORMAT_VERSION, SEGMENT_HEADER_BYTES } from "../src/log/format.ts";
+import { hardStateFileName, HardStateSlots } from "../src/log/hard-state-slots.ts";
+import { endOfContent } from "../src/log/segment-scan.ts";
 import { codeOfRejection, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 

@@ -2,8 +2,8 @@
 
 import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { SEGMENT_HEADER_BYTES } from "../src/format.ts";
-import { hardStateFileName as slots } from "../src/hard-state-slots.ts";
+import { SEGMENT_HEADER_BYTES } from "../src/log/format.ts";
+import { hardStateFileName as slots } from "../src/log/hard-state-slots.ts";
 import { inspectLogOn } from "../src/inspect.ts";
 import { codeOfRejection, command, endOfBatches, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";

@@ -2,7 +2,7 @@
 
 import { beforeEach, describe, expect, test } from "vitest";
 import { inspectFileLog, inspectFileSnapshots } from "../src/index.ts";
-import { fileLogStorage } from "../src/file-log-storage.ts";
+import { fileLogStorage } from "../src/log/file-log-storage.ts";
 import { inspectLogOn, inspectSnapshotsOn, type ReportedEntry } from "../src/inspect.ts";
 import { codeOfRejection, command, commands, findOn, storageOn } from "./logs.ts";
 import { snapshotsOn, take } from "./snapshots.ts";

@@ -7,7 +7,7 @@ import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
 import { fileLogStorage } from "../src/index.ts";
-import { lockDirectory } from "../src/lock.ts";
+import { lockDirectory } from "../src/disk/lock.ts";
 import { codeOfRejection, command } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 

@@ -1,8 +1,8 @@
 // What the tests of damage and failure share: small logs, and what a store on a test disk finds.
 
 import type { Entry, EntryId, HardState, LogStorage, StoreIdentity } from "@quorate/contracts";
-import { openFileLogStorage } from "../src/file-log-storage.ts";
-import { BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES, viewOf } from "../src/format.ts";
+import { openFileLogStorage } from "../src/log/file-log-storage.ts";
+import { BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES, viewOf } from "../src/log/format.ts";
 import type { FileLogEvent, FileLogStorageOptions } from "../src/options.ts";
 import type { TestDisk } from "./test-disk.ts";
 

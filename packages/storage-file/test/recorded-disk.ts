@@ -1,7 +1,7 @@
 // Records what a store does to its disk, step by step, and makes of it every disk that a crash could have left behind.
 
 import { basename } from "node:path";
-import type { FileSystem, OpenFile } from "../src/file-system.ts";
+import type { FileSystem, OpenFile } from "../src/disk/file-system.ts";
 import { TestDisk } from "./test-disk.ts";
 
 /** The unit that a disk writes whole or not at all. */

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { blockCrc, encodeSnapshotHeader } from "../src/snapshot-file.ts";
+import { blockCrc, encodeSnapshotHeader } from "../src/snapshots/snapshot-file.ts";
 import { codeOfRejection } from "./logs.ts";
 import { findSnapshotOn } from "./snapshots.ts";
 import { TestDisk } from "./test-disk.ts";

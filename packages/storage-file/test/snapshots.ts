@@ -1,7 +1,7 @@
 // What the tests of snapshots share: small snapshots, and what a store on a test disk finds.
 
 import type { SnapshotPosition, SnapshotStore, StoredSnapshot } from "@quorate/contracts";
-import { openFileSnapshotStore } from "../src/file-snapshot-store.ts";
+import { openFileSnapshotStore } from "../src/snapshots/file-snapshot-store.ts";
 import type { TestDisk } from "./test-disk.ts";
 
 export type FoundSnapshot = { readonly stored: StoredSnapshot; readonly content: Uint8Array };

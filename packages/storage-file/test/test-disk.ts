@@ -3,7 +3,7 @@
 // of a failed sync stays readable, and no later sync makes it durable.
 
 import { basename } from "node:path";
-import type { FileSystem, OpenFile, OpenMode } from "../src/file-system.ts";
+import type { FileSystem, OpenFile, OpenMode } from "../src/disk/file-system.ts";
 
 const sectorBytes = 512;
 

@@ -1,9 +1,9 @@
 // A crash tears the last write in any way it likes: the store comes back with what was durable before, and says so.
 
 import { beforeAll, describe, expect, test } from "vitest";
-import { SEGMENT_HEADER_BYTES } from "../src/format.ts";
+import { SEGMENT_HEADER_BYTES } from "../src/log/format.ts";
 import type { FileLogEvent } from "../src/options.ts";
-import { endOfContent } from "../src/segment-scan.ts";
+import { endOfContent } from "../src/log/segment-scan.ts";
 import { command, commands, type Found, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 

@@ -1,7 +1,7 @@
 // The public API of @quorate/storage-sqlite.
 
-export { sqliteLogStorage } from "./log-storage.ts";
-export type { SqliteLogStorageOptions } from "./log-storage.ts";
-export { sqliteSnapshotStore } from "./snapshot-store.ts";
-export type { SqliteSnapshotStoreOptions } from "./snapshot-store.ts";
+export { sqliteLogStorage } from "./log/log-storage.ts";
+export type { SqliteLogStorageOptions } from "./log/log-storage.ts";
+export { sqliteSnapshotStore } from "./snapshots/snapshot-store.ts";
+export type { SqliteSnapshotStoreOptions } from "./snapshots/snapshot-store.ts";
 export { sqlite } from "./sqlite.ts";

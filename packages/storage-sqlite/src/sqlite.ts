@@ -1,8 +1,8 @@
 // The short form: log and snapshots of one server in one directory.
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
-import { sqliteLogStorage } from "./log-storage.ts";
-import { sqliteSnapshotStore } from "./snapshot-store.ts";
+import { sqliteLogStorage } from "./log/log-storage.ts";
+import { sqliteSnapshotStore } from "./snapshots/snapshot-store.ts";
 
 /**
  * Returns the log storage and the snapshot store of one server in a directory, which is made if it

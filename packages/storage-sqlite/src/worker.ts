@@ -3,11 +3,11 @@
 
 import { parentPort, workerData } from "node:worker_threads";
 import type { ErrorFacts } from "@quorate/contracts";
-import type { DatabasePlace } from "./database.ts";
-import { logDatabase, snapshotDatabase } from "./formats.ts";
-import { LogEngine } from "./log-engine.ts";
-import { SnapshotEngine } from "./snapshot-engine.ts";
-import { translateError } from "./sqlite-errors.ts";
+import type { DatabasePlace } from "./database/database.ts";
+import { logDatabase, snapshotDatabase } from "./database/formats.ts";
+import { LogEngine } from "./log/log-engine.ts";
+import { SnapshotEngine } from "./snapshots/snapshot-engine.ts";
+import { translateError } from "./database/sqlite-errors.ts";
 
 /** `file` is the path of the database, for errors. */
 export type WorkerStart = DatabasePlace & {

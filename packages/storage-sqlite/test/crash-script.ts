@@ -2,9 +2,9 @@
 // watches its system calls knows at every moment which calls were acknowledged.
 
 import { writeSync } from "node:fs";
-import { LogEngine } from "../src/log-engine.ts";
-import type { LogOperation } from "../src/log-protocol.ts";
-import { packEntries } from "../src/log-protocol.ts";
+import { LogEngine } from "../src/log/log-engine.ts";
+import type { LogOperation } from "../src/log/log-protocol.ts";
+import { packEntries } from "../src/log/log-protocol.ts";
 import { crashSteps } from "./crash-steps.ts";
 
 const directory = process.argv[2] ?? "";

@@ -7,8 +7,8 @@ import { DatabaseSync } from "node:sqlite";
 import { Worker } from "node:worker_threads";
 import { describe, expect, test, vi } from "vitest";
 import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
-import { openSqliteLogStorage } from "../src/log-storage.ts";
-import { openSqliteSnapshotStore } from "../src/snapshot-store.ts";
+import { openSqliteLogStorage } from "../src/log/log-storage.ts";
+import { openSqliteSnapshotStore } from "../src/snapshots/snapshot-store.ts";
 import { codeOfRejection, command, findIn, rejectionOf } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 

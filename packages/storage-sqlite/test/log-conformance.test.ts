@@ -3,7 +3,7 @@
 import { logStorageConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
 import { sqliteLogStorage } from "../src/index.ts";
-import { openSqliteLogStorage } from "../src/log-storage.ts";
+import { openSqliteLogStorage } from "../src/log/log-storage.ts";
 import { crashesOfLog, directoryFiles, readOnlyDirectory } from "./medium.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 

@@ -3,7 +3,7 @@
 import { snapshotStoreConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
 import { sqliteSnapshotStore } from "../src/index.ts";
-import { openSqliteSnapshotStore } from "../src/snapshot-store.ts";
+import { openSqliteSnapshotStore } from "../src/snapshots/snapshot-store.ts";
 import { crashesOfSnapshots, directoryFiles, readOnlyDirectory } from "./medium.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 

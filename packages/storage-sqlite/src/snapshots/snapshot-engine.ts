@@ -4,8 +4,8 @@
 
 import { crc32 } from "node:zlib";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
-import { Database, type DatabasePlace } from "./database.ts";
-import { blockBytes, snapshotDatabase } from "./formats.ts";
+import { Database, type DatabasePlace } from "../database/database.ts";
+import { blockBytes, snapshotDatabase } from "../database/formats.ts";
 
 /** Identifies a snapshot in the database. `id` is random, so that blocks of two snapshots cannot be mixed. */
 type SnapshotKey = { readonly number: number; readonly id: string };

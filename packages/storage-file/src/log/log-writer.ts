@@ -11,7 +11,7 @@ import {
 import { queueFull, storageFailed, writeTooLarge } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex, EntryPlace } from "./entry-index.ts";
 import { ensureFile, FileSupply } from "./file-supply.ts";
-import { failedTo, type OpenFile } from "./file-system.ts";
+import { failedTo, type OpenFile } from "../disk/file-system.ts";
 import {
   BATCH_HEADER_BYTES,
   batchKinds,
@@ -21,7 +21,7 @@ import {
   SEGMENT_HEADER_BYTES,
 } from "./format.ts";
 import type { HardStateSlots } from "./hard-state-slots.ts";
-import type { LogSettings } from "./options.ts";
+import type { LogSettings } from "../options.ts";
 import type { RecoveredLog } from "./recovery.ts";
 import { type LogPlace, planSegment, type Segment } from "./segment-files.ts";
 import { type LogEnd, WriteGroup } from "./write-group.ts";

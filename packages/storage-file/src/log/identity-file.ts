@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { StoreIdentity } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, markerFileName } from "@quorate/contracts/adapter-kit";
-import { createFile, failedTo, type Place, readFile } from "./file-system.ts";
+import { createFile, failedTo, type Place, readFile } from "../disk/file-system.ts";
 import { hexOf } from "./format.ts";
 import type { RecoveredLog } from "./recovery.ts";
 import { segmentPath } from "./segment-files.ts";

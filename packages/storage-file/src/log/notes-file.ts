@@ -11,7 +11,7 @@ import {
   writeRefused,
 } from "@quorate/contracts/adapter-kit";
 import type { FileSupply } from "./file-supply.ts";
-import { createFile, failedTo, overwrite, type Place, readFile } from "./file-system.ts";
+import { createFile, failedTo, overwrite, type Place, readFile } from "../disk/file-system.ts";
 import { beginsWith, viewOf } from "./format.ts";
 
 export const notesFileName = "notes.bin";

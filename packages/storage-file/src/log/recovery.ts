@@ -2,7 +2,7 @@
 // rejected.
 
 import { formatUnsupported, logCorrupt } from "@quorate/contracts/adapter-kit";
-import { type FilePart, numbersIn, type Place, readFile } from "./file-system.ts";
+import { type FilePart, numbersIn, type Place, readFile } from "../disk/file-system.ts";
 import {
   batchKinds,
   decodeSegmentHeader,

@@ -4,7 +4,7 @@
 import { join } from "node:path";
 import { asStorageFailure, creationFailed } from "@quorate/contracts/adapter-kit";
 import { ensureFile, type PlannedFile } from "./file-supply.ts";
-import { checkLock, createFile, type LockedPlace, type Place } from "./file-system.ts";
+import { checkLock, createFile, type LockedPlace, type Place } from "../disk/file-system.ts";
 import { encodeSegmentHeader, FORMAT_VERSION } from "./format.ts";
 
 export const segmentName: RegExp = /^segment-(\d{10})\.log$/;

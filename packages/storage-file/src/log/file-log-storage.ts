@@ -28,14 +28,14 @@ import {
   nodeFileSystem,
   numbersIn,
   overwrite,
-} from "./file-system.ts";
+} from "../disk/file-system.ts";
 import { hexOf, LOG_ID_BYTES } from "./format.ts";
 import { HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
 import { readIdentity, refuseOtherLog, storageKind, writeIdentity } from "./identity-file.ts";
 import { readEntries } from "./log-reader.ts";
 import { LogWriter } from "./log-writer.ts";
 import { NotesFile } from "./notes-file.ts";
-import { checkOptions, type FileLogStorageOptions, type LogSettings } from "./options.ts";
+import { checkOptions, type FileLogStorageOptions, type LogSettings } from "../options.ts";
 import { type RecoveredLog, Recovery } from "./recovery.ts";
 import {
   type LogPlace,

@@ -17,8 +17,8 @@ import {
   type LockedPlace,
   nodeFileSystem,
   numbersIn,
-} from "./file-system.ts";
-import { directoryOf } from "./options.ts";
+} from "../disk/file-system.ts";
+import { directoryOf } from "../options.ts";
 import {
   BLOCK_BYTES,
   BlockEncoder,

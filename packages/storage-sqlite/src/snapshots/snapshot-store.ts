@@ -7,9 +7,9 @@ import { crc32 } from "node:zlib";
 import type { SnapshotStore } from "@quorate/contracts";
 import { createSnapshotStore, type SnapshotDisk } from "@quorate/contracts/adapter-kit";
 import { check, shape } from "@quorate/contracts/internal";
-import { blockBytes, snapshotDatabase } from "./formats.ts";
+import { blockBytes, snapshotDatabase } from "../database/formats.ts";
 import type { InstalledSnapshot, SnapshotEngine } from "./snapshot-engine.ts";
-import { WorkerLink } from "./worker-link.ts";
+import { WorkerLink } from "../worker-link.ts";
 
 export type SqliteSnapshotStoreOptions = {
   /** Created if it does not exist. Each server needs its own; it may be the directory of the server's log. */

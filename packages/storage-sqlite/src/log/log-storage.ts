@@ -24,7 +24,7 @@ import {
   writeTooLarge,
 } from "@quorate/contracts/adapter-kit";
 import { check, shape } from "@quorate/contracts/internal";
-import { logDatabase, storageKind } from "./formats.ts";
+import { logDatabase, storageKind } from "../database/formats.ts";
 import type { LogEngine } from "./log-engine.ts";
 import { LogOutline } from "./log-outline.ts";
 import {
@@ -33,8 +33,8 @@ import {
   packEntries,
   unpackEntries,
 } from "./log-protocol.ts";
-import { WorkerLink } from "./worker-link.ts";
-import type { WorkerStart } from "./worker.ts";
+import { WorkerLink } from "../worker-link.ts";
+import type { WorkerStart } from "../worker.ts";
 
 /** The directory of the log, and its limits. All options except `directory` have a default. */
 export type SqliteLogStorageOptions = {

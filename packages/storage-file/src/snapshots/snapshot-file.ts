@@ -12,8 +12,8 @@ import {
   readBytes,
   readFile,
   withFile,
-} from "./file-system.ts";
-import { beginsWith, CRC_BYTES, getUint53, setUint53, viewOf } from "./format.ts";
+} from "../disk/file-system.ts";
+import { beginsWith, CRC_BYTES, getUint53, setUint53, viewOf } from "../log/format.ts";
 
 /** Content bytes of every block except the last. */
 export const BLOCK_BYTES: number = 64 * 1024;

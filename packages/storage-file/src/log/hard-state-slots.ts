@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { EntryId, HardState } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, maxVotedForBytes } from "@quorate/contracts/adapter-kit";
-import { createFile, failedTo, overwrite, type Place, readFile } from "./file-system.ts";
+import { createFile, failedTo, overwrite, type Place, readFile } from "../disk/file-system.ts";
 import { beginsWith, getUint53, hexOf, LOG_ID_BYTES, setUint53, viewOf } from "./format.ts";
 import type { RecoveredLog } from "./recovery.ts";
 

@@ -12,8 +12,8 @@ import type {
   StoreIdentity,
   TermRun,
 } from "@quorate/contracts";
-import { Database, type DatabasePlace } from "./database.ts";
-import { logDatabase } from "./formats.ts";
+import { Database, type DatabasePlace } from "../database/database.ts";
+import { logDatabase } from "../database/formats.ts";
 import {
   type LogOperation,
   type PackedEntries,

@@ -4,7 +4,7 @@
 import type { Entry, LogRange } from "@quorate/contracts";
 import { checkRange, logCorrupt } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex, EntryPlace } from "./entry-index.ts";
-import { failedTo, type Place, readBytes, withFile } from "./file-system.ts";
+import { failedTo, type Place, readBytes, withFile } from "../disk/file-system.ts";
 import { CRC_BYTES, entryKinds, getRecord, RECORD_OVERHEAD_BYTES, viewOf } from "./format.ts";
 import type { LogWriter } from "./log-writer.ts";
 import { segmentPath } from "./segment-files.ts";
