@@ -1,19 +1,20 @@
-// The short form: log and snapshots of one server in one directory.
+// `files(directory)` opens the log and the snapshots of one server in one directory.
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
 import { fileLogStorage } from "./log/file-log-storage.ts";
 import { fileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 
-/** Everything that a node stores. */
+/** The options `storage` and `snapshots` of a node. */
 export type Files = {
   readonly storage: LogStorage;
   readonly snapshots: { readonly store: SnapshotStore };
 };
 
 /**
- * Returns the log storage and the snapshot store of one server in a directory, which is made if it is missing.
+ * Returns the log storage and the snapshot store of one server. They share a directory, which is
+ * created if it does not exist.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the directory has no name.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` is empty or not a string.
  * @example
  * await startNode({ ...files("./data"), … });
  */

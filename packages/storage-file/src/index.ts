@@ -5,14 +5,4 @@ export { fileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
 export type { FileSnapshotStoreOptions } from "./snapshots/file-snapshot-store.ts";
 export { files } from "./files.ts";
 export type { Files } from "./files.ts";
-export { inspectFileLog, inspectFileSnapshots } from "./inspect.ts";
-export type {
-  Damage,
-  LogInspection,
-  LogReport,
-  ReportedEntry,
-  SegmentReport,
-  SnapshotReport,
-  SnapshotsReport,
-} from "./inspect.ts";
 export type { FileLogEvent, FileLogStorageOptions } from "./options.ts";

@@ -1,5 +1,7 @@
-// Reports the log and the snapshots of a directory and their damage, for people and tools. Never changes anything.
+// Reads the log and the snapshots of a stopped server and reports their contents and damage, for
+// `quorate log verify` and `quorate log show`. It runs the checks of `load`, but changes nothing.
 
+import { resolve } from "node:path";
 import {
   type Entry,
   type EntryId,
@@ -12,12 +14,11 @@ import { asStorageFailure, dataLocked } from "@quorate/contracts/adapter-kit";
 import type { EntryIndex } from "./log/entry-index.ts";
 import { type FileSystem, nodeFileSystem, numbersIn, type Place } from "./disk/file-system.ts";
 import { batchKinds } from "./log/format.ts";
-import { readHardStateSlots, refuseForgottenVote } from "./log/hard-state-slots.ts";
-import { readIdentity, refuseOtherLog } from "./log/identity-file.ts";
+import { readHardStateSlots, checkLogAgainstSlot } from "./log/hard-state-slots.ts";
+import { readIdentity, checkLogAgainstIdentity } from "./log/identity-file.ts";
 import type { LockName } from "./disk/lock.ts";
 import { readEntries } from "./log/log-reader.ts";
 import { readNotes } from "./log/notes-file.ts";
-import { directoryOf } from "./options.ts";
 import { Recovery } from "./log/recovery.ts";
 import { segmentPath } from "./log/segment-files.ts";
 import {
@@ -37,6 +38,7 @@ export type Damage = {
   readonly offset: number;
   readonly expected: string;
   readonly found: string;
+  /** Explains the consequence of the damage to an operator. */
   readonly means: string;
   readonly remedy: string;
 };
@@ -60,17 +62,26 @@ export type LogReport = {
   /** See `LogStorage.writeNotes`. Undefined if there are none, or if they are damaged. */
   readonly notes: string | undefined;
   readonly hardState: HardState;
-  /** The entry before the first one of the log, or before the first readable one if the log is damaged. */
+  /**
+   * The entry before the first one of the log, or before the first readable one if the log is
+   * damaged.
+   */
   readonly base: EntryId;
   /** The last entry, or the last one before the damage. Equals `base` if the log is empty. */
   readonly last: EntryId;
   readonly configurations: readonly Entry[];
   readonly segments: readonly SegmentReport[];
-  /** The remains of a write that was torn by a crash and never acknowledged. The next start removes them. */
+  /**
+   * The remains of a write that was torn by a crash and never acknowledged. The next start removes
+   * them.
+   */
   readonly torn:
     | { readonly file: string; readonly offset: number; readonly bytes: number }
     | undefined;
-  /** Whether the log ends with a seal. Damage to the last write is then not mistaken for a torn write. */
+  /**
+   * Whether the log ends with a seal. Damage to the last write is then not mistaken for a torn
+   * write.
+   */
   readonly isSealed: boolean;
   /** Undefined if the log is intact. */
   readonly damage: Damage | undefined;
@@ -112,68 +123,60 @@ const readAtOnceBytes = 1024 * 1024;
 
 const meanings: Readonly<Record<string, string>> = {
   QUORATE_LOG_CORRUPT:
-    "The damaged data was acknowledged, or is needed to verify data that was. It is not a torn write, which would be removed without loss.",
+    "The damaged data was acknowledged, or is needed to verify data that was. " +
+    "It is not a torn write, which would be removed without loss.",
   QUORATE_SNAPSHOT_CORRUPT:
-    "The log entries that the snapshot includes have been deleted, so the state cannot be rebuilt from this directory.",
+    "The log entries that the snapshot includes have been deleted, " +
+    "so the state cannot be rebuilt from this directory.",
   QUORATE_FORMAT_UNSUPPORTED:
     "The file was written by a later version of the program, or its version number is damaged.",
 };
 
 /**
- * Reads and verifies the whole log of a stopped server, without changing anything. Damage is part of the result and is not
- * thrown.
+ * Reads and verifies the whole log of a stopped server. Damage is reported in the result.
  *
- * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, since it changes the log;
+ * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, and
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
  */
-export async function inspectFileLog(options: {
-  readonly directory: string;
-}): Promise<LogInspection> {
-  return inspectLogOn(directoryOf(options), nodeFileSystem);
+export function inspectFileLog(
+  directory: string,
+  fileSystem: FileSystem = nodeFileSystem,
+): Promise<LogInspection> {
+  return whileUnlocked({ fileSystem, directory: resolve(directory) }, "lock", inspectLog);
 }
 
 /**
- * Reads and verifies all snapshots of a stopped server, without changing anything. Damage is part of the result and is not
- * thrown.
+ * Reads and verifies all snapshots of a stopped server. Damage is reported in the result.
  *
- * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, since it replaces snapshots;
+ * @throws QuorateError `QUORATE_DATA_LOCKED` if a running server uses the directory, and
  * `QUORATE_STORAGE_FAILED` if a file cannot be read.
  */
-export async function inspectFileSnapshots(options: {
-  readonly directory: string;
-}): Promise<SnapshotsReport> {
-  return inspectSnapshotsOn(directoryOf(options), nodeFileSystem);
-}
-
-/** Like `inspectFileLog`, with any file system. */
-export function inspectLogOn(directory: string, fileSystem: FileSystem): Promise<LogInspection> {
-  return whileUnlocked({ fileSystem, directory }, "lock", inspectLog);
-}
-
-/** Like `inspectFileSnapshots`, with any file system. */
-export function inspectSnapshotsOn(
+export function inspectFileSnapshots(
   directory: string,
-  fileSystem: FileSystem,
+  fileSystem: FileSystem = nodeFileSystem,
 ): Promise<SnapshotsReport> {
-  return whileUnlocked({ fileSystem, directory }, "snapshot-lock", async (place, names) => {
-    const snapshots: SnapshotReport[] = [];
-    for (const index of numbersIn(names, snapshotName)) {
-      const file = snapshotPath(place, index);
-      const [snapshot, ofHeader] = await orDamage(() => openSnapshotFile(place, index));
-      const [, ofContent] = await orDamage(
-        async () => snapshot && verifySnapshotFile(fileSystem, snapshot),
-      );
-      snapshots.push({ file, index, stored: snapshot?.stored, damage: ofHeader ?? ofContent });
-    }
-    return {
-      directory,
-      snapshots,
-      unfinished: names.filter((name) => unfinishedSnapshotName.test(name)),
-    };
-  });
+  const place = { fileSystem, directory: resolve(directory) };
+  return whileUnlocked(place, "snapshot-lock", inspectSnapshots);
 }
 
-/** Runs a function that reads the files of a directory. Throws if a store had the directory open before or afterwards. */
+async function inspectSnapshots(place: Place, names: readonly string[]): Promise<SnapshotsReport> {
+  const snapshots: SnapshotReport[] = [];
+  for (const index of numbersIn(names, snapshotName)) {
+    const [snapshot, ofHeader] = await orDamage(() => openSnapshotFile(place, index));
+    const [, ofContent] = await orDamage(async () => {
+      if (snapshot !== undefined) await verifySnapshotFile(place.fileSystem, snapshot);
+    });
+    const file = snapshotPath(place, index);
+    snapshots.push({ file, index, stored: snapshot?.stored, damage: ofHeader ?? ofContent });
+  }
+  const unfinished = names.filter((name) => unfinishedSnapshotName.test(name));
+  return { directory: place.directory, snapshots, unfinished };
+}
+
+/**
+ * Runs `look` on the files of a directory. Throws `QUORATE_DATA_LOCKED` if the directory is locked
+ * before or after the run, because the writes of a running server would look like damage.
+ */
 async function whileUnlocked<Result>(
   { fileSystem, directory }: Place,
   lockName: LockName,
@@ -200,13 +203,14 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
   const [slot, ofSlots] = await orDamage(() => readHardStateSlots(place, names));
   const [log, ofLog] = await orDamage(() => recovery.run(slot?.base.index));
   const [, betweenFiles] = await orDamage(async () => {
-    refuseOtherLog(place, identity, log);
-    refuseForgottenVote(place, slot, log);
+    checkLogAgainstIdentity(place, identity, log);
+    checkLogAgainstSlot(place, slot, log);
   });
   const { index, hardState, configurations } = recovery.replay;
   // The log may lack the record of an early compaction.
-  if (slot !== undefined && betweenFiles === undefined && index.has(slot.base))
+  if (slot !== undefined && betweenFiles === undefined && index.has(slot.base)) {
     index.compactTo(slot.base);
+  }
   const unread = { sizeBytes: 0, usedBytes: 0, state: "unread" } as const;
   const isTorn = log !== undefined && log.tornBytes > 0;
   const report: LogReport = {
@@ -214,7 +218,7 @@ async function inspectLog(place: Place, names: readonly string[]): Promise<LogIn
     identity: identity?.identity,
     notes,
     hardState,
-    base: index.baseOfPlaces,
+    base: index.readableBase,
     last: { index: index.lastIndex, term: index.lastTerm },
     configurations: configurations.filter((entry) => index.has(entry)),
     segments: recovery.segmentIds.map((id) => ({
@@ -237,20 +241,20 @@ async function* entriesOf(
   range: IndexRange,
 ): AsyncIterable<ReportedEntry> {
   const lastIndex = Math.min(range.lastIndex, index.lastIndex);
-  for (let next = Math.max(range.firstIndex, index.baseOfPlaces.index + 1); next <= lastIndex; ) {
+  for (let next = Math.max(range.firstIndex, index.readableBase.index + 1); next <= lastIndex; ) {
     const entries = await readEntries(
       { place, index },
       { firstIndex: next, lastIndex, maxBytes: readAtOnceBytes },
     );
     for (const entry of entries) {
-      const { segmentId, offset } = index.placeAt(entry.index);
+      const { segmentId, offset } = index.locationOf(entry.index);
       yield { ...entry, file: segmentPath(place, segmentId), offset };
       next = entry.index + 1;
     }
   }
 }
 
-/** Returns the result, or the damage that its error reports. Throws other errors. */
+/** Returns the result of `read`, or the damage that `read` has found. Throws all other errors. */
 async function orDamage<Value>(
   read: () => Promise<Value>,
 ): Promise<[value?: Value | undefined, damage?: Damage]> {

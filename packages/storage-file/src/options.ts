@@ -3,28 +3,34 @@
 import { resolve } from "node:path";
 import { check, shape } from "@quorate/contracts/internal";
 
-/** An event for the server's log. */
+/** An event that an operator should see, usually in the server's diagnostic log. */
 export type FileLogEvent =
   | {
-      /** During `load`: removed the remains of a write that was torn by a crash and never acknowledged. */
+      /**
+       * During `load`: removed the remains of a write that was torn by a crash and never
+       * acknowledged.
+       */
       readonly type: "tornWriteRemoved";
       readonly file: string;
-      /** The end of the log after the removal. */
+      /** The offset in the file at which the log now ends. */
       readonly offset: number;
       readonly bytes: number;
     }
   | {
       /**
-       * The next segment or the file of the notes could not be created, usually because the disk is full. Writing continues for
-       * `remainingBytes`. If the disk is full, the store reports that space runs short, retries, and delays writes if
-       * necessary. For other reasons, the store fails when the segment is needed.
+       * The next segment or the file of the notes could not be created. The log can still take
+       * `remainingBytes`.
+       *
+       * If the disk is full, the store sets `isShortOfSpace`, retries, and delays the writes that
+       * do not fit. After any other error, the store fails if it still cannot create the file when
+       * the file is needed.
        */
       readonly type: "nextSegmentFailed";
       readonly file: string;
       /** The system's error code, such as `ENOSPC`. */
       readonly reason: string;
       readonly remainingBytes: number;
-      /** The remedy. */
+      /** Tells the operator what to do. */
       readonly hint: string;
     }
   | {
@@ -37,16 +43,22 @@ export type FileLogEvent =
 export type FileLogStorageOptions = {
   /** Directory of the log, created if it does not exist. Each server needs its own. */
   readonly directory: string;
-  /** Size of a segment file, allocated at once. 8 KiB to 1 GiB, default 8 MiB. A larger write gets a larger segment. */
+  /**
+   * Size of a segment file, allocated at once. 8 KiB to 1 GiB, default 8 MiB. A larger write gets a
+   * larger segment.
+   */
   readonly segmentBytes?: number | undefined;
-  /** Maximum bytes of queued writes. Further writes are rejected with `QUORATE_BUSY`. At least 1 MiB, default 256 MiB. */
+  /**
+   * Maximum bytes of queued writes. Further writes are rejected with `QUORATE_BUSY`. At least 1
+   * MiB, default 256 MiB.
+   */
   readonly maxQueuedBytes?: number | undefined;
   /**
-   * Time without writes after which a seal is written. Damage to the last write is then not mistaken for a torn write. 1 to
-   * 60,000 ms, default 100 ms.
+   * Time without writes after which the log is sealed. After a seal, damage to the last write is
+   * detected instead of being mistaken for a torn write. 1 to 60,000 ms, default 100 ms.
    */
   readonly sealAfterMs?: number | undefined;
-  /** Receives events of `load`, and one event for each segment that could not be created ahead of time. Must not throw. */
+  /** Receives the events of the store. Must not throw. */
   readonly onEvent?: ((event: FileLogEvent) => void) | undefined;
 };
 
@@ -70,7 +82,10 @@ const logOptions = object<FileLogStorageOptions>({
 
 const hint = "Correct this option of the store. The options after it were not checked yet.";
 
-/** Validates the options and applies defaults. Throws `QUORATE_OPTIONS_INVALID` for the first invalid option. */
+/**
+ * Validates the options and applies defaults. Throws `QUORATE_OPTIONS_INVALID` for the first
+ * invalid option.
+ */
 export function checkOptions(options: FileLogStorageOptions): LogSettings {
   check(logOptions, { name: "", value: options, hint });
   return {

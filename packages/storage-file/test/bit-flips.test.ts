@@ -1,4 +1,5 @@
-// Every bit of a whole store turned over, one at a time: the store says which file is damaged, or finds what was there before.
+// Flips every bit of a store, one at a time. The store must name the damaged file, or return the
+// same data as before.
 
 import type { Entry } from "@quorate/contracts";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -15,7 +16,10 @@ const identity = {
   incarnation: "i1",
 };
 
-/** A compacted log of one segment and the next one made ahead, its snapshot and its identity: more than 16 KiB in all. */
+/**
+ * A store of more than 16 KiB: a compacted log with one used and one spare segment, a snapshot, and
+ * an identity.
+ */
 let disk: TestDisk;
 
 beforeAll(async () => {
@@ -57,7 +61,7 @@ function configuration(index: number, term: number): Entry {
 
 type Outcomes = { readonly detected: ReadonlyMap<string, number>; readonly harmless: number };
 
-/** Turns over every bit of a file and looks each time; fails if something else is found than before. */
+/** Flips each bit of a file and loads the store each time. Fails if a load returns changed data. */
 async function flipEveryBit(
   name: string,
   look: (copy: TestDisk) => Promise<unknown>,
@@ -73,21 +77,23 @@ async function flipEveryBit(
     const flipped = bytes.slice();
     flipped[at] = (flipped[at] ?? 0) ^ (1 << (bit & 7));
     const copy = new TestDisk();
-    for (const other of disk.fileNames)
+    for (const other of disk.fileNames) {
       copy.replace(other, other === name ? flipped : disk.bytesOf(other));
+    }
     const outcome = await look(copy).then(JSON.stringify, codeOfDamage);
-    if (typeof outcome === "object")
+    if (typeof outcome === "object") {
       detected.set(outcome.code, (detected.get(outcome.code) ?? 0) + 1);
-    else if (outcome === original) harmless += 1;
-    else
+    } else if (outcome === original) harmless += 1;
+    else {
       throw new Error(
         `bit ${bit & 7} of byte ${at} of ${name} changes what is found:\n${outcome}\n${original}`,
       );
+    }
   }
   return { detected, harmless };
 }
 
-/** The code of an error that names the file and a remedy; anything else is thrown on. */
+/** Returns the code of an error that names the file and a remedy. Rethrows any other error. */
 function codeOfDamage(error: unknown): { readonly code: string } {
   if (
     error instanceof Error &&

@@ -1,4 +1,5 @@
-// Compaction: the log begins later, keeps what follows, and gives its segments back, whatever moment a crash or a read chooses.
+// Compaction keeps the entries after the base and deletes unneeded segments, even during a crash or
+// a read.
 
 import { describe, expect, test } from "vitest";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
@@ -10,7 +11,7 @@ import { TestDisk } from "./test-disk.ts";
 const segmentName = /^segment-\d+\.log$/;
 const name = (segmentId: number): string => `segment-${String(segmentId).padStart(10, "0")}.log`;
 
-/** The ids of the segments that are there. */
+/** Returns the ids of the existing segments. */
 function segmentIds(disk: TestDisk): readonly number[] {
   return disk.fileNames
     .filter((one) => segmentName.test(one))
@@ -33,7 +34,7 @@ async function compactedLog(): Promise<TestDisk> {
 const kept = commands({ firstIndex: 41, lastIndex: 60, term: 1, bytes: 5000 });
 
 describe("a compacted log", () => {
-  test("gives back the segments that hold nothing but what was compacted, and no other", async () => {
+  test("deletes exactly the segments that hold only compacted entries", async () => {
     const disk = await compactedLog();
     expect(Math.min(...segmentIds(disk))).toBe(4);
     expect(await findOn(disk)).toMatchObject({ base: { index: 40, term: 1 }, entries: kept });
@@ -66,7 +67,7 @@ describe("a compacted log", () => {
       most = Math.max(most, segmentIds(disk).length);
     }
     await storage.close();
-    // What is kept, what is compacted next, the segment that is made ahead, and those that are being deleted.
+    // The bound counts the segments that are kept, compacted next, spare, or being deleted.
     expect(most).toBeLessThanOrEqual(6);
     expect(Math.max(...segmentIds(disk))).toBeGreaterThan(60);
     expect((await findOn(disk)).entries).toEqual(
@@ -74,7 +75,7 @@ describe("a compacted log", () => {
     );
   });
 
-  test("that holds no entry keeps one segment, and what it knows besides", async () => {
+  test("that holds no entry keeps one segment, and the rest of its state", async () => {
     const disk = new TestDisk();
     const storage = storageOn(disk);
     await storage.load();
@@ -94,7 +95,7 @@ describe("a compacted log", () => {
     expect((await findOn(disk)).entries).toEqual([command(5001, 9)]);
   });
 
-  test("needs no memory of what lies before it, however high its indexes are", async () => {
+  test("uses no memory for compacted entries, however high its indexes are", async () => {
     const disk = new TestDisk();
     const storage = storageOn(disk);
     await storage.load();
@@ -129,7 +130,7 @@ describe("a compacted log", () => {
     });
   });
 
-  test("refuses a base that is none", async () => {
+  test("rejects an invalid base", async () => {
     const storage = storageOn(new TestDisk());
     await storage.load();
     expect(await codeOfRejection(storage.compact({ index: 1.5, term: 1 }))).toBe(
@@ -151,8 +152,9 @@ describe("segments that are no longer needed", () => {
     for (const one of log) await storage.write({ entries: [one] });
     const steps: string[] = [];
     disk.onOperation = (operation, file) => {
-      if (operation === "remove" || operation === "syncDirectory")
+      if (operation === "remove" || operation === "syncDirectory") {
         steps.push(`${operation} ${file}`);
+      }
     };
     await storage.compact({ index: 30, term: 1 });
     await storage.close();
@@ -290,12 +292,13 @@ describe("damage to a compacted log", () => {
     expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_LOG_CORRUPT");
   });
 
-  test("of a log of one segment, any bit of it, is refused, or it is harmless", async () => {
+  test("in any bit of a single segment is rejected or harmless", async () => {
     const disk = new TestDisk();
     const storage = storageOn(disk);
     await storage.load();
-    for (const one of commands({ firstIndex: 1, lastIndex: 30, term: 1, bytes: 5000 }))
+    for (const one of commands({ firstIndex: 1, lastIndex: 30, term: 1, bytes: 5000 })) {
       await storage.write({ entries: [one] });
+    }
     await storage.compact({ index: 29, term: 1 });
     await storage.compact({ index: 100, term: 2 });
     await storage.close();
@@ -305,7 +308,7 @@ describe("damage to a compacted log", () => {
     const whole = disk.bytesOf(name(segmentId));
     const end = endOfContent(whole, 4096);
     const checkpointEnd = 4096 + 200;
-    // The data in the middle is like that of any log; what matters here is how the log begins and how it ends.
+    // Skip the middle, which other tests cover. Only the beginning and the end are special here.
     for (let at = 4096; at < end; at += at === checkpointEnd ? end - 500 - at : 1) {
       const damaged = new TestDisk();
       for (const one of disk.fileNames) damaged.replace(one, disk.bytesOf(one));
@@ -317,12 +320,13 @@ describe("damage to a compacted log", () => {
   });
 });
 
-test("a log whose first segment is gone although nothing was compacted is refused, and says what is missing", async () => {
+test("a log whose first segment is gone although nothing was compacted is refused, and the error names the missing segment", async () => {
   const disk = new TestDisk();
   const storage = storageOn(disk);
   await storage.load();
-  for (const one of commands({ firstIndex: 1, lastIndex: 60, term: 1, bytes: 5000 }))
+  for (const one of commands({ firstIndex: 1, lastIndex: 60, term: 1, bytes: 5000 })) {
     await storage.write({ entries: [one] });
+  }
   await storage.close();
   disk.replace(name(1), undefined);
   const error: unknown = await findOn(disk).catch((reason: unknown) => reason);
@@ -337,9 +341,11 @@ test("a truncation that reaches into deleted segments, and a segment begun right
   const storage = storageOn(disk);
   await storage.load();
   const term = (index: number): number => Math.ceil(index / 10);
-  for (let index = 1; index <= 40; index += 1)
+  for (let index = 1; index <= 40; index += 1) {
     await storage.write({ entries: [command(index, term(index), 5000)] });
-  // The log now ends with an old entry, and votes fill the rest of the segment, so that the next checkpoint names it.
+  }
+  // The log now ends with an old entry, and votes fill the rest of the segment, so that the next
+  // checkpoint names it.
   await storage.write({ truncateFrom: 16, entries: [] });
   const first = Math.max(...segmentIds(disk));
   const longName = "n".repeat(500);
@@ -350,9 +356,10 @@ test("a truncation that reaches into deleted segments, and a segment begun right
   const all = disk.clone();
   await storage.compact({ index: 16, term: 90 });
   await storage.close();
-  // As if the power had failed when only the segments before the truncation were gone.
-  for (const id of segmentIds(all).filter((one) => one >= first))
+  // Simulate a loss of power after only the segments before the truncation were deleted.
+  for (const id of segmentIds(all).filter((one) => one >= first)) {
     if (!disk.fileNames.includes(name(id))) disk.replace(name(id), all.bytesOf(name(id)).slice());
+  }
   expect(segmentIds(disk).toSorted((left, right) => left - right)[0]).toBe(first);
   expect(await findOn(disk)).toMatchObject({
     base: { index: 16, term: 90 },

@@ -1,4 +1,5 @@
-// Both stores under their suites once more, on a disk in memory that can be small and can lose its power at every step.
+// Runs the conformance suites of both stores on an in-memory disk, which can fill up and can lose
+// power at every step.
 
 import {
   callStorage,
@@ -25,8 +26,9 @@ async function* crashesOfLog(
   const steps: Step[] = [];
   const storage = open(recording(new TestDisk(), steps));
   await storage.load();
-  for (const [done, call] of calls.entries())
+  for (const [done, call] of calls.entries()) {
     await noted(steps, done, () => callStorage(storage, call));
+  }
   await storage.close();
   yield* crashesOf(steps);
 }

@@ -1,4 +1,4 @@
-// Both stores under the suites that define their ports; the log with small segments, so that it spans many of them.
+// Runs the conformance suites of both stores. The segments are small, so that a log spans many.
 
 import { snapshotStoreConformance, logStorageConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";

@@ -1,5 +1,8 @@
-// A crash at every point of a store's life, with everything that a disk may make of what was not synced. QUORATE_CRASH_POINTS=full
-// tries more: unfinished files cut at every byte, many more crashes in recoveries, and QUORATE_CRASH_SCRIPTS scripts (20).
+// Crashes a store at every step of a script, with every state in which a disk may leave unsynced
+// data.
+//
+// QUORATE_CRASH_POINTS=full tries more: unfinished files cut at every byte, many more crashes
+// during recovery, and QUORATE_CRASH_SCRIPTS scripts (default 20).
 
 import { beforeAll, describe, expect, test } from "vitest";
 import {
@@ -19,12 +22,12 @@ import {
 } from "./recorded-disk.ts";
 
 const everywhere = process.env["QUORATE_CRASH_POINTS"] === "full";
-/** Of the places where a write can be cut off, and of the crashes in further scripts, one in so many is tried. */
+/** Only every nth cut write, and every nth crash of the additional scripts, is tried. */
 const tryEvery = everywhere || process.env["CI"] === "true" ? 1 : 11;
 const operations = 200;
-/** Every so many crashes, the recovery itself crashes too. */
+/** After every nth crash, the recovery crashes too. */
 const recoveryEvery = everywhere ? 10 : 150;
-/** After every so many steps, a second process goes on. */
+/** After every nth step, a second process takes over. */
 const secondLifeEvery = everywhere ? 1 : 5;
 const moreSeeds = Array.from(
   { length: Number(process.env["QUORATE_CRASH_SCRIPTS"] ?? (everywhere ? 20 : 2)) },
@@ -37,7 +40,9 @@ beforeAll(async () => {
   script = await recordScript(1, operations);
 });
 
-/** Recovers from every crash of a kind, or from one in `sampleEvery`; returns how many crashes there are. */
+/**
+ * Recovers from every crash of a kind, or from one in `sampleEvery`. Returns the number of crashes.
+ */
 async function crashEverywhere(
   recorded: RecordedScript,
   kind: CrashKind,
@@ -54,7 +59,7 @@ async function crashEverywhere(
   return crashes;
 }
 
-/** What a recovery found must be found again, wherever that recovery was cut short. */
+/** Crashes a recovery at every step. The next recovery must find the same state. */
 async function crashWhileRecovering(image: CrashImage, found: string): Promise<void> {
   const steps: Step[] = [{ type: "allowed", acknowledged: 0, issued: 0 }];
   expect(await recover(recording(diskWith(image.files), steps))).toBe(found);
@@ -73,7 +78,7 @@ describe("after a crash, everything acknowledged is there and nothing in part", 
     const count = (type: Step["type"]): number =>
       script.steps.filter((step) => step.type === type).length;
     expect(script.states.length).toBeGreaterThan(operations * 0.9);
-    // Segments and snapshots come and go by renaming and removal.
+    // Segments and snapshots are created by a rename, and deleted later.
     expect(count("rename")).toBeGreaterThan(15);
     expect(count("remove")).toBeGreaterThan(15);
     expect(count("sync")).toBeGreaterThan(150);
@@ -87,12 +92,12 @@ describe("after a crash, everything acknowledged is there and nothing in part", 
     expect(await crashEverywhere(script, "cut writes", tryEvery)).toBeGreaterThan(20_000);
   });
 
-  test("whichever of the unsynced sectors were lost", async () => {
+  test("whichever unsynced sectors were lost", async () => {
     expect(await crashEverywhere(script, "lost sectors")).toBeGreaterThan(1000);
   });
 
-  test("when the power fails a process that went on after another one had died", async () => {
-    // What the first process wrote can be read by the second, and need not be durable.
+  test("when the power fails after a second process has taken over from a crashed process", async () => {
+    // The second process can read the writes of the first, even if they are not durable.
     let crashes = 0;
     for (let until = 1; until < script.steps.length; until += secondLifeEvery) {
       const both = await goOnAfter(script, until);
@@ -104,7 +109,7 @@ describe("after a crash, everything acknowledged is there and nothing in part", 
     expect(crashes).toBeGreaterThan(1000);
   });
 
-  test.each(moreSeeds)("in the life of seed %i", async (seed) => {
+  test.each(moreSeeds)("in the script of seed %i", async (seed) => {
     const recorded = await recordScript(seed, operations);
     expect(await crashEverywhere(recorded, "boundaries", tryEvery)).toBeGreaterThan(1000);
     expect(await crashEverywhere(recorded, "lost sectors", tryEvery)).toBeGreaterThan(1000);

@@ -1,5 +1,6 @@
-// A life of a store in some 200 operations, recorded step by step: appends of all sizes, alone and together, terms and votes,
-// truncations, rotations, snapshots with the compactions that follow them, and restarts. And what a crash may leave of it.
+// Runs and records a random script of about 200 operations: appends of all sizes, votes,
+// truncations, new segments, snapshots, compactions and restarts. Also checks the state that a
+// store recovers after a crash in that script.
 
 import { crc32 } from "node:zlib";
 import type { LogStorage, SnapshotStore, StoreIdentity } from "@quorate/contracts";
@@ -20,7 +21,7 @@ import { type CrashImage, diskWith, filesAfter, recording, type Step } from "./r
 import { contentOf, take } from "./snapshots.ts";
 import { TestDisk } from "./test-disk.ts";
 
-/** Small, so that a short script fills many. */
+/** Segments are small, so that a short script fills many. */
 const segmentBytes = 8 * 1024;
 const sizes = { usualBytes: 100, largestBytes: 1800 };
 const identity: StoreIdentity = {
@@ -29,14 +30,16 @@ const identity: StoreIdentity = {
   incarnation: "i1",
 };
 
-/** All that both stores hold. */
+/** The contents of both stores. */
 type Whole = {
   readonly log: State;
   readonly hasIdentity: boolean;
   readonly snapshot: Uint8Array | undefined;
 };
 
-/** A script that was run: what it did to the disk, and the states that it went through, in one line each. */
+/**
+ * The steps that a script made on the disk, and the states that it went through, one line for each.
+ */
 export type RecordedScript = {
   readonly steps: readonly Step[];
   readonly states: readonly string[];
@@ -44,7 +47,7 @@ export type RecordedScript = {
 
 type Stores = { readonly log: LogStorage; readonly snapshots: SnapshotStore };
 
-/** Runs a script that the seed decides. */
+/** Runs the script of a seed. */
 export async function recordScript(seed: number, operations: number): Promise<RecordedScript> {
   const steps: Step[] = [];
   const run = new ScriptRun(recording(new TestDisk(), steps), steps);
@@ -159,8 +162,8 @@ function storesOn(fileSystem: FileSystem): Stores {
 }
 
 /**
- * Lets a new process go on after the first `until` steps of a script: it recovers, writes, and ends. Returns the script that
- * the two processes make together.
+ * Lets a new process take over after the first `until` steps of a script: it recovers, writes, and
+ * ends. Returns the combined script of both processes.
  */
 export async function goOnAfter(
   { steps, states }: RecordedScript,
@@ -177,7 +180,7 @@ export async function goOnAfter(
   const whole = { log: found, hasIdentity: found.identity !== undefined, snapshot: content };
   const write = randomWrite(found, mulberry(until), sizes);
   const after = { ...whole, log: apply(found, { write }) };
-  // From the moment it was reported, what was found is as good as acknowledged.
+  // Once `load` has reported a state, that state must survive like an acknowledged write.
   const reported = states.length;
   both.push({ type: "allowed", acknowledged: reported, issued: reported + 1 });
   await log.write(write);
@@ -187,7 +190,7 @@ export async function goOnAfter(
   return { steps: both, states: [...states, lineOf(whole), lineOf(after)] };
 }
 
-/** Opens a disk as a server does after a crash, reads everything, and says in one line what is there. */
+/** Opens a disk as a server does after a crash, and returns its whole contents as one line. */
 export async function recover(fileSystem: FileSystem): Promise<string> {
   const { log, snapshots } = storesOn(fileSystem);
   try {
@@ -202,7 +205,9 @@ export async function recover(fileSystem: FileSystem): Promise<string> {
   }
 }
 
-/** Fails unless what a crash left recovers to one of the states that are allowed there; returns the state. */
+/**
+ * Recovers from a crash and returns the state. Fails unless that state is allowed at this point.
+ */
 export async function expectRecovered(
   image: CrashImage,
   { states }: RecordedScript,
@@ -215,7 +220,7 @@ export async function expectRecovered(
   });
 }
 
-/** As short as it can be and still tell any two states apart. */
+/** Returns a short line that differs for any two states. */
 function lineOf({ log, hasIdentity, snapshot }: Whole): string {
   let checksum = 0;
   for (const { index, term, kind, data } of log.entries) {
@@ -227,5 +232,7 @@ function lineOf({ log, hasIdentity, snapshot }: Whole): string {
       ? "no snapshot"
       : `snapshot of ${snapshot.length} bytes, ${crc32(snapshot)}`;
   const vote = `term ${hardState.term}, vote ${hardState.votedFor}`;
-  return `${hasIdentity ? "" : "nobody's, "}${vote}, ${entries.length} entries from ${base.index}/${base.term}, ${checksum}, ${kept}`;
+  const owner = hasIdentity ? "" : "no identity, ";
+  const range = `${entries.length} entries from ${base.index}/${base.term}`;
+  return `${owner}${vote}, ${range}, ${checksum}, ${kept}`;
 }

@@ -1,5 +1,5 @@
-// Whatever the moment of a crash, and whatever the disk kept of what was not synced: a store comes back with all that it had
-// acknowledged, and with whole writes only.
+// Crashes a store at random moments, with random parts of the unsynced data lost. The store must
+// recover every acknowledged write, and no partial write.
 
 import type { LogStorage } from "@quorate/contracts";
 import { expect, test } from "vitest";
@@ -35,7 +35,10 @@ test.each(seeds)(
   },
 );
 
-/** Writes, several at a time, until the disk is down or it has been enough. States from the last acknowledged one on. */
+/**
+ * Writes concurrently until the disk crashes or the run ends. Returns the states that a recovery
+ * may find: the last acknowledged state and all later states.
+ */
 async function writeUntilCrash(run: {
   readonly storage: LogStorage;
   readonly disk: TestDisk;
@@ -44,7 +47,7 @@ async function writeUntilCrash(run: {
 }): Promise<readonly State[]> {
   const { storage, disk, random } = run;
   disk.crashAfter(1 + Math.floor(random() * 40));
-  // The first of these is the latest that was acknowledged.
+  // The first state is the last acknowledged state.
   let states: State[] = [run.state];
   let last = run.state;
   const inFlight: Promise<void>[] = [];
@@ -66,7 +69,7 @@ async function writeUntilCrash(run: {
   return states;
 }
 
-/** Fails unless a fresh store on the disk finds one of these states; returns it. */
+/** Returns the state that a new store finds on the disk. Fails unless it is among `states`. */
 async function expectOneOf(disk: TestDisk, states: readonly State[]): Promise<State> {
   const storage = openFileLogStorage(
     { directory: "/disk", segmentBytes, sealAfterMs: 60_000 },
@@ -79,6 +82,6 @@ async function expectOneOf(disk: TestDisk, states: readonly State[]): Promise<St
 }
 
 function noteIfDurable(done: Promise<void>, note: () => void): Promise<void> {
-  // If the disk is down, the step may be there or not.
+  // If the disk has crashed, the change may or may not have reached it.
   return done.then(note, () => undefined);
 }

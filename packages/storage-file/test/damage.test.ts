@@ -1,4 +1,5 @@
-// Damage to what was durable is never taken for a torn write: the store refuses to open and says where and what.
+// Damage to durable data is never mistaken for a torn write. The store refuses to open, and names
+// the file, the offset and the expected data.
 
 import { beforeAll, describe, expect, test } from "vitest";
 import { batchMagic, SEGMENT_HEADER_BYTES } from "../src/log/format.ts";
@@ -21,7 +22,7 @@ const identity = {
 };
 const name = (segmentId: number): string => `segment-${String(segmentId).padStart(10, "0")}.log`;
 
-/** A log of one segment, and one of several. */
+/** A log of one segment. */
 let small: TestDisk;
 let large: TestDisk;
 let smallFound: Found;
@@ -47,14 +48,15 @@ async function severalSegments(): Promise<TestDisk> {
   const disk = new TestDisk();
   const storage = storageOn(disk);
   await storage.load();
-  for (let index = 1; index <= 60; index += 1)
+  for (let index = 1; index <= 60; index += 1) {
     await storage.write({ entries: [command(index, 1, 5000)] });
+  }
   await storage.close();
   expect(disk.fileNames.length).toBeGreaterThanOrEqual(5);
   return disk;
 }
 
-/** A copy of a disk with something done to it. */
+/** Returns a copy of a disk with `damage` applied. */
 function damaged(disk: TestDisk, damage: (copy: TestDisk) => void): TestDisk {
   const copy = disk.clone();
   damage(copy);
@@ -62,7 +64,7 @@ function damaged(disk: TestDisk, damage: (copy: TestDisk) => void): TestDisk {
 }
 
 describe("damage", () => {
-  test("of any bit of a closed log is refused, or it is harmless", async () => {
+  test("of any bit of a closed log is rejected or harmless", async () => {
     const end = endOfBatches(small.bytesOf(name(1)));
     let refused = 0;
     for (let at = 0; at < end; at += at === 52 ? SEGMENT_HEADER_BYTES - 52 : 1) {
@@ -74,7 +76,7 @@ describe("damage", () => {
       if (found === undefined) refused += 1;
       expect(found ?? smallFound, `bit ${at % 8} of byte ${at}`).toEqual(smallFound);
     }
-    // What is harmless is the seal itself: without it the log is as it was, only without its seal.
+    // Only damage to the seal is harmless, because the log before the seal is unchanged.
     const sealStart = Buffer.from(small.bytesOf(name(1))).lastIndexOf(batchMagic);
     expect(refused).toBe(52 + sealStart - SEGMENT_HEADER_BYTES);
   });
@@ -113,7 +115,7 @@ describe("damage", () => {
   });
 
   test("in the form of a write of another history is refused", async () => {
-    // Two futures of one disk: their second writes are alike in number, place and size.
+    // Two copies of one disk diverge. Their second writes have the same number, offset and size.
     const past = new TestDisk();
     const storage = storageOn(past);
     await storage.load();
@@ -210,8 +212,9 @@ describe("segments", () => {
       const used = copy.fileNames.filter(
         (one) => endOfContent(copy.bytesOf(one), SEGMENT_HEADER_BYTES) > SEGMENT_HEADER_BYTES,
       );
-      for (const one of copy.fileNames.filter((each) => each >= (used.toSorted().at(-1) ?? "")))
+      for (const one of copy.fileNames.filter((each) => each >= (used.toSorted().at(-1) ?? ""))) {
         copy.replace(one, undefined);
+      }
     });
     expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_LOG_CORRUPT");
   });

@@ -1,4 +1,5 @@
-// The store in a real directory: what it makes there, what it leaves alone, and what it says when it cannot work there.
+// The store in a real directory: the files that it creates, the files that it leaves alone, and its
+// errors for an unusable directory.
 
 import {
   closeSync,

@@ -1,5 +1,5 @@
-// A write or sync that failed ends the store: nothing is acknowledged, nothing is tried again, everything is refused with
-// the cause and a remedy, until the directory is opened again.
+// A failed write or sync ends the store. Nothing is acknowledged or retried, and every call rejects
+// with the cause and a remedy until the directory is opened again.
 
 import type { LogStorage } from "@quorate/contracts";
 import { describe, expect, test, vi } from "vitest";
@@ -9,12 +9,15 @@ import { TestDisk } from "./test-disk.ts";
 
 const someRange = { firstIndex: 1, lastIndex: 1, maxBytes: 100 };
 
-/** A system error as node throws it. */
+/** Returns a system error like those of Node. */
 function systemError(code: string): Error {
   return Object.assign(new Error(`${code}: the system says no`), { code });
 }
 
-/** Fails every operation of this kind on files with such a name, from now on. Returns the names it failed for. */
+/**
+ * Makes every later operation of this kind fail on matching files. Returns the names of the files
+ * for which it has failed.
+ */
 function failOn(
   disk: TestDisk,
   operation: string,
@@ -96,7 +99,7 @@ describe("after a failed sync", () => {
 });
 
 describe("a full disk", () => {
-  /** Both segments fit; the next one does not. */
+  /** Returns a log on a disk that has no space for a further segment. */
   async function shortOfSpace(): Promise<{
     disk: TestDisk;
     storage: LogStorage;
@@ -112,7 +115,7 @@ describe("a full disk", () => {
     return { disk, storage, events };
   }
 
-  test("is noticed while there is space for half a segment, and said once", async () => {
+  test("is noticed while there is space for half a segment, and reported once", async () => {
     const { disk, storage, events } = await shortOfSpace();
     expect(storage.isShortOfSpace).toBe(true);
     await storage.write({ hardState: { term: 2, votedFor: "n2" }, entries: [command(3, 2, 100)] });
@@ -125,12 +128,12 @@ describe("a full disk", () => {
         hint: expect.stringContaining("A restart is not necessary"),
       },
     ]);
-    // What did not fit takes no space from others.
+    // The file that did not fit was removed, so it occupies no space.
     expect(disk.fileNames.filter((name) => name.endsWith(".tmp"))).toEqual([]);
     await storage.close();
   });
 
-  test("makes writes wait, in order, and reads go on; when there is space, everything does", async () => {
+  test("makes writes wait, in order, while reads continue, and resumes when there is space", async () => {
     const { disk, storage, events } = await shortOfSpace();
     const order: number[] = [];
     const writes = [3, 4].map(async (index) => {
@@ -151,7 +154,7 @@ describe("a full disk", () => {
     expect((await findOn(disk)).entries).toHaveLength(4);
   });
 
-  test("is got over before anything has to wait if space comes back in time", async () => {
+  test("delays no write if space returns in time", async () => {
     const { disk, storage, events } = await shortOfSpace();
     const returned = Promise.withResolvers<void>();
     disk.onOperation = (operation, name) => {
@@ -174,7 +177,7 @@ describe("a full disk", () => {
     expect((await findOn(disk)).entries).toHaveLength(3);
   });
 
-  test("does not keep a store from being closed, nor from being opened: what waited was not written", async () => {
+  test("does not keep a store from being closed, nor from being opened: the waiting writes are dropped", async () => {
     const { disk, storage } = await shortOfSpace();
     const waiting = storage
       .write({ entries: [command(3, 1, 40_000)] })

@@ -1,4 +1,4 @@
-// Log and snapshots of one server in one directory.
+// `files(directory)` keeps the log and the snapshots of a server in one directory.
 import { expect, test } from "vitest";
 import { files } from "../src/index.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";

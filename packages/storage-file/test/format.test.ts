@@ -1,6 +1,7 @@
-// A batch header is valid in its own place alone: not at another offset, not in another segment, not in another log.
+// A batch header is valid only at its own offset, in its own segment, in its own log.
 
 import { expect, test } from "vitest";
+import { viewOf } from "../src/bytes.ts";
 import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
@@ -8,7 +9,6 @@ import {
   encodeSegmentHeader,
   getBatchHeader,
   putBatchHeader,
-  viewOf,
 } from "../src/log/format.ts";
 
 const sizeBytes = 64 * 1024;

@@ -1,8 +1,9 @@
-// On a full disk, the log frees the space that it does not need, and calls that wait for space end when they cannot succeed.
+// On a full disk, the log frees the space that it does not need, and calls that wait for space end
+// when they cannot succeed.
 
 import type { LogStorage } from "@quorate/contracts";
 import { expect, test, vi } from "vitest";
-import { inspectLogOn } from "../src/inspect.ts";
+import { inspectFileLog } from "../src/inspect.ts";
 import { codeOfRejection, command, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 
@@ -20,7 +21,10 @@ async function fullLog(): Promise<{ disk: TestDisk; storage: LogStorage }> {
   return { disk, storage };
 }
 
-/** The directory after a crash, when a compaction to entry 3 has deleted two segments and is not in the log. */
+/**
+ * Returns the disk after a crash during an early compaction to entry 3. Two segments are deleted,
+ * and the log has no record of the compaction.
+ */
 async function compactedEarly(): Promise<TestDisk> {
   const { disk, storage } = await fullLog();
   disk.capacityBytes = 0;
@@ -66,7 +70,7 @@ test("a log that has deleted segments ahead of its compaction is opened on a ful
 });
 
 test("an inspection of such a log reports the base that a start finds", async () => {
-  const { report } = await inspectLogOn("/disk", (await compactedEarly()).fileSystem);
+  const { report } = await inspectFileLog("/disk", (await compactedEarly()).fileSystem);
   expect(report).toMatchObject({
     base: { index: 3, term: 1 },
     last: { index: 3, term: 1 },

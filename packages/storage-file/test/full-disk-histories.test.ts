@@ -1,6 +1,6 @@
-// Random histories on a slow disk that fills and empties, in virtual time: writes of all sizes, truncations, compactions, notes,
-// snapshots, failed operations, closes and crashes overlap with the work that the stores do in the background. SEED repeats a
-// history; SEEDS runs more.
+// Random histories on a slow disk that fills and empties, in virtual time: writes of all sizes,
+// truncations, compactions, notes, snapshots, failed operations, closes and crashes overlap with
+// the work that the stores do in the background. SEED repeats a history; SEEDS runs more.
 
 import { syncBuiltinESMExports } from "node:module";
 import { basename } from "node:path";
@@ -17,7 +17,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
 import { openFileSnapshotStore } from "../src/snapshots/file-snapshot-store.ts";
 import type { FileSystem } from "../src/disk/file-system.ts";
-import { inspectLogOn } from "../src/inspect.ts";
+import { inspectFileLog } from "../src/inspect.ts";
 import type { FileLogEvent } from "../src/options.ts";
 import {
   apply,
@@ -76,7 +76,7 @@ test.each(seeds)(
   },
 );
 
-/** The values that a restart may find: the last acknowledged one, and all later ones. */
+/** The values that a restart may find: the last acknowledged value and all later values. */
 class Allowed<Value> {
   values: Value[];
 
@@ -103,7 +103,10 @@ class History {
   #states = new Allowed(emptyState);
   #notes = new Allowed<string | undefined>(undefined);
   #snapshotIndexes = new Allowed<number | undefined>(undefined);
-  /** Entries that compactions have removed since the start. The log may delete them ahead of waiting writes. */
+  /**
+   * Entries that compactions have removed since the start. The log may delete them ahead of waiting
+   * writes.
+   */
   #compacted: Entry[] = [];
   #calls: Promise<void>[] = [];
   #steps = 0;
@@ -120,7 +123,7 @@ class History {
   async open(): Promise<void> {
     while (this.#steps > 0 && this.#random() < 0.4) await this.#openWithFault();
     this.#mayReject = this.#isClosed = this.#wasToldOfShortage = false;
-    const { report } = await inspectLogOn("/disk", this.#disk.clone().fileSystem);
+    const { report } = await inspectFileLog("/disk", this.#disk.clone().fileSystem);
     const { hardState, log, notes } = await completed(this.#stores.log.load());
     const inspected = [report.hardState, report.base, report.last.index, report.damage];
     const isAgreed = isDeepStrictEqual(inspected, [hardState, log.base, log.lastIndex, undefined]);
@@ -138,11 +141,13 @@ class History {
       state,
       this.#compactedEarly(state, log.base),
     ]);
-    if (!states.some((state) => isDeepStrictEqual(state, this.#state)))
+    if (!states.some((state) => isDeepStrictEqual(state, this.#state))) {
       throw new Error("the log has lost a change");
+    }
     if (!this.#notes.values.includes(notes)) throw new Error("the log has lost its notes");
-    if (!this.#snapshotIndexes.values.includes(snapshot?.index))
+    if (!this.#snapshotIndexes.values.includes(snapshot?.index)) {
       throw new Error("a snapshot was lost");
+    }
     this.#states = new Allowed(this.#state);
     this.#notes = new Allowed(notes);
     this.#snapshotIndexes = new Allowed(snapshot?.index);
@@ -157,9 +162,9 @@ class History {
     else if (choice < 0.53) this.#change({ base: randomBase(this.#state, this.#random) });
     else if (choice < 0.57) this.#writeNotes();
     else if (choice < 0.61) this.#takeSnapshot();
-    else if (choice < 0.71)
+    else if (choice < 0.71) {
       this.#disk.capacityBytes = this.#disk.usedBytes + this.#random() * 2 * segmentBytes;
-    else if (choice < 0.77) this.#disk.capacityBytes = Infinity;
+    } else if (choice < 0.77) this.#disk.capacityBytes = Infinity;
     else if (choice < 0.8) await this.#checkFreedSpace();
     else await vi.advanceTimersByTimeAsync(Math.floor(this.#random() ** 2 * 600));
     const isReported = this.#stores.log.isShortOfSpace === this.#wasToldOfShortage;
@@ -186,7 +191,7 @@ class History {
     await this.#restart();
   }
 
-  /** One of the next operations fails, or ends the process. */
+  /** Makes one of the next disk operations fail or crash the process. */
   #planFault(): void {
     let operations = Math.floor(this.#random() * 25);
     if (this.#random() < 0.5) return this.#disk.crashAfter(operations);
@@ -209,30 +214,36 @@ class History {
     this.#disk.capacityBytes = Infinity;
     await completed(Promise.all(this.#calls));
     await vi.advanceTimersByTimeAsync(2000);
-    if (this.#stores.log.isShortOfSpace || this.#wasToldOfShortage)
+    if (this.#stores.log.isShortOfSpace || this.#wasToldOfShortage) {
       this.problems.push("the shortage did not end");
+    }
   }
 
-  /** After a while, no segment is left before one with a compacted entry, even if writes wait. */
+  /**
+   * Checks that the segments before a compacted entry are eventually deleted, even if writes wait.
+   */
   async #checkFreedSpace(): Promise<void> {
     await vi.advanceTimersByTimeAsync(5000);
     const copy = this.#disk.clone();
-    const { damage, segments } = (await inspectLogOn("/disk", copy.fileSystem)).report;
+    const { damage, segments } = (await inspectFileLog("/disk", copy.fileSystem)).report;
     if (damage !== undefined) this.problems.push(`damage was reported: ${damage.found}`);
     // Without the slots, the inspection also yields the entries that were compacted early.
     copy.replace("hard-state.bin", undefined);
-    const inspection = await inspectLogOn("/disk", copy.fileSystem);
+    const inspection = await inspectFileLog("/disk", copy.fileSystem);
     for await (const { file, offset: _, ...entry } of inspection.entries({
       firstIndex: 1,
       lastIndex: Infinity,
     })) {
       const isCompacted = this.#compacted.some((other) => isDeepStrictEqual(other, entry));
-      if (isCompacted && file !== segments[0]?.file)
+      if (isCompacted && file !== segments[0]?.file) {
         this.problems.push(`the segments before ${file} were not deleted`);
+      }
     }
   }
 
-  /** The state with this base, if that is one of its entries and a compaction has removed it. */
+  /**
+   * Returns the state compacted to `base`, if `base` is among its entries and has been compacted.
+   */
   #compactedEarly(state: State, base: EntryId): State {
     const entry = state.entries.find(
       ({ index, term }) => index === base.index && term === base.term,
@@ -286,8 +297,9 @@ class History {
     if (type === "tornWriteRemoved" || this.#mayReject) return;
     const isShort = type === "nextSegmentFailed";
     if (isShort === this.#wasToldOfShortage) this.problems.push(`${type} was repeated`);
-    if (!isShort && !this.#disk.fileNames.includes(basename(file)))
+    if (!isShort && !this.#disk.fileNames.includes(basename(file))) {
       this.problems.push(`${type} without ${file}`);
+    }
     this.#wasToldOfShortage = isShort;
   }
 

@@ -1,5 +1,6 @@
-// The bytes on disk, written down once: a directory must open for as long as its version is supported, and writing
-// must keep giving these very bytes. If this test fails, the format has changed: give it another version.
+// Compares the log's bytes with the files in golden/. Those files must still load, and the same
+// writes must produce the same bytes. If this test fails, the format has changed and needs a new
+// version.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -42,7 +43,7 @@ function goldenBytes(name: string): Uint8Array {
   return Uint8Array.from(Buffer.from(digits, "hex"));
 }
 
-/** A disk with these bytes at the beginning of its segment, zeros in the rest of the header's page and behind. */
+/** Returns a disk whose segment has this header and these batches, and zeros everywhere else. */
 function diskWith(header: Uint8Array, batches: Uint8Array): TestDisk {
   const disk = new TestDisk();
   const bytes = new Uint8Array(segmentBytes);
@@ -52,7 +53,10 @@ function diskWith(header: Uint8Array, batches: Uint8Array): TestDisk {
   return disk;
 }
 
-/** A golden segment and its slots. The file begins with the 52 bytes of the segment's header that are used. */
+/**
+ * Returns a disk with the golden segment and its slots. The golden file begins with the 52 used
+ * bytes of the segment's header.
+ */
 function goldenDisk(): TestDisk {
   const used = goldenBytes("segment-v2.hex");
   const disk = diskWith(used.subarray(0, 52), used.subarray(52));
@@ -110,7 +114,7 @@ function usedBytes(disk: TestDisk): string {
   return toLines([written.subarray(0, 52), used]);
 }
 
-test("a segment holds what was put in", async () => {
+test("a segment loads with its known contents", async () => {
   expect(await findOn(goldenDisk())).toEqual({
     hardState,
     base: { index: 0, term: 0 },
@@ -176,7 +180,7 @@ test("a log of a later version is refused as such", async () => {
   await storage.close();
 });
 
-/** Sixteen bytes to a line. */
+/** Formats bytes as hexadecimal digits, sixteen bytes to a line. */
 function toLines(parts: readonly Uint8Array[]): string {
   const digits = Buffer.concat(parts).toString("hex");
   return digits.replaceAll(/.{32}/g, "$&\n");

@@ -1,4 +1,4 @@
-// How many flushes writes cost, and what a log that spans segments leaves in its directory.
+// The number of syncs that writes cost, and logs that span several segments.
 
 import { describe, expect, test } from "vitest";
 import { codeOfRejection, command, commands, findIn, findOn, storageOn } from "./logs.ts";
@@ -55,8 +55,9 @@ describe("group commit", () => {
     const storage = storageOn(disk);
     await storage.load();
     const syncs = countSyncs(disk);
-    for (const one of commands({ firstIndex: 1, lastIndex: 10, term: 1 }))
+    for (const one of commands({ firstIndex: 1, lastIndex: 10, term: 1 })) {
       await storage.write({ entries: [one] });
+    }
     expect(syncs.count).toBe(10);
     await storage.close();
   });

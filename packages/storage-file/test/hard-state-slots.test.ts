@@ -1,10 +1,11 @@
-// Term and vote in two slots beside the log: what they notice that the log alone cannot, and what they must not disturb.
+// The slots detect a lost vote that the log alone would miss, and a crash while writing a slot does
+// no harm.
 
 import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { SEGMENT_HEADER_BYTES } from "../src/log/format.ts";
 import { hardStateFileName as slots } from "../src/log/hard-state-slots.ts";
-import { inspectLogOn } from "../src/inspect.ts";
+import { inspectFileLog } from "../src/inspect.ts";
 import { codeOfRejection, command, endOfBatches, findIn, findOn, storageOn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 
@@ -12,7 +13,7 @@ const segment = "segment-0000000001.log";
 const pageBytes = 4096;
 const vote = { term: 2, votedFor: "n2" };
 
-/** A log whose last write is a vote that was acknowledged, just now: it is not sealed. */
+/** Returns an unsealed log whose last write is an acknowledged vote. */
 async function diskWithVote(): Promise<{
   readonly disk: TestDisk;
   readonly start: number;
@@ -43,7 +44,7 @@ function countSyncs(disk: TestDisk): Record<string, number> {
 }
 
 describe("a vote that was acknowledged", () => {
-  test("is not taken for a torn write when the only record of it rots, before any seal", async () => {
+  test("is not mistaken for a torn write when its only record is damaged, before any seal", async () => {
     const { disk, start, end } = await diskWithVote();
     for (let at = start; at < end; at += 1) {
       const rotten = disk.clone();
@@ -61,19 +62,19 @@ describe("a vote that was acknowledged", () => {
     }
   });
 
-  test("is missed when all of the last segment has become zeros", async () => {
+  test("is reported as lost when all of the last segment has become zeros", async () => {
     const { disk } = await diskWithVote();
     disk.bytesOf(segment).fill(0, SEGMENT_HEADER_BYTES);
     expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_LOG_CORRUPT");
   });
 
-  test("is missed when all segments are gone", async () => {
+  test("is reported as lost when all segments are gone", async () => {
     const { disk } = await diskWithVote();
     disk.replace(segment, undefined);
     expect(await codeOfRejection(findOn(disk))).toBe("QUORATE_LOG_CORRUPT");
   });
 
-  test("is missed when an older copy of the segments was put in their place", async () => {
+  test("is reported as lost when an older copy of the segments was put in their place", async () => {
     const older = new TestDisk();
     const storage = storageOn(older);
     await storage.load();
@@ -91,13 +92,13 @@ describe("a vote that was acknowledged", () => {
   test("is in the report of a directory that lost it", async () => {
     const { disk, start } = await diskWithVote();
     disk.bytesOf(segment).fill(0, start);
-    const { report } = await inspectLogOn("/disk", disk.fileSystem);
+    const { report } = await inspectFileLog("/disk", disk.fileSystem);
     expect(report.damage).toMatchObject({ code: "QUORATE_LOG_CORRUPT", offset: start });
   });
 });
 
 describe("the slots", () => {
-  test("are written by turns: whichever one a crash tears or rot takes, the log and the other one go on", async () => {
+  test("are written alternately, and the log loads if either slot is torn or damaged", async () => {
     for (const torn of [0, 1]) {
       const { disk } = await diskWithVote();
       disk.bytesOf(slots).fill(0xa5, torn * pageBytes, torn * pageBytes + 300);
@@ -105,7 +106,7 @@ describe("the slots", () => {
       expect((await findIn(storage)).hardState).toEqual(vote);
       await storage.write({ hardState: { term: 3, votedFor: "n3" }, entries: [] });
       await storage.close();
-      // The torn one is whole again, and now the other one may go.
+      // The load has repaired the torn slot, so the other slot may now be destroyed.
       disk.bytesOf(slots).fill(0xa5, (1 - torn) * pageBytes, (1 - torn) * pageBytes + 300);
       expect((await findOn(disk)).hardState).toEqual({ term: 3, votedFor: "n3" });
     }
@@ -173,13 +174,14 @@ describe("the slots", () => {
     await storage.close();
   });
 
-  test("are written before the vote is acknowledged, and a failure to do so is one of the store", async () => {
+  test("are written before the vote is acknowledged, and a failure to write them fails the store", async () => {
     const disk = new TestDisk();
     const storage = storageOn(disk);
     await storage.load();
     disk.onOperation = (operation, name) => {
-      if (operation === "sync" && name === slots)
+      if (operation === "sync" && name === slots) {
         throw Object.assign(new Error("EIO"), { code: "EIO" });
+      }
     };
     expect(await codeOfRejection(storage.write({ hardState: vote, entries: [] }))).toBe(
       "QUORATE_STORAGE_FAILED",

@@ -1,4 +1,4 @@
-// What a log must hold after a history of writes and compactions, and histories drawn by chance.
+// A model of the log's contents after writes and compactions, and generators of random histories.
 
 import type { Entry, EntryId, HardState, LogWrite } from "@quorate/contracts";
 
@@ -7,7 +7,6 @@ export type State = {
   readonly base: EntryId;
   readonly entries: readonly Entry[];
 };
-/** What is asked of a log: a write, or a compaction. */
 export type Change = { readonly write: LogWrite } | { readonly base: EntryId };
 
 export const emptyState: State = {
@@ -37,14 +36,19 @@ function applyCompaction(state: State, base: EntryId): State {
   return { hardState: state.hardState, base, entries: kept };
 }
 
-/** Mostly an entry of the log; now and then one of another history, or one that has long gone. */
+/**
+ * Returns a base: usually an entry of the log, sometimes a conflicting or already compacted entry.
+ */
 export function randomBase({ hardState, base, entries }: State, random: () => number): EntryId {
   const chosen = entries[Math.floor(random() * entries.length)];
   if (chosen !== undefined && random() < 0.8) return { index: chosen.index, term: chosen.term };
   return { index: Math.max(0, base.index - 3 + Math.floor(random() * 30)), term: hardState.term };
 }
 
-/** Some entries of up to `usualBytes`, now and then one of up to `largestBytes`, often with a truncation before them. */
+/**
+ * Returns a write with entries of up to `usualBytes`, sometimes of up to `largestBytes`. It often
+ * begins with a truncation.
+ */
 export function randomWrite(
   state: State,
   random: () => number,
@@ -65,7 +69,7 @@ export function randomWrite(
   return { hardState: { term, votedFor: `n${count}` }, truncateFrom, entries };
 }
 
-/** Numbers from 0 to 1 that depend on the seed alone. */
+/** Returns a seeded generator of numbers from 0 to 1. */
 export function mulberry(seed: number): () => number {
   let state = seed;
   return () => {

@@ -1,4 +1,4 @@
-// A process of its own that opens a directory, says "open" or the code it was refused with, and stays until it is killed.
+// A program that opens a directory, prints "open" or the error's code, and runs until it is killed.
 
 import { codeOf } from "@quorate/contracts";
 import { fileLogStorage } from "../src/index.ts";

@@ -1,9 +1,8 @@
-// Looking into a directory tells what is there and what is wrong with it, and never changes a byte.
+// An inspection reports the contents and the damage of a directory, and never changes a byte.
 
 import { beforeEach, describe, expect, test } from "vitest";
-import { inspectFileLog, inspectFileSnapshots } from "../src/index.ts";
 import { fileLogStorage } from "../src/log/file-log-storage.ts";
-import { inspectLogOn, inspectSnapshotsOn, type ReportedEntry } from "../src/inspect.ts";
+import { inspectFileLog, inspectFileSnapshots, type ReportedEntry } from "../src/inspect.ts";
 import { codeOfRejection, command, commands, findOn, storageOn } from "./logs.ts";
 import { snapshotsOn, take } from "./snapshots.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
@@ -16,7 +15,9 @@ const identity = {
 };
 const name = (segmentId: number): string => `segment-000000000${segmentId}.log`;
 
-/** Entries 11 to 40 of a log that was compacted to 10, in several segments, and a snapshot at 10. */
+/**
+ * Entries 11 to 40 of a log that was compacted to 10, in several segments, and a snapshot at 10.
+ */
 let disk: TestDisk;
 
 beforeEach(async () => {
@@ -39,7 +40,7 @@ async function entriesIn(
   looked: TestDisk,
   range: { readonly firstIndex: number; readonly lastIndex: number },
 ): Promise<readonly ReportedEntry[]> {
-  const inspection = await inspectLogOn("/disk", looked.fileSystem);
+  const inspection = await inspectFileLog("/disk", looked.fileSystem);
   const found: ReportedEntry[] = [];
   for await (const entry of inspection.entries(range)) found.push(entry);
   return found;
@@ -51,7 +52,7 @@ function contentOfDisk(looked: TestDisk): readonly (readonly [string, Uint8Array
 
 describe("an intact log", () => {
   test("is reported with its owner, term, range and segments", async () => {
-    const { report } = await inspectLogOn("/disk", disk.fileSystem);
+    const { report } = await inspectFileLog("/disk", disk.fileSystem);
     expect(report).toMatchObject({
       directory: "/disk",
       identity,
@@ -70,14 +71,14 @@ describe("an intact log", () => {
     expect(held.at(-1)?.lastIndex).toBe(40);
   });
 
-  test("gives its entries with their places, as far as it holds the range", async () => {
+  test("yields the entries that it has in a range, with their locations", async () => {
     const found = await entriesIn(disk, { firstIndex: 1, lastIndex: 12 });
     expect(found).toMatchObject([command(11, 2, 5000), command(12, 2, 5000)]);
     expect(found[0]?.file).toMatch(/^\/disk\/segment-\d+\.log$/);
     expect(await entriesIn(disk, { firstIndex: 39, lastIndex: 99 })).toHaveLength(2);
   });
 
-  test("is not changed by the look at it, nor is one with a torn write or with damage", async () => {
+  test("is not changed by an inspection, and neither is a torn or damaged log", async () => {
     const torn = disk.clone();
     const last = torn.bytesOf(
       name(
@@ -94,8 +95,8 @@ describe("an intact log", () => {
       looked.onOperation = (operation) => {
         if (operation !== "open") throw new Error(`a look did: ${operation}`);
       };
-      await inspectLogOn("/disk", looked.fileSystem);
-      await inspectSnapshotsOn("/disk", looked.fileSystem);
+      await inspectFileLog("/disk", looked.fileSystem);
+      await inspectFileSnapshots("/disk", looked.fileSystem);
       looked.onOperation = () => {};
       expect(contentOfDisk(looked)).toEqual(before);
     }
@@ -103,7 +104,7 @@ describe("an intact log", () => {
 });
 
 describe("a torn write", () => {
-  test("is reported as what the next start removes, and is no damage", async () => {
+  test("is reported as what the next start removes, and not as damage", async () => {
     const fresh = new TestDisk();
     const log = storageOn(fresh);
     await log.load();
@@ -112,7 +113,7 @@ describe("a torn write", () => {
     await log.close();
     const bytes = crashed.bytesOf(name(1));
     bytes.fill(0xee, 5000, 5100);
-    const { report } = await inspectLogOn("/disk", crashed.fileSystem);
+    const { report } = await inspectFileLog("/disk", crashed.fileSystem);
     expect(report).toMatchObject({
       damage: undefined,
       torn: { file: `/disk/${name(1)}`, offset: expect.any(Number) },
@@ -122,13 +123,13 @@ describe("a torn write", () => {
 });
 
 describe("damage", () => {
-  test("is reported with file, offset and remedy, and what stands before it can still be read", async () => {
-    const segments = (await inspectLogOn("/disk", disk.fileSystem)).report.segments.filter(
+  test("is reported with file, offset and remedy, and the entries before it can still be read", async () => {
+    const segments = (await inspectFileLog("/disk", disk.fileSystem)).report.segments.filter(
       ({ entries }) => entries !== undefined,
     );
     const second = segments[1]?.file.slice("/disk/".length) ?? "";
     disk.bytesOf(second).fill(0, 30_000, 30_001);
-    const { report } = await inspectLogOn("/disk", disk.fileSystem);
+    const { report } = await inspectFileLog("/disk", disk.fileSystem);
     expect(report.damage).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
       file: `/disk/${second}`,
@@ -146,7 +147,7 @@ describe("damage", () => {
 
   test("of a snapshot is reported with the block that fails, beside what its header says", async () => {
     disk.bytesOf("snapshot-0000000000000010.bin").fill(1, 70_000, 70_010);
-    const { snapshots } = await inspectSnapshotsOn("/disk", disk.fileSystem);
+    const { snapshots } = await inspectFileSnapshots("/disk", disk.fileSystem);
     expect(snapshots).toMatchObject([
       {
         index: 10,
@@ -158,7 +159,7 @@ describe("damage", () => {
 
   test("of the identity is reported even if the log is intact", async () => {
     disk.bytesOf("raft-log.file").fill(0x20, 40, 60);
-    const { report } = await inspectLogOn("/disk", disk.fileSystem);
+    const { report } = await inspectFileLog("/disk", disk.fileSystem);
     expect(report.damage).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
       file: "/disk/raft-log.file",
@@ -168,7 +169,7 @@ describe("damage", () => {
 
   test("by a segment that is missing is reported", async () => {
     disk.replace(disk.fileNames.filter((file) => file.endsWith(".log"))[1] ?? "", undefined);
-    const { report } = await inspectLogOn("/disk", disk.fileSystem);
+    const { report } = await inspectFileLog("/disk", disk.fileSystem);
     expect(report.damage?.found).toContain("missing");
   });
 });
@@ -176,35 +177,35 @@ describe("damage", () => {
 describe("a directory that is in use", () => {
   test("is refused, with the process that uses it", async () => {
     disk.holder = "process 42";
-    expect(await codeOfRejection(inspectLogOn("/disk", disk.fileSystem))).toBe(
+    expect(await codeOfRejection(inspectFileLog("/disk", disk.fileSystem))).toBe(
       "QUORATE_DATA_LOCKED",
     );
-    expect(await codeOfRejection(inspectSnapshotsOn("/disk", disk.fileSystem))).toBe(
+    expect(await codeOfRejection(inspectFileSnapshots("/disk", disk.fileSystem))).toBe(
       "QUORATE_DATA_LOCKED",
     );
   });
 
-  test("is refused by a look that a server began beside", async () => {
+  test("is refused if a server opens it during the inspection", async () => {
     disk.onOperation = () => {
       disk.holder = "process 42";
     };
-    expect(await codeOfRejection(inspectLogOn("/disk", disk.fileSystem))).toBe(
+    expect(await codeOfRejection(inspectFileLog("/disk", disk.fileSystem))).toBe(
       "QUORATE_DATA_LOCKED",
     );
   });
 
-  test("is told from one that is not, on a real file system", async () => {
+  test("is distinguished from an unused directory, on a real file system", async () => {
     const directory = temporaryDirectory();
     const storage = fileLogStorage({ directory });
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
-    expect(await codeOfRejection(inspectFileLog({ directory }))).toBe("QUORATE_DATA_LOCKED");
-    await expect(inspectFileSnapshots({ directory })).resolves.toMatchObject({
+    expect(await codeOfRejection(inspectFileLog(directory))).toBe("QUORATE_DATA_LOCKED");
+    await expect(inspectFileSnapshots(directory)).resolves.toMatchObject({
       snapshots: [],
       unfinished: [],
     });
     await storage.close();
-    await expect(inspectFileLog({ directory })).resolves.toMatchObject({
+    await expect(inspectFileLog(directory)).resolves.toMatchObject({
       report: { last: { index: 1, term: 1 } },
     });
   });

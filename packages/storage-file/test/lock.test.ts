@@ -1,5 +1,5 @@
-// One process per directory: a second one is refused at once and told who is there, and no death of the holder leaves the
-// directory locked.
+// Only one process can open a directory. A second process is rejected at once with the holder's
+// process id, and a killed holder never leaves the directory locked.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -17,7 +17,7 @@ afterEach(() => {
   for (const child of children.splice(0)) child.kill("SIGKILL");
 });
 
-/** Starts a process that opens the directory; resolves with the line that it says. */
+/** Starts a process that opens the directory. Resolves with the line that it prints. */
 async function startHolder(
   directory: string,
 ): Promise<{ readonly child: ChildProcess; readonly said: string }> {
@@ -47,7 +47,9 @@ test("a worker of node:cluster locks a directory with a long path", async () => 
     args: [directory],
     execArgv: ["--conditions=quorate-source"],
   };
-  const primary = `const cluster = require("node:cluster"); cluster.setupPrimary(${JSON.stringify(settings)}); cluster.fork();`;
+  const primary = `const cluster = require("node:cluster");
+    cluster.setupPrimary(${JSON.stringify(settings)});
+    cluster.fork();`;
   const child = spawn(process.execPath, ["--eval", primary], {
     stdio: ["ignore", "pipe", "inherit"],
   });
@@ -122,7 +124,7 @@ describe("the lock", () => {
     await second.close();
   });
 
-  test("lets one of many openers in, at most", async () => {
+  test("admits at most one of many concurrent openers", async () => {
     const directory = temporaryDirectory();
     const claims = await Promise.allSettled(
       Array.from({ length: 12 }, async () => lockDirectory(directory, "lock")),
@@ -132,7 +134,7 @@ describe("the lock", () => {
     await Promise.all(held.map(async (claim) => claim.release()));
   });
 
-  test("is free after everybody who tried has given up", async () => {
+  test("is free after all openers have given up", async () => {
     const directory = temporaryDirectory();
     const claims = await Promise.allSettled([
       lockDirectory(directory, "lock"),
@@ -159,8 +161,9 @@ describe("the lock", () => {
     const storage = small(directory);
     await storage.load();
     await storage.write({ entries: [command(1, 1)] });
-    for (const name of readdirSync(directory))
+    for (const name of readdirSync(directory)) {
       if (name.startsWith("lock-")) rmSync(join(directory, name));
+    }
     expect(await codeOfRejection(storage.write({ entries: [command(2, 1, 100_000)] }))).toBe(
       "QUORATE_STORAGE_FAILED",
     );

@@ -1,8 +1,9 @@
-// What the tests of damage and failure share: small logs, and what a store on a test disk finds.
+// Helpers that build small logs on a test disk and read them back.
 
 import type { Entry, EntryId, HardState, LogStorage, StoreIdentity } from "@quorate/contracts";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
-import { BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES, viewOf } from "../src/log/format.ts";
+import { viewOf } from "../src/bytes.ts";
+import { BATCH_HEADER_BYTES, SEGMENT_HEADER_BYTES } from "../src/log/format.ts";
 import type { FileLogEvent, FileLogStorageOptions } from "../src/options.ts";
 import type { TestDisk } from "./test-disk.ts";
 
@@ -13,7 +14,7 @@ export type Found = {
   readonly entries: readonly Entry[];
 };
 
-/** A store on the disk with small segments, which is sealed when it is closed and not before. */
+/** Returns a store with small segments, which is sealed only when it is closed. */
 export function storageOn(
   disk: TestDisk,
   options: Partial<FileLogStorageOptions> = {},
@@ -22,12 +23,16 @@ export function storageOn(
   return openFileLogStorage(settings, disk.fileSystem);
 }
 
-/** The end of the batches of an intact segment. They end with a random checksum, so their last bytes may be zeros. */
+/**
+ * Returns the offset at which the batches of an intact segment end. Searching for zeros would not
+ * work, because the last checksum may end in zeros.
+ */
 export function endOfBatches(segment: Uint8Array): number {
   const bodyBytesAt = 12;
   let end = SEGMENT_HEADER_BYTES;
-  while (segment[end] !== 0)
+  while (segment[end] !== 0) {
     end += BATCH_HEADER_BYTES + viewOf(segment).getUint32(end + bodyBytesAt, true);
+  }
   return end;
 }
 

@@ -1,4 +1,4 @@
-// Records what a store does to its disk, step by step, and makes of it every disk that a crash could have left behind.
+// Records a store's disk operations, and derives every disk image that a crash could leave.
 
 import { basename } from "node:path";
 import type { FileSystem, OpenFile } from "../src/disk/file-system.ts";
@@ -22,7 +22,7 @@ export type Step =
   | { readonly type: "rename"; readonly from: string; readonly to: string }
   | { readonly type: "remove"; readonly name: string }
   | { readonly type: "syncDirectory" }
-  /** From here on a crash may find the states up to this one, and none before the one that was acknowledged. */
+  /** From this step on, a recovery may find any state from `acknowledged` to `issued`. */
   | { readonly type: "allowed"; readonly acknowledged: number; readonly issued: number };
 
 /** The files that a crash left, and the states that may be found in them. */
@@ -30,14 +30,14 @@ export type CrashImage = {
   readonly files: ReadonlyMap<string, Uint8Array>;
   readonly acknowledged: number;
   readonly issued: number;
-  /** For the message of a failure. */
+  /** Describes the crash, for the message of a failed test. */
   readonly what: string;
 };
 
 /** Which crashes to try. */
 export type CrashKind = "boundaries" | "cut writes" | "lost sectors";
 
-/** A file system on a disk that puts all that changes it into `steps`. The files that are there have these numbers. */
+/** Returns a file system that records every change of the disk in `steps`. */
 export function recording(
   disk: TestDisk,
   steps: Step[],
@@ -47,7 +47,7 @@ export function recording(
 ): FileSystem {
   const inner = disk.fileSystem;
   const numbers = new Map(known);
-  // Numbers of files that are gone are not used again.
+  // The number of a deleted file is never reused.
   let made = Math.max(
     known.size,
     ...steps.map((step) => (step.type === "create" ? step.file + 1 : 0)),
@@ -100,13 +100,15 @@ function recordingFile(inner: OpenFile, file: number, steps: Step[]): OpenFile {
 
 type Content = { readonly durable: Uint8Array; readonly current: Uint8Array };
 type Names = ReadonlyMap<string, number>;
-/** Other contents of one file than the written one. */
+/** Contents that a crash may leave in a file, instead of the written contents. */
 type Variant = { readonly file: number; readonly bytes: Uint8Array; readonly what: string };
 
 /**
- * All disks that a crash after any of the steps could leave: with the process alone gone, or with the power. `start` is the
- * disk, durable in full, that the first step was done on. With `everywhere`, unfinished files are cut at every byte too; by
- * default at every sector, since no store looks into them.
+ * Yields the disk images that a crash of the process or a loss of power could leave after each
+ * step. `start` is the fully durable disk before the first step.
+ *
+ * Unfinished files are cut only at sector boundaries, because no store reads them. With
+ * `everywhere`, they are cut at every byte.
  */
 export function* crashImages(
   steps: readonly Step[],
@@ -132,7 +134,7 @@ export function* crashImages(
   }
 }
 
-/** What a new process finds after these steps: all that was written, though not all of it is durable. */
+/** Returns the files that a new process finds after these steps, including the unsynced data. */
 export function filesAfter(steps: readonly Step[]): {
   readonly files: ReadonlyMap<string, Uint8Array>;
   readonly numbers: ReadonlyMap<string, number>;
@@ -165,7 +167,7 @@ function* imagesAfter(
 
 class DiskModel {
   readonly #files = new Map<number, Content>();
-  /** The durable names and, behind them, the names after each change since. */
+  /** The durable names, followed by the names after each later change. */
   #names: Names[];
 
   constructor(start: ReadonlyMap<string, Uint8Array>) {
@@ -226,7 +228,10 @@ class DiskModel {
     );
   }
 
-  /** The process gone; or the power, with nothing of what was not synced, or with all of the data or of its size alone. */
+  /**
+   * Yields the images after a crash of the process, and after a loss of power that keeps none of
+   * the unsynced data, all of it, or only the new file sizes.
+   */
   *boundaryImages(): Generator<{
     readonly files: ReadonlyMap<string, Uint8Array>;
     readonly what: string;
@@ -243,7 +248,10 @@ class DiskModel {
     }
   }
 
-  /** One file in each of the variants; the others as written and as synced, or the one and the other by turns. */
+  /**
+   * Yields an image for each variant of one file. The other files are as written or as synced:
+   * either both ways, or alternating.
+   */
   *imagesWith(
     variants: Iterable<Variant>,
     { byTurns }: { readonly byTurns: boolean },
@@ -286,7 +294,7 @@ class DiskModel {
   }
 }
 
-/** The write cut off at every byte, or at every so many. */
+/** Yields the file with a write cut off at every byte, or at every nth byte. */
 function* cutWrites(
   { file, position, bytes }: Extract<Step, { type: "write" }>,
   before: Content,
@@ -298,13 +306,17 @@ function* cutWrites(
   }
 }
 
-/** Subsets of the sectors that were written and not synced: all of them if they are few, else a choice. */
+/**
+ * Yields the file with subsets of its unsynced sectors lost. If there are many sectors, only a
+ * sample of the subsets is used.
+ */
 function* lostSectors(file: number, { durable, current }: Content): Generator<Variant> {
   const sectors: number[] = [];
   for (let at = 0; at < current.length; at += sectorBytes) {
     const end = at + sectorBytes;
-    if (Buffer.compare(current.subarray(at, end), durable.subarray(at, end)) !== 0)
+    if (Buffer.compare(current.subarray(at, end), durable.subarray(at, end)) !== 0) {
       sectors.push(at);
+    }
   }
   for (const isLost of subsets(sectors.length)) {
     const bytes = current.slice();
@@ -333,7 +345,7 @@ function* subsets(count: number): Generator<(member: number) => boolean> {
   }
 }
 
-/** The bytes with others written over them; longer if need be. */
+/** Returns the bytes after a write at `position`, extended if necessary. */
 function overwritten(bytes: Uint8Array, position: number, written: Uint8Array): Uint8Array {
   const result = new Uint8Array(Math.max(bytes.length, position + written.length));
   result.set(bytes);

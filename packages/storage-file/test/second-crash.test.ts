@@ -1,5 +1,6 @@
-// A process that ends before a sync, or whose sync fails, leaves data that is readable but not durable. The next process must
-// persist it before it relies on it, because the power may fail then.
+// A process that crashes before a sync, or whose sync fails, leaves data that is readable but not
+// durable. The next process must persist that data before relying on it, because a loss of power
+// may follow.
 
 import type { LogStorage } from "@quorate/contracts";
 import { expect, test } from "vitest";
@@ -37,7 +38,7 @@ test.each([
   },
 );
 
-test("a segment is deleted only when the checkpoint of the next one is durable, also if that is sealed", async () => {
+test("a segment is deleted only when the checkpoint of the next one is durable, even if that segment is sealed", async () => {
   const disk = new TestDisk();
   const first = storageOn(disk);
   await first.load();

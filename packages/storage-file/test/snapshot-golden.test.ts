@@ -1,5 +1,6 @@
-// The bytes of a snapshot file, written down once: version 1 must open for as long as it is promised, and encoding must keep
-// giving these very bytes. If this test fails, the format has changed: give it another version.
+// Compares a snapshot's bytes with the file in golden/. That file must still load, and the same
+// snapshot must produce the same bytes. If this test fails, the format has changed and needs a new
+// version.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -38,7 +39,7 @@ function diskWith(bytes: Uint8Array): TestDisk {
   return disk;
 }
 
-test("a snapshot of version 1 holds what was put in", async () => {
+test("a snapshot of version 1 loads with its known contents", async () => {
   expect(await findSnapshotOn(diskWith(goldenBytes()))).toEqual({ stored, content });
 });
 

@@ -1,4 +1,5 @@
-// Snapshots on a disk that crashes, rots, is full or belongs to somebody else: the old one or the new one, whole, or a refusal.
+// Snapshots on a disk that crashes, is damaged, is full or is locked. The store must return the
+// complete old snapshot or the complete new snapshot, or reject.
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -21,7 +22,7 @@ async function diskWithSnapshot(sizeBytes = 1000, random?: () => number): Promis
   return disk;
 }
 
-/** What happens on a disk during one snapshot, from opening to closing. */
+/** Opens the store, writes a new snapshot, and closes the store. */
 async function replaceSnapshot(disk: TestDisk): Promise<{ readonly isCommitted: boolean }> {
   const store = snapshotsOn(disk);
   try {
@@ -75,7 +76,7 @@ describe("a crash", () => {
   });
 });
 
-test("a snapshot is durable before it has its name, and has it durably before the one before it goes", async () => {
+test("a snapshot is synced before its rename, and the rename is synced before the older snapshot is deleted", async () => {
   const disk = await diskWithSnapshot();
   const store = snapshotsOn(disk);
   await store.load();
@@ -196,7 +197,7 @@ describe("a failed write", () => {
     },
   );
 
-  test("for want of space says so, gives back what it took, and heals when there is space", async () => {
+  test("on a full disk is reported, frees its file, and can be repeated when there is space", async () => {
     const disk = await diskWithSnapshot();
     const store = snapshotsOn(disk);
     await store.load();
@@ -226,7 +227,7 @@ describe("a failed write", () => {
     expect((await findSnapshotOn(disk))?.content).toEqual(contentOf(20, 100_000));
   });
 
-  test("for want of space that a flush notices is final, like every flush that fails", async () => {
+  test("on a full disk is final if the sync reports it, like every failed sync", async () => {
     const disk = await diskWithSnapshot();
     const store = snapshotsOn(disk);
     await store.load();
@@ -270,7 +271,7 @@ describe("a directory", () => {
     await reopened.close();
   });
 
-  test("is one store's alone", async () => {
+  test("can be opened by only one store", async () => {
     const directory = temporaryDirectory();
     const store = fileSnapshotStore({ directory });
     await store.load();
@@ -306,7 +307,7 @@ describe("a store", () => {
     await store.close();
   });
 
-  test("leaves nothing behind of what was being written when it is closed", async () => {
+  test("deletes an unfinished snapshot when it is closed", async () => {
     const disk = await diskWithSnapshot();
     const store = snapshotsOn(disk);
     await store.load();

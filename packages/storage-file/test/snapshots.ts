@@ -1,4 +1,4 @@
-// What the tests of snapshots share: small snapshots, and what a store on a test disk finds.
+// Helpers that write small snapshots to a test disk and read them back.
 
 import type { SnapshotPosition, SnapshotStore, StoredSnapshot } from "@quorate/contracts";
 import { openFileSnapshotStore } from "../src/snapshots/file-snapshot-store.ts";
@@ -30,12 +30,15 @@ export async function take(
 ): Promise<void> {
   const writer = await store.create(positionAt(index));
   const content = contentOf(index, sizeBytes);
-  for (let at = 0; at < sizeBytes; at += 50_000)
+  for (let at = 0; at < sizeBytes; at += 50_000) {
     await writer.write(content.subarray(at, at + 50_000));
+  }
   await writer.commit();
 }
 
-/** Opens the disk, reads the latest snapshot and closes it. Rejects if the store refuses the disk. */
+/**
+ * Opens the disk, reads the latest snapshot and closes it. Rejects if the store refuses the disk.
+ */
 export async function findSnapshotOn(disk: TestDisk): Promise<FoundSnapshot | undefined> {
   const store = snapshotsOn(disk);
   try {

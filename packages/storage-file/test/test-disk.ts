@@ -1,6 +1,8 @@
-// A disk in memory that counts, fails, rots and loses power. What was not synced survives a loss of power in part, sector by
-// sector, or not at all, and names that were not made durable by a sync of the directory may be the old ones. As on Linux, the data
-// of a failed sync stays readable, and no later sync makes it durable.
+// An in-memory disk that can fail, be damaged and lose power.
+//
+// After a loss of power, each unsynced sector may or may not survive, and changes of names since
+// the last sync of the directory may be undone. As on Linux, the data of a failed sync stays
+// readable, but no later sync makes it durable.
 
 import { basename } from "node:path";
 import type { FileSystem, OpenFile, OpenMode } from "../src/disk/file-system.ts";
@@ -23,19 +25,19 @@ type Operation =
 type Names = ReadonlyMap<string, Inode>;
 
 export class TestDisk {
-  /** Names as they are now and, before them, as they were after each step since the last sync of the directory. */
+  /** The directory's names at its last sync, followed by the names after each later change. */
   #names: Names[] = [new Map()];
   #operations = 0;
   #crashAt = Number.POSITIVE_INFINITY;
   readonly #random: () => number;
 
-  /** How much all files together may take. */
+  /** The capacity for all files together. */
   capacityBytes: number = Number.POSITIVE_INFINITY;
 
-  /** Who is said to have the directory open. */
+  /** The holder of the lock, as `FileSystem.holder` reports it. */
   holder: string | undefined;
 
-  /** Sees every operation before it is done; fails it by throwing. */
+  /** Called before every operation. Throw to make the operation fail. */
   onOperation: (operation: Operation, name: string) => void = () => {};
 
   constructor(random: () => number = () => 0) {
@@ -50,14 +52,14 @@ export class TestDisk {
     return [...this.#current().values()].reduce((sum, { current }) => sum + current.length, 0);
   }
 
-  /** The bytes of a file; changes to them are changes to the file, durable at once. */
+  /** Returns the bytes of a file. Modifying them changes the file durably. */
   bytesOf(name: string): Uint8Array {
     const inode = this.#find(name);
     inode.durable = inode.current;
     return inode.current;
   }
 
-  /** Gives a file other bytes, or none at all: the file is gone. */
+  /** Replaces the bytes of a file, or deletes the file if `bytes` is undefined. */
   replace(name: string, bytes: Uint8Array | undefined): void {
     const names = new Map(this.#current());
     if (bytes === undefined) names.delete(name);
@@ -76,7 +78,7 @@ export class TestDisk {
     return this.#operations >= this.#crashAt;
   }
 
-  /** From now on, operations work until this many more have been done. */
+  /** Lets this many further operations succeed, and then crashes. */
   crashAfter(operations: number): void {
     this.#crashAt = this.#operations + operations;
   }
@@ -86,7 +88,7 @@ export class TestDisk {
     for (const inode of this.#current().values()) inode.current = withoutDropped(inode);
   }
 
-  /** The process is gone and a new one begins; with the power, everything that was not synced goes too, more or less. */
+  /** Simulates a new process. With `losesPower`, a random part of the unsynced data is lost. */
   restart({ losesPower }: { readonly losesPower: boolean }): void {
     this.#crashAt = Number.POSITIVE_INFINITY;
     if (!losesPower) return;
@@ -140,11 +142,12 @@ export class TestDisk {
       beginSync();
       inode.durable = withoutDropped(inode);
     };
-    // No more than the system promises.
+    // Like O_DSYNC, sync only the writes of this handle.
     const syncOwnWrites = async (): Promise<void> => {
       beginSync();
-      for (const { bytes, position } of written.splice(0))
+      for (const { bytes, position } of written.splice(0)) {
         inode.durable = withBytes(inode.durable, bytes, position);
+      }
     };
     if (mode === "writeThrough") inode.durable = withoutDropped(inode);
     return {
@@ -157,8 +160,9 @@ export class TestDisk {
         this.#step("write", name);
         this.#refuseBeyondCapacity(Math.max(0, position + bytes.length - inode.current.length));
         inode.current = withBytes(inode.current, bytes, position);
-        if (inode.dropped)
+        if (inode.dropped) {
           for (const at of sectorsOf(position, position + bytes.length)) inode.dropped.delete(at);
+        }
         written.push({ bytes: bytes.slice(), position });
       },
       datasync: mode === "writeThrough" ? syncOwnWrites : sync,
@@ -195,7 +199,9 @@ export class TestDisk {
     this.#names.push(names);
   }
 
-  /** Each sector is the synced one or the written one; of a file that grew, the new size survives or not. */
+  /**
+   * Gives each sector its synced or its written contents. A file that grew may lose its new size.
+   */
   #losePower(inode: Inode): void {
     inode.current = withoutDropped(inode);
     inode.dropped?.clear();
@@ -215,8 +221,9 @@ export class TestDisk {
 /** The bytes that a sync makes durable. */
 function withoutDropped({ durable, current, dropped }: Inode): Uint8Array {
   const bytes = current.slice();
-  for (const at of dropped ?? [])
+  for (const at of dropped ?? []) {
     bytes.fill(0, at, at + sectorBytes).set(durable.subarray(at, at + sectorBytes), at);
+  }
   return bytes;
 }
 

@@ -1,4 +1,5 @@
-// A crash tears the last write in any way it likes: the store comes back with what was durable before, and says so.
+// However a crash tears the last write, the store recovers the state before that write and reports
+// the removal.
 
 import { beforeAll, describe, expect, test } from "vitest";
 import { SEGMENT_HEADER_BYTES } from "../src/log/format.ts";
@@ -15,7 +16,8 @@ let before: { readonly disk: TestDisk; readonly found: Found; readonly end: numb
 let after: { readonly disk: TestDisk; readonly found: Found; readonly end: number };
 
 beforeAll(async () => {
-  // Checksums depend on the random name of the log. One that ends with a zero would make the first write look shorter.
+  // Checksums depend on the log's random id. Retry if a checksum ends in a zero byte, which would
+  // make the first write look shorter.
   do await writeTwice();
   while (firstDifference(before.disk.bytesOf(segment), after.disk.bytesOf(segment)) !== before.end);
 });
@@ -51,7 +53,10 @@ async function describeDisk(live: TestDisk): Promise<typeof before> {
   };
 }
 
-/** The disk after the crash, with other bytes in place of those of the last write. Its term and vote had no slot yet. */
+/**
+ * Returns the disk after a crash, with the bytes of the last write changed by `replace`. The slot
+ * for that write's term and vote has not been written.
+ */
 function tear(replace: (written: Uint8Array) => void): TestDisk {
   const disk = crashedDisk();
   replace(disk.bytesOf(segment).subarray(before.end, after.end));
@@ -71,7 +76,7 @@ describe("a torn write", () => {
   });
 
   test("is dropped as a whole wherever it was cut off, and the log can go on", async () => {
-    // The write's last byte may be a zero by chance; then nothing was cut off.
+    // If the write's last byte happens to be zero, cutting it off changes nothing.
     for (let kept = 0; kept < after.end - before.end; kept += 1) {
       const disk = tear((written) => written.fill(0, kept));
       expect(await findOn(disk), `${kept} bytes kept`).toEqual(before.found);
@@ -94,14 +99,15 @@ describe("a torn write", () => {
       const bytes = disk.bytesOf(segment);
       for (let sector = 0; sector < sectors; sector += 1) {
         const start = (firstSector + sector) * sectorBytes;
-        if ((missing & (1 << sector)) !== 0)
+        if ((missing & (1 << sector)) !== 0) {
           bytes.fill(0, Math.max(start, before.end), start + sectorBytes);
+        }
       }
       expect(await findOn(disk), `missing sectors ${missing.toString(2)}`).toEqual(before.found);
     }
   });
 
-  test("is reported with its place and its size", async () => {
+  test("is reported with its offset and size", async () => {
     const events: FileLogEvent[] = [];
     const disk = tear((written) => written.fill(0, 1000));
     await findOn(disk, (event) => events.push(event));
@@ -135,7 +141,7 @@ describe("a torn write", () => {
   });
 
   test("cannot come back when the same write is repeated and torn again", async () => {
-    // Two batches went out as one group; the first one was torn and the second was not.
+    // Two batches were written as one group. The crash tore only the first batch.
     const disk = new TestDisk();
     const storage = storageOn(disk);
     await storage.load();

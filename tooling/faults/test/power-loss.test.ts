@@ -1,9 +1,9 @@
-// The power fails under a process that writes: whatever it had acknowledged is on the disk when the power is back.
+// A process loses power while it writes. Everything that it acknowledged must be on the disk.
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file";
+import { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file/internal";
 import { describe, expect, test } from "vitest";
 import { start } from "../../programs/src/processes.ts";
 import { LoopDisk, whyNoLoopDisks } from "../src/loop-disk.ts";
@@ -15,7 +15,7 @@ const cuts = Number(process.env["QUORATE_POWER_CUTS"] ?? 5);
 const longestLifeMs = 600;
 const program = join(import.meta.dirname, "../src/writer.ts");
 
-/** The latest of each kind that was acknowledged, of all processes on one directory. */
+/** The latest acknowledged index of each kind, over all processes that have used one directory. */
 type Acknowledged = { entry: number; snapshot: number; base: number };
 
 describe("after a loss of power", () => {
@@ -52,13 +52,14 @@ describe("after a loss of power", () => {
 
 function noteAcknowledgements(output: string, acknowledged: Acknowledged): void {
   for (const [what, index] of output.split("\n").map((line) => line.split(" "))) {
-    if (what === "entry" || what === "snapshot" || what === "base")
+    if (what === "entry" || what === "snapshot" || what === "base") {
       acknowledged[what] = Math.max(acknowledged[what], Number(index));
+    }
   }
 }
 
 async function expectAllOf(acknowledged: Acknowledged, directory: string): Promise<void> {
-  const inspection = await inspectFileLog({ directory });
+  const inspection = await inspectFileLog(directory);
   const { damage, base, last, hardState } = inspection.report;
   expect(damage).toBeUndefined();
   expect(last.index).toBeGreaterThanOrEqual(acknowledged.entry);
@@ -73,7 +74,7 @@ async function expectAllOf(acknowledged: Acknowledged, directory: string): Promi
     expect(entry).toMatchObject(entryAt(index));
   }
   expect(index).toBe(last.index);
-  const { snapshots } = await inspectFileSnapshots({ directory });
+  const { snapshots } = await inspectFileSnapshots(directory);
   const latest = snapshots.at(-1);
   expect(latest?.index ?? 0).toBeGreaterThanOrEqual(Math.max(acknowledged.snapshot, base.index));
   for (const { damage: rot, stored } of snapshots) {

@@ -2,7 +2,7 @@
 // node, and import the storage only when they run. ../offline/reports.ts formats their output.
 
 import { readdirSync, statSync } from "node:fs";
-import type { SnapshotReport, SnapshotsReport } from "@quorate/storage-file";
+import type { SnapshotReport, SnapshotsReport } from "@quorate/storage-file/internal";
 import type { Command } from "commander";
 import {
   describeDamaged,
@@ -97,7 +97,7 @@ async function inspectSnapshots(cli: Cli, path: string): Promise<void> {
 async function inspectLogIn(directory: string) {
   requireDirectory(directory);
   const { inspectFileLog } = await import("../service/compose.ts");
-  const inspection = await inspectFileLog({ directory });
+  const inspection = await inspectFileLog(directory);
   const { notes, ...found } = inspection.report;
   const { segments, identity, damage } = found;
   if (segments.length === 0 && identity === undefined && damage === undefined) {
@@ -113,7 +113,7 @@ async function inspectSnapshotsIn(directory: string): Promise<SnapshotsReport> {
   requireDirectory(directory);
   const { inspectFileSnapshots, storeFiles } = await import("../service/compose.ts");
   if (storeFiles.typeOf(readdirSync(directory)) === "file") {
-    return inspectFileSnapshots({ directory });
+    return inspectFileSnapshots(directory);
   }
   const hint = "Save a snapshot of the running node and inspect it: quorate snapshot save FILE.";
   throw new UsageError(

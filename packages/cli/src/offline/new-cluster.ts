@@ -128,7 +128,7 @@ async function storeFilesIn(data: string): Promise<readonly string[]> {
 /** Rejects if a running node has locked the directory. */
 async function refuseRunning(data: string, type: StorageType): Promise<void> {
   if (type === "file") {
-    await inspectFileLog({ directory: data });
+    await inspectFileLog(data);
     return;
   }
   // The lock of SQLite shows only when the database is opened. SQLite may then recover from a

@@ -9,7 +9,7 @@ import type {
   ReportedEntry,
   SegmentReport,
   SnapshotsReport,
-} from "@quorate/storage-file";
+} from "@quorate/storage-file/internal";
 
 /** Describes files that are intact, but do not belong together. */
 export type Inconsistency = Pick<Damage, "code" | "file" | "means" | "remedy">;

@@ -11,7 +11,7 @@ import { storageTypes } from "../config/schema.ts";
 import type { Config } from "../config/types.ts";
 
 // For commands that inspect a directory of the file storage.
-export { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file";
+export { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file/internal";
 
 export type StorageType = Config["storage"]["type"];
 

@@ -1,4 +1,5 @@
-// The file operations that the store needs, as a port. Tests implement it with faults and crashes.
+// The file operations that the log and the snapshots use, and the durable steps built from them.
+// `FileSystem` is an interface so that tests can replace the disk with one that fails and crashes.
 
 import { constants, fdatasync, fsync, write } from "node:fs";
 import { type FileHandle, mkdir, open, readdir, rename, unlink } from "node:fs/promises";
@@ -8,23 +9,28 @@ import { codeOf } from "@quorate/contracts";
 import { storageFailed } from "@quorate/contracts/adapter-kit";
 import { type DirectoryLock, findHolder, lockDirectory, type LockName } from "./lock.ts";
 
-/** An open file. Reads and writes have a position, and either complete or fail. */
+/** An open file. A read or write is never partial: it completes or rejects. */
 export type OpenFile = {
   /** Fills `target` from `position` on. Returns the number of bytes read. */
   read(target: Uint8Array, position: number): Promise<number>;
   write(bytes: Uint8Array, position: number): Promise<void>;
   /** Makes the written data durable, with the metadata that is necessary to read it again. */
   datasync(): Promise<void>;
+  /** Makes the written data and all metadata of the file durable. */
   sync(): Promise<void>;
   sizeBytes(): Promise<number>;
   close(): Promise<void>;
 };
 
 /**
- * `create` creates the file, and empties an existing one. `writeThrough` is for a file that is synced after every write.
- * Opening it makes its existing contents durable, which a previous process may have written without a sync. After that,
- * `datasync` covers only writes of this handle. If the system can write and sync in one call, it does. Close it
- * only when its writes have ended.
+ * How a file is opened.
+ *
+ * - `read` and `write` open an existing file.
+ * - `create` creates the file, or empties an existing file.
+ * - `writeThrough` is for a file that is synced after every write. If the system can write and sync
+ *   in one call, it does, and `datasync` then covers only the writes of this handle. So opening the
+ *   file syncs it once, in case a previous process crashed before its sync. Do not close the file
+ *   while a write is in progress.
  */
 export type OpenMode = "read" | "write" | "writeThrough" | "create";
 
@@ -38,15 +44,15 @@ export type FileSystem = {
   /** Makes the creation, renaming and removal of files in the directory durable. */
   syncDirectory(path: string): Promise<void>;
   /**
-   * Locks the directory for this store. A log and a snapshot store can share a directory, because their locks have different
-   * names.
+   * Locks the directory for one store. A log and a snapshot store can share a directory, because
+   * their locks have different names.
    */
   lock(directory: string, name: LockName): Promise<DirectoryLock>;
   /** Describes the holder of the lock; undefined if the directory is not locked. */
   holder(directory: string, name: LockName): Promise<string | undefined>;
 };
 
-/** The directory of a store. */
+/** The directory of a store, and the file system that contains it. */
 export type Place = { readonly fileSystem: FileSystem; readonly directory: string };
 export type LockedPlace = Place & { readonly lock: DirectoryLock };
 
@@ -57,8 +63,9 @@ export type FilePart = {
   readonly bytes: Uint8Array;
 };
 
-// Two calls need two round trips to the thread pool, half the cost of a small write. On Linux, O_DSYNC is equivalent to
-// fdatasync. On other systems it may stop at the disk's cache, unlike Node's datasync.
+// A separate sync needs a second round trip to the thread pool, which is half the cost of a small
+// write. On Linux, O_DSYNC is as safe as fdatasync and saves that trip. On other systems O_DSYNC
+// may stop at the disk's cache, where a loss of power would destroy the data.
 const writesThrough = process.platform === "linux";
 const flags: Readonly<Record<OpenMode, string | number>> = {
   read: "r",
@@ -86,7 +93,7 @@ export const nodeFileSystem: FileSystem = {
   holder: findHolder,
 };
 
-/** Creates and locks a directory, and runs `load`. Releases the lock if that fails. */
+/** Creates and locks a directory, and runs `load`. Releases the lock if `load` fails. */
 export async function loadLocked<Loaded>(
   place: Place,
   name: LockName,
@@ -100,10 +107,13 @@ export async function loadLocked<Loaded>(
   });
 }
 
-/** Throws if the lock was lost, because another store may then use the directory. */
+/**
+ * Throws if the lock's file was removed, because a second store may then write to the directory.
+ */
 export async function checkLock({ lock }: LockedPlace): Promise<void> {
-  if (!(await lock.isHeld()))
+  if (!(await lock.isHeld())) {
     throw new Error("the lock file was removed from the directory while it was in use");
+  }
 }
 
 /** Keeps a file open while `work` runs. */
@@ -142,7 +152,7 @@ export async function readBytes(
   return bytes.subarray(0, await file.read(bytes, span.position));
 }
 
-/** Creates a file durably from its parts. It gets its name only when it is complete. */
+/** Creates a file durably from its parts. After a crash, the file is complete or does not exist. */
 export async function createFile(
   fileSystem: FileSystem,
   path: string,
@@ -156,6 +166,8 @@ export async function createFile(
         await file.write(part, position);
         position += part.length;
       }
+      // Sync before the rename, or a loss of power could leave the final name on an incomplete
+      // file.
       await file.sync();
     });
     await fileSystem.rename({ from: temporary, to: path });
@@ -164,10 +176,14 @@ export async function createFile(
     await fileSystem.remove(temporary).catch(() => undefined);
     throw error;
   }
+  // Until the directory is synced, a loss of power can undo the rename.
   await fileSystem.syncDirectory(dirname(path));
 }
 
-/** Replaces bytes inside a file durably. This changes no metadata and needs no space. */
+/**
+ * Replaces bytes inside a file and syncs them. This needs no disk space. It is not atomic: a crash
+ * can leave a mix of old and new bytes.
+ */
 export function overwrite(
   fileSystem: FileSystem,
   { path, position, bytes }: FilePart,
@@ -188,7 +204,7 @@ export function failedTo(facts: {
   };
 }
 
-/** Returns the numbers in the names that match a pattern with one group, ascending. */
+/** Returns the numbers that the pattern's first group captures in the names, ascending. */
 export function numbersIn(names: readonly string[], pattern: RegExp): readonly number[] {
   const numbers = names.flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number);
   return numbers.toSorted((left, right) => left - right);
@@ -217,8 +233,12 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
       let done = 0;
       while (done < bytes.length) {
         const rest = done === 0 ? bytes : bytes.subarray(done);
-        if (mode === "writeThrough") done += await writeDirectly(handle, rest, position + done);
-        else done += (await handle.write(rest, 0, rest.length, position + done)).bytesWritten;
+        if (mode === "writeThrough") {
+          done += await writeDirectly(handle, rest, position + done);
+        } else {
+          const { bytesWritten } = await handle.write(rest, 0, rest.length, position + done);
+          done += bytesWritten;
+        }
       }
     },
     datasync: async () => {
@@ -230,7 +250,10 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
   };
 }
 
-/** Returns the number of written bytes. Costs less than `FileHandle.write`, but `close` does not wait for it. */
+/**
+ * Writes to the file descriptor and returns the number of bytes written. This is cheaper than
+ * `FileHandle.write`, but `FileHandle.close` does not wait for it.
+ */
 function writeDirectly({ fd }: FileHandle, bytes: Uint8Array, position: number): Promise<number> {
   return new Promise((resolve, reject) => {
     write(fd, bytes, 0, bytes.length, position, (error, written) =>
@@ -241,17 +264,18 @@ function writeDirectly({ fd }: FileHandle, bytes: Uint8Array, position: number):
 
 async function makeDirectory(path: string): Promise<void> {
   const firstMade = (await mkdir(path, { recursive: true, mode: privateDirectory })) ?? path;
-  // A new directory is durable after a sync of its parent. Also sync the parents of existing directories: the process that
-  // created them may have ended before its sync.
+  // Until its parent is synced, a loss of power can remove a new directory with all its files. Sync
+  // the parent even if the directory existed: its creator may have crashed before that sync.
   for (
     let made = path;
     made.length >= firstMade.length && made !== dirname(made);
     made = dirname(made)
   ) {
     await syncDirectory(dirname(made)).catch((error: unknown) => {
-      // The parent need not be readable, nor on a file system that can be synced.
-      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? ""))
+      // Ignore a parent that is not readable, or whose file system does not support a sync.
+      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) {
         throw error;
+      }
     });
   }
 }

@@ -1,6 +1,11 @@
-// Locks a directory for one store. The lock is a listening Unix socket in the directory. The kernel closes it when its
-// process ends for any reason, and a connection attempt shows whether the holder is alive. The lock works across containers
-// on one kernel, but not between machines that share a network file system.
+// Locks a directory, so that two processes never write to the same log.
+//
+// The lock is a listening Unix socket in the directory. The kernel closes the socket when its
+// process ends for any reason, so a crash never leaves a stale lock. An attempt to connect shows
+// whether the holder is alive.
+//
+// The lock works across containers on one kernel, but not between machines that share a network
+// file system.
 
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
@@ -13,7 +18,7 @@ import { dataLocked, storageFailed } from "@quorate/contracts/adapter-kit";
 
 /** The lock on a directory. */
 export type DirectoryLock = {
-  /** Whether the lock still exists: false if its file was removed by hand. */
+  /** Returns false if the socket's file was removed, for example by hand. */
   isHeld(): Promise<boolean>;
   release(): Promise<void>;
 };
@@ -26,15 +31,20 @@ const maxSocketPathBytes = 100;
 const giveUpAfterMs = 600;
 const answerWithinMs = 150;
 
-/** The answer of a socket: its owner holds the lock, or is still looking for others. */
+/**
+ * What a socket replies to a connection: `held` if its process has the lock, and `announced` if the
+ * process is still checking for other sockets.
+ */
 type State = "announced" | "held";
 type Claim = DirectoryLock & { readonly name: string; state: State };
-type SocketPlace = {
+type SocketAddress = {
   readonly directory: string;
   readonly descriptor: number;
   readonly name: string;
 };
-/** The sockets of one lock. They end in `tmp` until they listen, and then in `sock`. */
+/**
+ * Selects the sockets of one lock. A name ends in `tmp` until its socket listens, then in `sock`.
+ */
 type Sockets = {
   readonly directory: string;
   readonly lockName: LockName;
@@ -43,9 +53,12 @@ type Sockets = {
 
 /** Locks the directory, or rejects with `QUORATE_DATA_LOCKED` within a second. */
 export async function lockDirectory(directory: string, lockName: LockName): Promise<DirectoryLock> {
-  // Listen under a temporary name, rename it to a visible one, and only then look for other visible sockets. Of two openers,
-  // the one that becomes visible later always finds the other, so at most one finds none. A visible socket that refuses
-  // connections can never accept them again, so it can be removed safely.
+  // Each process listens under a temporary name, renames its socket to a visible name, and only
+  // then looks for other visible sockets. Of two processes, the later one to become visible always
+  // finds the earlier one. So at most one process finds no rival.
+  //
+  // Because of the rename, a visible socket has already listened. If it refuses a connection, its
+  // process has ended, and the socket can be removed safely.
   const startedAt = performance.now();
   for (;;) {
     const claim = await announce(directory, lockName);
@@ -57,14 +70,14 @@ export async function lockDirectory(directory: string, lockName: LockName): Prom
     );
     if (rival === undefined) {
       claim.state = "held";
-      // These are left by openers that ended before they became visible.
+      // Remove the sockets of processes that crashed before their rename.
       for await (const { name, state } of probeAll({ directory, lockName, ending: "tmp" })) {
         if (state === "dead") await removeSocket(join(directory, name));
       }
       return claim;
     }
     await claim.release();
-    // Two openers that find each other both withdraw, and try again after a random delay.
+    // If two processes find each other, both withdraw and try again after a random delay.
     if (rival.state === "held" || performance.now() - startedAt > giveUpAfterMs) {
       throw dataLocked({ directory, holder: rival.holder });
     }
@@ -72,7 +85,10 @@ export async function lockDirectory(directory: string, lockName: LockName): Prom
   }
 }
 
-/** Describes the holder of the lock, or returns undefined if the directory is not locked. Changes nothing. */
+/**
+ * Describes the holder of the lock, or returns undefined if the directory is not locked. Changes
+ * nothing.
+ */
 export async function findHolder(
   directory: string,
   lockName: LockName,
@@ -83,6 +99,7 @@ export async function findHolder(
   return undefined;
 }
 
+// Creates a listening socket with a visible name in the directory.
 async function announce(directory: string, lockName: LockName): Promise<Claim> {
   const base = `${lockName}-${process.pid}-${randomBytes(6).toString("hex")}`;
   const handle = await open(directory, "r");
@@ -101,8 +118,9 @@ async function announce(directory: string, lockName: LockName): Promise<Claim> {
     },
   };
   try {
-    // In a worker of node:cluster, listen in the worker itself: the primary could not resolve a path with the worker's
-    // descriptor, and its socket would outlive the worker.
+    // `exclusive` makes a worker of node:cluster listen itself. Otherwise the primary would listen:
+    // it cannot resolve a path with the worker's descriptor, and its socket would outlive the
+    // worker.
     server.listen({
       path: socketPath({ directory, descriptor: handle.fd, name: `${base}.tmp` }),
       exclusive: true,
@@ -119,7 +137,9 @@ async function announce(directory: string, lockName: LockName): Promise<Claim> {
   }
 }
 
-/** Returns another live holder or opener. Removes the sockets of processes that have ended. */
+/**
+ * Returns another process that holds or requests the lock. Removes the sockets of dead processes.
+ */
 async function findRival(sockets: Sockets, own: Claim) {
   for await (const other of probeAll(sockets, own.name)) {
     if (other.state !== "dead") return other;
@@ -144,7 +164,10 @@ async function* probeAll({ directory, lockName, ending }: Sockets, skippedName?:
   }
 }
 
-/** A socket counts as holding the lock unless it answers otherwise, or the system refuses the connection. */
+/**
+ * Connects to a socket and returns its state. In doubt the state is `held`: a holder that is too
+ * busy to reply may still write to the log.
+ */
 function probe(path: string): Promise<State | "dead"> {
   const socket = connect(path).setEncoding("utf8");
   let answer = "";
@@ -164,8 +187,11 @@ function removeSocket(path: string): Promise<void> {
   return unlink(path).catch(() => undefined);
 }
 
-/** Socket paths have a small maximum length. If a path is too long, Linux can name the directory by an open descriptor. */
-function socketPath({ directory, descriptor, name }: SocketPlace): string {
+/**
+ * Returns a path to the socket that fits the small limit on socket paths. On Linux, a long
+ * directory name is replaced by an open descriptor of the directory.
+ */
+function socketPath({ directory, descriptor, name }: SocketAddress): string {
   const path = join(directory, name);
   const isUsable = Buffer.byteLength(path) <= maxSocketPathBytes || process.platform !== "linux";
   return isUsable ? path : `/proc/self/fd/${descriptor}/${name}`;

@@ -1,13 +1,18 @@
-// The index of the log in memory: the location on disk and the term of each entry. It takes eight bytes for each entry, in
-// typed arrays that cost the garbage collector no work.
+// The in-memory index of the log: the term of each entry and its location on disk. Recovery builds
+// the index, the writer updates it, and the reader looks entries up in it.
+//
+// An entry takes eight bytes in a typed array, so a long log causes no work for the garbage
+// collector.
 
 import type { EntryId, LogSummary } from "@quorate/contracts";
 
 const entriesPerChunk = 8192;
-/** Segment ids begin at 1. */
-const nowhere = 0;
+/** Stands for a segment that compaction has deleted. The ids of real segments begin at 1. */
+const deletedSegmentId = 0;
 
-/** The term and the segment of the entries from `firstIndex` to the next run. The segment is 0 if it was deleted. */
+/**
+ * Consecutive entries with the same term in the same segment. A run ends where the next run begins.
+ */
 export type Run = {
   readonly firstIndex: number;
   readonly term: number;
@@ -15,7 +20,7 @@ export type Run = {
 };
 
 /** An entry and its location on disk. */
-export type EntryPlace = {
+export type EntryLocation = {
   readonly term: number;
   readonly segmentId: number;
   /** Offset of the entry's record in the segment. */
@@ -24,13 +29,13 @@ export type EntryPlace = {
 };
 
 export class EntryIndex {
-  /** Offset and data length of each entry, alternating. Chunks by number; those before the base are deleted. */
+  /** Two numbers for each entry, its offset and its data length, in chunks of 8,192 entries. */
   readonly #chunks = new Map<number, Uint32Array>();
   #runs: Run[] = [];
   #base: EntryId = { index: 0, term: 0 };
   #lastIndex = 0;
 
-  /** The entry before the first one of the log. */
+  /** The entry that precedes the first entry of the log. */
   get base(): EntryId {
     return this.#base;
   }
@@ -51,7 +56,10 @@ export class EntryIndex {
     return { base: this.#base, lastIndex: this.#lastIndex, termRuns };
   }
 
-  /** The segment of the first entry, or undefined if the log is empty. Earlier segments are no longer needed. */
+  /**
+   * The segment of the first entry, or undefined if the log is empty. Earlier segments are no
+   * longer needed.
+   */
   get firstSegmentId(): number | undefined {
     return this.#runs[0]?.segmentId;
   }
@@ -69,23 +77,27 @@ export class EntryIndex {
     return this.#runs.slice(0, this.#countRunsUpTo(index));
   }
 
-  /** The entry before the first one whose location is known. */
-  get baseOfPlaces(): EntryId {
-    const index = this.#lastIndexUpTo(nowhere);
+  /**
+   * The entry that precedes the first readable entry. It is after `base` only if segments were
+   * deleted and no replayed record has compacted their entries yet.
+   */
+  get readableBase(): EntryId {
+    const index = this.#lastIndexUpTo(deletedSegmentId);
     return { index, term: this.termAt(index) };
   }
 
-  /** Whether the location of the last entry is not known. Its term is then at least `lastTerm`. */
-  get isLastWithoutPlace(): boolean {
-    return this.#runs.at(-1)?.segmentId === nowhere;
+  /** Whether the last entry was in a deleted segment. If so, `lastTerm` is only a lower bound. */
+  get isLastEntryDeleted(): boolean {
+    return this.#runs.at(-1)?.segmentId === deletedSegmentId;
   }
 
   /** Adds the entry after the last one. */
-  append({ term, segmentId, offset, dataBytes }: EntryPlace): void {
+  append({ term, segmentId, offset, dataBytes }: EntryLocation): void {
     const index = this.#lastIndex + 1;
     const run = this.#runs.at(-1);
-    if (run?.term !== term || run.segmentId !== segmentId)
+    if (run?.term !== term || run.segmentId !== segmentId) {
       this.#runs.push({ firstIndex: index, term, segmentId });
+    }
     const number = chunkNumberOf(index);
     let chunk = this.#chunks.get(number);
     if (chunk === undefined) {
@@ -98,13 +110,17 @@ export class EntryIndex {
     this.#lastIndex = index;
   }
 
-  /** Adds entries up to `tip` to an empty log. Only the last one is known, because their segments were deleted. */
+  /**
+   * Extends an empty log up to `tip` with entries whose segments were deleted. Only the term of
+   * `tip` is known, so the entries before `tip` get the term of the base as a lower bound.
+   */
   assumeUpTo(tip: EntryId): void {
     const firstIndex = this.#base.index + 1;
     if (tip.index < firstIndex) return;
-    if (tip.index > firstIndex)
-      this.#runs.push({ firstIndex, term: this.#base.term, segmentId: nowhere });
-    this.#runs.push({ firstIndex: tip.index, term: tip.term, segmentId: nowhere });
+    if (tip.index > firstIndex) {
+      this.#runs.push({ firstIndex, term: this.#base.term, segmentId: deletedSegmentId });
+    }
+    this.#runs.push({ firstIndex: tip.index, term: tip.term, segmentId: deletedSegmentId });
     this.#lastIndex = tip.index;
   }
 
@@ -115,13 +131,16 @@ export class EntryIndex {
     this.#dropUnusedChunks();
   }
 
-  /** Removes the entries up to and including `base`. If none remains, the log continues after `base`. */
+  /**
+   * Removes the entries up to and including `base`. If none remains, the log continues after
+   * `base`.
+   */
   compactTo(base: EntryId): void {
     this.#base = base;
     this.#lastIndex = Math.max(this.#lastIndex, base.index);
     const firstIndex = base.index + 1;
-    const [first, ...later] =
-      this.#lastIndex < firstIndex ? [] : this.#runs.slice(this.#countRunsUpTo(firstIndex) - 1);
+    const isEmpty = this.#lastIndex < firstIndex;
+    const [first, ...later] = isEmpty ? [] : this.#runs.slice(this.#countRunsUpTo(firstIndex) - 1);
     this.#runs = first === undefined ? [] : [{ ...first, firstIndex }, ...later];
     this.#dropUnusedChunks();
   }
@@ -137,20 +156,19 @@ export class EntryIndex {
   }
 
   /** Returns the location of an entry of the log. */
-  placeAt(index: number): EntryPlace {
+  locationOf(index: number): EntryLocation {
     const chunk = this.#chunks.get(chunkNumberOf(index));
     const position = positionOf(index);
-    const { term = this.#base.term, segmentId = nowhere } =
-      this.#runs[this.#countRunsUpTo(index) - 1] ?? {};
+    const run = this.#runs[this.#countRunsUpTo(index) - 1];
     return {
-      term,
-      segmentId,
+      term: run?.term ?? this.#base.term,
+      segmentId: run?.segmentId ?? deletedSegmentId,
       offset: chunk?.[position] ?? 0,
       dataBytes: chunk?.[position + 1] ?? 0,
     };
   }
 
-  /** Returns the last index before the entries of later segments. */
+  /** Returns the index of the last entry in this segment or in an earlier segment. */
   #lastIndexUpTo(segmentId: number): number {
     const later = this.#runs.find((run) => run.segmentId > segmentId);
     return later === undefined ? this.#lastIndex : later.firstIndex - 1;

@@ -1,5 +1,7 @@
-// Implements the log storage port in a directory: locks it, recovers the log, and connects writer, reader and index. A
-// failure is final: the store makes no further promises until it is opened again.
+// Implements the port `LogStorage` in a directory. Start reading here: `load` locks the directory
+// and recovers the log (recovery.ts), `write` goes to log-writer.ts, and `read` to log-reader.ts.
+//
+// After a failure of the disk, every call rejects until the directory is opened again.
 
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
@@ -29,9 +31,15 @@ import {
   numbersIn,
   overwrite,
 } from "../disk/file-system.ts";
-import { hexOf, LOG_ID_BYTES } from "./format.ts";
-import { HardStateSlots, readHardStateSlots, refuseForgottenVote } from "./hard-state-slots.ts";
-import { readIdentity, refuseOtherLog, storageKind, writeIdentity } from "./identity-file.ts";
+import { hexOf } from "../bytes.ts";
+import { LOG_ID_BYTES } from "./format.ts";
+import { HardStateSlots, readHardStateSlots, checkLogAgainstSlot } from "./hard-state-slots.ts";
+import {
+  readIdentity,
+  checkLogAgainstIdentity,
+  storageKind,
+  writeIdentity,
+} from "./identity-file.ts";
 import { readEntries } from "./log-reader.ts";
 import { LogWriter } from "./log-writer.ts";
 import { NotesFile } from "./notes-file.ts";
@@ -45,10 +53,11 @@ import {
 } from "./segment-files.ts";
 
 /**
- * Durable log storage in a directory, for one server. `load` creates and locks the directory.
+ * Returns a durable log storage in a directory, for one server. `load` creates and locks the
+ * directory.
  *
- * A resolved `write` survives a crash of the process and a loss of power, provided that the disk keeps data that it has
- * confirmed.
+ * A resolved `write` survives a crash of the process and a loss of power, provided that the disk
+ * keeps the data that it has reported as synced.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of its bounds.
  */
@@ -56,7 +65,7 @@ export function fileLogStorage(options: FileLogStorageOptions): LogStorage {
   return openFileLogStorage(options, nodeFileSystem);
 }
 
-/** Like `fileLogStorage`, with any file system. */
+/** Like `fileLogStorage`, but on the given file system. Tests use it to inject faults. */
 export function openFileLogStorage(
   options: FileLogStorageOptions,
   fileSystem: FileSystem,
@@ -78,12 +87,16 @@ class FileLogStorage implements LogStorage {
   readonly #settings: LogSettings;
   readonly #fileSystem: FileSystem;
   readonly #lifecycle: StoreLifecycle<LoadedLog>;
+  // The reads in progress. A segment is not deleted while a read may still open it.
   readonly #reads = new Set<Promise<unknown>>();
   #identity: StoreIdentity | undefined;
   #initialising: Promise<void> | undefined;
   /** The oldest existing segment. */
   #firstSegmentId = 1;
-  /** Stays rejected after a failure, so that no later segment is deleted. */
+  /**
+   * The deletion of compacted segments. The promise stays rejected after a failure, because
+   * deleting a later segment would leave a gap in the log.
+   */
   #removal = Promise.resolve();
 
   constructor(settings: LogSettings, fileSystem: FileSystem) {
@@ -103,23 +116,24 @@ class FileLogStorage implements LogStorage {
 
   async load(): Promise<StoredState> {
     const place = { fileSystem: this.#fileSystem, directory: this.#settings.directory };
-    return (
-      await this.#lifecycle.load(() => loadLocked(place, "lock", (locked) => this.#load(locked)))
-    ).stored;
+    const open = () => loadLocked(place, "lock", (locked) => this.#load(locked));
+    const { stored } = await this.#lifecycle.load(open);
+    return stored;
   }
 
   async initialise(identity: StoreIdentity): Promise<void> {
     const { writer, place } = this.#lifecycle.use();
     if (this.#identity !== undefined) throw alreadyInitialised(this.#identity);
     this.#identity = identity;
-    // A directory with an identity must have a log.
+    // Create the first segment before the identity. Otherwise a crash between the two steps would
+    // leave an identity without a log, which `load` rejects as a lost log.
     this.#initialising = writer
       .ensureSegment()
       .then(() => writeIdentity(place, { identity, logId: hexOf(place.logId) }));
     await this.#initialising.catch((cause: unknown) => Promise.reject(this.#fail(cause)));
   }
 
-  // Not `async`: the writes of a group share one promise.
+  // This method is not `async`, so that all writes of a group share one promise.
   write(write: LogWrite): Promise<void> {
     try {
       const { writer, index } = this.#lifecycle.use();
@@ -180,8 +194,8 @@ class FileLogStorage implements LogStorage {
     const recovery = new Recovery(locked, names);
     const slot = await readHardStateSlots(locked, names);
     const log = await recovery.run(slot?.base.index);
-    refuseOtherLog(locked, identity, log);
-    refuseForgottenVote(locked, slot, log);
+    checkLogAgainstIdentity(locked, identity, log);
+    checkLogAgainstSlot(locked, slot, log);
     await this.#repair(locked, names, log);
 
     const { index, hardState, hardStateSequence, configurations } = recovery.replay;
@@ -193,6 +207,8 @@ class FileLogStorage implements LogStorage {
     const writer = new LogWriter(parts, hardState, log);
     const notes = new NotesFile(place, writer.supply);
     const noted = await notes.read(names);
+    // Make the recovered state durable before it is reported. The slot may lack the last vote, if
+    // the process crashed between writing the log and writing the slot.
     await slots.persistAgain();
     try {
       await writer.seal();
@@ -204,7 +220,9 @@ class FileLogStorage implements LogStorage {
     this.#identity = identity?.identity;
     this.#firstSegmentId = log?.firstSegmentId ?? 1;
     this.#removeSegments(place, writer.neededSegmentId);
-    // The slot has made this compaction durable. Its record may wait for space, and a failure ends the store.
+    // Append the record of an early compaction if the log lacks it. Do not wait: the record may
+    // need disk space, and the slot has already made the compaction durable. A failure reaches
+    // `onFailure`.
     if (slot !== undefined) void writer.compact(slot.base);
     const kept = configurations.filter((entry) => index.has(entry));
     const stored = {
@@ -218,9 +236,14 @@ class FileLogStorage implements LogStorage {
   }
 
   /**
-   * Removes the remains of a crash, and persists everything that the recovered state depends on. Readable data need not be
-   * durable: a process may have ended between a write and its sync, or the sync may have failed. Linux then never writes the
-   * data, and may drop it from its cache at any time. The bytes that recovery has verified are therefore written again.
+   * Removes the remains of a crash, and makes the recovered log durable.
+   *
+   * Data that can be read may exist only in the page cache: the previous process may have crashed
+   * between a write and its sync. If this server acknowledged such entries and then lost power,
+   * they would be gone.
+   *
+   * A new sync is not enough. After a failed sync, Linux marks the pages as clean and never writes
+   * them. So the last group is written again.
    */
   async #repair(
     place: LockedPlace,
@@ -228,14 +251,18 @@ class FileLogStorage implements LogStorage {
     log: RecoveredLog | undefined,
   ): Promise<void> {
     const { fileSystem, directory } = place;
-    for (const name of names)
+    for (const name of names) {
       if (unfinishedSegmentName.test(name)) await fileSystem.remove(join(directory, name));
+    }
+    // A segment may have been renamed just before the crash. Without this sync, a loss of power
+    // could undo the rename and remove the entries that are written to the segment from now on.
     await fileSystem.syncDirectory(directory);
     if (log === undefined) return;
     if (log.lastGroup !== undefined) await overwrite(fileSystem, log.lastGroup);
     const { segment, offset } = log.end;
     if (log.tornBytes > 0) {
-      // After this, no part of the torn write can be mistaken for a later batch.
+      // Erase the torn write. Otherwise a shorter write at the same offset would leave parts of it
+      // in place, and the next recovery could mistake them for later batches.
       await overwrite(fileSystem, {
         path: segment.path,
         position: offset,
@@ -248,15 +275,18 @@ class FileLogStorage implements LogStorage {
         bytes: log.tornBytes,
       });
     }
-    // Only one unused segment is reused. The others may hold the space that is needed to create them again.
+    // Keep only one spare segment. On a full disk, the other spares could occupy the space that is
+    // needed to create them again. The newest is deleted first, so that a crash leaves no gap.
     for (const segmentId of numbersIn(names, segmentName).toReversed()) {
       if (segmentId > segment.segmentId + 1) await removeSegment(place, segmentId);
     }
   }
 
   /**
-   * Deletes the segments before `neededId` in the background. The oldest is deleted first, each durably before the next, so
-   * that a crash never leaves a gap.
+   * Deletes the segments before `neededId` in the background, oldest first.
+   *
+   * Each deletion is durable before the next begins. Otherwise a loss of power could bring back an
+   * older segment without its successor, and recovery would reject the gap as damage.
    */
   #removeSegments(place: LockedPlace, neededId: number): void {
     const remove = async (): Promise<void> => {
@@ -269,7 +299,7 @@ class FileLogStorage implements LogStorage {
     this.#removal.catch((cause: unknown) => this.#fail(cause));
   }
 
-  /** Ends the store, and with it the calls that wait for space. */
+  /** Fails the store, and rejects the calls that wait for disk space. Returns their error. */
   #fail(cause: unknown): Error {
     this.#lifecycle.loaded?.writer.supply.close();
     return this.#lifecycle.fail(cause);

@@ -1,5 +1,7 @@
-// Creates the files that a log needs while it is open: its segments and its notes. A full disk does not fail the log: the
-// supply reports it and retries, and the calls that need the file wait until there is space.
+// Creates the files that an open log needs: its segments and its notes.
+//
+// A full disk does not fail the log. The supply reports the shortage and retries, and the calls
+// that need the file wait until there is space.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { codeOf } from "@quorate/contracts";
@@ -10,17 +12,23 @@ const tryAgainMs = 250;
 /** A file that may not exist yet. */
 export type PlannedFile = {
   readonly path: string;
-  /** Rejects with `QUORATE_STORAGE_FULL` if there is no space. Undefined once the file exists, or is no longer wanted. */
+  /**
+   * Creates the file, or rejects with `QUORATE_STORAGE_FULL` if there is no space. Undefined once
+   * the file exists or is no longer needed.
+   */
   create?: (() => Promise<void>) | undefined;
-  /** The attempt to create the file that is in progress. */
+  /** The call of `create` that is in progress, if any. */
   creating?: Promise<void> | undefined;
 };
 
-/** Creates the file durably, unless it exists. After a failure, the next call tries again with a new file. */
+/**
+ * Creates the file durably, unless it exists. After a failure, the next call tries again with a new
+ * file.
+ */
 export async function ensureFile(file: PlannedFile): Promise<void> {
   const attempt = async (): Promise<void> => {
     await file.create?.();
-    // This also releases the references to the previous segments.
+    // Dropping the function also frees the previous segment, which its closure refers to.
     file.create = undefined;
   };
   file.creating ??= attempt().finally(() => {
@@ -30,7 +38,9 @@ export async function ensureFile(file: PlannedFile): Promise<void> {
 }
 
 type SupplyObserver = {
-  /** A shortage of space has begun, or a file could not be created ahead of time for another reason. */
+  /**
+   * A shortage of space has begun, or a file could not be created ahead of time for another reason.
+   */
   onFailed(error: unknown): void;
   /** The shortage has ended with the creation of this file. */
   onSpaceReturned(file: PlannedFile): void;
@@ -58,19 +68,24 @@ export class FileSupply {
   prepare(file: PlannedFile): void {
     this.provide(file).catch((error: unknown) => {
       if (isForLackOfSpace(error)) return;
-      // The attempts end here: the call that needs the file tries again and reports a failure.
+      // The error is not a full disk, so stop retrying. The call that needs the file makes one more
+      // attempt, and fails the store if the error remains.
       this.#isShortOfSpace = false;
       this.#observer.onFailed(error);
     });
   }
 
-  /** Resolves when the file exists. Waits for disk space until `close`, and calls `freeSpace` before each pause. */
+  /**
+   * Resolves when the file exists. Waits for disk space until `close`, and calls `freeSpace` before
+   * each pause.
+   */
   async provide(file: PlannedFile, freeSpace?: () => Promise<void>): Promise<void> {
     if (file.create === undefined) return;
     this.#pending.add(file);
     await this.#create(file, freeSpace).finally(() => this.#pending.delete(file));
-    if (!this.#isShortOfSpace || [...this.#pending].some(({ create }) => create !== undefined))
-      return;
+    if (!this.#isShortOfSpace) return;
+    const isAnotherWaiting = [...this.#pending].some(({ create }) => create !== undefined);
+    if (isAnotherWaiting) return;
     this.#isShortOfSpace = false;
     this.#observer.onSpaceReturned(file);
   }

@@ -1,22 +1,24 @@
-// Encodes and decodes the log format, version 2: sizes, positions and checksums. Does not access files. FORMAT.md describes
-// the format. All numbers are little-endian. A record's checksum continues the previous checksum, so a record is valid only
-// at its own position in its own log.
+// Encodes and decodes segment headers, batches and records, as FORMAT.md describes them. This file
+// does no IO. All numbers are little-endian.
+//
+// The checksum of each record continues the checksum before it. So a record is valid only at its
+// own position in its own log, and bytes left over from a torn write cannot pass as a new record.
 
 import { crc32 } from "node:zlib";
 import type { EntryKind } from "@quorate/contracts";
+import { beginsWith, CRC_BYTES, getUint53, setUint53, viewOf } from "../bytes.ts";
 
 export const FORMAT_VERSION = 2;
 
-/** The header has a page of its own, so that writing a batch never touches its sectors. */
+/** The header has a page of its own, so that a torn write of a batch cannot damage the header. */
 export const SEGMENT_HEADER_BYTES = 4096;
 export const BATCH_HEADER_BYTES = 52;
 const RECORD_HEADER_BYTES = 24;
-export const CRC_BYTES = 4;
 /** Bytes of a record without its data. */
 export const RECORD_OVERHEAD_BYTES: number = RECORD_HEADER_BYTES + CRC_BYTES;
 export const LOG_ID_BYTES = 16;
 
-/** The purpose of a batch. `write` contains a LogWrite; the store adds the others. */
+/** The kinds of batches. A `write` comes from a caller. The store adds the other kinds itself. */
 export const batchKinds = { write: 1, seal: 2, end: 3, checkpoint: 4 } as const;
 
 /** The kinds of records. The first three are entries. */
@@ -28,12 +30,13 @@ export const recordKinds = {
   vote: 16,
   /** A term without a vote. */
   noVote: 17,
+  // Removes the entry at the record's index and all later entries.
   truncateFrom: 18,
-  /** The entry before the first one of the log. */
+  /** In a checkpoint: the entry that precedes the first entry of the log. */
   base: 19,
-  /** The last entry when the segment began. */
+  /** In a checkpoint: the last entry of the log when the segment began. */
   tip: 20,
-  /** The log's new base. Entries after it stay. */
+  /** Moves the base of the log to the record's index and term. */
   compaction: 21,
 } as const;
 
@@ -49,7 +52,7 @@ export type SegmentHeader = {
   readonly segmentId: number;
   /** Size of the file, which is written completely before the segment is used. */
   readonly sizeBytes: number;
-  /** A random id, chosen when the log is created; the same in all of its segments. */
+  /** A random id, chosen when the log is created. It exposes a segment copied from another log. */
   readonly logId: Uint8Array;
 };
 
@@ -63,9 +66,12 @@ export type BatchHeader = {
   readonly offset: number;
   /** Final checksum of the previous batch; 0 for the first batch of a log. */
   readonly previousCrc: number;
-  /** Counts the batches of the log from 1. */
+  /** The number of the batch in the log, counted from 1. */
   readonly sequence: number;
-  /** The last batch that was durable when this one was written. Batches up to it cannot be torn writes. */
+  /**
+   * The number of the last batch that was durable when this batch was written. If a batch up to
+   * that number is invalid, the cause is damage and not a crash.
+   */
   readonly durableSequence: number;
 };
 
@@ -78,6 +84,7 @@ export type LogRecord = {
 
 /** A position in bytes. `view` covers the same bytes. */
 type Cursor = { readonly bytes: Uint8Array; readonly view: DataView; readonly at: number };
+// Describes the bytes that were found instead, for the field `found` of an error.
 type Problem = { readonly problem: string };
 
 const segmentMagic = Buffer.from("QUORATE\n");
@@ -113,8 +120,9 @@ export function decodeSegmentHeader(
   if (!beginsWith(bytes, segmentMagic)) return { problem: "other leading bytes" };
   const view = viewOf(bytes);
   const seed = crc32(bytes.subarray(0, segmentHeaderCrcAt));
-  if (view.getUint32(segmentHeaderCrcAt, true) !== seed)
+  if (view.getUint32(segmentHeaderCrcAt, true) !== seed) {
     return { problem: "a header that fails its checksum" };
+  }
   const header = {
     version: view.getUint32(8, true),
     segmentId: getUint53(view, 16),
@@ -124,7 +132,7 @@ export function decodeSegmentHeader(
   return { header, seed };
 }
 
-/** Writes a batch header at `at` and returns its checksum, with which the checksums of its records continue. */
+/** Writes a batch header at `at`. Returns its checksum, which the first record continues. */
 export function putBatchHeader(
   { bytes, view, at }: Cursor,
   header: BatchHeader,
@@ -144,17 +152,22 @@ export function putBatchHeader(
   return crc;
 }
 
-/** Returns the batch header at `at` if it is valid at this position of this segment, or returns the problem. */
+/**
+ * Returns the batch header at `at` if it is valid at this position of this segment, or returns the
+ * problem.
+ */
 export function getBatchHeader(
   { bytes, view, at }: Cursor,
   segment: { readonly segmentId: number; readonly seed: number },
 ): { readonly header: BatchHeader } | Problem {
   if (at + BATCH_HEADER_BYTES > bytes.length) return { problem: "the end of the file" };
-  if (view.getUint32(at, true) !== batchMagicNumber)
+  if (view.getUint32(at, true) !== batchMagicNumber) {
     return { problem: "bytes that do not begin a batch" };
+  }
   const crc = crc32(bytes.subarray(at, at + batchHeaderCrcAt), segment.seed);
-  if (view.getUint32(at + batchHeaderCrcAt, true) !== crc)
+  if (view.getUint32(at + batchHeaderCrcAt, true) !== crc) {
     return { problem: "a batch header that fails its checksum" };
+  }
   const header = {
     kind: view.getUint32(at + 4, true),
     recordCount: view.getUint32(at + 8, true),
@@ -190,18 +203,18 @@ export function putRecord(
 }
 
 /**
- * Returns the record at `at`, or undefined if it does not fit before `end` or is not valid. Its checksum continues the
- * previous one, which is in the four bytes before it. Its data is a view.
+ * Returns the record at `at`, or undefined if it extends beyond `end` or fails its checksum.
+ *
+ * The four bytes before `at` must hold the previous checksum. The record's data is a view of
+ * `bytes`, not a copy.
  */
 export function getRecord({ bytes, view, at }: Cursor, end: number): LogRecord | undefined {
   if (at + RECORD_OVERHEAD_BYTES > end) return undefined;
   const crcAt = at + RECORD_HEADER_BYTES + view.getUint32(at, true);
   if (crcAt + CRC_BYTES > end) return undefined;
-  if (
-    view.getUint32(crcAt, true) !==
-    crc32(bytes.subarray(at, crcAt), view.getUint32(at - CRC_BYTES, true))
-  )
-    return undefined;
+  const previousCrc = view.getUint32(at - CRC_BYTES, true);
+  const crc = crc32(bytes.subarray(at, crcAt), previousCrc);
+  if (view.getUint32(crcAt, true) !== crc) return undefined;
   const data = bytes.subarray(at + RECORD_HEADER_BYTES, crcAt);
   return {
     kind: view.getUint32(at + 4, true),
@@ -209,25 +222,4 @@ export function getRecord({ bytes, view, at }: Cursor, end: number): LogRecord |
     term: getUint53(view, at + 16),
     data,
   };
-}
-
-export function beginsWith(bytes: Uint8Array, magic: Buffer): boolean {
-  return magic.equals(bytes.subarray(0, magic.length));
-}
-
-export function hexOf(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString("hex");
-}
-
-export function viewOf(bytes: Uint8Array): DataView {
-  return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-}
-
-export function setUint53(view: DataView, at: number, value: number): void {
-  view.setUint32(at, value % 2 ** 32, true);
-  view.setUint32(at + 4, Math.floor(value / 2 ** 32), true);
-}
-
-export function getUint53(view: DataView, at: number): number {
-  return view.getUint32(at, true) + view.getUint32(at + 4, true) * 2 ** 32;
 }

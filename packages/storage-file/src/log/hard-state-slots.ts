@@ -1,19 +1,27 @@
-// A second copy of term and vote, outside the log. There are two slots, written alternately after the log's own record is
-// durable and before the write is acknowledged. If the end of the log with the latest vote is damaged, the log looks as if
-// its last write were torn; the slot proves that it was durable. A slot needs no space, so it also records a compaction that
-// waits behind a write for which the disk is full.
+// A second copy of term and vote, in `hard-state.bin`.
+//
+// Suppose the last write of the log holds a vote, and the disk damages it. Recovery cannot tell
+// this from a write that a crash has torn. It would drop the vote, and the server could vote twice
+// in one term. A slot prevents that: it is written after the vote is durable in the log and before
+// the write is acknowledged, so it proves that the log must contain the vote.
+//
+// There are two slots, written alternately, so that a crash during a write leaves one intact.
+//
+// Writing a slot needs no disk space. So the slots also record an "early compaction", whose record
+// cannot be appended to the log because the disk is full.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { EntryId, HardState } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, maxVotedForBytes } from "@quorate/contracts/adapter-kit";
 import { createFile, failedTo, overwrite, type Place, readFile } from "../disk/file-system.ts";
-import { beginsWith, getUint53, hexOf, LOG_ID_BYTES, setUint53, viewOf } from "./format.ts";
+import { beginsWith, getUint53, hexOf, setUint53, viewOf } from "../bytes.ts";
+import { LOG_ID_BYTES } from "./format.ts";
 import type { RecoveredLog } from "./recovery.ts";
 
 export const hardStateFileName = "hard-state.bin";
 const SLOTS_VERSION = 1;
-/** Each slot has a page of its own, so that writing one never touches the other. */
+/** Each slot has a page of its own, so that a torn write of one slot cannot damage the other. */
 const pageBytes = 4096;
 const baseAt = 40 + LOG_ID_BYTES;
 const nameAt = baseAt + 16;
@@ -27,9 +35,9 @@ const noVote = 0xffffffff;
 export type HardStateSlot = {
   readonly logId: Uint8Array;
   readonly hardState: HardState;
-  /** Number of the batch with the record, or 0. */
+  /** The number of the batch that holds this term and vote, or 0 if the log has no such batch. */
   readonly sequence: number;
-  /** The log is compacted at least up to this entry, even without a record of that. Index 0 at first. */
+  /** The base of the last early compaction, which the log may lack. Index 0 if there was none. */
   readonly base: EntryId;
   /** Counts the writes of slots from 1. The valid slot with the higher generation is the newest. */
   readonly generation: number;
@@ -53,22 +61,27 @@ export class HardStateSlots {
   }
 
   /**
-   * Persists term and vote in the newest slot, unless they are there already. Their record in the log, in batch `sequence`,
-   * must be durable.
+   * Writes term and vote over the older slot, unless the newest slot already has them. Batch
+   * `sequence`, which holds them in the log, must be durable. Otherwise a crash could leave a slot
+   * that is ahead of the log, and recovery would report damage.
    */
   async record(hardState: HardState, sequence: number): Promise<void> {
     const newest = this.#newest;
     if (
       newest?.hardState.term === hardState.term &&
       newest.hardState.votedFor === hardState.votedFor
-    )
+    ) {
       return;
+    }
     await this.#write({ hardState, sequence, base: newest?.base ?? { index: 0, term: 0 } });
   }
 
   /**
-   * Persists a compaction to a durable entry of the log. The segments before that entry may be deleted afterwards. The log has
-   * no copy of this base, so both slots get one.
+   * Persists an early compaction up to `base`, which must be a durable entry of the log. The
+   * segments before that entry may be deleted afterwards.
+   *
+   * Both slots are written, because the log has no record of this base yet. With only one copy,
+   * damage to that slot would make the deleted segments look lost.
    */
   async recordBase(base: EntryId): Promise<void> {
     const newest = this.#newest;
@@ -79,7 +92,10 @@ export class HardStateSlots {
     this.#recordedIndex = content.base.index;
   }
 
-  /** Writes the newest slot again. It may be readable but not durable, and must be durable before the other one is written. */
+  /**
+   * Writes the newest slot again, because the previous process may have crashed before syncing it.
+   * Otherwise a loss of power during the next write, to the other slot, could destroy both slots.
+   */
   async persistAgain(): Promise<void> {
     if (this.#newest !== undefined) await this.#store(this.#newest);
   }
@@ -106,8 +122,10 @@ export class HardStateSlots {
 }
 
 /**
- * Returns the newest valid slot, or undefined if the file does not exist. A crash can tear the slot that is being written,
- * but never both.
+ * Returns the newest valid slot, or undefined if the file does not exist.
+ *
+ * Throws `QUORATE_LOG_CORRUPT` if neither slot is valid. A crash can tear only the slot that is
+ * being written, so two invalid slots mean damage.
  */
 export async function readHardStateSlots(
   { fileSystem, directory }: Place,
@@ -129,10 +147,12 @@ export async function readHardStateSlots(
 }
 
 /**
- * Throws if the log ends before the batch in which term and vote became durable, or if its slots are missing. Later
- * batches of the log may have a newer term and vote: the process may have ended between the two writes.
+ * Throws `QUORATE_LOG_CORRUPT` if the log lacks the term and vote that the slot records, or if the
+ * slots are missing or belong to another log. A server that forgot its vote could vote twice.
+ *
+ * The log may be ahead of the slot: the process may have crashed between the two writes.
  */
-export function refuseForgottenVote(
+export function checkLogAgainstSlot(
   place: Place,
   slot: HardStateSlot | undefined,
   log: RecoveredLog | undefined,
@@ -145,7 +165,8 @@ export function refuseForgottenVote(
     throw corrupt(`a log that reaches batch ${slot.sequence}`, "no segment");
   }
   if (slot === undefined) throw corrupt("term and vote beside the log", "no such file");
-  const [slotsId, logId] = [hexOf(slot.logId), hexOf(log.logId)];
+  const slotsId = hexOf(slot.logId);
+  const logId = hexOf(log.logId);
   if (slotsId !== logId) throw corrupt(`term and vote of log ${logId}`, `those of log ${slotsId}`);
   const { replay, end } = log;
   if (replay.hardStateSequence >= slot.sequence) return;
@@ -155,7 +176,8 @@ export function refuseForgottenVote(
 }
 
 function describe({ term, votedFor }: HardState): string {
-  return `term ${term} ${votedFor === undefined ? "without a vote" : `with a vote for ${votedFor}`}`;
+  const vote = votedFor === undefined ? "without a vote" : `with a vote for ${votedFor}`;
+  return `term ${term} ${vote}`;
 }
 
 function encodeSlot({ hardState, sequence, base, generation, logId }: HardStateSlot): Uint8Array {
@@ -177,15 +199,18 @@ function encodeSlot({ hardState, sequence, base, generation, logId }: HardStateS
   return bytes;
 }
 
-/** Returns undefined if the slot is not valid. Throws if a later version of the program wrote it. */
+/**
+ * Returns undefined if the slot is not valid. Throws if a later version of the program wrote it.
+ */
 function decodeSlot(file: Uint8Array, position: number, path: string): HardStateSlot | undefined {
   const bytes = file.subarray(position * pageBytes, position * pageBytes + slotBytes);
   if (bytes.length < slotBytes || !beginsWith(bytes, magic)) return undefined;
   const view = viewOf(bytes);
   if (view.getUint32(crcAt, true) !== crc32(bytes.subarray(0, crcAt))) return undefined;
   const version = view.getUint32(8, true);
-  if (version > SLOTS_VERSION)
+  if (version > SLOTS_VERSION) {
     throw formatUnsupported({ file: path, version, supported: SLOTS_VERSION });
+  }
   const nameBytes = view.getUint32(12, true);
   const votedFor = new TextDecoder().decode(
     bytes.subarray(nameAt, Math.min(crcAt, nameAt + nameBytes)),

@@ -1,21 +1,21 @@
-// The file with the identity of the store. It is written once: under a temporary name, synced, renamed, and the directory
-// synced.
+// The file `raft-log.file`, which holds the identity of the store and the id of its log. It is
+// written once and atomically, so a crash leaves a complete identity or none.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { StoreIdentity } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, markerFileName } from "@quorate/contracts/adapter-kit";
 import { createFile, failedTo, type Place, readFile } from "../disk/file-system.ts";
-import { hexOf } from "./format.ts";
+import { hexOf } from "../bytes.ts";
 import type { RecoveredLog } from "./recovery.ts";
 import { segmentPath } from "./segment-files.ts";
 
 export const storageKind = "file";
-/** The identity is also the marker by which other storages recognise the directory. */
+/** The name of this file also tells other kinds of storage that the directory is taken. */
 const identityFileName = markerFileName(storageKind);
 const IDENTITY_VERSION = 1;
 
-/** An identity and the id of its log, in hexadecimal digits. */
+/** An identity, and the id of its log as a hexadecimal string. */
 type StoredIdentity = { readonly identity: StoreIdentity; readonly logId: string };
 
 export async function writeIdentity(
@@ -24,20 +24,22 @@ export async function writeIdentity(
 ): Promise<void> {
   const path = join(directory, identityFileName);
   const content = JSON.stringify(stored);
-  const text = `${JSON.stringify({ format: IDENTITY_VERSION, checksum: crc32(content), content }, undefined, 2)}\n`;
+  const fields = { format: IDENTITY_VERSION, checksum: crc32(content), content };
+  const text = `${JSON.stringify(fields, undefined, 2)}\n`;
   await createFile(fileSystem, path, [Buffer.from(text)]).catch(
     failedTo({ action: "write the identity", path }),
   );
 }
 
-/** Returns the stored identity, or undefined. */
+/** Returns the stored identity, or undefined if the store was not initialised. */
 export async function readIdentity(
   place: Place,
   names: readonly string[],
 ): Promise<StoredIdentity | undefined> {
   if (!names.includes(identityFileName)) return undefined;
   const path = join(place.directory, identityFileName);
-  const { format: version, checksum, content } = parse(await readFile(place.fileSystem, path));
+  const bytes = await readFile(place.fileSystem, path);
+  const { format: version, checksum, content } = parse(bytes);
   if (typeof version === "number" && version > IDENTITY_VERSION) {
     throw formatUnsupported({ file: path, version, supported: IDENTITY_VERSION });
   }
@@ -53,8 +55,11 @@ export async function readIdentity(
   return JSON.parse(content) as StoredIdentity;
 }
 
-/** Throws unless the log in the directory is the one that the identity names. */
-export function refuseOtherLog(
+/**
+ * Throws `QUORATE_LOG_CORRUPT` unless the directory holds the log that the identity names. With an
+ * empty or foreign log, the server would rejoin under its old identity without its entries.
+ */
+export function checkLogAgainstIdentity(
   place: Place,
   identity: StoredIdentity | undefined,
   log: RecoveredLog | undefined,
@@ -71,7 +76,7 @@ export function refuseOtherLog(
   });
 }
 
-/** Returns the fields of a JSON object; none if the bytes are something else. */
+/** Returns the fields of a JSON object, or no fields if the bytes are not JSON. */
 function parse(bytes: Uint8Array): Record<string, unknown> {
   try {
     return { ...JSON.parse(new TextDecoder().decode(bytes)) };

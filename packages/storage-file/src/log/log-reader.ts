@@ -1,11 +1,14 @@
-// Reads entries: determines the byte ranges to read, copies queued entries from memory, and verifies each record with its
-// checksum and the index.
+// Reads entries from the segments, or from the writer's queue if they are not on disk yet.
+//
+// Each record is verified against its checksum and the index. Otherwise a leader would replicate
+// data that the disk has damaged since `load`.
 
 import type { Entry, LogRange } from "@quorate/contracts";
 import { checkRange, logCorrupt } from "@quorate/contracts/adapter-kit";
-import type { EntryIndex, EntryPlace } from "./entry-index.ts";
+import type { EntryIndex, EntryLocation } from "./entry-index.ts";
 import { failedTo, type Place, readBytes, withFile } from "../disk/file-system.ts";
-import { CRC_BYTES, entryKinds, getRecord, RECORD_OVERHEAD_BYTES, viewOf } from "./format.ts";
+import { CRC_BYTES, viewOf } from "../bytes.ts";
+import { entryKinds, getRecord, RECORD_OVERHEAD_BYTES } from "./format.ts";
 import type { LogWriter } from "./log-writer.ts";
 import { segmentPath } from "./segment-files.ts";
 import type { WriteGroup } from "./write-group.ts";
@@ -16,20 +19,22 @@ const readThroughBytes = 4096;
 /** A log, with its writer if it is open. */
 type Source = { readonly place: Place; readonly index: EntryIndex; readonly writer?: LogWriter };
 
-/** Entries close to each other in one segment. */
+/** Entries that lie close together in one segment, and are read in one operation. */
 type Span = {
   readonly segmentId: number;
   readonly firstIndex: number;
-  readonly places: EntryPlace[];
+  readonly locations: EntryLocation[];
   readonly start: number;
   end: number;
+  // The queued group that holds the entries. Undefined if they are on disk.
   readonly group: WriteGroup | undefined;
 };
 
 /** Returns the entries of a range, as of the time of the call. */
 export async function readEntries(source: Source, range: LogRange): Promise<readonly Entry[]> {
   checkRange(source.index, range);
-  // Look up everything that a later write could change before the first await.
+  // Locate the entries and copy the queued bytes before the first await. After it, a write may have
+  // truncated the index or reused a group's buffer.
   const spans = findSpans(source, range);
   const queued = spans.map(({ group, start, end }) =>
     group?.bytes.slice(start - group.start, end - group.start),
@@ -47,24 +52,24 @@ function findSpans({ index, writer }: Source, range: LogRange): readonly Span[] 
   const spans: Span[] = [];
   let dataBytes = 0;
   for (let at = range.firstIndex; at <= range.lastIndex; at += 1) {
-    const place = index.placeAt(at);
-    dataBytes += place.dataBytes;
+    const location = index.locationOf(at);
+    dataBytes += location.dataBytes;
     if (dataBytes > range.maxBytes && at > range.firstIndex) break;
-    const end = place.offset + RECORD_OVERHEAD_BYTES + place.dataBytes;
-    const group = writer?.findGroup(place);
+    const end = location.offset + RECORD_OVERHEAD_BYTES + location.dataBytes;
+    const group = writer?.findGroup(location);
     const span = spans.at(-1);
     const isNear =
-      span?.segmentId === place.segmentId && place.offset - span.end <= readThroughBytes;
+      span?.segmentId === location.segmentId && location.offset - span.end <= readThroughBytes;
     if (span !== undefined && isNear && span.group === group) {
-      span.places.push(place);
+      span.locations.push(location);
       span.end = end;
     } else {
-      // A record's checksum continues the previous checksum, which is before the record.
-      const start = place.offset - CRC_BYTES;
+      // Include the four bytes before the record: its checksum continues the checksum stored there.
+      const start = location.offset - CRC_BYTES;
       spans.push({
-        segmentId: place.segmentId,
+        segmentId: location.segmentId,
         firstIndex: at,
-        places: [place],
+        locations: [location],
         start,
         end,
         group,
@@ -85,7 +90,7 @@ function decodeSpan(
   entries: Entry[],
 ): void {
   const view = viewOf(bytes);
-  for (const [position, { term, offset, dataBytes }] of span.places.entries()) {
+  for (const [position, { term, offset, dataBytes }] of span.locations.entries()) {
     const index = span.firstIndex + position;
     const record = getRecord({ bytes, view, at: offset - span.start }, bytes.length);
     const kind = record && entryKinds[record.kind];

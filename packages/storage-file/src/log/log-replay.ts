@@ -1,5 +1,5 @@
-// Replays the records of a log in order and keeps the resulting state: the locations of entries, term, vote and
-// configurations.
+// Rebuilds the state of a log from its records during recovery: the index of the entries, term,
+// vote and configurations. Each record is also checked against the records before it.
 
 import type { Entry, EntryKind, HardState } from "@quorate/contracts";
 import { EntryIndex } from "./entry-index.ts";
@@ -15,16 +15,22 @@ export class LogReplay {
   /** Number of the last batch with term and vote, or 0. */
   hardStateSequence = 0;
   configurations: Entry[] = [];
-  /** The next checkpoint record to adopt, if the first segments of the log were deleted. */
+  /**
+   * The checkpoint record that must come next. Set only at the start of a log whose first segments
+   * were deleted.
+   */
   adopts: "base" | "tip" | undefined;
 
-  /** Replays the next record. Returns a problem if it is inconsistent with the preceding ones, otherwise undefined. */
+  /**
+   * Replays the next record. Returns a problem if it is inconsistent with the preceding ones,
+   * otherwise undefined.
+   */
   take(record: ScannedRecord): string | undefined {
     if (this.adopts !== undefined) return this.#adopt(record);
     const { kind, index, term, data } = record;
     const entryKind = entryKinds[kind];
     if (entryKind !== undefined) return this.#takeEntry(record, entryKind);
-    const { base, lastIndex, lastTerm, isLastWithoutPlace } = this.index;
+    const { base, lastIndex, lastTerm, isLastEntryDeleted } = this.index;
     switch (kind) {
       case recordKinds.vote:
       case recordKinds.noVote:
@@ -50,22 +56,31 @@ export class LogReplay {
         if (index === base.index && term === base.term) return undefined;
         return `a segment of a log that begins after entry ${index}, not after ${base.index}`;
       case recordKinds.tip:
-        if (index === lastIndex && (isLastWithoutPlace ? term >= lastTerm : term === lastTerm))
+        if (index === lastIndex && (isLastEntryDeleted ? term >= lastTerm : term === lastTerm)) {
           return undefined;
+        }
         return `a segment that continues entry ${index} of term ${term} after entry ${lastIndex}`;
       default:
         return `a record of kind ${kind}`;
     }
   }
 
-  /** Adopts the checkpoint of the first remaining segment without a check: there is nothing to compare it with. */
+  /**
+   * Takes base and tip from the checkpoint of the first remaining segment. They are not checked,
+   * because the segments that they could be compared with were deleted.
+   */
   #adopt({ kind, index, term }: ScannedRecord): string | undefined {
-    if (this.adopts === "base" && kind === recordKinds.base) this.index.compactTo({ index, term });
-    else if (this.adopts === "tip" && kind === recordKinds.tip)
+    if (this.adopts === "base" && kind === recordKinds.base) {
+      this.index.compactTo({ index, term });
+      this.adopts = "tip";
+      return undefined;
+    }
+    if (this.adopts === "tip" && kind === recordKinds.tip) {
       this.index.assumeUpTo({ index, term });
-    else return `a record of kind ${kind} instead of a checkpoint`;
-    this.adopts = this.adopts === "base" ? "tip" : undefined;
-    return undefined;
+      this.adopts = undefined;
+      return undefined;
+    }
+    return `a record of kind ${kind} instead of a checkpoint`;
   }
 
   #takeEntry(
@@ -77,8 +92,9 @@ export class LogReplay {
     if (term < lastTerm) return `an entry of term ${term} after one of term ${lastTerm}`;
     this.index.append({ term, segmentId, offset, dataBytes: data.length });
     // Copy the data, so that the segment's bytes can be freed.
-    if (kind === "configuration")
+    if (kind === "configuration") {
       this.configurations.push({ index, term, kind, data: data.slice() });
+    }
     return undefined;
   }
 }

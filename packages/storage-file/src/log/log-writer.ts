@@ -1,5 +1,8 @@
-// Writes to disk in call order with group commit: while one group is being written and synced, new writes are encoded into
-// the next one. A failed flush is never retried: it ends the writer.
+// Appends to the log in call order, with group commit. Each call is encoded at once as a batch in a
+// group (write-group.ts). While one group is written and synced, new calls join the next group.
+//
+// Only one group is in flight at a time, so a crash can tear only the last group. Recovery relies
+// on this to tell a torn write from damage.
 
 import {
   type Entry,
@@ -9,7 +12,7 @@ import {
   type LogWrite,
 } from "@quorate/contracts";
 import { queueFull, storageFailed, writeTooLarge } from "@quorate/contracts/adapter-kit";
-import type { EntryIndex, EntryPlace } from "./entry-index.ts";
+import type { EntryIndex, EntryLocation } from "./entry-index.ts";
 import { ensureFile, FileSupply } from "./file-supply.ts";
 import { failedTo, type OpenFile } from "../disk/file-system.ts";
 import {
@@ -28,7 +31,7 @@ import { type LogEnd, WriteGroup } from "./write-group.ts";
 
 /** Space for a seal and an end batch is kept free after every batch. */
 const reservedBytes = 2 * BATCH_HEADER_BYTES;
-/** The most that the first batch of a segment takes. */
+/** An upper bound on the size of a checkpoint, the first batch of a segment. */
 const checkpointBytes = 1024 + BATCH_HEADER_BYTES;
 const segmentGranuleBytes = 4096;
 /** Offsets in a segment are 32-bit numbers. This limit leaves a wide margin. */
@@ -40,9 +43,9 @@ type WriterParts = {
   readonly settings: LogSettings;
   readonly index: EntryIndex;
   readonly slots: HardStateSlots;
-  /** Called once, before the affected writes reject. Returns the error for them. */
+  /** Called once if the disk fails. Returns the error with which the queued writes reject. */
   readonly onFailure: (cause: unknown) => unknown;
-  /** Called when the durable log no longer needs the segments before this one. */
+  /** Called when the segments before `neededSegmentId` may be deleted. */
   readonly onCompacted: (neededSegmentId: number) => void;
 };
 
@@ -53,8 +56,9 @@ export class LogWriter {
   #hardState: HardState;
   #end: LogEnd;
   #isSealed: boolean;
+  // The next segment, if it was prepared ahead of time.
   #next: Segment | undefined;
-  /** Queued groups in order. While `#isWriting`, the first one is being written. */
+  /** The queued groups in order. While `#isWriting` is true, the first group is in flight. */
   readonly #groups: WriteGroup[] = [];
   #queuedBytes = 0;
   #isWriting = false;
@@ -89,8 +93,10 @@ export class LogWriter {
   }
 
   /**
-   * Encodes the write and updates the index. Resolves when it and all preceding writes are durable. The write must match the
-   * log. Throws `QUORATE_TOO_LARGE` or `QUORATE_BUSY`.
+   * Queues the write and updates the index. Resolves when this write and all earlier writes are
+   * durable. The caller must have checked that the write fits the log.
+   *
+   * Throws `QUORATE_TOO_LARGE` or `QUORATE_BUSY` before anything is changed.
    */
   write({ hardState, truncateFrom, entries }: LogWrite): Promise<void> {
     const { index, settings } = this.#parts;
@@ -99,14 +105,17 @@ export class LogWriter {
     if (isTruncating) records.push(marker("truncateFrom", { index: truncateFrom, term: 0 }));
     if (records.length === 0 && entries.length === 0) return this.#flushed();
     const bodyBytes = bytesOf(records) + bytesOf(entries);
-    if (bodyBytes > maxWriteBytes)
+    if (bodyBytes > maxWriteBytes) {
       throw writeTooLarge({ bytes: bodyBytes, maxBytes: maxWriteBytes });
-    // Always accept a write into an empty queue: otherwise a write above the limit could never succeed.
+    }
+    // Always accept a write into an empty queue: otherwise a write above the limit could never
+    // succeed.
     const { maxQueuedBytes } = settings;
     if (this.#queuedBytes > 0 && this.#queuedBytes + bodyBytes > maxQueuedBytes) {
       throw queueFull({ queuedBytes: this.#queuedBytes, maxQueuedBytes });
     }
-    // Index and hard state change only after this: a checkpoint that it adds describes the log before the write.
+    // Add the batch before changing the index and the hard state. If the batch begins a new
+    // segment, the checkpoint of that segment must describe the log before this write.
     const group = this.#addBatch(batchKinds.write, records, {
       entryCount: entries.length,
       bodyBytes,
@@ -120,12 +129,13 @@ export class LogWriter {
     return group.durable.promise;
   }
 
-  /** Moves the base of the log and of the index. Resolves when this and all preceding writes are durable. */
+  /** Moves the base of the log. Resolves when the compaction and all earlier writes are durable. */
   compact(base: EntryId): Promise<void> {
     const { index, onCompacted } = this.#parts;
     if (base.index <= index.base.index) return this.#flushed();
     const firstIndex = index.base.index + 1;
-    // If the log does not contain the new base, the first record empties the log, so that replay needs no decision.
+    // If the log does not contain the new base, none of its entries may be kept. Record that as a
+    // truncation in the same batch, so that replay does not have to repeat the decision.
     const isEmptying = !index.has(base) && index.lastIndex >= firstIndex;
     const truncation = isEmptying ? [marker("truncateFrom", { index: firstIndex, term: 0 })] : [];
     const group = this.#addBatch(batchKinds.write, [...truncation, marker("compaction", base)]);
@@ -135,7 +145,9 @@ export class LogWriter {
     ];
     if (isEmptying) index.truncateFrom(firstIndex);
     index.compactTo(base);
-    // Determine the needed segment now: the effects of later calls may not be durable when this compaction is.
+    // Determine the needed segment now, not when the compaction is durable. By then a later call
+    // may have changed the index without being durable, and a crash would bring back entries whose
+    // segment was deleted.
     const { neededSegmentId } = this;
     group.durable.promise.then(
       () => onCompacted(neededSegmentId),
@@ -144,16 +156,22 @@ export class LogWriter {
     return group.durable.promise;
   }
 
-  /** If the queue is empty, records that all batches are durable. Damage to them is then not mistaken for a torn write. */
+  /**
+   * Appends a seal, an empty batch which proves that all earlier batches were durable. Without a
+   * seal, recovery would mistake damage to the last write for a torn write and drop the write.
+   *
+   * Does nothing while writes are queued.
+   */
   async seal(): Promise<void> {
-    // A seal confirms batches that were durable before its own group, so it must not share a group with a write.
-    if (this.#groups.length > 0 || this.#isSealed || this.#hasFailed || this.#end.sequence === 0)
+    // A batch proves only the groups before its own, so a seal must not share a group with a write.
+    if (this.#groups.length > 0 || this.#isSealed || this.#hasFailed || this.#end.sequence === 0) {
       return;
+    }
     await this.#addBatch(batchKinds.seal, []).durable.promise;
   }
 
   /** Returns the queued group with the record at this location, or undefined if it is on disk. */
-  findGroup({ segmentId, offset }: EntryPlace): WriteGroup | undefined {
+  findGroup({ segmentId, offset }: EntryLocation): WriteGroup | undefined {
     return this.#groups.find(
       (group) =>
         group.segment.segmentId === segmentId && offset >= group.start && offset < group.offset,
@@ -166,8 +184,8 @@ export class LogWriter {
   }
 
   /**
-   * Waits for queued writes (but not for disk space), seals the log and closes the file. Never rejects: failures are reported
-   * to the callers of `write`.
+   * Waits for the queued writes, seals the log and closes the file. Writes that wait for disk space
+   * fail. Never rejects, because failures are reported to the callers of `write`.
    */
   async close(): Promise<void> {
     this.supply.close();
@@ -183,15 +201,19 @@ export class LogWriter {
     return this.#groups.at(-1)?.durable.promise ?? Promise.resolve();
   }
 
-  /** Queues a batch with these records. The caller then adds `entryCount` entries, which `bodyBytes` includes. */
+  /**
+   * Queues a batch with these records. The caller then adds `entryCount` entries, which `bodyBytes`
+   * includes.
+   */
   #addBatch(
     kind: number,
     records: readonly LogRecord[],
     { entryCount = 0, bodyBytes = bytesOf(records) } = {},
   ): WriteGroup {
     if (kind === batchKinds.write) this.#makeRoom(BATCH_HEADER_BYTES + bodyBytes);
-    if (this.#end.offset === SEGMENT_HEADER_BYTES && kind !== batchKinds.checkpoint)
+    if (this.#end.offset === SEGMENT_HEADER_BYTES && kind !== batchKinds.checkpoint) {
       this.#addCheckpoint();
+    }
     const group = this.#openGroup();
     group.beginBatch({ kind, recordCount: records.length + entryCount, bodyBytes });
     for (const record of records) group.addRecord(record);
@@ -213,7 +235,10 @@ export class LogWriter {
     group.addRecord({ kind: recordKinds[kind], index, term, data });
   }
 
-  /** Begins a segment with a checkpoint, so that it can be read after compaction has deleted the previous ones. */
+  /**
+   * Begins a segment with a checkpoint, so that it can be read after compaction has deleted the
+   * previous ones.
+   */
   #addCheckpoint(): void {
     const { base, lastIndex, lastTerm } = this.#parts.index;
     const tip = marker("tip", { index: lastIndex, term: lastTerm });
@@ -236,7 +261,8 @@ export class LogWriter {
     const next = this.#prepareNext(
       SEGMENT_HEADER_BYTES + checkpointBytes + batchBytes + reservedBytes,
     );
-    // The end batch waits for the next file, perhaps for disk space. The batches before it must not.
+    // The end batch must wait for the next file, perhaps on a full disk. Give the end batch a group
+    // of its own, so that the earlier writes do not wait with it.
     const before = this.#groups.at(-1);
     if (before !== undefined && next.create !== undefined) before.isClosed = true;
     const last = this.#addBatch(batchKinds.end, []);
@@ -250,6 +276,7 @@ export class LogWriter {
     this.#next = undefined;
   }
 
+  // Returns a next segment of at least this size, and starts to create its file if necessary.
   #prepareNext(neededBytes: number): Segment {
     if (this.#next !== undefined && this.#next.sizeBytes >= neededBytes) return this.#next;
     const { place, settings } = this.#parts;
@@ -265,17 +292,19 @@ export class LogWriter {
     return this.#next;
   }
 
-  /** Warns early: about half a segment is still free. */
+  /** Reports that a file could not be created. About half a segment is usually still free then. */
   #warn(error: unknown): void {
     const { path, reason } = isQuorateError(error) ? error.details : { path: "", reason: error };
     const remainingBytes = Math.max(0, this.#end.segment.sizeBytes - this.#end.offset);
     const hint =
-      `Free space on the disk that holds the directory: ${remainingBytes} bytes can still be written. Until then a leader accepts no ` +
-      "commands. A restart is not necessary.";
+      "Free space on the disk that holds the directory: " +
+      `${remainingBytes} bytes can still be written. ` +
+      "Until then a leader accepts no commands. A restart is not necessary.";
     const facts = { file: String(path), reason: String(reason), remainingBytes, hint };
     this.#parts.settings.onEvent({ type: "nextSegmentFailed", ...facts });
   }
 
+  // Returns the group that accepts the next batch, and begins a new group if necessary.
   #openGroup(): WriteGroup {
     const last = this.#groups.at(-1);
     const isBeingWritten = this.#isWriting && this.#groups.length === 1;
@@ -286,7 +315,7 @@ export class LogWriter {
     return group;
   }
 
-  /** Begins to write at the end of this turn of the event loop, so that all writes of the turn share a flush. */
+  /** Starts writing on the next tick, so that all writes of the current tick share one sync. */
   #schedule(): void {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
@@ -299,7 +328,8 @@ export class LogWriter {
       try {
         await this.#writeGroup(group);
       } catch (cause) {
-        return this.#fail(cause);
+        this.#fail(cause);
+        return;
       }
       this.#groups.shift();
       this.#queuedBytes -= group.sizeBytes;
@@ -313,9 +343,11 @@ export class LogWriter {
 
   async #writeGroup(group: WriteGroup): Promise<void> {
     const { segment, hardState } = group;
-    // An end batch guarantees that the next segment exists.
-    if (group.next !== undefined)
+    // Create the next segment before the end batch is written. Otherwise a crash could leave an end
+    // batch without a next segment, which recovery rejects as a lost segment.
+    if (group.next !== undefined) {
       await this.supply.provide(group.next, () => this.#compactEarly(segment));
+    }
     const file = this.#open?.segment === segment ? this.#open.file : await this.#switchTo(segment);
     try {
       await file.write(group.bytes, group.start);
@@ -323,13 +355,19 @@ export class LogWriter {
     } catch (cause) {
       throw storageFailed({ action: "write and sync", path: segment.path, cause });
     }
-    if (hardState !== undefined)
+    // The slot is written after the log is synced. A slot that survived a crash without its batch
+    // would make recovery report a lost vote.
+    if (hardState !== undefined) {
       await this.#parts.slots.record(hardState.value, hardState.sequence);
+    }
   }
 
   /**
-   * Frees space for the end batch of `full`, which is the only batch of the first group. Compactions behind it in the queue
-   * cannot be written before, so a slot records how far they reach into the durable log.
+   * Frees disk space while the end batch of the segment `full` waits for the next segment.
+   *
+   * A queued compaction would free space, but its record is behind the end batch and cannot be
+   * written. To end this deadlock, the slots record the part of the compaction that covers durable
+   * entries. The segments before that part can then be deleted.
    */
   async #compactEarly(full: Segment): Promise<void> {
     const runs = this.#groups.flatMap(({ compactedRuns }) => compactedRuns ?? []);
@@ -344,15 +382,19 @@ export class LogWriter {
     await this.supply.provide(segment);
     await this.#open?.file.close();
     this.#open = undefined;
-    const opening = this.#parts.place.fileSystem.open(path, "writeThrough");
-    this.#open = {
-      segment,
-      file: await opening.catch(failedTo({ action: "open the segment", path })),
-    };
-    return this.#open.file;
+    const file = await this.#parts.place.fileSystem
+      .open(path, "writeThrough")
+      .catch(failedTo({ action: "open the segment", path }));
+    this.#open = { segment, file };
+    return file;
   }
 
-  /** Ends the writer. A failed flush is never retried: the system may have discarded the data that it could not write. */
+  /**
+   * Rejects all queued writes and stops the writer.
+   *
+   * A failed sync is never retried. The kernel may have discarded the data that it could not write,
+   * so a second sync could succeed although the entries are not on disk.
+   */
   #fail(cause: unknown): void {
     this.#hasFailed = true;
     const failure = this.#parts.onFailure(cause);

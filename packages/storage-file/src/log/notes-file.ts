@@ -1,5 +1,7 @@
-// The notes that a node keeps beside its log, in a file of two equal copies. They are written one after the other, in place:
-// a crash tears at most one of them, and only the first write needs space on the disk.
+// The file `notes.bin`, which holds the notes that a node keeps beside its log.
+//
+// The file has two equal copies, which are overwritten one after the other. A crash tears at most
+// one copy, and only the first write needs disk space.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -12,22 +14,25 @@ import {
 } from "@quorate/contracts/adapter-kit";
 import type { FileSupply } from "./file-supply.ts";
 import { createFile, failedTo, overwrite, type Place, readFile } from "../disk/file-system.ts";
-import { beginsWith, viewOf } from "./format.ts";
+import { beginsWith, viewOf } from "../bytes.ts";
 
-export const notesFileName = "notes.bin";
+const notesFileName = "notes.bin";
 const NOTES_VERSION = 1;
 const magic = Buffer.from("QUONOTE\n");
 const headerBytes = 20;
 const checksumAt = 16;
 const copyBytes = 64 * 1024;
 
-/** The notes of a directory that is claimed. */
+/** Reads and writes the notes of a locked directory. */
 export class NotesFile {
   readonly #place: Place;
   readonly #path: string;
   readonly #supply: FileSupply;
   #exists = false;
-  /** Stays rejected after a failure, which may have torn one copy: a later write could tear the other. */
+  /**
+   * The last queued write. The promise stays rejected after a failure: the failed write may have
+   * torn one copy, and a later write could tear the other copy.
+   */
   #latest: Promise<void> = Promise.resolve();
 
   constructor(place: Place, supply: FileSupply) {
@@ -36,7 +41,12 @@ export class NotesFile {
     this.#path = join(place.directory, notesFileName);
   }
 
-  /** Returns the latest notes; undefined without any. Writes them again: a copy may be damaged, or not durable. */
+  /**
+   * Returns the notes, or undefined if there are none.
+   *
+   * Also writes both copies again. A crash may have left one copy torn or unsynced, and a second
+   * crash during the next write would then destroy the only good copy.
+   */
   async read(names: readonly string[]): Promise<string | undefined> {
     const notes = await readNotes(this.#place, names);
     if (notes === undefined) return undefined;
@@ -49,15 +59,16 @@ export class NotesFile {
   async write(notes: string): Promise<void> {
     const bytes = encode(notes);
     const textBytes = bytes.length - headerBytes;
-    if (textBytes > maxNotesBytes)
+    if (textBytes > maxNotesBytes) {
       throw writeRefused(`notes of ${textBytes} bytes, the limit is ${maxNotesBytes}`);
+    }
     this.#latest = this.#latest.then(() =>
       this.#exists ? this.#replace(bytes) : this.#create(bytes),
     );
     return this.#latest;
   }
 
-  /** Resolves when no write is under way. */
+  /** Resolves when no write is in progress. */
   settled(): Promise<void> {
     return this.#latest.catch(() => undefined);
   }
@@ -65,8 +76,9 @@ export class NotesFile {
   async #replace(bytes: Uint8Array): Promise<void> {
     const path = this.#path;
     const failed = failedTo({ action: "write", path });
-    for (const position of [0, copyBytes])
+    for (const position of [0, copyBytes]) {
       await overwrite(this.#place.fileSystem, { path, position, bytes }).catch(failed);
+    }
   }
 
   async #create(bytes: Uint8Array): Promise<void> {
@@ -82,7 +94,7 @@ export class NotesFile {
   }
 }
 
-/** Returns the latest notes of a directory, without changing it; undefined without any. */
+/** Returns the notes of a directory, or undefined if there are none. Changes nothing. */
 export async function readNotes(
   { fileSystem, directory }: Place,
   names: readonly string[],
@@ -111,19 +123,20 @@ function encode(notes: string): Uint8Array {
   return bytes;
 }
 
-/** Undefined if the copy is not what was written. */
+/** Returns the notes in one copy, or undefined if the copy is torn or damaged. */
 function decode(copy: Uint8Array, path: string): string | undefined {
   if (copy.length < headerBytes || !beginsWith(copy, magic)) return undefined;
   const view = viewOf(copy);
   const bytes = copy.subarray(0, headerBytes + view.getUint32(12, true));
   if (view.getUint32(checksumAt, true) !== checksumOf(bytes)) return undefined;
   const version = view.getUint32(8, true);
-  if (version > NOTES_VERSION)
+  if (version > NOTES_VERSION) {
     throw formatUnsupported({ file: path, version, supported: NOTES_VERSION });
+  }
   return new TextDecoder().decode(bytes.subarray(headerBytes));
 }
 
-/** Of everything but the checksum itself. */
+/** Returns the checksum of a copy. It covers all bytes except the checksum's own field. */
 function checksumOf(bytes: Uint8Array): number {
   return crc32(bytes.subarray(headerBytes), crc32(bytes.subarray(0, checksumAt)));
 }

@@ -1,15 +1,18 @@
-// Recovers the state from the segments of a log. A torn write that was never acknowledged is removed. All other damage is
-// rejected.
+// Reads the segments of a log at the start, and decides where the log ends.
+//
+// A crash can tear the last write, which was never acknowledged and may be dropped. Any other
+// invalid data is damage, and is rejected: dropping it could lose acknowledged entries.
+// `measureTornWrite` tells the two apart. This file only reads; file-log-storage.ts repairs.
 
 import { formatUnsupported, logCorrupt } from "@quorate/contracts/adapter-kit";
 import { type FilePart, numbersIn, type Place, readFile } from "../disk/file-system.ts";
+import { viewOf } from "../bytes.ts";
 import {
   batchKinds,
   decodeSegmentHeader,
   FORMAT_VERSION,
   getBatchHeader,
   SEGMENT_HEADER_BYTES,
-  viewOf,
 } from "./format.ts";
 import { LogReplay } from "./log-replay.ts";
 import { type Segment, segmentName, segmentPath } from "./segment-files.ts";
@@ -27,7 +30,7 @@ export type RecoveredLog = {
   readonly firstSegmentId: number;
   readonly replay: LogReplay;
   readonly end: SegmentScan;
-  /** The last group that was written, if any. It need not be durable; all earlier ones are. */
+  /** The last group that was written. Only this group may still be unsynced after a crash. */
   readonly lastGroup: FilePart | undefined;
   /** The next segment, if its file exists. */
   readonly spare: Segment | undefined;
@@ -41,12 +44,17 @@ type OpenedSegment = {
   readonly bytes: Uint8Array;
 };
 
-/** Reads the segments of a directory once. Changes nothing. After a failure, its fields describe the log before the damage. */
+/**
+ * One pass over the segments of a directory. If `run` finds damage, the fields describe the log up
+ * to the damage.
+ */
 export class Recovery {
   readonly replay: LogReplay = new LogReplay();
   /** The ids of all segment files, ascending. */
   readonly segmentIds: readonly number[];
-  /** The segments that were read, by id. A spare one was created ahead of time and has not been used. */
+  /**
+   * The segments that were read, by id. A spare segment was created ahead of time and is unused.
+   */
   readonly segments: Map<
     number,
     { sizeBytes: number; usedBytes: number; state: "used" | "spare" }
@@ -58,7 +66,10 @@ export class Recovery {
     this.segmentIds = numbersIn(names, segmentName);
   }
 
-  /** Returns undefined if there are no segments. `slotBaseIndex` is the base in the newest slot: see `HardStateSlot`. */
+  /**
+   * Replays all segments. Returns undefined if there are none, and throws `QUORATE_LOG_CORRUPT` if
+   * the log is damaged. `slotBaseIndex` is the index of the newest slot's `base`.
+   */
   async run(slotBaseIndex = 0): Promise<RecoveredLog | undefined> {
     const { replay, segmentIds } = this;
     const [firstSegmentId = 1] = segmentIds;
@@ -68,8 +79,9 @@ export class Recovery {
     let spare: Segment | undefined;
     let tornBytes = 0;
     for (const [position, segmentId] of segmentIds.entries()) {
-      if (segmentId !== firstSegmentId + position)
+      if (segmentId !== firstSegmentId + position) {
         throw this.#missing(firstSegmentId + position, `segment ${segmentId}`);
+      }
       const opened = await this.#open(segmentId, logId);
       const { segment, bytes } = opened;
       const { sizeBytes } = segment;
@@ -80,11 +92,13 @@ export class Recovery {
           usedBytes: SEGMENT_HEADER_BYTES,
           state: "spare",
         });
-        // A segment is used only after the end batch of the previous one is durable.
+        // A segment is used only after the previous segment's end batch is durable. So if this
+        // segment has content, no crash explains the missing end batch.
         const isUsed = endOfContent(bytes, SEGMENT_HEADER_BYTES) > SEGMENT_HEADER_BYTES;
-        if (isUsed)
+        if (isUsed) {
           throw damageAt(end, `${end.problem}, although segment ${segmentId} continues the log`);
-        // A long queue may have created several segments ahead of time. Only the first is reused; the others are deleted.
+        }
+        // A long queue may have created several spare segments. Only the first spare is reused.
         spare ??= segment;
         continue;
       }
@@ -92,17 +106,20 @@ export class Recovery {
       end = scanSegment(bytes, { segment, offset: SEGMENT_HEADER_BYTES, crc, sequence }, replay);
       this.segments.set(segmentId, { sizeBytes, usedBytes: end.offset, state: "used" });
       const { groupOffset: at, offset } = end;
-      if (at !== undefined)
+      if (at !== undefined) {
         lastGroup = { path: segment.path, position: at, bytes: bytes.subarray(at, offset) };
+      }
       if (end.lastKind !== batchKinds.end) tornBytes = measureTornWrite(bytes, end);
       if (replay.adopts !== undefined) throw checkpointMissing(segment, end.problem ?? "none");
     }
     if (logId === undefined || end === undefined) return undefined;
-    if (end.lastKind === batchKinds.end)
+    if (end.lastKind === batchKinds.end) {
       throw this.#missing(end.segment.segmentId + 1, "the end of the log");
-    // Compaction deletes a segment only if the base is at or after its last entry.
-    const { base, baseOfPlaces } = replay.index;
-    if (baseOfPlaces.index > base.index && baseOfPlaces.index >= slotBaseIndex) {
+    }
+    // A segment is deleted only after a compaction of all its entries is durable, in the log or in
+    // the slots. If neither has such a compaction, the segment was lost.
+    const { base, readableBase } = replay.index;
+    if (readableBase.index > base.index && readableBase.index >= slotBaseIndex) {
       throw this.#missing(
         firstSegmentId - 1,
         `a log that begins with entry ${base.index + 1}, without it`,
@@ -111,7 +128,12 @@ export class Recovery {
     return { logId, firstSegmentId, replay, end, lastGroup, spare, tornBytes };
   }
 
-  /** Returns the state before the first existing segment. Earlier segments are deleted only after its checkpoint is durable. */
+  /**
+   * Returns the checksum and the batch number that the first existing segment continues.
+   *
+   * If earlier segments were deleted, this segment must begin with a valid checkpoint. No crash can
+   * have torn the checkpoint, because it was durable before the deletion.
+   */
   #begin({ segment, bytes }: OpenedSegment): Pick<LogEnd, "crc" | "sequence"> {
     if (segment.segmentId === 1) return { crc: 0, sequence: 0 };
     const found = getBatchHeader({ bytes, view: viewOf(bytes), at: SEGMENT_HEADER_BYTES }, segment);
@@ -129,15 +151,18 @@ export class Recovery {
     if ("problem" in decoded) throw corrupt("a segment header", decoded.problem);
     const { header, seed } = decoded;
     const { version, sizeBytes } = header;
-    if (version !== FORMAT_VERSION)
+    if (version !== FORMAT_VERSION) {
       throw formatUnsupported({ file: path, version, supported: FORMAT_VERSION });
-    if (header.segmentId !== segmentId)
+    }
+    if (header.segmentId !== segmentId) {
       throw corrupt(`segment ${segmentId}`, `segment ${header.segmentId}`);
+    }
     if (logId !== undefined && Buffer.compare(header.logId, logId) !== 0) {
       throw corrupt("a segment of the same log as the one before", "a segment of another log");
     }
-    if (bytes.length !== sizeBytes)
+    if (bytes.length !== sizeBytes) {
       throw corrupt(`a file of ${sizeBytes} bytes`, `${bytes.length} bytes`);
+    }
     return { segment: { segmentId, path, sizeBytes, seed }, logId: header.logId, bytes };
   }
 
@@ -152,10 +177,15 @@ export class Recovery {
   }
 }
 
-// Distinguishes a torn write from damage. Only one group of batches is written at a time, and each batch has the number of
-// the last batch that was durable before its group. An invalid batch n is therefore damage if a valid header with a
-// durableSequence of n or more follows it, or if a later segment has been used. Otherwise it belongs to the last group, which
-// a crash may tear anywhere. A seal, written when the log is idle or closed, is such a header for the last group.
+/**
+ * Returns the number of bytes that a torn write left after the last valid batch. Throws
+ * `QUORATE_LOG_CORRUPT` if the bytes there are damage and not a torn write.
+ *
+ * Each batch header names the last batch that was durable when it was written. Suppose batch 7 is
+ * invalid. If a later header says that batch 7 was durable, no crash can have torn it, and its
+ * write may have been acknowledged. Without such a header, batch 7 counts as part of the last
+ * group, which a crash may tear anywhere. A seal provides such a header for the last group.
+ */
 function measureTornWrite(bytes: Uint8Array, end: SegmentScan): number {
   // A crash cannot cause inconsistent content with correct checksums.
   if (end.isInconsistent === true) throw damageAt(end, `${end.problem}`);

@@ -1,5 +1,8 @@
-// Names, creates and deletes the segment files of a log. A file is filled with zeros to its full size and synced before it
-// gets its final name. Appending to it then changes no metadata and needs only one flush.
+// Names, creates and deletes the segment files of a log.
+//
+// A segment is filled with zeros to its full size and synced before it gets its final name. So a
+// crash never leaves a short segment, and a short segment is always damage. It also makes appending
+// cheap: the file's size does not change, so a sync writes no metadata.
 
 import { join } from "node:path";
 import { asStorageFailure, creationFailed } from "@quorate/contracts/adapter-kit";
@@ -11,7 +14,7 @@ export const segmentName: RegExp = /^segment-(\d{10})\.log$/;
 export const unfinishedSegmentName: RegExp = /^segment-\d{10}\.log\.tmp$/;
 const zeros = new Uint8Array(512 * 1024);
 
-/** A segment whose file may not exist yet. Batches can be encoded before. */
+/** A segment whose file may not exist yet. Its batches can be encoded before the file exists. */
 export type Segment = PlannedFile & {
   readonly segmentId: number;
   readonly sizeBytes: number;
@@ -27,8 +30,10 @@ export function segmentPath({ directory }: Place, segmentId: number): string {
 }
 
 /**
- * Returns a segment without a file. Its creation waits for `previous`, so that a crash never leaves a gap between segments,
- * and for `replaced`, an unused segment with the same name, which is never created afterwards.
+ * Returns the segment after `previous`, without creating its file yet.
+ *
+ * The file is created after the file of `previous`, so that a crash never leaves a gap between
+ * segments. `replaced` is an unused segment with the same name that turned out to be too small.
  */
 export function planSegment(
   place: LogPlace,
@@ -39,7 +44,8 @@ export function planSegment(
   },
 ): Segment {
   const { sizeBytes, previous, replaced } = plan;
-  // A later attempt, after a full disk, would put an empty file in the place of this segment and its entries.
+  // Cancel the replaced segment. Otherwise its retry after a full disk would put an empty file over
+  // this segment and its entries.
   if (replaced !== undefined) replaced.create = undefined;
   const segmentId = (previous?.segmentId ?? 0) + 1;
   const path = segmentPath(place, segmentId);
@@ -62,7 +68,9 @@ export function planSegment(
   return { segmentId, path, sizeBytes, seed, create };
 }
 
-/** Deletes a segment durably. */
+/**
+ * Deletes a segment and syncs the directory, so that a loss of power cannot bring the file back.
+ */
 export async function removeSegment(place: LockedPlace, segmentId: number): Promise<void> {
   const path = segmentPath(place, segmentId);
   try {
@@ -76,6 +84,7 @@ export async function removeSegment(place: LockedPlace, segmentId: number): Prom
 
 function* padded(header: Uint8Array, sizeBytes: number): Iterable<Uint8Array> {
   yield header;
-  for (let at = header.length; at < sizeBytes; at += zeros.length)
+  for (let at = header.length; at < sizeBytes; at += zeros.length) {
     yield zeros.subarray(0, sizeBytes - at);
+  }
 }

@@ -1,16 +1,15 @@
-// Scans the bytes of a segment batch by batch and finds the end of the valid ones. recovery.ts decides whether the end is a
-// torn write or damage.
+// Scans the bytes of one segment and finds where its valid batches end. recovery.ts decides whether
+// the bytes after that point are a torn write or damage.
 
+import { CRC_BYTES, viewOf } from "../bytes.ts";
 import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
   batchKinds,
   batchMagic,
-  CRC_BYTES,
   getBatchHeader,
   getRecord,
   RECORD_OVERHEAD_BYTES,
-  viewOf,
 } from "./format.ts";
 import type { LogReplay, ScannedRecord } from "./log-replay.ts";
 import type { LogEnd } from "./write-group.ts";
@@ -29,7 +28,10 @@ export type SegmentScan = LogEnd & {
   readonly isInconsistent?: boolean;
 };
 
-/** Replays the complete batches of a segment, up to its end batch or to the first that is invalid or contradicts the log. */
+/**
+ * Replays the batches of a segment. Stops after the end batch, or at the first batch that is
+ * invalid or contradicts the log.
+ */
 export function scanSegment(bytes: Uint8Array, start: LogEnd, replay: LogReplay): SegmentScan {
   let scan: SegmentScan = start;
   while (scan.lastKind !== batchKinds.end) {
@@ -44,7 +46,10 @@ export function scanSegment(bytes: Uint8Array, start: LogEnd, replay: LogReplay)
   return scan;
 }
 
-/** Returns the first batch header after the end which proves that the batch at the end was durable. */
+/**
+ * Searches the bytes after `end` for a batch header which proves that the invalid batch at `end`
+ * was durable. The search is by magic number, because the invalid batch's length may be wrong.
+ */
 export function findProofOfDurability(bytes: Uint8Array, end: LogEnd): BatchHeader | undefined {
   const view = viewOf(bytes);
   const haystack = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -59,7 +64,7 @@ export function findProofOfDurability(bytes: Uint8Array, end: LogEnd): BatchHead
   return undefined;
 }
 
-/** Returns the end of the last byte that is not zero, or `from` if all following bytes are zero. */
+/** Returns the offset after the last nonzero byte, or `from` if only zeros follow `from`. */
 export function endOfContent(bytes: Uint8Array, from: number): number {
   const all = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let end = bytes.length;
@@ -72,7 +77,10 @@ export function endOfContent(bytes: Uint8Array, from: number): number {
   return end;
 }
 
-/** Returns the batch after `before` if it is complete and continues it. */
+/**
+ * Reads the batch at `before.offset`. Returns a problem unless it is complete and continues the
+ * log.
+ */
 function readBatch(
   bytes: Uint8Array,
   before: SegmentScan,
@@ -92,24 +100,27 @@ function readBatch(
     bodyBytes,
   } = found.header;
   if (sequence !== before.sequence + 1) return { problem: `batch ${sequence}` };
-  if (previousCrc !== before.crc)
+  if (previousCrc !== before.crc) {
     return { problem: `a batch ${sequence} that continues another log` };
+  }
   let offset = before.offset + BATCH_HEADER_BYTES;
   const end = offset + bodyBytes;
   if (end > bytes.length) return { problem: "a batch that is longer than the file" };
   const records: ScannedRecord[] = [];
   for (let count = 1; count <= recordCount; count += 1) {
     const record = getRecord({ bytes, view, at: offset }, end);
-    if (record === undefined)
+    if (record === undefined) {
       return { problem: `a batch whose record ${count} of ${recordCount} fails its checksum` };
+    }
     records.push({ segmentId, offset, sequence, ...record });
     offset += RECORD_OVERHEAD_BYTES + record.data.length;
   }
-  if (offset !== end)
+  if (offset !== end) {
     return { problem: `a batch whose records end at ${offset} and not at ${end}` };
+  }
   const crc = view.getUint32(end - CRC_BYTES, true);
-  const groupOffset =
-    durableSequence === before.sequence ? before.offset : (before.groupOffset ?? before.offset);
+  const beginsGroup = durableSequence === before.sequence;
+  const groupOffset = beginsGroup ? before.offset : (before.groupOffset ?? before.offset);
   return {
     records,
     after: { segment: before.segment, offset, crc, sequence, lastKind, groupOffset },

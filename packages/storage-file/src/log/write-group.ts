@@ -1,8 +1,11 @@
-// A group of batches that is written to disk with one write and one sync. Batches are encoded when they are added, so the
-// bytes are ready when the disk is. All writes of a group share one promise.
+// The unit of group commit: batches that go to disk with one write and one sync.
+//
+// A batch is encoded when it is added, so the bytes are ready as soon as the previous group is
+// durable. All writes of a group share one promise.
 
 import type { HardState } from "@quorate/contracts";
 import type { Run } from "./entry-index.ts";
+import { viewOf } from "../bytes.ts";
 import {
   BATCH_HEADER_BYTES,
   type BatchHeader,
@@ -10,7 +13,6 @@ import {
   putBatchHeader,
   putRecord,
   RECORD_OVERHEAD_BYTES,
-  viewOf,
 } from "./format.ts";
 import type { Segment } from "./segment-files.ts";
 
@@ -29,7 +31,9 @@ export type LogEnd = {
   readonly sequence: number;
 };
 
-/** One write to disk, and a promise for the writes in it. As a `LogEnd`, it is the end of the log after its batches. */
+/**
+ * The encoded batches of one group. As a `LogEnd`, it is the end of the log after these batches.
+ */
 export class WriteGroup implements LogEnd {
   readonly segment: Segment;
   offset: number;
@@ -37,11 +41,13 @@ export class WriteGroup implements LogEnd {
   sequence: number;
   /** Offset of the group in the segment. */
   readonly start: number;
-  /** Set if the group's last batch ends its segment. The file of this next segment must exist before the group is written. */
+  /** The next segment, if the group ends its own segment. That file must exist before the write. */
   next: Segment | undefined;
-  /** The last term and vote among its records, with the number of their batch, or undefined. */
+  /** The last term and vote in the group, with the number of their batch. They go to a slot. */
   hardState: { readonly value: HardState; readonly sequence: number } | undefined;
-  /** The runs whose first entry a compaction in this group removes. */
+  /**
+   * The runs whose first entry a compaction in this group removes. An early compaction uses them.
+   */
   compactedRuns: readonly Run[] | undefined;
   /** Set if the next batch must begin a new group. */
   isClosed = false;
@@ -51,7 +57,7 @@ export class WriteGroup implements LogEnd {
   #bytes: Uint8Array;
   #view: DataView;
 
-  /** `bytes` is the `reusableBuffer` of an earlier group. */
+  /** Begins a group at `before`. `bytes` may be the `reusableBuffer` of an earlier group. */
   constructor(before: LogEnd, bytes: Uint8Array = new Uint8Array(smallestBufferBytes)) {
     this.segment = before.segment;
     this.offset = before.offset;
@@ -61,7 +67,7 @@ export class WriteGroup implements LogEnd {
     this.#durableSequence = before.sequence;
     this.#bytes = bytes;
     this.#view = viewOf(bytes);
-    // Handle rejections: a group may contain only batches of the store itself, which no caller waits for.
+    // Avoid an unhandled rejection: no caller waits for a group that holds only an end batch.
     this.durable.promise.catch(() => undefined);
   }
 

@@ -1,5 +1,7 @@
-// Implements the snapshot store port in a directory, usually that of the log: recovers the latest snapshot, replaces it, and
-// deletes older ones. A failure is final, as in the log.
+// Implements the port `SnapshotStore` in a directory, usually the directory of the log. This file
+// has the order of writes, syncs and renames. snapshot-file.ts has the format.
+//
+// After a failure of the disk, every call rejects until the directory is opened again.
 
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
@@ -36,15 +38,19 @@ import {
 } from "./snapshot-file.ts";
 
 export type FileSnapshotStoreOptions = {
-  /** Created if it does not exist. Each server needs its own; it may be the directory of the server's log. */
+  /**
+   * The directory of the snapshots, created if it does not exist. Each server needs its own
+   * directory. It may be the directory of the server's log.
+   */
   readonly directory: string;
 };
 
 /**
- * Durable snapshot storage in a directory, for one server. `load` creates and locks the directory.
+ * Returns a durable snapshot store in a directory, for one server. `load` creates and locks the
+ * directory.
  *
- * A snapshot whose `commit` has resolved survives a crash of the process and a loss of power, provided that the disk keeps
- * data that it has confirmed.
+ * A snapshot whose `commit` has resolved survives a crash of the process and a loss of power,
+ * provided that the disk keeps the data that it has reported as synced.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of its bounds.
  */
@@ -52,7 +58,7 @@ export function fileSnapshotStore(options: FileSnapshotStoreOptions): SnapshotSt
   return openFileSnapshotStore(options, nodeFileSystem);
 }
 
-/** Like `fileSnapshotStore`, with any file system. */
+/** Like `fileSnapshotStore`, but on the given file system. Tests use it to inject faults. */
 export function openFileSnapshotStore(
   options: FileSnapshotStoreOptions,
   fileSystem: FileSystem,
@@ -72,6 +78,8 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
     const path = snapshotPath(place, finished.stored.index);
     await checkLock(place);
     await fileSystem.rename({ from: finished.path, to: path });
+    // Sync the rename before the older snapshot is deleted. Otherwise a loss of power could keep
+    // the deletion and undo the rename, and the server would have no snapshot.
     await fileSystem.syncDirectory(directory);
     latest = { ...finished, path };
     if (older !== undefined) await fileSystem.remove(older.path);
@@ -80,9 +88,11 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
     found: latest?.stored,
     blockBytes: BLOCK_BYTES,
     crc32,
-    // Writes the blocks under a temporary name, then the header. Without the header the file is not a snapshot.
+    // The file has a temporary name until it is complete, so `load` never takes a snapshot that a
+    // crash has interrupted. The header is written last, because it has the size and the checksum.
     async begin(position) {
-      const path = snapshotPath(place, position.index, `-${++begun}.tmp`);
+      begun += 1;
+      const path = snapshotPath(place, position.index, `-${begun}.tmp`);
       const id = new Uint8Array(randomBytes(SNAPSHOT_ID_BYTES));
       const headerBytes = headerBytesOf(position);
       const notWritten = (cause: unknown): never => {
@@ -97,6 +107,8 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
             .catch(notWritten),
         async finish(stored) {
           await file.write(encodeSnapshotHeader(stored, id), 0).catch(notWritten);
+          // Sync before the rename, or a loss of power could leave the final name on an incomplete
+          // file.
           await file.sync();
           await file.close();
         },
@@ -104,7 +116,8 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
         discard: () => Promise.allSettled([file.close()]).then(() => fileSystem.remove(path)),
       };
     },
-    // The file stays open, so that it is readable after it was deleted.
+    // The reader keeps the file open, so it can continue after a newer snapshot has deleted the
+    // file.
     async open() {
       const snapshot = latest;
       if (snapshot === undefined) return undefined;
@@ -128,10 +141,12 @@ async function recover(place: LockedPlace): Promise<SnapshotFile | undefined> {
   const latestIndex = indexes.at(-1);
   const latest = latestIndex === undefined ? undefined : await openSnapshotFile(place, latestIndex);
   if (latest !== undefined) await verifySnapshotFile(fileSystem, latest);
-  // The latest snapshot may be visible but not durable: it may have been renamed just before the crash.
+  // The process may have crashed between renaming the latest snapshot and syncing the directory.
+  // Sync now, or a loss of power could undo that rename after the older snapshots are deleted.
   await fileSystem.syncDirectory(directory);
-  for (const name of names)
+  for (const name of names) {
     if (unfinishedSnapshotName.test(name)) await fileSystem.remove(join(directory, name));
+  }
   for (const index of indexes.slice(0, -1)) await fileSystem.remove(snapshotPath(place, index));
   return latest;
 }

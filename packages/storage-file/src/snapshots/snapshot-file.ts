@@ -1,5 +1,8 @@
-// Encodes and reads snapshot files, version 1: a header, and the content in blocks with a checksum each, so that any part can
-// be verified without reading the rest. Every byte is verified before it is returned. FORMAT.md describes the format.
+// Encodes and reads snapshot files, as FORMAT.md describes them: a header, then the content in
+// blocks.
+//
+// Each block has its own checksum, so a read verifies its bytes without reading the whole file.
+// Otherwise a leader could send a follower data that the disk has damaged since `load`.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
@@ -13,7 +16,7 @@ import {
   readFile,
   withFile,
 } from "../disk/file-system.ts";
-import { beginsWith, CRC_BYTES, getUint53, setUint53, viewOf } from "../log/format.ts";
+import { beginsWith, CRC_BYTES, getUint53, setUint53, viewOf } from "../bytes.ts";
 
 /** Content bytes of every block except the last. */
 export const BLOCK_BYTES: number = 64 * 1024;
@@ -55,11 +58,14 @@ export function blockStart(headerBytes: number, block: number): number {
   return headerBytes + block * (BLOCK_BYTES + CRC_BYTES);
 }
 
-/** Returns the checksum of a block, which is valid only for this block of this snapshot. */
+/**
+ * Returns the checksum of a block. It includes the snapshot's id and the block's number, so it
+ * detects a block that was written to the wrong offset or is left over from another snapshot.
+ */
 export function blockCrc(id: Uint8Array, block: number, content: Uint8Array): number {
-  const place = new Uint8Array(8);
-  setUint53(viewOf(place), 0, block);
-  return crc32(content, crc32(place, crc32(id)));
+  const blockNumber = new Uint8Array(8);
+  setUint53(viewOf(blockNumber), 0, block);
+  return crc32(content, crc32(blockNumber, crc32(id)));
 }
 
 /**
@@ -113,16 +119,20 @@ export async function openSnapshotFile(place: Place, index: number): Promise<Sna
   const view = viewOf(bytes);
   const headerBytes = view.getUint32(12, true);
   const crcAt = headerBytes - CRC_BYTES;
-  if (crcAt < fixedBytes || headerBytes > bytes.length)
+  if (crcAt < fixedBytes || headerBytes > bytes.length) {
     throw corrupt(`a header of ${headerBytes} bytes`);
-  if (crc32(bytes.subarray(0, crcAt)) !== view.getUint32(crcAt, true))
+  }
+  if (crc32(bytes.subarray(0, crcAt)) !== view.getUint32(crcAt, true)) {
     throw corrupt("a header that fails its checksum");
+  }
   const version = view.getUint32(8, true);
-  if (version !== SNAPSHOT_FORMAT_VERSION)
+  if (version !== SNAPSHOT_FORMAT_VERSION) {
     throw formatUnsupported({ file: path, version, supported: SNAPSHOT_FORMAT_VERSION });
+  }
   const foundIndex = getUint53(view, 16);
-  if (foundIndex !== index)
+  if (foundIndex !== index) {
     throw corrupt(`the one at index ${foundIndex}`, `the snapshot at index ${index}`);
+  }
   const json = new TextDecoder().decode(bytes.subarray(fixedBytes, crcAt));
   // The checksum proves that `encodeCluster` wrote these bytes.
   const { clusterId, configuration } = JSON.parse(json) as Cluster;
@@ -137,7 +147,10 @@ export async function openSnapshotFile(place: Place, index: number): Promise<Sna
   return { path, stored, id: bytes.slice(48, 48 + SNAPSHOT_ID_BYTES), headerBytes };
 }
 
-/** Returns bytes of the content after verifying the checksums of their blocks. The range must begin inside the content. */
+/**
+ * Returns bytes of the content after verifying the checksums of their blocks. The range must begin
+ * inside the content.
+ */
 export async function readContent(
   file: OpenFile,
   { path, stored, id, headerBytes }: SnapshotFile,
@@ -188,10 +201,9 @@ export function verifySnapshotFile(fileSystem: FileSystem, snapshot: SnapshotFil
     }
     let checksum = 0;
     for (let offsetBytes = 0; offsetBytes < stored.sizeBytes; offsetBytes += verifiedAtOnceBytes) {
-      checksum = crc32(
-        await readContent(file, snapshot, { offsetBytes, lengthBytes: verifiedAtOnceBytes }),
-        checksum,
-      );
+      const range = { offsetBytes, lengthBytes: verifiedAtOnceBytes };
+      const content = await readContent(file, snapshot, range);
+      checksum = crc32(content, checksum);
     }
     if (checksum === stored.checksum) return;
     const expected = `content with checksum ${stored.checksum}`;
