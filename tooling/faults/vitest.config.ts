@@ -1,5 +1,5 @@
-// Runs this package's tests with the settings that all packages share; one file at a time, for each has a machine's worth of
-// processes.
+// Uses the shared test settings, but runs one file at a time: each file starts enough processes to
+// occupy the machine.
 import { packageTests } from "../checks/src/vitest-config.ts";
 
 export default packageTests({ fileParallelism: false });

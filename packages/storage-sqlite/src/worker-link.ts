@@ -1,11 +1,13 @@
-// The main thread's connection to a worker. Answers arrive in the order of the requests. A worker that ends unexpectedly is
-// reported as a failure. The worker keeps the process alive only while requests are pending.
+// The main thread's connection to the worker of a store (worker.ts).
+//
+// Responses arrive in the order of the requests. If the worker ends unexpectedly, all requests
+// reject. The worker keeps the process alive only while requests are pending.
 
 import { existsSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { storageFailed } from "@quorate/contracts/adapter-kit";
-import type { WorkerAnswer, WorkerRequest, WorkerStart } from "./worker.ts";
+import type { WorkerResponse, WorkerRequest, WorkerStart } from "./worker.ts";
 
 const nodeTooOld = "Use Node 22.13 or later: earlier versions support SQLite only with a flag.";
 
@@ -21,7 +23,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
   constructor(start: WorkerStart) {
     this.#worker = new Worker(workerFile(), { workerData: start, name: `quorate ${start.engine}` });
     this.#worker.unref();
-    this.#worker.on("message", (answer: WorkerAnswer) => this.#onAnswer(answer));
+    this.#worker.on("message", (response: WorkerResponse) => this.#onResponse(response));
     const onEnd = (cause: unknown): void => {
       const remedy = codeOf(cause) === "ERR_UNKNOWN_BUILTIN_MODULE" ? nodeTooOld : undefined;
       this.#end ??= storageFailed({ action: "use", path: start.file, cause, remedy });
@@ -32,7 +34,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
     this.#ended = new Promise((resolve) => this.#worker.on("exit", resolve));
   }
 
-  /** Opens the database. Releases everything if that fails. */
+  /** Opens the database. Ends the worker if the database cannot be opened. */
   async load(): Promise<ReturnType<Engine["load"]>> {
     try {
       return await this.#request({ method: "load", parameters: [] });
@@ -61,22 +63,28 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
   #request<Result>(request: WorkerRequest, transfer: readonly ArrayBuffer[] = []): Promise<Result> {
     if (this.#end !== undefined) return Promise.reject(this.#end);
     this.#worker.ref();
-    // The worker answers with the result of the method.
+    // The cast holds because the worker responds with the result of the requested method.
     return new Promise<unknown>((resolve, reject) => {
       this.#waiting.push({ resolve, reject });
       this.#worker.postMessage(request, transfer);
     }) as Promise<Result>;
   }
 
-  #onAnswer(answer: WorkerAnswer): void {
+  #onResponse(response: WorkerResponse): void {
     const waiting = this.#waiting.shift();
     if (this.#waiting.length === 0) this.#worker.unref();
-    if ("answer" in answer) waiting?.resolve(answer.answer);
-    else waiting?.reject(new QuorateError(answer.refusal));
+    if ("result" in response) {
+      waiting?.resolve(response.result);
+    } else {
+      waiting?.reject(new QuorateError(response.error));
+    }
   }
 }
 
-/** The worker is in the same directory, compiled or not. Throws `QUORATE_WORKER_MISSING`. */
+/**
+ * Returns the worker's file, which lies beside this file both in the sources and in the build.
+ * Throws `QUORATE_WORKER_MISSING` if a bundler has left it behind.
+ */
 function workerFile(): URL {
   // A bundle for CommonJS may have no URL.
   const url = (import.meta.url as string | undefined) ?? "";

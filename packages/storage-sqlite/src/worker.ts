@@ -1,5 +1,5 @@
-// The worker thread of a store's database. SQLite's calls block until the disk has responded, so they must not run on the
-// thread that sends heartbeats. Requests are processed in order.
+// The worker thread of a store's database. SQLite's calls block until the disk has responded, so
+// they must not run on the thread that sends heartbeats. Requests are processed in order.
 
 import { parentPort, workerData } from "node:worker_threads";
 import type { ErrorFacts } from "@quorate/contracts";
@@ -9,50 +9,57 @@ import { LogEngine } from "./log/log-engine.ts";
 import { SnapshotEngine } from "./snapshots/snapshot-engine.ts";
 import { translateError } from "./database/sqlite-errors.ts";
 
-/** `file` is the path of the database, for errors. */
+/** The `workerData` of a worker. `file` is the path of the database, for error messages. */
 export type WorkerStart = DatabasePlace & {
   readonly engine: "log" | "snapshots";
   readonly file: string;
 };
 
-/** A call of a method of the engine. The first is `load`, the last is `close`. */
+/** A call of a method of the engine. The first request is `load`, and the last is `close`. */
 export type WorkerRequest = {
   readonly method: PropertyKey;
   readonly parameters: readonly unknown[];
 };
 
-export type WorkerAnswer = { readonly answer: unknown } | { readonly refusal: ErrorFacts };
+export type WorkerResponse = { readonly result: unknown } | { readonly error: ErrorFacts };
 
-// `WorkerLink` passes these values.
+// The cast holds because only `WorkerLink` starts this worker.
 const start = workerData as WorkerStart;
-const [Engine, kind] =
-  start.engine === "log" ? [LogEngine, logDatabase] : [SnapshotEngine, snapshotDatabase];
+const Engine = start.engine === "log" ? LogEngine : SnapshotEngine;
+const kind = start.engine === "log" ? logDatabase : snapshotDatabase;
 let engine: object | undefined;
 
-parentPort?.on("message", ({ method, parameters }: WorkerRequest) => {
+parentPort?.on("message", (request: WorkerRequest) => {
   try {
-    if (method === "load") engine = new Engine(start);
-    const answer: unknown =
-      engine && Reflect.apply(Reflect.get(engine, method), engine, parameters);
-    parentPort?.postMessage({ answer }, buffersOf(answer));
+    const result = callEngine(request);
+    parentPort?.postMessage({ result }, buffersOf(result));
   } catch (error) {
-    const { file } = start;
-    const action = method === "load" ? "open" : "read or write";
-    const damaged = (found: string) => kind.damaged({ file, expected: "a sound database", found });
-    // An error loses its own fields on the way to another thread.
-    const { code, message, hint, details, cause } = translateError(error, {
-      action,
-      file,
-      damaged,
-    });
-    parentPort?.postMessage({ refusal: { code, message, hint, details, cause } }, []);
+    parentPort?.postMessage({ error: factsOf(error, request) }, []);
   }
-  if (method === "close") parentPort?.close();
+  if (request.method === "close") parentPort?.close();
 });
 
-/** Returns the buffers to transfer. Each read has buffers of its own. */
-function buffersOf(answer: unknown): ArrayBuffer[] {
-  if (answer instanceof Uint8Array) return [answer.buffer as ArrayBuffer];
-  if (typeof answer !== "object" || answer === null || !("reads" in answer)) return [];
-  return (answer as ReturnType<LogEngine["run"]>).reads.map(({ bytes }) => bytes.buffer);
+function callEngine({ method, parameters }: WorkerRequest): unknown {
+  if (method === "load") engine = new Engine(start);
+  // After a failed `load`, `close` has no engine to close.
+  if (engine === undefined) return undefined;
+  return Reflect.apply(Reflect.get(engine, method), engine, parameters);
+}
+
+/** Returns the error as plain data, because `postMessage` drops the custom fields of an Error. */
+function factsOf(error: unknown, { method }: WorkerRequest): ErrorFacts {
+  const { file } = start;
+  const action = method === "load" ? "open" : "read or write";
+  const damaged = (found: string) => kind.damaged({ file, expected: "a sound database", found });
+  const { code, message, hint, details, cause } = translateError(error, { action, file, damaged });
+  return { code, message, hint, details, cause };
+}
+
+/**
+ * Returns the buffers of a result. They can be transferred, because each read allocates its own.
+ */
+function buffersOf(result: unknown): ArrayBuffer[] {
+  if (result instanceof Uint8Array) return [result.buffer as ArrayBuffer];
+  if (typeof result !== "object" || result === null || !("reads" in result)) return [];
+  return (result as ReturnType<LogEngine["run"]>).reads.map(({ bytes }) => bytes.buffer);
 }

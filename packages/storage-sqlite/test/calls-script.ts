@@ -1,4 +1,5 @@
-// A program that makes the calls it finds in a file on a log, and says before and after each that it does.
+// A program that reads calls from a file and makes them on a log. It prints a line before and after
+// each call.
 
 import { readFileSync, writeSync } from "node:fs";
 import { deserialize } from "node:v8";
@@ -10,7 +11,7 @@ const say = (line: string): void => void writeSync(1, `${line}\n`);
 const storage = sqliteLogStorage({ directory });
 await storage.load();
 say("done 0");
-// The one who starts this program has written the calls.
+// The cast holds because the test that starts this program wrote the file.
 for (const [position, call] of (
   deserialize(readFileSync(file)) as readonly StorageCall[]
 ).entries()) {

@@ -1,4 +1,5 @@
-// A program that commits in several ways and says when it begins and when it is done, for whoever counts its system calls.
+// A program that commits in several ways. It prints a line between the phases, so that a test can
+// count the syncs of each phase.
 
 import { writeSync } from "node:fs";
 import { sqliteLogStorage } from "../src/index.ts";
@@ -21,7 +22,8 @@ await Promise.all(
 say("compaction");
 await storage.compact({ index: 10, term: 1 });
 say("reads");
-for (let index = 11; index <= 20; index += 1)
+for (let index = 11; index <= 20; index += 1) {
   await storage.read({ firstIndex: index, lastIndex: index, maxBytes: 1 });
+}
 say("end");
 await storage.close();

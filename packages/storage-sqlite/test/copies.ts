@@ -1,5 +1,5 @@
-// Copies of a store's directory, with something done to a file. The original must be closed, or be of no further use: reading
-// a database beside SQLite drops its lock.
+// Makes copies of a store's directory, intact or damaged. The store must be closed or no longer
+// needed, because reading a database file releases SQLite's lock.
 
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,14 +17,14 @@ export function copyWith(
   return copy;
 }
 
-/** A copy as it is, for instance as a crash of the process would leave it. */
+/** Returns an unchanged copy, as a crash of the process would leave the directory. */
 export function copyOf(directory: string): string {
   const copy = temporaryDirectory();
   cpSync(directory, copy, { recursive: true });
   return copy;
 }
 
-/** The same bytes with one bit turned over. */
+/** Returns a copy of the bytes with one bit flipped. */
 export function flipped(bytes: Buffer, bit: number): Buffer {
   const at = bit >>> 3;
   bytes[at] = (bytes[at] ?? 0) ^ (1 << (bit & 7));

@@ -1,9 +1,10 @@
-// What a crash may leave on the disk: after any system call, as it was if the process alone dies; with the power, what was not
-// synced is there, gone, or there sector by sector, and so are the names that came and went.
+// Derives the files that a crash may leave after each system call. A crash of the process keeps all
+// writes. A loss of power keeps all, none or some sectors of the unsynced data, and may undo the
+// creation or removal of a file.
 
 import { directoryName, type SystemCall } from "./system-calls.ts";
 
-/** The files after a crash, and how far the program had come. */
+/** The files after a crash, and the program's progress at that moment. */
 export type CrashImage = {
   readonly what: string;
   readonly files: ReadonlyMap<string, Uint8Array>;
@@ -20,7 +21,7 @@ const losses: readonly Loss[] = [
 ];
 const sectorBytes = 512;
 
-/** Every crash, between any two calls that change something. */
+/** Yields the images of a crash between any two system calls that change the disk. */
 export function* crashImages(
   calls: readonly SystemCall[],
   random: () => number,
@@ -89,8 +90,9 @@ function contentAfter({ durable, current }: Inode, loss: Loss, random: () => num
   if (loss !== "some sectors" || durable === current) return durable;
   const survived = resized(durable, random() < 0.5 ? durable.length : current.length);
   for (let at = 0; at < survived.length; at += sectorBytes) {
-    if (random() < 0.5)
+    if (random() < 0.5) {
       survived.set(current.subarray(at, Math.min(at + sectorBytes, survived.length)), at);
+    }
   }
   return survived;
 }

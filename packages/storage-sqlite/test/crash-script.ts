@@ -1,5 +1,5 @@
-// A program that does everything a log can do, one call at a time, and says before and after each call what it is about: whoever
-// watches its system calls knows at every moment which calls were acknowledged.
+// A program that runs the steps of crash-steps.ts on a log. It prints a line before and after each
+// call, so that a trace of its system calls shows which calls were acknowledged at any moment.
 
 import { writeSync } from "node:fs";
 import { LogEngine } from "../src/log/log-engine.ts";

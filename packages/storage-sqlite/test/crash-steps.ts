@@ -1,9 +1,9 @@
-// The life of a log that is crashed everywhere, and what it must hold after each of its steps.
+// The steps of the script that crash.test.ts crashes, and the log's contents after each step.
 
 import type { Entry, EntryId, LogWrite } from "@quorate/contracts";
 import { command, type Found } from "./logs.ts";
 
-/** A call, or what its server does besides. */
+/** A call of the log, or another event such as a restart. */
 export type CrashStep =
   | { readonly write: LogWrite }
   | { readonly base: EntryId; readonly keepsEntries: boolean }
@@ -39,7 +39,7 @@ export const crashSteps: readonly CrashStep[] = [
   { write: { entries: run(53, 53, 10) } },
 ];
 
-/** What the log holds before the first step and after each. */
+/** Returns the log's contents before the first step and after each step. */
 export function statesOf(steps: readonly CrashStep[]): readonly Found[] {
   let state: Found = {
     hardState: { term: 0, votedFor: undefined },

@@ -1,5 +1,6 @@
-// A crash after every system call of a log's life, with everything that a disk may make of what was not synced: what was
-// acknowledged is there, and nothing in part. The calls are those of a real process; the crashes are played on copies.
+// Crashes a log after every system call, with every state in which a disk may leave unsynced data.
+// Every acknowledged write must survive, and no partial write. The system calls come from a real
+// process, and the crashes are simulated on copies of its files.
 
 import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -14,7 +15,7 @@ import type { Found } from "./logs.ts";
 import { type SystemCall, traceScript } from "./system-calls.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-/** Where nothing waits for a disk: what counts here was synced in another process. */
+/** A directory in memory, if there is one. The copies need no real syncs. */
 const fastPlace = existsSync("/dev/shm") ? "/dev/shm" : tmpdir();
 
 let calls: readonly SystemCall[];
@@ -22,13 +23,14 @@ let place: string;
 
 beforeAll(async () => {
   place = mkdtempSync(join(fastPlace, "quorate-crash-"));
-  if (process.platform === "linux")
+  if (process.platform === "linux") {
     calls = await traceScript("crash-script.ts", temporaryDirectory());
+  }
 });
 
 afterAll(() => rmSync(place, { recursive: true, force: true }));
 
-/** What is found by the next process on these files. */
+/** Returns the contents that the next process finds in these files. */
 function recover({ files }: Pick<CrashImage, "files">): Found {
   const directory = mkdtempSync(join(place, "image-"));
   for (const [name, bytes] of files) writeFileSync(join(directory, name), bytes);
@@ -53,8 +55,9 @@ function recover({ files }: Pick<CrashImage, "files">): Found {
 
 function digestOf({ files }: CrashImage): string {
   const hash = createHash("sha1");
-  for (const [name, bytes] of [...files].toSorted(([one], [other]) => (one < other ? -1 : 1)))
+  for (const [name, bytes] of [...files].toSorted(([one], [other]) => (one < other ? -1 : 1))) {
     hash.update(`${name} ${bytes.length} `).update(bytes);
+  }
   return hash.digest("hex");
 }
 

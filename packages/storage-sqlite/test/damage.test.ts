@@ -1,4 +1,4 @@
-// Damage to what was durable is never taken for a torn write, and never read as data.
+// Damage to durable data is never mistaken for a torn write, and never returned as data.
 
 import { beforeAll, describe, expect, test } from "vitest";
 import { spawnSync } from "node:child_process";
@@ -35,13 +35,14 @@ beforeAll(async () => {
     entries: [command(1, 1, 3000), command(2, 1)],
   });
   await storage.compact({ index: 1, term: 1 });
-  for (let index = 3; index <= 5; index += 1)
+  for (let index = 3; index <= 5; index += 1) {
     await storage.write({ entries: [command(index, 2, 100)] });
+  }
   crashedLog = copyOf(closedLog);
   await storage.close();
 });
 
-/** What a log holds, in one line, or the code of its refusal. */
+/** Returns the contents of a log as one line, or the code with which it is rejected. */
 function look(directory: string): string {
   let engine: LogEngine | undefined;
   try {
@@ -65,7 +66,7 @@ function look(directory: string): string {
   }
 }
 
-/** Turns over every so many bits of a file; counts what each look came to. */
+/** Flips every nth bit of a file, one at a time, and counts the results of loading each copy. */
 function flipBits(directory: string, name: string, step: number): ReadonlyMap<string, number> {
   const outcomes = new Map<string, number>();
   const bits = readFileSync(join(directory, name)).length * 8;
@@ -77,7 +78,7 @@ function flipBits(directory: string, name: string, step: number): ReadonlyMap<st
 }
 
 describe("a flipped bit", () => {
-  test("of a closed log is refused, or it is harmless", () => {
+  test("of a closed log is rejected or harmless", () => {
     const outcomes = flipBits(closedLog, "raft-log.sqlite", 331);
     const allowed = new Set([
       look(copyOf(closedLog)),
@@ -88,7 +89,7 @@ describe("a flipped bit", () => {
     expect(outcomes.get("QUORATE_LOG_CORRUPT")).toBeGreaterThan(20);
   });
 
-  test("of the first hundred bytes, which SQLite rules itself by, is refused, or it is harmless", () => {
+  test("of the first hundred bytes, which are SQLite's header, is rejected or harmless", () => {
     const whole = look(copyOf(closedLog));
     for (let bit = 0; bit < 800; bit += 3) {
       const outcome = look(copyWith(closedLog, "raft-log.sqlite", (bytes) => flipped(bytes, bit)));
@@ -103,7 +104,7 @@ describe("a flipped bit", () => {
     const bytes = readFileSync(join(crashedLog, name));
     const frameBytes = 24 + 4096;
     const frames = (bytes.length - 32) / frameBytes;
-    // A commit of this log is two pages or more; those before the last two commits are beyond doubt.
+    // A commit of this log has at least two frames. Damage before the last two commits is provable.
     const certain = 32 + (frames - 5) * frameBytes;
     expect(certain).toBeGreaterThan(3 * frameBytes);
     for (let bit = 0; bit < certain * 8; bit += 331) {
@@ -127,11 +128,13 @@ describe("rows", () => {
     { what: "no rows at all", sql: "DELETE FROM entries" },
     {
       what: "a row too many",
-      sql: "INSERT INTO entries SELECT 6, term, kind, checksum, data FROM entries WHERE entry_index = 5",
+      sql: `INSERT INTO entries
+        SELECT 6, term, kind, checksum, data FROM entries WHERE entry_index = 5`,
     },
     {
       what: "two rows that changed places",
-      sql: "UPDATE entries SET entry_index = 9 - entry_index + 900 WHERE entry_index IN (4, 5); UPDATE entries SET entry_index = entry_index - 900 WHERE entry_index > 900",
+      sql: `UPDATE entries SET entry_index = 9 - entry_index + 900 WHERE entry_index IN (4, 5);
+        UPDATE entries SET entry_index = entry_index - 900 WHERE entry_index > 900`,
     },
     {
       what: "another vote",
@@ -147,7 +150,7 @@ describe("rows", () => {
     database.exec(sql);
     database.close();
     expect(look(copy)).toBe("QUORATE_LOG_CORRUPT");
-    // Nor does it heal by being looked at.
+    // The first load must not have hidden the damage.
     expect(look(copy)).toBe("QUORATE_LOG_CORRUPT");
   });
 
@@ -161,13 +164,14 @@ describe("rows", () => {
     const database = new DatabaseSync(join(copy, "raft-log.sqlite"));
     database.exec(`ATTACH '${join(other, "raft-log.sqlite")}' AS other`);
     database.exec(
-      "UPDATE entries SET checksum = (SELECT checksum FROM other.entries WHERE entry_index = 2) WHERE entry_index = 2",
+      `UPDATE entries SET checksum = (SELECT checksum FROM other.entries WHERE entry_index = 2)
+        WHERE entry_index = 2`,
     );
     database.close();
     expect(look(copy)).toBe("QUORATE_LOG_CORRUPT");
   });
 
-  test("that rot while the log is open are not read as data, and end the store", async () => {
+  test("that are damaged while the log is open are not read as data, and end the store", async () => {
     const copy = copyOf(closedLog);
     const database = new DatabaseSync(join(copy, "raft-log.sqlite"));
     database.exec("UPDATE entries SET data = zeroblob(100) WHERE entry_index = 4");
@@ -205,14 +209,17 @@ describe("a healthy log is not called damaged", () => {
     });
   });
 
-  test.each([11, 26])("but is for the result code %i of SQLite, which says so", (errcode) => {
+  test.each([11, 26])("unless SQLite reports damage with the result code %i", (errcode) => {
     expect(translateError(sqliteError(errcode), context).code).toBe("QUORATE_LOG_CORRUPT");
   });
 
   test("when the process may not flush files", async () => {
     const directory = copyOf(closedLog);
-    const program = `import { sqliteLogStorage } from ${JSON.stringify(join(import.meta.dirname, "../src/index.ts"))};
-      await sqliteLogStorage({ directory: ${JSON.stringify(directory)} }).load().catch(({ code, hint }) => console.log(code, hint));`;
+    const entryPoint = JSON.stringify(join(import.meta.dirname, "../src/index.ts"));
+    const program = `import { sqliteLogStorage } from ${entryPoint};
+      await sqliteLogStorage({ directory: ${JSON.stringify(directory)} })
+        .load()
+        .catch(({ code, hint }) => console.log(code, hint));`;
     const flags = ["--permission", "--allow-fs-read=*", "--allow-fs-write=*", "--allow-worker"];
     const { stdout } = spawnSync(
       process.execPath,
@@ -230,7 +237,7 @@ function sqliteError(errcode: number): Error {
 }
 
 describe("the write-ahead log of a crashed process", () => {
-  test("is whole, and is found to be", async () => {
+  test("is recovered completely", async () => {
     expect(findWalDamage(join(crashedLog, "raft-log.sqlite-wal"))).toBeUndefined();
     expect(
       (await findIn(sqliteLogStorage({ directory: copyOf(crashedLog) }))).entries,

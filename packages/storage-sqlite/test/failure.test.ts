@@ -1,5 +1,5 @@
-// Disks that are full, directories that cannot be used, files that are not ours, and calls beyond the limits: each is refused with
-// cause and remedy, and what was acknowledged stays.
+// Full disks, unusable directories, foreign files and calls beyond the limits. Each is rejected
+// with a cause and a remedy, and no acknowledged write is lost.
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -85,7 +85,7 @@ describe("a full disk", () => {
 
 describe("a place that cannot be used is refused with a remedy:", () => {
   test.runIf(process.platform === "linux")("a directory that cannot be written to", async () => {
-    // Not even the system's administrator can make files there.
+    // Not even root can create files in /sys.
     const error = await rejectionOf(sqliteLogStorage({ directory: "/sys" }).load());
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
@@ -183,7 +183,7 @@ describe("limits", () => {
     await storage.close();
   });
 
-  test("a vote for a name that is too long, and terms that are no whole numbers, are refused", async () => {
+  test("a vote for a name that is too long, and terms that are not integers, are refused", async () => {
     const storage = sqliteLogStorage({ directory: temporaryDirectory() });
     await storage.load();
     const votedFor = "n".repeat(513);
@@ -199,7 +199,7 @@ describe("limits", () => {
     await storage.close();
   });
 
-  test("before load, or a second time, nothing works", async () => {
+  test("calls before load, and a second load, are rejected", async () => {
     const storage = sqliteLogStorage({ directory: temporaryDirectory() });
     expect(await codeOfRejection(storage.write({ entries: [] }))).toBe("QUORATE_NOT_LOADED");
     await storage.load();
@@ -233,7 +233,7 @@ test("compacted rows are deleted in the background, a thousand at a time, and th
   await storage.close();
   const before = sqliteLogStorage({ directory });
   expect((await findIn(before)).entries).toHaveLength(11);
-  // Deleting goes on without anybody asking.
+  // The deletion continues without further calls.
   await expect
     .poll(
       async () => (await before.read({ firstIndex: 4991, lastIndex: 4991, maxBytes: 1 })).length,

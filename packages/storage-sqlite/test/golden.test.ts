@@ -1,5 +1,5 @@
-// Databases of format version 1, made once and kept: they must open for as long as version 1 is promised. If the format changes,
-// give it another version, keep these, and add files of that one.
+// The databases in golden/ have format version 1, and must still load. If this test fails, the
+// format has changed and needs a new version.
 
 import { cpSync } from "node:fs";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ const configuration = { voters: ["n1", "n2"], learners: ["n3"] };
 const identity = { clusterName: "golden", nodeId: "n1", incarnation: "i1" };
 const content = new TextEncoder().encode("the state after entry 3; ".repeat(200));
 
-/** A copy of the golden databases: opening one may write to it. */
+/** Returns a copy of the golden databases, because opening a database may write to it. */
 function goldenDirectory(): string {
   const directory = temporaryDirectory();
   const golden = join(import.meta.dirname, "golden");
@@ -21,7 +21,7 @@ function goldenDirectory(): string {
   return directory;
 }
 
-test("a log of version 1 holds what was put in, and goes on", async () => {
+test("a log of version 1 loads with its known contents, and goes on", async () => {
   const storage = sqliteLogStorage({ directory: goldenDirectory() });
   expect(await findIn(storage)).toEqual({
     hardState: { term: 2 ** 40, votedFor: "n2" },
@@ -42,7 +42,7 @@ test("an identity of version 1 is found", async () => {
   await storage.close();
 });
 
-test("a snapshot of version 1 holds what was put in", async () => {
+test("a snapshot of version 1 loads with its known contents", async () => {
   const store = sqliteSnapshotStore({ directory: goldenDirectory() });
   expect(await store.load()).toMatchObject({
     clusterId: "0123456789abcdef",

@@ -1,4 +1,4 @@
-// A process of its own that opens a directory, says "open" or why it was refused, and stays until it is killed.
+// A program that opens a directory, prints "open" or its error, and runs until it is killed.
 
 import { sqliteLogStorage } from "../src/index.ts";
 

@@ -1,4 +1,4 @@
-// A program that loads a log, says so, and goes without closing it.
+// A program that loads a log, prints a line, and exits without closing the log.
 
 import { writeSync } from "node:fs";
 import { join } from "node:path";

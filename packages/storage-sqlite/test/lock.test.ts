@@ -1,4 +1,5 @@
-// One opener per directory: a second one is refused at once and told who is there, and no death leaves the directory locked.
+// Only one store can open a directory. A second store is rejected at once with the holder's process
+// id, and a killed holder never leaves the directory locked.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -15,7 +16,7 @@ afterEach(() => {
   for (const child of children.splice(0)) child.kill("SIGKILL");
 });
 
-/** Starts a process that opens the directory; resolves with what it says. */
+/** Starts a process that opens the directory. Resolves with the line that it prints. */
 async function startHolder(
   directory: string,
 ): Promise<{ readonly child: ChildProcess; readonly said: string }> {
@@ -71,7 +72,7 @@ describe("a directory that is open", () => {
     await next.close();
   });
 
-  test("for its log is open for its snapshots", async () => {
+  test("for its log can still be opened for its snapshots", async () => {
     const directory = temporaryDirectory();
     const storage = sqliteLogStorage({ directory });
     const snapshots = sqliteSnapshotStore({ directory });

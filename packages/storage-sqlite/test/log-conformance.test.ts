@@ -1,4 +1,4 @@
-// The log under the suite that defines its port.
+// Runs the conformance suite of `LogStorage`.
 
 import { logStorageConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";

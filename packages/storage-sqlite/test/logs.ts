@@ -1,4 +1,4 @@
-// What the tests share: small logs, and what a store finds.
+// Helpers that build small logs and read them back.
 
 import type { Entry, EntryId, HardState, LogStorage } from "@quorate/contracts";
 
@@ -36,7 +36,7 @@ export async function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
   );
 }
 
-/** The code of that error. */
+/** Returns the code with which a promise rejects, or undefined if it resolves. */
 export async function codeOfRejection(promise: Promise<unknown>): Promise<unknown> {
   const error = await rejectionOf(promise);
   return error instanceof Error && "code" in error ? error.code : error;

@@ -1,4 +1,4 @@
-// What the suites need to do to the directory of a store: its files, and every state in which a crash may leave it.
+// Gives the conformance suites access to a store's files, and to the states that a crash may leave.
 
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ import { crashImages } from "./crash-images.ts";
 import { traceScript } from "./system-calls.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-/** Every so many crashes; `crash.test.ts` takes them all. */
+/** The suites try only every nth crash. crash.test.ts tries them all. */
 const crashEvery = 80;
 
 /** The files of a directory. */
@@ -28,7 +28,7 @@ export const directoryFiles: StoreFiles<string> = {
   },
 };
 
-/** A directory of the kernel's, in which nobody can make a file. */
+/** A directory in which not even root can create a file. */
 export const readOnlyDirectory = "/sys";
 
 /** Crashes of a log between the system calls of these calls. */
@@ -40,7 +40,7 @@ export const crashesOfSnapshots = (
   snapshots: readonly SnapshotToWrite[],
 ): AsyncGenerator<StorageCrash<string>> => crashesOf("snapshots-script.ts", snapshots);
 
-/** Runs a script in a process whose system calls are recorded, and plays crashes between these. */
+/** Runs a script under strace, and yields simulated crashes between its system calls. */
 async function* crashesOf(script: string, steps: unknown): AsyncGenerator<StorageCrash<string>> {
   const place = temporaryDirectory();
   const file = join(place, "steps");

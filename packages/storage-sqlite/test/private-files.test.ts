@@ -1,4 +1,4 @@
-// A store holds everything that its cluster knows.
+// A store holds all data of its cluster, so other users of the machine must not be able to read it.
 
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// The snapshots under the suite that defines their port.
+// Runs the conformance suite of `SnapshotStore`.
 
 import { snapshotStoreConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";

@@ -1,4 +1,5 @@
-// A program that writes the snapshots it finds in a file, and says before and after each that it does.
+// A program that reads snapshots from a file and stores them. It prints a line before and after
+// each snapshot.
 
 import { readFileSync, writeSync } from "node:fs";
 import { deserialize } from "node:v8";
@@ -10,7 +11,7 @@ const say = (line: string): void => void writeSync(1, `${line}\n`);
 const store = sqliteSnapshotStore({ directory });
 await store.load();
 say("done 0");
-// The one who starts this program has written the snapshots.
+// The cast holds because the test that starts this program wrote the file.
 for (const [at, { position, content }] of (
   deserialize(readFileSync(file)) as readonly SnapshotToWrite[]
 ).entries()) {

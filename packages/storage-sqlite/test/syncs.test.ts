@@ -1,4 +1,4 @@
-// How often the disk is flushed, counted where it cannot be pretended: among the system calls.
+// Counts a store's syncs among the system calls of a real process.
 
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ import { command } from "./logs.ts";
 import { directoryName, traceScript } from "./system-calls.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-/** Flushes between each line that the script says and the next one. */
+/** Counts the syncs between each line that the script prints and the next line. */
 async function countSyncs(): Promise<Readonly<Record<string, number>>> {
   const counts: Record<string, number> = {};
   let phase = "load";
@@ -29,7 +29,7 @@ describe.runIf(process.platform === "linux")("flushes", () => {
     expect(together).toBe(1);
   });
 
-  test("what a process wrote and died before syncing is synced before the next one reports it", async () => {
+  test("the unsynced writes of a crashed process are synced before the next load reports them", async () => {
     const directory = temporaryDirectory();
     const storage = sqliteLogStorage({ directory, sealAfterMs: 60_000 });
     await storage.load();

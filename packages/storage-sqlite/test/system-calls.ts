@@ -1,4 +1,4 @@
-// What a program does to the files of a directory, as the system saw it: strace runs it, and this file reads what strace wrote.
+// Runs a program under strace, and parses the system calls that it makes on a directory's files.
 
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -9,7 +9,7 @@ import { getProgram } from "@quorate/programs/src/programs.ts";
 
 const execute = promisify(execFile);
 
-/** The directory itself among its files: what is synced there are names. */
+/** Stands for the directory itself, whose sync makes the names of its files durable. */
 export const directoryName = ".";
 
 /** One call, in the order in which the system finished them. */
@@ -25,7 +25,7 @@ export type SystemCall =
   /** A line that the program printed. */
   | { readonly type: "said"; readonly line: string };
 
-// Before the tests, so that a download does not count towards their deadlines.
+// Fetch strace before the tests, so that a download does not count towards their deadlines.
 const strace = process.platform === "linux" ? await getProgram("strace") : undefined;
 
 /** Runs a script of this folder with the directory as its first argument. */
@@ -142,7 +142,7 @@ function opened(call: {
   return flags.includes("O_CREAT") ? { type: "create", name: basename(path) } : undefined;
 }
 
-/** A string as strace writes it with all of its bytes in hexadecimal. */
+/** Decodes a string that strace has printed as hexadecimal escapes. */
 function decode(quoted: string | undefined): Buffer {
   return Buffer.from((quoted ?? "").replaceAll(/["\\x]/g, ""), "hex");
 }

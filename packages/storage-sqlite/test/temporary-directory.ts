@@ -11,7 +11,7 @@ afterAll(() => {
   for (const directory of made.splice(0)) rmSync(directory, { recursive: true, force: true });
 });
 
-/** An empty directory of its own. */
+/** Returns a new, empty directory. */
 export function temporaryDirectory(): string {
   const directory = mkdtempSync(join(tmpdir(), "quorate-storage-sqlite-"));
   made.push(directory);

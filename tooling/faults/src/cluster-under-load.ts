@@ -1,5 +1,5 @@
-// A cluster of real service processes with clients that write all the time, and the proof in the end that no write that was
-// acknowledged is lost or has happened twice.
+// A cluster of real service processes with clients that write continuously. A test injects its
+// fault, and then checks that no acknowledged write was lost or applied twice.
 
 import { Cluster } from "@quorate/demo/cluster";
 import { Ledger } from "@quorate/demo/ledger";
@@ -23,7 +23,7 @@ export class ClusterUnderLoad {
     this.observer = new Observer(cluster);
   }
 
-  /** Writes the configuration of three nodes; starts nothing. */
+  /** Writes the configuration of three nodes, without starting them. */
   static async create(): Promise<ClusterUnderLoad> {
     const options = { command: serverCommand(), nodes: 3, transport: "tcp", storage: "file" };
     return new ClusterUnderLoad(await Cluster.create(options));
@@ -42,7 +42,7 @@ export class ClusterUnderLoad {
     });
   }
 
-  /** Resolves when so many more writes were acknowledged than now. */
+  /** Resolves when `count` further writes have been acknowledged. */
   async acknowledgeMore(count: number): Promise<void> {
     const goal = this.ledger.acknowledged + count;
     await until(
@@ -51,13 +51,16 @@ export class ClusterUnderLoad {
     );
   }
 
-  /** Ends the load, compares all replicas with what was acknowledged, and returns what is wrong. All nodes must run. */
+  /**
+   * Stops the clients, compares all replicas with the acknowledged writes, and returns the
+   * differences. All nodes must be running.
+   */
   async problems(): Promise<readonly string[]> {
     await this.#workload?.stop(60_000);
     return (await proveReplicas(this.cluster, this.ledger)).problems;
   }
 
-  /** Ends everything. */
+  /** Stops the clients and the nodes. */
   async close(): Promise<void> {
     await this.#workload?.stop(0);
     await this.cluster.close();

@@ -1,14 +1,14 @@
-// Makes system calls of a running process fail, or delays them, by means of strace.
+// Uses strace to make the disk writes of a running process fail or stall.
 
 import { spawn } from "node:child_process";
 import { start } from "../../programs/src/processes.ts";
 import { getProgram } from "../../programs/src/programs.ts";
 import { obstacleOf } from "./obstacle.ts";
 
-/** The fault of the log's writes, which are synced in the same call: an error or a delay. */
+/** An error or a delay for `pwrite64`. The log writes and syncs in that one system call. */
 export type Failure = { readonly error: "EIO" | "ENOSPC" } | { readonly delayMs: number };
 
-/** Why calls cannot be made to fail on this machine; undefined if they can. */
+/** Returns why strace cannot attach to a process on this machine, or undefined if it can. */
 export function whyNoFailingCalls(): Promise<string | undefined> {
   return obstacleOf("strace cannot be used", async () => {
     const { path, env } = await getProgram("strace");
@@ -18,17 +18,16 @@ export function whyNoFailingCalls(): Promise<string | undefined> {
   });
 }
 
-/** From now on the writes of the process fail, in all its threads. Resolves when it is so, with what ends it. */
+/**
+ * Injects the failure into the writes of all threads of a process. Resolves when the injection is
+ * active, with a function that ends it.
+ */
 export async function failCalls(pid: number, failure: Failure): Promise<() => PromiseLike<void>> {
   const { path, env } = await getProgram("strace");
   const effect =
     "error" in failure ? `error=${failure.error}` : `delay_enter=${failure.delayMs * 1000}`;
-  const tracer = start(
-    [path, "-f", "-p", `${pid}`, "-e", "trace=pwrite64", "-e", `inject=pwrite64:${effect}`],
-    {
-      env,
-    },
-  );
+  const injection = ["-e", "trace=pwrite64", "-e", `inject=pwrite64:${effect}`];
+  const tracer = start([path, "-f", "-p", `${pid}`, ...injection], { env });
   await tracer.printed("attached");
   return () => tracer[Symbol.asyncDispose]();
 }

@@ -1,5 +1,5 @@
-// A file system in a file whose power can be cut: from then on the kernel writes nothing to it, and data that was not synced
-// is gone when it is mounted again.
+// A real ext4 file system on a loop device, with a simulated loss of power. After the cut, the
+// kernel writes nothing more to the device. Unsynced data is gone when it is mounted again.
 
 import { execFileSync } from "node:child_process";
 import { mkdir, truncate, writeFile } from "node:fs/promises";
@@ -9,17 +9,22 @@ import { run } from "../../programs/src/processes.ts";
 import { getProgram } from "../../programs/src/programs.ts";
 import { obstacleOf } from "./obstacle.ts";
 
-/** FS_IOC_SHUTDOWN with the flag not to flush the journal, out of a language that every Debian has. */
+/**
+ * Calls the ioctl FS_IOC_SHUTDOWN with the flag that skips flushing the journal. Node has no
+ * ioctl, and Perl is part of every Debian system.
+ */
 const cutScript =
-  'open(my $f, "<", $ARGV[0]) or die $!; my $flag = pack("L", 2); ioctl($f, 0x8004587d, $flag) or die "ioctl: $!"';
+  'open(my $f, "<", $ARGV[0]) or die $!; my $flag = pack("L", 2); ' +
+  'ioctl($f, 0x8004587d, $flag) or die "ioctl: $!"';
 
 const mounted = new Set<string>();
-// Whatever ends this process, nothing stays mounted. This runs before folders are removed.
+// Unmount all disks at exit. This listener is prepended, so it runs before the listener that
+// removes the temporary folders.
 process.prependListener("exit", () => {
   for (const point of mounted) execFileSync("umount", ["--lazy", point], { stdio: "ignore" });
 });
 
-/** Why this machine cannot mount file systems; undefined if it can. */
+/** Returns why this machine cannot mount a loop device, or undefined if it can. */
 export async function whyNoLoopDisks(): Promise<string | undefined> {
   if (process.platform !== "linux") return `loop devices need Linux, this is ${process.platform}`;
   if (process.getuid?.() !== 0) return "mounting needs root";
@@ -29,7 +34,7 @@ export async function whyNoLoopDisks(): Promise<string | undefined> {
     disk = await LoopDisk.mount({ point: folder.path, mebibytes: 16 });
     await disk.cutPower();
   });
-  // A disk that stays mounted is a failure, not a reason to skip tests.
+  // Close outside the trial: a disk that stays mounted must fail the tests, not skip them.
   await disk?.close();
   return obstacle;
 }
@@ -66,18 +71,18 @@ export class LoopDisk {
     }
   }
 
-  /** From now on every operation on the file system fails, and nothing more of it reaches the disk. */
+  /** Cuts the power: every later operation on the file system fails, and unsynced data is lost. */
   async cutPower(): Promise<void> {
     await run(["perl", "-e", cutScript, this.point]);
   }
 
-  /** Mounts the file system again after `cutPower`. No process may have a file of it open. */
+  /** Mounts the file system again after `cutPower`. All its files must be closed first. */
   async powerUp(): Promise<void> {
     await this.#detach();
     await this.#attach();
   }
 
-  /** Unmounts it and deletes the image. Idempotent. */
+  /** Unmounts the file system and deletes its image. May be called more than once. */
   async close(): Promise<void> {
     await this.#detach();
     this.#folder[Symbol.dispose]();

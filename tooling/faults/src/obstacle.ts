@@ -1,5 +1,5 @@
-// Some tests need something of the machine that not every machine gives. There they are skipped, with the reason in their
-// title, which the summary of the run repeats: they count neither as passed nor as failed, and are not silent.
+// Some tests need root, loop devices or strace. On a machine without them, these tests are skipped.
+// The reason becomes part of the title, so that it shows in the summary of the run.
 
 /** Runs a trial. Returns `problem` with the cause if it fails, and `undefined` if it succeeds. */
 export async function obstacleOf(
@@ -14,7 +14,9 @@ export async function obstacleOf(
   }
 }
 
-/** The end of the title of a test that this obstacle skips; empty without an obstacle. */
+/**
+ * Returns the suffix for the title of a skipped test, or an empty string if there is no obstacle.
+ */
 export function skipped(obstacle: string | undefined): string {
   return obstacle === undefined ? "" : ` (skipped: ${obstacle})`;
 }

@@ -1,8 +1,9 @@
-// The content that the writer writes: a function of the index, so that a reader can verify it.
+// The entries and snapshots that writer.ts writes. They depend only on the index, so a test can
+// verify them after a crash.
 
 import type { Entry } from "@quorate/contracts";
 
-/** Short terms, so that term and vote change often. */
+/** Returns the term of an entry. Terms are short, so that term and vote are written often. */
 export function termAt(index: number): number {
   return 1 + Math.floor(index / 20);
 }

@@ -1,5 +1,8 @@
-// A small program that writes durably and acknowledges each write: `node writer.ts DIRECTORY`. Each line on stdout is an
-// acknowledgement: `entry INDEX`, `snapshot INDEX` or `base INDEX`. It ends when the disk fails.
+// The program that the tests of power loss crash: `node writer.ts DIRECTORY`. It writes entries and
+// snapshots until the disk fails.
+//
+// It acknowledges each durable step with a line on stdout: `entry INDEX`, `snapshot INDEX` or
+// `base INDEX`. Every acknowledged step must survive the crash.
 
 import { writeSync } from "node:fs";
 import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
@@ -19,19 +22,19 @@ if (found.identity === undefined) {
   await log.initialise({ clusterName: "faults", nodeId: "n1", incarnation: "i1" });
 }
 let next = found.log.lastIndex + 1;
-say("writing", next - 1);
+report("writing", next - 1);
 await Promise.all(Array.from({ length: inFlight }, writeForever));
 
 async function writeForever(): Promise<void> {
   for (;;) {
-    // Taken before the first await, so that writes reach the log in order.
+    // Reserve the indexes before the first await, so that the writes reach the log in order.
     const first = next;
     const count = 1 + (first % 3);
     next += count;
     const entries = Array.from({ length: count }, (_, offset) => entryAt(first + offset));
     const last = first + count - 1;
     await log.write({ hardState: { term: termAt(last), votedFor: "n1" }, entries });
-    say("entry", last);
+    report("entry", last);
     const due = Math.floor(last / snapshotEvery) * snapshotEvery;
     if (due >= first && due > 0) await snapshotAndCompact(due);
   }
@@ -46,12 +49,12 @@ async function snapshotAndCompact(index: number): Promise<void> {
   });
   await writer.write(snapshotAt(index));
   await writer.commit();
-  say("snapshot", index);
+  report("snapshot", index);
   await log.compact({ index, term: termAt(index) });
-  say("base", index);
+  report("base", index);
 }
 
-/** Out of the process before anything else happens. */
-function say(what: string, index: number): void {
+/** Prints an acknowledgement synchronously, so that a crash cannot lose it in a buffer. */
+function report(what: string, index: number): void {
   writeSync(1, `${what} ${index}\n`);
 }

@@ -1,4 +1,4 @@
-// The power fails under a whole cluster at once: when it is back, the cluster has every write that it had acknowledged.
+// All nodes of a cluster lose power at once. After the restart, every acknowledged write is there.
 
 import { describe, expect, test } from "vitest";
 import { ClusterUnderLoad } from "../src/cluster-under-load.ts";
@@ -10,13 +10,14 @@ const cuts = Number(process.env["QUORATE_POWER_CUTS"] ?? (process.env["CI"] === 
 
 describe("after a loss of power on all nodes", () => {
   test.skipIf(obstacle)(
-    `all that the cluster had acknowledged is there, once${skipped(obstacle)}`,
+    `every acknowledged write is applied exactly once${skipped(obstacle)}`,
     async () => {
       const load = await ClusterUnderLoad.create();
       const disks: LoopDisk[] = [];
       try {
-        for (const { data } of load.cluster.members)
+        for (const { data } of load.cluster.members) {
           disks.push(await LoopDisk.mount({ point: data, mebibytes: 64 }));
+        }
         for (let cut = 1; cut <= cuts; cut += 1) {
           await load.start();
           await load.acknowledgeMore(20 + Math.floor(Math.random() * 200));

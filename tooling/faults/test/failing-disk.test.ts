@@ -1,5 +1,5 @@
-// The disk of the leader fails or hangs under load, by its system calls: another one leads, and nothing that was acknowledged is
-// lost. A disk that fails stops its node with a clear text; one that hangs does not.
+// The leader's disk writes fail or hang under load. Another node takes over, and no acknowledged
+// write is lost. A failing disk stops its node with a clear message. A hanging disk does not.
 
 import { describe, expect, test } from "vitest";
 import { ClusterUnderLoad } from "../src/cluster-under-load.ts";
@@ -40,7 +40,7 @@ describe("when system calls of the leader fail", () => {
 });
 
 test.skipIf(obstacle)(
-  `when the leader's disk hangs, it steps down, another leads, and nothing is lost${skipped(obstacle)}`,
+  `when the leader's disk hangs, another node takes over and nothing is lost${skipped(obstacle)}`,
   async () => {
     const load = await ClusterUnderLoad.create();
     try {

@@ -1,5 +1,5 @@
-// Disks that fill up while a cluster runs, one of them or all: no node stops, what needs space is refused with a clear text, a
-// restart needs none, and everything goes on by itself when there is space again.
+// One disk or all disks fill up while a cluster runs. No node stops, writes are rejected with a
+// clear message, and a restart needs no space. The cluster resumes by itself when there is space.
 
 import { closeSync, openSync, rmSync, writeSync } from "node:fs";
 import { join } from "node:path";
@@ -16,7 +16,7 @@ const obstacle = await whyNoLoopDisks();
 
 describe("when a disk is full", () => {
   test.skipIf(obstacle)(
-    `its node hands over and stays, the others take writes, and space heals it without a restart${skipped(obstacle)}`,
+    `its node hands over to the others, and resumes without a restart${skipped(obstacle)}`,
     async () => {
       const { cluster, observer, ...load } = await prepare();
       const client = connect<ServiceState>({ endpoints: cluster.urls, timeoutMs: 20_000 });
@@ -25,9 +25,10 @@ describe("when a disk is full", () => {
         const full = await observer.leader();
         const { data } = cluster.member(full.id);
         fill(data);
-        // More than a segment holds, so that the full disk is needed.
-        for (let number = 1; number <= 30; number += 1)
+        // Write more than a segment holds, so that the node needs a new file on the full disk.
+        for (let number = 1; number <= 30; number += 1) {
           await client.call.registers.set({ key: `big-${number}`, value: big });
+        }
         expect(cluster.process(full.id)?.output).toContain("nextSegmentFailed");
         expect(cluster.isRunning(full.id)).toBe(true);
         expect((await observer.leader()).id).not.toBe(full.id);
@@ -47,7 +48,7 @@ describe("when a disk is full", () => {
   );
 
   test.skipIf(obstacle)(
-    `on all nodes, writes are refused, reads and restarts go on, and space heals them${skipped(obstacle)}`,
+    `on all nodes, reads and restarts work, and writes resume with space${skipped(obstacle)}`,
     async () => {
       const { cluster, observer, ...load } = await prepare();
       const client = connect<ServiceState>({ endpoints: cluster.urls, timeoutMs: 5000 });
@@ -100,8 +101,9 @@ async function prepare(): Promise<
     await load.close();
   };
   try {
-    for (const { data } of cluster.members)
+    for (const { data } of cluster.members) {
       disks.push(await LoopDisk.mount({ point: data, mebibytes: 48 }));
+    }
   } catch (error) {
     await close();
     throw error;
@@ -128,7 +130,10 @@ function takes(file: number, bytes: number): boolean {
   }
 }
 
-/** Whether a write certainly had no effect, for want of space. At first, a node that has space may still take it. */
+/**
+ * Returns true if a write was rejected without effect because the disk is full. At first, a node
+ * whose segment still has room may accept the write.
+ */
 async function isRefusedAsFull(client: StateClient<ServiceState>): Promise<true | undefined> {
   try {
     await client.call.registers.set({ key: "refused", value: big });
@@ -140,7 +145,10 @@ async function isRefusedAsFull(client: StateClient<ServiceState>): Promise<true 
   }
 }
 
-/** Large values under `big-1`, `big-2` and so on, until one is not acknowledged; returns how many were. */
+/**
+ * Writes large values to `big-1`, `big-2` and so on, until a write is not acknowledged. Returns the
+ * number of acknowledged writes.
+ */
 async function writeUntilRefused(client: StateClient<ServiceState>): Promise<number> {
   for (let number = 1; ; number += 1) {
     try {

@@ -1,14 +1,15 @@
-// Processes are killed without warning, one at a time or all at once, while clients write: no acknowledged write is lost.
+// Processes are killed without warning, one at a time or all at once, while clients write: no
+// acknowledged write is lost.
 
 import { describe, expect, test } from "vitest";
 import { ClusterUnderLoad } from "../src/cluster-under-load.ts";
 
 const kills = Number(process.env["QUORATE_KILLS"] ?? (process.env["CI"] === "true" ? 5 : 3));
-/** Every so many kills, all nodes at once. */
+/** Every nth kill hits all nodes at once. */
 const allEvery = 3;
 
 describe("after kill -9 under load", () => {
-  test("all that the cluster had acknowledged is there, once", async () => {
+  test("every acknowledged write is applied exactly once", async () => {
     const load = await ClusterUnderLoad.create();
     try {
       await load.start();
@@ -16,7 +17,7 @@ describe("after kill -9 under load", () => {
         await load.acknowledgeMore(20 + Math.floor(Math.random() * 100));
         const { cluster } = load;
         const anyone = cluster.members[Math.floor(Math.random() * cluster.members.length)];
-        // The leader more often than the others.
+        // Kill the leader more often than the other nodes.
         const victim = kill % 2 === 1 ? (await load.observer.leader()).id : anyone?.id;
         const victims =
           kill % allEvery === 0 ? cluster.members.map(({ id }) => id) : [victim ?? "n1"];

@@ -1,7 +1,8 @@
-// Opens a database for durable use: locked for this process, flushed at every commit, and verified page by page. Each setting
-// is read back, because SQLite ignores pragmas that it does not support.
+// Opens, locks and verifies a SQLite database, for the engines of the log and of the snapshots.
+// Runs in the worker thread.
 //
-// No other code of this process may open and close the database file: the system would release SQLite's lock.
+// No other code in this process may open and close the database file. Closing any descriptor of a
+// file releases all of the process's locks on it, so a second server could then use the database.
 
 import { closeSync, fsyncSync, mkdirSync, openSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -16,14 +17,17 @@ import { mayMeanDamagedHeader } from "./sqlite-errors.ts";
 /** `maxPages` limits the database, for tests of a full disk. */
 export type DatabasePlace = { readonly directory: string; readonly maxPages?: number | undefined };
 
+// Each setting is read back as `found`, because SQLite silently ignores unsupported pragmas.
 const settings = [
   { pragma: "journal_mode", value: "WAL", found: "wal" },
-  // Flush every commit. Set after the journal mode, because a build may have a weaker default for write-ahead logs.
+  // Sync at every commit. With a weaker setting, a loss of power would undo acknowledged writes.
+  // This comes after the journal mode, because a build may have a weaker default for WAL mode.
   { pragma: "synchronous", value: "FULL", found: 2 },
   { pragma: "locking_mode", value: "EXCLUSIVE", found: "exclusive" },
-  // Needed on macOS, where a normal flush stops at the disk's cache.
+  // On macOS, a normal sync stops at the disk's cache, which a loss of power erases.
   { pragma: "fullfsync", value: "ON", found: 1 },
   { pragma: "checkpoint_fullfsync", value: "ON", found: 1 },
+  // With memory mapping, an IO error would kill the process instead of being reported.
   { pragma: "mmap_size", value: "0", found: 0 },
   { pragma: "cell_size_check", value: "ON", found: 1 },
 ];
@@ -35,7 +39,10 @@ export class Database {
   readonly #sqlite: DatabaseSync;
   readonly #statements = new Map<string, StatementSync>();
 
-  /** Opens the database, or creates it with `initialState`. Throws if it is damaged or unusable, and closes it then. */
+  /**
+   * Opens the database, or creates it with `initialState`. If the database is damaged or unusable,
+   * closes it and throws.
+   */
   constructor(kind: DatabaseKind, { directory, maxPages }: DatabasePlace, initialState: object) {
     const file = join(directory, kind.fileName);
     this.#kind = kind;
@@ -45,7 +52,8 @@ export class Database {
     makePrivateFile(file);
     this.#sqlite = new DatabaseSync(file);
     try {
-      // A file lock, which ends with the process. SQLite then needs no shared memory file.
+      // The empty transaction takes a file lock, which this mode holds until the database is closed
+      // or the process ends. SQLite then needs no shared memory file.
       this.#sqlite.exec("PRAGMA locking_mode = EXCLUSIVE");
       this.transaction(() => {});
       const tables = this.statement("SELECT sql FROM sqlite_schema ORDER BY rowid")
@@ -59,7 +67,9 @@ export class Database {
       this.#configure();
       if (isFresh) this.#createTables(initialState);
       else this.#checkPages();
-      // Readable data need not be durable: a process may have ended between a write and its sync.
+      // The previous process may have crashed between a write and its sync. That data is readable,
+      // but a loss of power would remove it after this server has relied on it. The directory is
+      // synced for the same reason: the database file may be new.
       this.moveWalIntoDatabase();
       withFile(directory, fsyncSync);
       if (maxPages !== undefined) this.#sqlite.exec(`PRAGMA max_page_count = ${maxPages}`);
@@ -79,14 +89,17 @@ export class Database {
     return statement;
   }
 
-  /** The changes are durable when it returns. */
+  /**
+   * Runs `work` in a transaction, which is durable when this method returns. There is no rollback
+   * if `work` throws, because the store then fails and accepts no further changes.
+   */
   transaction(work: () => void): void {
     this.#sqlite.exec("BEGIN IMMEDIATE");
     work();
     this.#sqlite.exec("COMMIT");
   }
 
-  /** Replaces a row of the table `state`. */
+  /** Stores a string and its checksum in a row of the table `state`. */
   putText(id: number, text: string): void {
     this.statement("INSERT OR REPLACE INTO state (id, content, checksum) VALUES (?, ?, ?)").run(
       id,
@@ -95,7 +108,10 @@ export class Database {
     );
   }
 
-  /** Returns a verified row of the table `state`; undefined if there is none. `what` names it in errors. */
+  /**
+   * Returns the string in a row of the table `state`, or undefined if there is no such row. Throws
+   * if the checksum is wrong. `what` names the row in that error.
+   */
   getText(id: number, what: string): string | undefined {
     const row = this.statement("SELECT content, checksum FROM state WHERE id = ?").get(id);
     if (row === undefined) return undefined;
@@ -109,7 +125,7 @@ export class Database {
     this.putText(1, JSON.stringify(state));
   }
 
-  /** Returns the value that `putState` has stored, as its checksum proves. */
+  /** Returns the value that `putState` has stored. Throws if the row is missing or damaged. */
   getState(): unknown {
     const text = this.getText(1, "the state");
     if (text === undefined) throw this.corrupt("the state", "no such row");
@@ -127,6 +143,7 @@ export class Database {
     });
   }
 
+  // Returns the error for damage in this database.
   corrupt(expected: string, found: string): Error {
     return this.#kind.damaged({ file: this.#file, expected, found });
   }
@@ -142,8 +159,9 @@ export class Database {
   #checkFormat(tables: readonly string[]): void {
     const { applicationId, formatVersion: supported, table } = this.#kind;
     const id = this.#pragma("application_id");
-    if (id !== applicationId)
+    if (id !== applicationId) {
       throw this.corrupt(`application id ${applicationId}`, `${String(id)}: a foreign database`);
+    }
     const version = Number(this.#pragma("user_version"));
     if (version > supported) throw formatUnsupported({ file: this.#file, version, supported });
     if (version !== supported) throw this.corrupt(`format version ${supported}`, String(version));
@@ -162,17 +180,23 @@ export class Database {
     }
   }
 
-  /** Uses one transaction, because tables without the state count as damage. */
+  /**
+   * Creates the tables and the state in one transaction. Otherwise a crash could leave tables
+   * without a state, which the next `load` would reject as damage.
+   */
   #createTables(state: object): void {
-    const { applicationId, formatVersion, table } = this.#kind;
-    const marks = `PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${formatVersion}`;
+    const { applicationId, formatVersion: version, table } = this.#kind;
+    const marks = `PRAGMA application_id = ${applicationId}; PRAGMA user_version = ${version}`;
     this.transaction(() => {
       this.#sqlite.exec(`${stateTable}; ${table}; ${marks}`);
       this.putState(state);
     });
   }
 
-  /** Verifies the page structure: a page that is used twice, or not at all, would be overwritten later. */
+  /**
+   * Verifies SQLite's page structure. If damage marked a used page as free, a later write would
+   * overwrite entries whose checksums are still correct now.
+   */
   #checkPages(): void {
     const verdict = this.#pragma("integrity_check(1)");
     if (verdict !== "ok") throw this.corrupt("pages in order", String(verdict));
@@ -182,12 +206,13 @@ export class Database {
 }
 
 /**
- * Creates the file with private permissions: SQLite would make it readable for all users. SQLite gives its other files the
- * same permissions.
+ * Creates the file so that only this user can read it. SQLite would make it readable for all users.
+ * SQLite copies these permissions to the write-ahead log.
  */
 function makePrivateFile(file: string): void {
   try {
-    // Open only a new file: closing an existing one could release the lock of its owner.
+    // Open the file only if it is new. Closing an existing file would release the lock of another
+    // store in this process.
     closeSync(openSync(file, "wx", 0o600));
   } catch {
     // The file exists, or SQLite will report why it cannot be created.
@@ -197,7 +222,7 @@ function makePrivateFile(file: string): void {
 /** Creates the directory durably, so that a loss of power does not remove it. */
 function makeDirectory(directory: string): void {
   const firstMade = mkdirSync(directory, { recursive: true, mode: 0o700 }) ?? directory;
-  // Also sync the parent of an existing directory: the process that created it may have ended before its sync.
+  // Sync the parent even if the directory existed: its creator may have crashed before that sync.
   for (
     let made = directory;
     made.length >= firstMade.length && made !== dirname(made);
@@ -206,16 +231,20 @@ function makeDirectory(directory: string): void {
     try {
       withFile(dirname(made), fsyncSync);
     } catch (error) {
-      // The parent need not be readable, nor on a file system that can be synced.
-      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? ""))
+      // Ignore a parent that is not readable, or whose file system does not support a sync.
+      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) {
         throw error;
+      }
     }
   }
 }
 
 /**
- * Throws if the write-ahead log is damaged or has no database. This must run before SQLite opens the database. SQLite would
- * keep only the valid part of a damaged log, and delete a log without a database: durable writes would be lost silently.
+ * Throws if the write-ahead log is damaged or has no database.
+ *
+ * This must run before SQLite opens the database. SQLite would keep only the valid beginning of a
+ * damaged log, and would delete a log without a database. Acknowledged writes would be lost
+ * silently.
  */
 function checkWal(kind: DatabaseKind, file: string): void {
   const wal = `${file}-wal`;
@@ -229,8 +258,8 @@ function checkWal(kind: DatabaseKind, file: string): void {
   }
   const damage = findWalDamage(wal);
   if (damage === undefined) return;
-  // Another process may be writing to the log at this moment, which would look like damage. The probe then throws SQLite's
-  // error for a locked database. A read-only connection does not change the files.
+  // The writes of another running process can look like damage. In that case the probe throws
+  // SQLite's error for a locked database. The probe is read-only, so it does not change the files.
   const probe = new DatabaseSync(file, { readOnly: true });
   try {
     probe.prepare("PRAGMA schema_version").get();

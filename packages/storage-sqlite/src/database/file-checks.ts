@@ -1,4 +1,5 @@
-// Finds damage in SQLite's files that SQLite itself misreads or ignores (https://sqlite.org/fileformat2.html).
+// Finds damage in SQLite's files that SQLite itself misreads or ignores
+// (https://sqlite.org/fileformat2.html).
 
 import { closeSync, openSync, readSync, statSync } from "node:fs";
 
@@ -11,34 +12,39 @@ const magicLittleEndian = 0x377f0682;
 const magicBigEndian = 0x377f0683;
 
 /**
- * Detects two damaged fields of a database header that SQLite reports as a read-only file or a wrong statement. Closing the
- * file releases all locks of this process on it, so call this only without a lock.
+ * Checks two fields of the database header. SQLite misreports damage to them as a read-only file or
+ * an invalid statement.
+ *
+ * Call this only while the database is closed: closing the file here would release SQLite's lock.
  */
 export function findHeaderDamage(path: string): Damage | undefined {
   const header = Buffer.alloc(100);
   withFile(path, (descriptor) => readSync(descriptor, header, { position: 0 }));
   const version = header.readUint8(18);
-  if (version > 2)
+  if (version > 2) {
     return { expected: "a write version up to 2 in the header", found: String(version) };
+  }
   const format = header.readUint32BE(44);
-  return format > 4
-    ? { expected: "a schema format up to 4 in the header", found: String(format) }
-    : undefined;
+  if (format > 4) {
+    return { expected: "a schema format up to 4 in the header", found: String(format) };
+  }
+  return undefined;
 }
 
 /**
- * Finds damage in the durable part of a write-ahead log. Returns undefined if there is no damage or no file. The file must
- * not be changed meanwhile.
+ * Finds damage in the durable part of a write-ahead log. Returns undefined if there is no damage or
+ * no file. No process may write to the file meanwhile.
  *
- * SQLite treats the first damaged frame as the point of a crash and discards everything after it. That is correct only if no
- * later frame was durable. Every commit is synced before the next frame is written. If a commit frame after the first damaged
- * one is followed by another frame of this log, its transaction had been durable.
+ * SQLite treats the first invalid frame as the point of a crash, and drops everything after it.
+ * That loses acknowledged writes if the frame was durable and the disk damaged it later.
+ *
+ * Every commit is synced before the next frame is written. So if the invalid frame is followed by a
+ * commit and then by another frame, the invalid frame was durable and no crash can have torn it.
  */
 export function findWalDamage(path: string): Damage | undefined {
   const sizeBytes = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
-  return sizeBytes <= walHeaderBytes
-    ? undefined
-    : withFile(path, (descriptor) => scanWal(descriptor, sizeBytes));
+  if (sizeBytes <= walHeaderBytes) return undefined;
+  return withFile(path, (descriptor) => scanWal(descriptor, sizeBytes));
 }
 
 /** Opens a file or directory for reading while `work` runs. */
@@ -57,7 +63,7 @@ function scanWal(descriptor: number, sizeBytes: number): Damage | undefined {
   const magic = header.readUint32BE(0);
   const littleEndian = magic === magicLittleEndian;
   let checksum = extend([0, 0], header.subarray(0, 24), littleEndian);
-  // The header is synced before the first frame is written.
+  // The header is synced before the first frame is written, so no crash explains an invalid header.
   if ((!littleEndian && magic !== magicBigEndian) || !isStored(checksum, header, 24)) {
     return { expected: "the header of a write-ahead log", found: "other content" };
   }
@@ -69,15 +75,13 @@ function scanWal(descriptor: number, sizeBytes: number): Damage | undefined {
     const hasFirstSalt = frame.readUint32BE(8) === header.readUint32BE(16);
     const hasSecondSalt = frame.readUint32BE(12) === header.readUint32BE(20);
     if (firstBad === undefined) {
-      checksum = extend(
-        extend(checksum, frame.subarray(0, 8), littleEndian),
-        frame.subarray(24),
-        littleEndian,
-      );
+      checksum = extend(checksum, frame.subarray(0, 8), littleEndian);
+      checksum = extend(checksum, frame.subarray(frameHeaderBytes), littleEndian);
       if (hasFirstSalt && hasSecondSalt && isStored(checksum, frame, 16)) continue;
       firstBad = number;
     }
-    // Remaining frames of an earlier log differ in both salts. A damaged frame of this log usually still has one of them.
+    // SQLite reuses the file with two new random salts. A leftover frame from before differs in
+    // both salts, while a damaged frame of the current log usually still has one of them.
     if (!hasFirstSalt && !hasSecondSalt) continue;
     if (wasDurable) {
       return {
@@ -85,6 +89,7 @@ function scanWal(descriptor: number, sizeBytes: number): Damage | undefined {
         found: `other bytes, with frame ${number} behind it`,
       };
     }
+    // This field, the size of the database, is nonzero only in the last frame of a commit.
     wasDurable = frame.readUint32BE(4) !== 0;
   }
   return undefined;

@@ -1,4 +1,5 @@
-// The formats of both databases. Each has a table of texts with checksums, and one table for its content.
+// The file names and tables of the two databases: the log and the snapshots. Each database has the
+// table `state`, for strings with checksums, and one table for its content.
 
 import type { QuorateError } from "@quorate/contracts";
 import {
@@ -18,20 +19,21 @@ export type DatabaseKind = {
   readonly damaged: (facts: DamageFacts) => QuorateError;
 };
 
-export const stateTable =
-  "CREATE TABLE state (id INTEGER PRIMARY KEY, content TEXT NOT NULL, checksum INTEGER NOT NULL) STRICT";
+export const stateTable: string =
+  "CREATE TABLE state (id INTEGER PRIMARY KEY, content TEXT NOT NULL, " +
+  "checksum INTEGER NOT NULL) STRICT";
 
 export const storageKind = "sqlite";
 
 export const logDatabase: DatabaseKind = {
-  // The database is also the marker by which other storages recognise the directory.
+  // The name of this file also tells other kinds of storage that the directory is taken.
   fileName: markerFileName(storageKind),
   // "QrtL"
   applicationId: 0x5172744c,
   formatVersion: 1,
   table:
-    "CREATE TABLE entries (entry_index INTEGER PRIMARY KEY, term INTEGER NOT NULL, kind TEXT NOT NULL, " +
-    "checksum INTEGER NOT NULL, data BLOB NOT NULL) STRICT",
+    "CREATE TABLE entries (entry_index INTEGER PRIMARY KEY, term INTEGER NOT NULL, " +
+    "kind TEXT NOT NULL, checksum INTEGER NOT NULL, data BLOB NOT NULL) STRICT",
   damaged: logCorrupt,
 };
 
@@ -41,7 +43,8 @@ export const snapshotDatabase: DatabaseKind = {
   applicationId: 0x51727453,
   formatVersion: 1,
   table:
-    "CREATE TABLE blocks (block_id INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, data BLOB NOT NULL) STRICT",
+    "CREATE TABLE blocks (block_id INTEGER PRIMARY KEY, checksum INTEGER NOT NULL, " +
+    "data BLOB NOT NULL) STRICT",
   damaged: snapshotCorrupt,
 };
 

@@ -1,11 +1,13 @@
-// Translates the errors of SQLite into those of a store.
+// Translates SQLite's errors into Quorate's error codes.
 
 import { accessSync, constants, readFileSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { dataLocked, storageFailed } from "@quorate/contracts/adapter-kit";
 
-/** SQLite's primary result codes (https://sqlite.org/rescode.html), by their meaning for a store. */
+/**
+ * SQLite's primary result codes (https://sqlite.org/rescode.html), by their meaning for a store.
+ */
 const resultCodes = {
   /** BUSY, LOCKED, PROTOCOL */
   locked: [5, 6, 15],
@@ -20,8 +22,10 @@ const resultCodes = {
 };
 
 /**
- * Translates an error that SQLite, the system or this package threw. Only SQLite's codes for damage and the checks
- * of this package count as damage, because the files of a damaged database are set aside. All other errors fail the store.
+ * Translates an error that SQLite, the system or this package has thrown.
+ *
+ * Only a clear sign of damage is reported as damage, because a rebuild then sets the files aside.
+ * Any other error, such as a full disk, fails the store but leaves its data in use.
  */
 export function translateError(
   error: unknown,
@@ -33,33 +37,42 @@ export function translateError(
 ): QuorateError {
   if (isQuorateError(error)) return error;
   const { action, file } = context;
-  // Thrown for a row with an integer beyond 2^53, which this package never writes.
+  // Node throws this for a row with an integer beyond 2^53, which this package never writes.
   if (codeOf(error) === "ERR_OUT_OF_RANGE") return context.damaged("an integer beyond 2^53");
   const code = resultCodeOf(error);
   const failed = (reason: string) => storageFailed({ action, path: file, reason, cause: error });
   if (code === undefined) return storageFailed({ action, path: file, cause: error });
-  if (resultCodes.locked.includes(code))
+  if (resultCodes.locked.includes(code)) {
     return dataLocked({ directory: dirname(file), holder: describeHolder(file) });
-  if (resultCodes.damaged.includes(code))
+  }
+  if (resultCodes.damaged.includes(code)) {
     return context.damaged(`an error of SQLite: ${String(error)}`);
+  }
   if (resultCodes.inaccessible.includes(code)) return failed(whyInaccessible(file) ?? "EACCES");
   if (code === resultCodes.full) return failed("ENOSPC");
   return failed(code === resultCodes.diskIo ? "EIO" : `SQLite reports ${String(error)}`);
 }
 
-/** Returns whether a damaged header may be the cause. SQLite then reports a read-only database or a wrong statement. */
+/**
+ * Returns whether a damaged header may have caused the error. SQLite reports such damage as a
+ * read-only database or an invalid statement.
+ */
 export function mayMeanDamagedHeader(error: unknown): boolean {
   return resultCodes.maybeDamagedHeader.includes(resultCodeOf(error) ?? 0);
 }
 
 function resultCodeOf(error: unknown): number | undefined {
-  if (!(error instanceof Error) || !("errcode" in error) || typeof error.errcode !== "number")
+  if (!(error instanceof Error) || !("errcode" in error) || typeof error.errcode !== "number") {
     return undefined;
+  }
   // The upper bytes are an extended code.
   return error.errcode & 0xff;
 }
 
-/** Returns the system error code, which SQLite does not report. Does not open the database itself: see database.ts. */
+/**
+ * Returns the system's error code, which SQLite does not report. Does not open the database file,
+ * because closing it would release SQLite's lock.
+ */
 function whyInaccessible(file: string): string | undefined {
   try {
     if (statSync(file, { throwIfNoEntry: false })?.isDirectory() === true) return "EISDIR";

@@ -1,6 +1,9 @@
-// The log in SQL, run by the worker. Each group of calls is one transaction and one sync. SQLite has no checksums, so each
-// entry has one that covers its index and the previous checksum: damaged, missing and moved rows are detected. The state
-// contains both ends of this chain.
+// The SQL side of the log, which runs in the worker thread. It executes each group of calls from
+// log-storage.ts as one transaction with one sync.
+//
+// SQLite would return a damaged row as if it were intact. So each entry has a checksum that covers
+// its index and the previous entry's checksum. This chain exposes damaged, missing and moved rows.
+// The state holds both ends of the chain, so entries lost at either end are detected too.
 
 import { randomUUID } from "node:crypto";
 import { crc32 } from "node:zlib";
@@ -21,10 +24,10 @@ import {
   unpackEntries,
 } from "./log-protocol.ts";
 
-/** An index of the log, with the checksum of everything up to it. */
+/** An entry's index and term, with the checksum of the chain up to that entry. */
 type ChainLink = { readonly index: number; readonly term: number; readonly checksum: number };
 
-/** Everything except the entries: one row, rewritten with every transaction. */
+/** Everything except the entries and the notes. Each transaction rewrites this row. */
 type LogState = {
   /** A random id, chosen when the log is created, so that entries of two logs cannot be mixed. */
   readonly logId: string;
@@ -44,15 +47,18 @@ type Leftovers = { readonly hasLeftovers: boolean };
 
 /** Number of compacted rows that a transaction deletes in addition to its own changes. */
 const collectedAtOnce = 1000;
-/** The notes have their own row of the table `state`, because the first one is rewritten with every transaction. */
+/**
+ * The row of the notes in the table `state`. With a row of their own, the notes are not rewritten
+ * by every transaction.
+ */
 const notesRow = 2;
 const kindCodes: Readonly<Record<EntryKind, number>> = { command: 1, configuration: 2, empty: 3 };
 
-/** An open log. After a method has thrown, no method is called again. */
+/** An open log database. Once a method has thrown, only `close` may be called. */
 export class LogEngine {
   readonly #database: Database;
   #state: LogState;
-  /** Index of the first row, or infinity. Rows up to the base are leftovers of compactions. */
+  /** The index of the first row, or infinity. Rows up to the base are leftovers of compactions. */
   #firstRow = Infinity;
 
   constructor(place: DatabasePlace) {
@@ -73,8 +79,9 @@ export class LogEngine {
     const configurations: Entry[] = [];
     let end: ChainLink = base;
     for (const { entry, link } of this.#checkedRows(base, Number.MAX_SAFE_INTEGER)) {
-      if (entry.term !== termRuns.at(-1)?.term)
+      if (entry.term !== termRuns.at(-1)?.term) {
         termRuns.push({ firstIndex: entry.index, term: entry.term });
+      }
       if (entry.kind === "configuration") configurations.push(entry);
       end = link;
     }
@@ -94,7 +101,10 @@ export class LogEngine {
     };
   }
 
-  /** Runs the operations in order, and returns the results of the reads. Changes are durable when it returns. */
+  /**
+   * Runs the operations in order, and returns the results of the reads. Changes are durable when it
+   * returns.
+   */
   run(
     operations: readonly LogOperation[],
   ): { readonly reads: readonly PackedEntries[] } & Leftovers {
@@ -130,7 +140,8 @@ export class LogEngine {
     }
     // Node 22 binds an empty buffer as NULL.
     const append = this.#database.statement(
-      "INSERT INTO entries (entry_index, term, kind, checksum, data) VALUES (?, ?, ?, ?, coalesce(?, x''))",
+      "INSERT INTO entries (entry_index, term, kind, checksum, data) " +
+        "VALUES (?, ?, ?, ?, coalesce(?, x''))",
     );
     for (const entry of unpackEntries(entries)) {
       const { index, term, kind, data } = entry;
@@ -144,7 +155,10 @@ export class LogEngine {
     state.votedFor = hardState.votedFor ?? null;
   }
 
-  /** Moves the base only. The rows before it are deleted in small steps, so that no write has to wait. */
+  /**
+   * Moves the base. The compacted rows are deleted later in small steps, because one large deletion
+   * would delay the writes behind it.
+   */
   #compact({ base, keepsEntries }: Operation<"compact">): void {
     const state = this.#state;
     state.base = keepsEntries ? this.#linkAt(base.index) : baseLink(state.logId, base);
@@ -194,10 +208,8 @@ export class LogEngine {
     let previous = after;
     const corrupt = (found: string) =>
       this.#database.corrupt(`entry ${previous.index + 1} as it was written`, found);
-    for (const { entry_index: index, term, kind, data, checksum } of range.iterate(
-      after.index + 1,
-      lastIndex,
-    )) {
+    const rows = range.iterate(after.index + 1, lastIndex);
+    for (const { entry_index: index, term, kind, data, checksum } of rows) {
       if (index !== previous.index + 1) throw corrupt(`entry ${String(index)}`);
       if (
         typeof term !== "number" ||
@@ -218,6 +230,7 @@ export class LogEngine {
     return this.#firstRow <= this.#state.base.index;
   }
 
+  // Deletes the next thousand compacted rows, if there are any.
   #collect(): void {
     if (!this.#hasLeftovers) return;
     const lastRow = Math.min(this.#state.base.index, this.#firstRow + collectedAtOnce - 1);
@@ -236,7 +249,10 @@ function isKind(text: unknown): text is EntryKind {
   return typeof text === "string" && Object.hasOwn(kindCodes, text);
 }
 
-/** Returns the first link of a log's chain. */
+/**
+ * Returns the link with which a chain begins. It depends on the log's id, so that rows of another
+ * log fail their checksums.
+ */
 function baseLink(logId: string, { index, term }: EntryId): ChainLink {
   return { index, term, checksum: crc32(`${logId} ${index} ${term}`) };
 }
@@ -244,7 +260,7 @@ function baseLink(logId: string, { index, term }: EntryId): ChainLink {
 const header = new DataView(new ArrayBuffer(28));
 const headerBytes = new Uint8Array(header.buffer);
 
-/** Returns the checksum of an entry after one with the checksum `previous`. */
+/** Returns the checksum of an entry, given the checksum of the previous entry. */
 function entryChecksum(previous: number, { index, term, kind, data }: Entry): number {
   header.setUint32(0, previous);
   header.setFloat64(4, index);

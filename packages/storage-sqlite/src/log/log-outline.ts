@@ -1,12 +1,12 @@
-// The main thread's summary of the log: its range and the term of each index. It suffices to reject invalid calls
-// immediately, in call order, while the worker is busy with earlier calls.
+// The main thread's summary of the log: its range and the term of each index. It includes the
+// queued calls, so an invalid call is rejected at once, without asking the worker.
 
 import type { EntryId, LogSummary, LogWrite, TermRun } from "@quorate/contracts";
 
 export class LogOutline {
   base: EntryId;
   lastIndex: number;
-  /** Ascending; the first may begin before the base. */
+  /** The runs of terms, ascending. The first run may begin before the base. */
   #termRuns: TermRun[];
 
   constructor({ base, lastIndex, termRuns }: LogSummary) {
@@ -32,7 +32,7 @@ export class LogOutline {
     const keepsEntries = base.index <= this.lastIndex && this.termAt(base.index) === base.term;
     this.base = base;
     if (!keepsEntries) this.lastIndex = base.index;
-    // Terms ascend, and the run of the base may continue after it.
+    // Keep the run of the base's term too, because that run may continue after the base.
     this.#termRuns = keepsEntries ? this.#termRuns.filter(({ term }) => term >= base.term) : [];
     return keepsEntries;
   }

@@ -1,5 +1,7 @@
-// The messages between the log storage and its worker. The bytes of entries are joined in one buffer that is transferred.
-// This avoids copying larger buffers of which entries may be views.
+// The messages between the log storage and its worker.
+//
+// The data of all entries is joined in one buffer, which is transferred. An entry's data may be a
+// view of a much larger buffer, and `postMessage` would copy that whole buffer.
 
 import type {
   Entry,
@@ -11,15 +13,17 @@ import type {
 } from "@quorate/contracts";
 
 /**
- * Entries in a message. `bytes` contains their data in sequence; `heads` has four numbers for each entry: index, term, kind,
- * bytes of data. Sending an object for each entry would cost more than writing it.
+ * Entries in a message. They are packed because cloning an object for each entry would cost more
+ * than writing the entry.
  */
 export type PackedEntries = {
+  /** Four numbers for each entry: index, term, kind, and the length of its data. */
   readonly heads: Float64Array;
+  /** The data of all entries, in order. */
   readonly bytes: Uint8Array<ArrayBuffer>;
 };
 
-/** A call that was validated against the log after the preceding calls. */
+/** A call for the worker. The main thread has already checked that it fits the log. */
 export type LogOperation =
   | ({ readonly type: "write"; readonly entries: PackedEntries } & Omit<LogWrite, "entries">)
   | { readonly type: "compact"; readonly base: EntryId; readonly keepsEntries: boolean }
@@ -56,7 +60,7 @@ export function packEntries(entries: readonly Entry[]): PackedEntries {
 /** Unpacks entries. Their data are views of one buffer. */
 export function unpackEntries({ heads, bytes }: PackedEntries): readonly Entry[] {
   const entries: Entry[] = [];
-  const number = (place: number): number => heads[place] ?? 0;
+  const number = (position: number): number => heads[position] ?? 0;
   let at = 0;
   for (let head = 0; head < heads.length; head += headNumbers) {
     const end = at + number(head + 3);

@@ -1,6 +1,8 @@
-// Implements the log storage port with SQLite. Calls are validated in call order and queued until the worker is free. All
-// queued calls then become one transaction and one sync. After a failure, the store makes no further promises until it is
-// opened again.
+// Implements the port `LogStorage` with SQLite. This is the main thread's side: it validates calls
+// and queues them until the worker (log-engine.ts) is free. The queued calls then become one
+// transaction with one sync.
+//
+// After a failure of the disk, every call rejects until the store is opened again.
 
 import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -39,13 +41,19 @@ import type { WorkerStart } from "../worker.ts";
 /** The directory of the log, and its limits. All options except `directory` have a default. */
 export type SqliteLogStorageOptions = {
   /**
-   * Directory of the database, created if it does not exist. Each server needs its own, on a local disk because of SQLite's
-   * locks.
+   * The directory of the database, created if it does not exist. Each server needs its own
+   * directory. It must be on a local disk, because SQLite's locks are unreliable over a network.
    */
   readonly directory: string;
-  /** Maximum bytes of queued writes. Further writes are rejected with `QUORATE_BUSY`. At least 1 MiB, default 256 MiB. */
+  /**
+   * Maximum bytes of queued writes. Further writes are rejected with `QUORATE_BUSY`. At least 1
+   * MiB, default 256 MiB.
+   */
   readonly maxQueuedBytes?: number | undefined;
-  /** Time without writes after which the write-ahead log is moved into the database. 1 to 60,000 ms, default 100 ms. */
+  /**
+   * Time without writes after which the write-ahead log is moved into the database. 1 to 60,000 ms,
+   * default 100 ms.
+   */
   readonly sealAfterMs?: number | undefined;
 };
 
@@ -64,10 +72,11 @@ const logOptions = shape.object<SqliteLogStorageOptions>({
 });
 
 /**
- * Durable log storage in a SQLite database, for one server. `load` creates and locks the database.
+ * Returns a durable log storage in a SQLite database, for one server. `load` creates and locks the
+ * database.
  *
- * A resolved `write` survives a crash of the process and a loss of power, provided that the disk keeps data that it has
- * confirmed.
+ * A resolved `write` survives a crash of the process and a loss of power, provided that the disk
+ * keeps the data that it has reported as synced.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of its bounds.
  */
@@ -111,7 +120,9 @@ class SqliteLogStorage implements LogStorage {
   #waitingBytes = 0;
   /** Resolves when all queued calls are done; undefined if the store is idle. */
   #working: Promise<void> | undefined;
+  // Whether compacted rows remain to be deleted.
   #hasLeftovers = false;
+  // Whether the write-ahead log was moved into the database after the last change.
   #isSealed = true;
   #sealTimer: NodeJS.Timeout | undefined;
 
@@ -136,7 +147,8 @@ class SqliteLogStorage implements LogStorage {
   async load(): Promise<StoredState> {
     const { link, stored } = await this.#lifecycle.load(async () => {
       const { directory } = this.#start;
-      // Opening the database creates a missing directory, and reports an unreadable one.
+      // Ignore errors here. The worker creates a missing directory and reports an unreadable
+      // directory.
       const names = await readdir(directory).catch(() => []);
       checkStorageKind({ directory, names, kind: storageKind });
       const worker: Link = new WorkerLink(this.#start);
@@ -163,7 +175,8 @@ class SqliteLogStorage implements LogStorage {
     const bytes = entries.reduce((sum, { data }) => sum + data.length + entryOverheadBytes, 0);
     if (bytes > maxWriteBytes) throw writeTooLarge({ bytes, maxBytes: maxWriteBytes });
     const queue = { queuedBytes: this.#waitingBytes + bytes, maxQueuedBytes: this.#maxQueuedBytes };
-    // Always accept a write into an empty queue, even above the limit.
+    // Always accept a write into an empty queue. Otherwise a write above the limit could never
+    // succeed.
     if (this.#waitingBytes > 0 && queue.queuedBytes > queue.maxQueuedBytes) throw queueFull(queue);
     outline.write(write);
     await this.#enqueue(
@@ -187,7 +200,7 @@ class SqliteLogStorage implements LogStorage {
     const { outline } = this.#lifecycle.use();
     checkBase(given);
     const base = { index: given.index, term: given.term };
-    // A call without effect must also resolve after the preceding calls.
+    // Even a compaction without effect must resolve after the earlier calls, so it is queued too.
     if (base.index <= outline.base.index) await this.#enqueue({ type: "collect" });
     else await this.#enqueue({ type: "compact", base, keepsEntries: outline.compact(base) });
   }
@@ -210,16 +223,20 @@ class SqliteLogStorage implements LogStorage {
     return result.promise;
   }
 
-  /** Sends group after group until the queue is empty, then deletes compacted rows while the store is idle. */
+  /**
+   * Sends groups to the worker until the queue is empty and all compacted rows are deleted. Then
+   * schedules a seal.
+   */
   async #work(link: Link): Promise<void> {
-    // Calls of the same turn join the first group.
+    // Wait for a microtask, so that the caller's next synchronous calls join the first group.
     await Promise.resolve();
     const isOpen = () => this.#lifecycle.failure === undefined && !this.#lifecycle.isClosed;
-    while (this.#waiting.length > 0 || (this.#hasLeftovers && isOpen()))
+    while (this.#waiting.length > 0 || (this.#hasLeftovers && isOpen())) {
       await this.#sendGroup(link, this.#takeGroup());
+    }
     this.#working = undefined;
     if (this.#isSealed || !isOpen()) return;
-    // A failed seal ends the store, so the next call reports it.
+    // A failed seal fails the store, so the next call reports the error.
     const seal = () => void this.#enqueue({ type: "seal" }).catch(() => undefined);
     this.#sealTimer = setTimeout(seal, this.#sealAfterMs).unref();
   }
@@ -243,16 +260,20 @@ class SqliteLogStorage implements LogStorage {
     try {
       const { reads, hasLeftovers } = await link.call("run", [operations], buffers);
       this.#hasLeftovers = hasLeftovers;
-      if (operations.some(({ type }) => type !== "read"))
+      if (operations.some(({ type }) => type !== "read")) {
         this.#isSealed = operations.at(-1)?.type === "seal";
+      }
       const found = reads.values();
-      for (const { operation, result } of calls)
+      for (const { operation, result } of calls) {
         result.resolve(operation.type === "read" ? found.next().value : undefined);
+      }
     } catch (error) {
       const failure = this.#lifecycle.fail(error);
-      // Reads of this group reject with the damage that was found; all other calls reject with the failure of the store.
-      for (const { operation, result } of calls)
+      // Reads of this group reject with the damage that was found; all other calls reject with the
+      // failure of the store.
+      for (const { operation, result } of calls) {
         result.reject(operation.type === "read" ? error : failure);
+      }
       for (const { result } of this.#waiting.splice(0)) result.reject(failure);
     }
     this.#waitingBytes -= calls.reduce((sum, { bytes }) => sum + bytes, 0);

@@ -1,23 +1,31 @@
-// The snapshots in SQL, run by the worker. Content is stored in blocks, whose keys and checksums include their snapshot and
-// number. Blocks are inserted one by one; the row of state then makes them the latest snapshot. All other blocks belong to
-// unfinished or replaced snapshots.
+// The SQL side of the snapshots, which runs in the worker thread.
+//
+// A snapshot's blocks are inserted one by one. A final transaction then names the snapshot as the
+// latest in the table `state`. A crash before that transaction leaves the older snapshot in place,
+// and `load` deletes the unfinished blocks.
 
 import { crc32 } from "node:zlib";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
 import { Database, type DatabasePlace } from "../database/database.ts";
 import { blockBytes, snapshotDatabase } from "../database/formats.ts";
 
-/** Identifies a snapshot in the database. `id` is random, so that blocks of two snapshots cannot be mixed. */
+/**
+ * Identifies a snapshot in the database. `number` determines the keys of its blocks. `id` is random
+ * and part of each block's checksum, so a block of another snapshot fails its checksum.
+ */
 type SnapshotKey = { readonly number: number; readonly id: string };
 
 /** A complete snapshot. */
 export type InstalledSnapshot = { readonly key: SnapshotKey; readonly stored: ChecksummedSnapshot };
 
-/** Maximum number of blocks of a snapshot: a tebibyte. */
+/** The maximum number of blocks in a snapshot, which amounts to one tebibyte. */
 const maxBlocks = 2 ** 24;
 const ofSnapshot = "FROM blocks WHERE block_id >= ? AND block_id < ?";
 
-/** An open snapshot database. Each change is a transaction of its own, and durable when its method returns. */
+/**
+ * An open snapshot database. Each change is a transaction of its own, and durable when its method
+ * returns.
+ */
 export class SnapshotEngine {
   readonly #database: Database;
 
@@ -42,15 +50,17 @@ export class SnapshotEngine {
     insert.run(blockIds(key)[0] + blockNumber, blockChecksum(key, blockNumber, data), data);
   }
 
+  // Makes a snapshot the latest, atomically. All its blocks must have been appended.
   install(latest: InstalledSnapshot): void {
     this.#database.putState({ latest });
   }
 
+  // Deletes the blocks of a snapshot.
   forget(key: SnapshotKey): void {
     this.#database.statement(`DELETE ${ofSnapshot}`).run(...blockIds(key));
   }
 
-  /** The range must be within the content. */
+  /** Returns verified bytes of a snapshot. The range must be within the content. */
   read(
     key: SnapshotKey,
     range: { readonly offsetBytes: number; readonly lengthBytes: number },
@@ -60,12 +70,11 @@ export class SnapshotEngine {
     for (let done = 0; done < lengthBytes; ) {
       const at = offsetBytes + done;
       const start = at % blockBytes;
-      const part = this.#block(key, Math.floor(at / blockBytes)).subarray(
-        start,
-        start + lengthBytes - done,
-      );
-      if (part.length === 0)
+      const block = this.#block(key, Math.floor(at / blockBytes));
+      const part = block.subarray(start, start + lengthBytes - done);
+      if (part.length === 0) {
         throw this.#database.corrupt(`content at ${at}`, "the end of its block");
+      }
       bytes.set(part, done);
       done += part.length;
     }
@@ -78,11 +87,11 @@ export class SnapshotEngine {
 
   #verify({ key, stored }: InstalledSnapshot): void {
     const expected = Math.ceil(stored.sizeBytes / blockBytes);
-    const { blocks } =
-      this.#database.statement(`SELECT count(*) AS blocks ${ofSnapshot}`).get(...blockIds(key)) ??
-      {};
-    if (blocks !== expected)
+    const count = this.#database.statement(`SELECT count(*) AS blocks ${ofSnapshot}`);
+    const { blocks } = count.get(...blockIds(key)) ?? {};
+    if (blocks !== expected) {
       throw this.#database.corrupt(`${expected} blocks of the latest snapshot`, String(blocks));
+    }
     let checksum = 0;
     let sizeBytes = 0;
     for (let blockNumber = 0; blockNumber < expected; blockNumber += 1) {
@@ -100,8 +109,9 @@ export class SnapshotEngine {
   #block(key: SnapshotKey, blockNumber: number): Uint8Array {
     const select = this.#database.statement("SELECT checksum, data FROM blocks WHERE block_id = ?");
     const { checksum, data } = select.get(blockIds(key)[0] + blockNumber) ?? {};
-    if (data instanceof Uint8Array && checksum === blockChecksum(key, blockNumber, data))
+    if (data instanceof Uint8Array && checksum === blockChecksum(key, blockNumber, data)) {
       return data;
+    }
     const found = data === undefined ? "no such row" : "other bytes";
     throw this.#database.corrupt(`block ${blockNumber} as it was written`, found);
   }

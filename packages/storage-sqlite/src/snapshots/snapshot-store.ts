@@ -1,5 +1,6 @@
-// Implements the snapshot store port with SQLite. Snapshots have a database of their own, so that writing one never delays
-// log entries.
+// Implements the port `SnapshotStore` with SQLite. This is the main thread's side, and
+// snapshot-engine.ts is the worker's side. Snapshots have their own database and worker, so the log
+// never waits for a snapshot's transaction.
 
 import { randomUUID } from "node:crypto";
 import { join, resolve } from "node:path";
@@ -12,17 +13,21 @@ import type { InstalledSnapshot, SnapshotEngine } from "./snapshot-engine.ts";
 import { WorkerLink } from "../worker-link.ts";
 
 export type SqliteSnapshotStoreOptions = {
-  /** Created if it does not exist. Each server needs its own; it may be the directory of the server's log. */
+  /**
+   * The directory of the database, created if it does not exist. Each server needs its own
+   * directory. It may be the directory of the server's log.
+   */
   readonly directory: string;
 };
 
 /**
- * Durable snapshot storage in a SQLite database, for one server. `load` creates and locks the database.
+ * Returns a durable snapshot store in a SQLite database, for one server. `load` creates and locks
+ * the database.
  *
- * A snapshot whose `commit` has resolved survives a crash of the process and a loss of power, provided that the disk keeps
- * data that it has confirmed.
+ * A snapshot whose `commit` has resolved survives a crash of the process and a loss of power,
+ * provided that the disk keeps the data that it has reported as synced.
  *
- * @throws QuorateError `QUORATE_OPTIONS_INVALID` if there is no directory.
+ * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` is empty or not a string.
  */
 export function sqliteSnapshotStore(options: SqliteSnapshotStoreOptions): SnapshotStore {
   return openSqliteSnapshotStore(options);
@@ -46,14 +51,20 @@ export function openSqliteSnapshotStore(
   );
 }
 
-/** The blocks of a snapshot are kept while it has users: its readers, and the store while it is the latest one. */
+/**
+ * A snapshot with a reference count. Each reader is a user, and the store is a user of the latest
+ * snapshot. The blocks are deleted when the count reaches zero.
+ */
 type UsedSnapshot = { readonly snapshot: InstalledSnapshot; users: number };
 
 async function loadDisk(link: WorkerLink<SnapshotEngine>): Promise<SnapshotDisk> {
   const found = await link.load();
   let latest: UsedSnapshot | undefined = found && { snapshot: found, users: 1 };
   let lastNumber = found?.key.number ?? 0;
-  /** The first failed change. Nothing is changed after it, not even to delete blocks. */
+  /**
+   * The error of the first failed change. No change follows it, not even a deletion: a failed
+   * `install` may have reached the disk, and deleting its blocks would destroy the latest snapshot.
+   */
   let failure: unknown;
   const change: typeof link.call = async (method, parameters) => {
     if (failure !== undefined) throw failure;
@@ -62,7 +73,10 @@ async function loadDisk(link: WorkerLink<SnapshotEngine>): Promise<SnapshotDisk>
       throw error;
     });
   };
-  /** If deleting fails, the next change reports it, and the next `load` deletes the blocks. */
+  /**
+   * Drops one user. If the deletion fails, the next change reports the error, and the next `load`
+   * deletes the blocks.
+   */
   const release = (used: UsedSnapshot): void => {
     used.users -= 1;
     if (used.users === 0) change("forget", [used.snapshot.key]).catch(() => undefined);
@@ -72,7 +86,8 @@ async function loadDisk(link: WorkerLink<SnapshotEngine>): Promise<SnapshotDisk>
     blockBytes,
     crc32,
     async begin() {
-      const key = { number: ++lastNumber, id: randomUUID() };
+      lastNumber += 1;
+      const key = { number: lastNumber, id: randomUUID() };
       return {
         append: (data, blockNumber) => change("append", [key, blockNumber, data]),
         async install(stored) {
