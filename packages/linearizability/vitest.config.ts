@@ -1,5 +1,5 @@
-// Runs this package's tests with the settings that all packages share. Some check tens of thousands of histories: on a busy
-// machine that takes a while, and nothing in them waits.
+// Uses the shared settings for tests that compute: some check tens of thousands of histories, which
+// takes a while on a busy machine.
 import { computingTests } from "../../tooling/checks/src/vitest-config.ts";
 
 export default computingTests();

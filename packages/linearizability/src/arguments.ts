@@ -1,9 +1,11 @@
-// Rejects wrong arguments of callers without a type checker, with the code that all packages of Quorate use.
+// Checks the arguments of public functions. The error has the same code as in the other Quorate
+// packages, but is defined here because this package has no dependencies.
 
-/** Throws `QUORATE_ARGUMENT_INVALID` with the rule as its message, unless the argument keeps the rule. */
+/** Throws `QUORATE_ARGUMENT_INVALID` with `rule` as its message, unless `isValid` is true. */
 export function checkArgument(isValid: boolean, rule: string): void {
-  if (!isValid)
+  if (!isValid) {
     throw Object.assign(new Error(rule), { code: "QUORATE_ARGUMENT_INVALID", outcome: "none" });
+  }
 }
 
 export function isObject(value: unknown): boolean {

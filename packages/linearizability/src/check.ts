@@ -1,4 +1,6 @@
-// Checks whether a history is linearizable for a model.
+// `checkHistory`, the entry to the checker. It pairs events into operations and splits them by key
+// (pairing.ts), searches each key for a valid order (search/), and explains a violation
+// (counterexample.ts).
 
 import { checkArgument, isObject } from "./arguments.ts";
 import { type Counterexample, explain } from "./counterexample.ts";
@@ -8,17 +10,20 @@ import { pairOperations, type Part, partsOf } from "./pairing.ts";
 import { Decision } from "./search/decision.ts";
 import { buildProblem } from "./search/problem.ts";
 
-/** Limits. A history that is not decided within them is undecided, which is never a pass. */
+/** The limits of a check. A history that exceeds them is undecided, which is not a pass. */
 export type CheckOptions = {
   /** Search steps over all keys, above 0. Default: no limit. */
   readonly maxSteps?: number;
-  /** Time in ms, above 0. Default 60 000. Shortening a counterexample comes on top; see `shrinkMs`. */
+  /** Time for the search in ms, from 0. Default 60,000. */
   readonly maxMs?: number;
-  /** Memory in bytes, above 0, that the searches of all keys may take together; an estimate. Default 1 GiB. */
+  /** Estimated memory of the searches of all keys together, in bytes, above 0. Default 1 GiB. */
   readonly maxBytes?: number;
-  /** Time in ms, from 0, for shortening a counterexample; 0 leaves it as long as the key's history. Default 5000. */
+  /**
+   * Additional time for shrinking a counterexample in ms, from 0. With 0, the counterexample is not
+   * shrunk. Default 5000.
+   */
   readonly shrinkMs?: number;
-  /** A clock in ms. Default: the system's monotonic clock. */
+  /** Returns the time in ms. Default: `performance.now`. */
   readonly now?: () => number;
 };
 
@@ -32,7 +37,7 @@ export type CheckFacts = {
   readonly ms: number;
 };
 
-/** The answer. */
+/** The verdict, with a counterexample if the history is not linearizable. */
 export type CheckResult =
   | (CheckFacts & { readonly verdict: "linearizable" })
   | (CheckFacts & { readonly verdict: "not-linearizable"; readonly counterexample: Counterexample })
@@ -48,16 +53,20 @@ const firstSliceSteps = 2000;
 const longestSliceSteps = 32_000;
 
 /**
- * Checks a history. Throws `HistoryError` if it is not well formed. Keys are searched in turns, so that a violation on one
- * is found although another takes long; the first violation ends the check.
+ * Checks whether a history is linearizable for a model. Throws `HistoryError` if the history is
+ * malformed.
+ *
+ * The keys are searched in turns, so a violation on one key is found even if another key takes
+ * long. The first violation ends the check.
  */
 export function checkHistory<State>(
   history: readonly HistoryEvent[],
   model: Model<State>,
   options: CheckOptions = {},
 ): CheckResult {
-  if (!Array.isArray(history))
+  if (!Array.isArray(history)) {
     throw new HistoryError(1, `the history is ${typeof history}, not an array of events`);
+  }
   checkArgument(typeof model?.step === "function", "model must be a model, such as register()");
   checkArgument(isObject(options), "options must be an object");
   const now = options.now ?? (() => performance.now());
@@ -101,7 +110,8 @@ function searchInTurns<State>(
     for (const part of slice === firstSliceSteps ? parts : running.keys()) {
       if (steps >= maxSteps) return undecided("steps");
       if (!hasTime()) return undecided("time");
-      // A part is prepared at its first turn. Most are decided in it, and release their memory.
+      // A part is prepared only at its first turn. Most parts are decided in that turn, so few are
+      // in memory at the same time.
       const decision = running.get(part) ?? new Decision(buildProblem(model, part.relevant));
       const stepsBefore = decision.steps;
       const verdict = decision.run(Math.min(slice, maxSteps - steps));
@@ -119,9 +129,13 @@ function searchInTurns<State>(
   }
 }
 
-/** Over the limit, the largest search ends undecided; the others go on, because they may still find a violation. */
+/**
+ * Abandons the largest search if all searches together exceed `maxBytes`. Its key stays undecided.
+ * The other searches continue, because they may still find a violation.
+ */
 function giveUpLargest(running: Map<Part, Decision>, maxBytes: number): void {
-  if ([...running.values()].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) <= maxBytes) return;
+  const totalBytes = [...running.values()].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  if (totalBytes <= maxBytes) return;
   const [largest] = [...running].reduce((one, other) =>
     other[1].sizeBytes > one[1].sizeBytes ? other : one,
   );

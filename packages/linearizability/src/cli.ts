@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// The command `linearizability`: reads a history file, prints the verdict, and exits with the code for it.
+// The command `linearizability`. It reads a history file, prints the verdict, and reports the
+// verdict in its exit code.
 
 import { isUtf8 } from "node:buffer";
 import { readFileSync, readlinkSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -16,9 +17,11 @@ import { register } from "./models/register.ts";
 import { stringMap } from "./models/string-map.ts";
 import { parseHistory } from "./parse.ts";
 
-const usage = `Usage: linearizability check --model register|counter|string-map|lock|expiring-lock FILE
+const usage = `\
+Usage: linearizability check --model register|counter|string-map|lock|expiring-lock FILE
 
-Checks a history of operations as Jepsen records them, one JSON event per line. FILE may be - for standard input.
+Checks a history of operations as Jepsen records them, one JSON event per line.
+FILE may be - for standard input.
 
   -m, --model NAME     register, counter, string-map, lock or expiring-lock
       --independent    every value is [key, value], as Jepsen's independent writes them
@@ -41,10 +44,10 @@ const checkers = new Map([
   ["expiring-lock", checkerOf(lock({ expires: true }))],
 ]);
 
-/** Arguments that cannot be meant. */
+/** Invalid arguments of the command. The usage is printed after the message. */
 class UsageError extends Error {}
 
-// A reader that has seen enough, such as head, must not change the exit code.
+// A closed pipe, as with `| head`, must not change the exit code.
 process.stdout.on("error", () => {});
 
 try {
@@ -77,15 +80,18 @@ function run(): number {
     return 0;
   }
   const [command, file, ...others] = positionals;
-  if (command !== "check")
+  if (command !== "check") {
     throw new UsageError(command === undefined ? "no command" : `unknown command "${command}"`);
+  }
   if (file === undefined) throw new UsageError("no FILE");
-  if (others.length > 0)
-    throw new UsageError(`one FILE at a time, not also "${others.join('", "')}"`);
+  if (others.length > 0) {
+    throw new UsageError(`one FILE at a time, but also got "${others.join('", "')}"`);
+  }
   const { model, independent, html, output, "max-seconds": seconds } = values;
   const check = checkers.get(model ?? "");
-  if (check === undefined)
+  if (check === undefined) {
     throw new UsageError(model === undefined ? "no --model" : `unknown model "${model}"`);
+  }
   const maxSeconds = Number(seconds);
   if (seconds.trim() === "" || !Number.isFinite(maxSeconds) || maxSeconds < 0) {
     throw new UsageError(`--max-seconds is "${seconds}": give a number of seconds`);
@@ -104,13 +110,16 @@ function run(): number {
   if (result.verdict === "undecided") {
     const limit = result.limit === "time" ? `${maxSeconds} s` : `the limit of ${result.limit}`;
     process.stderr.write(
-      `Not decided within ${limit}: ${result.undecidedKeys} of ${keys} keys. This is not a pass.\n`,
+      `Not decided within ${limit}: ${result.undecidedKeys} of ${keys} keys. ` +
+        "This is not a pass.\n",
     );
   }
-  const summary = `${verdict}: ${operations} operations on ${keys} ${keys === 1 ? "key" : "keys"}, ${ms} ms`;
-  process.stdout.write(
-    `${output === "json" ? JSON.stringify({ verdict, operations, keys, ms }) : summary}\n`,
-  );
+  const keyCount = keys === 1 ? "1 key" : `${keys} keys`;
+  const summary =
+    output === "json"
+      ? JSON.stringify({ verdict, operations, keys, ms })
+      : `${verdict}: ${operations} operations on ${keyCount}, ${ms} ms`;
+  process.stdout.write(`${summary}\n`);
   return exitCodes[verdict];
 }
 
@@ -121,32 +130,32 @@ function checkerOf<State>(
     checkHistory(parseHistory(text, model, { independent }), model, { maxMs });
 }
 
-/** File descriptor 0 is standard input. */
+/** Reads a file as UTF-8. The name `-` means standard input. */
 function readText(file: string): string {
   const bytes = readFileSync(file === "-" ? 0 : file);
   if (isUtf8(bytes)) return bytes.toString();
-  // No byte of a longer character is a newline, so lines can be checked one by one. Latin-1 keeps every byte.
+  // Find the invalid line. In UTF-8, the newline byte is never part of another character, so each
+  // line can be checked alone. Latin-1 preserves every byte.
   const lines = bytes.toString("latin1").split("\n");
-  throw new HistoryError(
-    1 + lines.findIndex((line) => !isUtf8(Buffer.from(line, "latin1"))),
-    "not UTF-8",
-  );
+  const invalidAt = lines.findIndex((line) => !isUtf8(Buffer.from(line, "latin1")));
+  throw new HistoryError(invalidAt + 1, "not UTF-8");
 }
 
 /**
- * A regular file, also behind symbolic links, is replaced when the text is on disk, or keeps what it has. A device or a pipe
- * is written to.
+ * Replaces a file atomically, so that a crash or a full disk leaves the old content and not half a
+ * page. A symbolic link is followed and kept. A device or a pipe is written to directly.
  */
 function writeOutputFile(path: string, text: string): void {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found !== undefined && !found.isFile()) return writeFileSync(path, text);
+  if (found !== undefined && !found.isFile()) {
+    writeFileSync(path, text);
+    return;
+  }
   const target = followLinks(path);
   const partial = `${target}.${process.pid}.partial`;
   try {
-    writeFileSync(partial, text, {
-      flush: true,
-      ...(found === undefined ? {} : { mode: found.mode & 0o777 }),
-    });
+    const mode = found === undefined ? 0o666 : found.mode & 0o777;
+    writeFileSync(partial, text, { flush: true, mode });
     renameSync(partial, target);
   } finally {
     rmSync(partial, { force: true });
@@ -160,7 +169,7 @@ function followLinks(path: string): string {
       const next = readlinkSync(target);
       target = isAbsolute(next) ? next : `${dirname(target)}/${next}`;
     } catch {
-      // Not a link, or nothing yet: writing reports what is wrong.
+      // The path is not a link, or does not exist yet. The write reports any other error.
       break;
     }
   }

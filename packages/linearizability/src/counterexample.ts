@@ -1,5 +1,5 @@
-// The reason why a history is not linearizable: a few operations that contradict each other, and the longest possible order
-// of them.
+// Explains why a history is not linearizable. A counterexample has a few operations that contradict
+// each other, and the longest valid order of them, which shows where the search is stuck.
 
 import { actionText, type HistoryKey, type Operation } from "./history.ts";
 import { canonicalText, type Json } from "./json.ts";
@@ -10,14 +10,14 @@ import { buildProblem, type Searched } from "./search/problem.ts";
 import { Search } from "./search/search.ts";
 import { shrink } from "./shrink.ts";
 
-/** An operation of a counterexample, with words for it. */
+/** An operation of a counterexample, with its description. */
 export type NamedOperation = { readonly operation: Operation; readonly text: string };
 
-/** A step of an order that works so far. */
+/** One step of a valid partial order. */
 export type OrderStep = {
   /** Index into the counterexample's operations. */
   readonly operation: number;
-  /** The state after it, in words. */
+  /** A description of the state after this step. */
   readonly state: string;
 };
 
@@ -28,21 +28,22 @@ export type Counterexample = {
   /** The key; `undefined` in a history without keys. */
   readonly key: HistoryKey | undefined;
   /**
-   * The operations that contradict each other, with those that the longest order needs besides and one for each value
-   * seen, in the order of their calls. They are not linearizable by themselves.
+   * The operations in the order of their calls. They are not linearizable by themselves. Besides
+   * the operations that contradict each other, the list has the operations that the longest order
+   * needs, and a write for each value that was read.
    */
   readonly operations: readonly NamedOperation[];
-  /** Operations on the key that are left out: the contradiction stays whether they took effect or not. */
+  /** The number of omitted operations on the key. The contradiction holds with or without them. */
   readonly omitted: number;
-  /** Whether shrinking ended because no single operation can be left out, and not for want of time. */
+  /** Whether no further single operation can be omitted. False if shrinking ran out of time. */
   readonly isMinimal: boolean;
-  /** The state before the first operation, in words. */
+  /** A description of the state before the first operation. */
   readonly initialState: string;
-  /** The longest order found that works. */
+  /** The longest valid order that was found. */
   readonly order: readonly OrderStep[];
-  /** Index of the operation at whose return the order is stuck: it returned first of those that are not in it. */
+  /** The index of the operation that returned first among the operations outside `order`. */
   readonly stuckAt: number;
-  /** Indexes of all operations that could come next, `stuckAt` included; none of them leads on. */
+  /** The indexes of the operations that could come next, including `stuckAt`. All are dead ends. */
   readonly candidates: readonly number[];
 };
 
@@ -85,7 +86,11 @@ export function explain<State>(
   };
 }
 
-/** Adds, for each value that an operation observed and that no operation shown can have written, the latest one that can. */
+/**
+ * Adds the writes that explain observed values. If no shown operation can have produced a value
+ * that another observed, the latest operation that can is added. Without it, a reader would suspect
+ * the wrong operation.
+ */
 function withSources<State>(
   model: Model<State>,
   explained: readonly Operation[],
@@ -104,7 +109,10 @@ function withSources<State>(
   return shown;
 }
 
-/** The optional operations without which the longest order would be shorter; none if they are too many to help. */
+/**
+ * Returns the optional operations that the longest order needs. Returns none if there are so many
+ * that they would hide the contradiction.
+ */
 function usedOptional<State>(
   model: Model<State>,
   core: readonly Operation[],
@@ -117,15 +125,19 @@ function usedOptional<State>(
   for (let chunk = used.length; chunk > 0; chunk = Math.floor(chunk / 2)) {
     for (let end = used.length; end > 0; end -= chunk) {
       const others = [...used.slice(0, Math.max(0, end - chunk)), ...used.slice(end)];
-      if (countKnown(longestOrder(model, [...core, ...others])) >= countKnown(longest))
+      if (countKnown(longestOrder(model, [...core, ...others])) >= countKnown(longest)) {
         used = others;
+      }
     }
     if (used.length > chunk * mostShown) return [];
   }
   return used;
 }
 
-/** Most hints are not followed: they give up early, and the longer the order, the better it explains. */
+/**
+ * Returns the longest valid order that a short search finds. It ignores most hints of the model,
+ * because they end the search early, and a longer order explains more.
+ */
 function longestOrder<State>(
   model: Model<State>,
   operations: readonly Searched[],
@@ -144,8 +156,9 @@ function stepsAlong<State>(
   let state = model.initial;
   return order.map((operation) => {
     const next = model.step(state, operation);
-    if (next === undefined)
+    if (next === undefined) {
       throw new Error(`${actionText(operation)} does not fit an order that was found to work`);
+    }
     state = next;
     return { operation: shown.indexOf(operation), state: describeState(model, state) };
   });
@@ -159,6 +172,6 @@ function describeAction<State>(model: Model<State>, operation: Operation): strin
 }
 
 function describeState<State>(model: Model<State>, state: State): string {
-  // Without `describeState`, states are JSON: the model's documentation asks for it.
+  // The cast holds because a model without `describeState` must have JSON states.
   return model.describeState?.(state) ?? canonicalText(state as Json);
 }

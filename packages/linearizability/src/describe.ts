@@ -1,4 +1,4 @@
-// Describes a counterexample in words.
+// Formats a counterexample as plain text. html.ts draws the same counterexample as a picture.
 
 import { checkArgument } from "./arguments.ts";
 import type { Counterexample } from "./counterexample.ts";
@@ -6,47 +6,57 @@ import type { Operation } from "./history.ts";
 
 const longestList = 40;
 
-/** Several lines for a person: the operations, the longest order that works, and what does not fit after it. */
+/** Returns a description of the operations, the longest valid order, and where it is stuck. */
 export function describeCounterexample(counterexample: Counterexample): string {
   checkArgument(
     Array.isArray(counterexample?.operations),
     "pass the counterexample of a result of checkHistory",
   );
-  const { model, key, operations, omitted, isMinimal, initialState, order, stuckAt, candidates } =
-    counterexample;
+  return [...describeOperations(counterexample), ...describeOrder(counterexample)].join("\n");
+}
+
+/** Returns the process and time span of an operation, such as `process 3, events 12 to 15`. */
+export function describeCall({ process, called, returned }: Operation): string {
+  if (returned === undefined) return `process ${process}, from event ${called} on`;
+  return `process ${process}, events ${called} to ${returned}`;
+}
+
+function describeOperations(counterexample: Counterexample): readonly string[] {
+  const { model, key, operations, omitted, isMinimal } = counterexample;
   const where = key === undefined ? "" : ` on key ${JSON.stringify(key)}`;
-  const others = omitted === 1 ? "1 other operation" : `${omitted} other operations`;
+  const calls = operations.map(
+    ({ operation, text }, index) => `  ${index + 1}. ${describeCall(operation)}: ${text}`,
+  );
+  const heading =
+    `No order of these ${operations.length} operations${where} ` +
+    `explains what they returned (model ${model}):`;
+  const lines = [heading, "", ...list(calls), ""];
+  if (omitted > 0) {
+    const others = omitted === 1 ? "1 other operation" : `${omitted} other operations`;
+    lines.push(`The contradiction stays whether or not the ${others} took effect.`, "");
+  }
+  if (!isMinimal) {
+    lines.push("Shrinking ran out of time, so a smaller counterexample may exist.", "");
+  }
+  return lines;
+}
+
+function describeOrder(counterexample: Counterexample): readonly string[] {
+  const { operations, initialState, order, stuckAt, candidates } = counterexample;
   const named = (index: number): string =>
     `${index + 1}. ${operations[index]?.text ?? ""}`.trimEnd();
   const steps = order.map(({ operation, state }) => `  ${named(operation)}  =>  ${state}`);
+  const beginning =
+    order.length === 0
+      ? [`No operation can go first. The initial state is ${initialState}.`]
+      : ["The longest order that works:", "", `  start  =>  ${initialState}`, ...list(steps), ""];
   return [
-    `No order of these ${operations.length} operations${where} explains what they returned (model ${model}):`,
-    "",
-    ...list(
-      operations.map(
-        ({ operation, text }, index) => `  ${index + 1}. ${describeCall(operation)}: ${text}`,
-      ),
-    ),
-    "",
-    ...(omitted === 0
-      ? []
-      : [`The contradiction stays whether or not the ${others} took effect.`, ""]),
-    ...(isMinimal
-      ? []
-      : ["Time ended before the operations could be made as few as possible.", ""]),
-    ...(order.length === 0
-      ? [`From the start, where the state is ${initialState}, nothing leads on.`]
-      : ["The longest order that works:", "", `  start  =>  ${initialState}`, ...list(steps), ""]),
-    `Then it is stuck: ${named(stuckAt)} returned before any other that is left,`,
-    "so one of those called before its return must come next, and none of them leads on:",
+    ...beginning,
+    `Then it is stuck: ${named(stuckAt)} returned first of the remaining operations.`,
+    "An operation called before that return must come next, but each is a dead end:",
     "",
     ...list(candidates.map((index) => `  ${named(index)}`)),
-  ].join("\n");
-}
-
-/** Process and time span of an operation, such as `process 3, events 12 to 15`. */
-export function describeCall({ process, called, returned }: Operation): string {
-  return `process ${process}, ${returned === undefined ? `from event ${called} on` : `events ${called} to ${returned}`}`;
+  ];
 }
 
 function list(lines: readonly string[]): readonly string[] {

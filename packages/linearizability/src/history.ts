@@ -2,22 +2,28 @@
 
 import { canonicalText, type Json } from "./json.ts";
 
-/** Names one object among several. The number 3 and the text "3" are different keys. */
+/** Identifies one object among several. The number 3 and the string "3" are different keys. */
 export type HistoryKey = string | number;
 
 /** One recorded event. The order of events in a history is the order in which they happened. */
 export type HistoryEvent = {
-  /** Who acts: a whole number from 0. A process has at most one operation open. */
+  /** The client, an integer from 0. A process has at most one operation open. */
   readonly process: number;
-  /** `fail`: definitely without effect. `info`: may take effect at any later time, or never. */
+  /**
+   * After `fail`, the operation had no effect. After `info`, it may take effect at any later time,
+   * or never.
+   */
   readonly type: "invoke" | "ok" | "fail" | "info";
-  /** The function, such as `read`; the model defines the set. */
+  /** The name of the function, such as `read`. The model defines the valid names. */
   readonly f: string;
-  /** Which object; without one, the history is about a single object. */
+  /** The object that the operation is on. Absent if the history has only one object. */
   readonly key?: HistoryKey;
-  /** Input on `invoke`, result on `ok`, in a shape that the model defines. Ignored on `fail` and `info`. */
+  /**
+   * Input on `invoke`, result on `ok`, in a shape that the model defines. Ignored on `fail` and
+   * `info`.
+   */
   readonly value?: Json;
-  /** Nanoseconds; carried along, never used for judging. */
+  /** A timestamp in nanoseconds. It has no influence on the verdict. */
   readonly time?: number;
 };
 
@@ -44,10 +50,9 @@ export type Operation = Action & {
   readonly returned: number | undefined;
 };
 
-/** A history that cannot be judged because it is not well formed. */
+/** Thrown for a malformed history. */
 export class HistoryError extends Error {
   override readonly name = "HistoryError";
-  /** Stable, for programs. */
   readonly code = "HISTORY_INVALID";
   readonly outcome = "none";
   /** Line of the file, or position of the event, from 1. */
@@ -61,7 +66,7 @@ export class HistoryError extends Error {
   }
 }
 
-/** A text that two actions share exactly if they are equal. */
+/** Returns a string that is the same for two actions if and only if they are equal. */
 export function actionText({ f, input, outcome }: Action): string {
   const result = outcome.kind === "ok" ? `ok:${canonicalText(outcome.value)}` : outcome.kind;
   return `${JSON.stringify(f)}(${canonicalText(input)})${result}`;

@@ -1,4 +1,5 @@
-// A counterexample as a picture: one lane per process, one bar per operation, the order that works, and where it is stuck.
+// Draws a counterexample as an HTML page, with a lane for each process and a bar for each
+// operation. Marks show the longest valid order and where it is stuck.
 
 import { checkArgument } from "./arguments.ts";
 import type { Counterexample } from "./counterexample.ts";
@@ -9,16 +10,18 @@ const columnWidth = 90;
 const left = 100;
 const top = 40;
 
-/** A complete HTML page without scripts or outside resources. */
+/** Returns a complete HTML page, without scripts or external resources. */
 export function drawCounterexample(counterexample: Counterexample): string {
   checkArgument(
     Array.isArray(counterexample?.operations),
     "pass the counterexample of a result of checkHistory",
   );
   const { key, model, operations, order, stuckAt } = counterexample;
-  const title = `Not linearizable: ${model}${key === undefined ? "" : `, key ${JSON.stringify(key)}`}`;
+  const ofKey = key === undefined ? "" : `, key ${JSON.stringify(key)}`;
+  const title = `Not linearizable: ${model}${ofKey}`;
   const processes = ascending(operations.map(({ operation }) => operation.process));
-  // Calls and returns get columns of equal width: times that lie far apart would leave nothing to see.
+  // Each call and return gets a column of equal width. On a true time axis, one long gap would
+  // squeeze all bars together.
   const positions = ascending(
     operations.flatMap(({ operation: { called, returned = called } }) => [called, returned]),
   );
@@ -31,7 +34,9 @@ export function drawCounterexample(counterexample: Counterexample): string {
   const bars = operations.map(({ operation, text }, index) => {
     const { called, returned, process } = operation;
     const place = 1 + order.findIndex((step) => step.operation === index);
-    const [x, y] = [xOf(called), top + processes.indexOf(process) * laneHeight + 6];
+    const x = xOf(called);
+    const y = top + processes.indexOf(process) * laneHeight + 6;
+    const size = `width="${Math.max(12, xOf(returned) - x)}" height="${laneHeight - 12}"`;
     const marks = [
       returned === undefined && "open",
       place > 0 && "placed",
@@ -40,7 +45,7 @@ export function drawCounterexample(counterexample: Counterexample): string {
     const classes = ["operation", ...marks].filter(Boolean).join(" ");
     return [
       `<g class="${classes}"><title>${escape(`${describeCall(operation)}: ${text}`)}</title>`,
-      `<rect class="bar" x="${x}" y="${y}" width="${Math.max(12, xOf(returned) - x)}" height="${laneHeight - 12}" rx="4"/>`,
+      `<rect class="bar" x="${x}" y="${y}" ${size} rx="4"/>`,
       `<text x="${x + 16}" y="${y + 21}">${escape(shorten(`${index + 1}. ${text}`))}</text>`,
       place > 0 ? `<circle class="place" cx="${x + 4}" cy="${y}" r="9"/>` : "",
       place > 0 ? `<text class="number" x="${x + 4}" y="${y + 4}">${place}</text></g>` : "</g>",
@@ -48,11 +53,14 @@ export function drawCounterexample(counterexample: Counterexample): string {
   });
   const stuck = operations[stuckAt]?.operation.returned;
   return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><title>${escape(title)}</title><style>${style}</style></head><body>
+<html lang="en"><head><meta charset="utf-8"><title>${escape(title)}</title>
+<style>${style}</style></head><body>
 <h1>${escape(title)}</h1>
-<p>Time runs to the right. A bar reaches from an operation's call to its return; an open end means that the outcome is
- unknown. Numbers in circles give the longest order that works; the red line is the return at which it is stuck.</p>
-<div class="scroll"><svg width="${width}" height="${height}" role="img" aria-label="${escape(title)}">
+<p>Time runs to the right. A bar reaches from an operation's call to its return. An open end means
+ that the outcome is unknown. The numbers in circles give the longest order that works. The red line
+ is the return at which that order is stuck.</p>
+<div class="scroll">
+<svg width="${width}" height="${height}" role="img" aria-label="${escape(title)}">
 ${[...processes.map((process, lane) => drawLane(process, lane, width)), ...bars].join("\n")}
 ${stuck === undefined ? "" : drawStuck(xOf(stuck), height)}
 </svg></div>
@@ -65,8 +73,9 @@ const style = [
   "body{font:14px/1.5 system-ui,sans-serif;margin:2rem;color:#1b1f24;background:#fff}",
   ".scroll{overflow-x:auto;border:1px solid #d0d7de;border-radius:6px}",
   ".lane{stroke:#d0d7de}.process{fill:#57606a}",
-  ".bar{fill:#ddf4ff;stroke:#0969da}.placed .bar{fill:#dafbe1;stroke:#1a7f37}.stuck .bar{fill:#ffebe9;stroke:#cf222e}",
-  ".open .bar{stroke-dasharray:5 3}.place{fill:#1a7f37}.number{fill:#fff;text-anchor:middle;font-size:11px}",
+  ".bar{fill:#ddf4ff;stroke:#0969da}.placed .bar{fill:#dafbe1;stroke:#1a7f37}",
+  ".stuck .bar{fill:#ffebe9;stroke:#cf222e}.open .bar{stroke-dasharray:5 3}",
+  ".place{fill:#1a7f37}.number{fill:#fff;text-anchor:middle;font-size:11px}",
   ".cut{stroke:#cf222e;stroke-width:2;stroke-dasharray:3 3}.cut-label{fill:#cf222e}",
   "pre{background:#f6f8fa;padding:1rem;border-radius:6px;overflow-x:auto}text{font-size:12px}",
 ].join("");

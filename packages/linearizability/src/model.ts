@@ -1,69 +1,94 @@
-// The sequential specification of an object: its states, and the results and effects that an operation may have in a state.
+// The type of a model, which specifies how an object behaves when operations run one at a time. The
+// built-in models are in models/.
 
 import type { Action, HistoryKey, Operation } from "./history.ts";
 import { canonicalText, isList, type Json } from "./json.ts";
 
 /**
- * The sequential behaviour of an object. States are values: `step` never changes one. Everything here is a pure function
- * of its arguments; two operations with equal `f`, `input` and `outcome` are the same to the checker.
+ * The sequential behaviour of an object.
+ *
+ * All functions must be pure, and `step` must not modify a state. The checker treats two operations
+ * with equal `f`, `input` and `outcome` as interchangeable.
  */
 export type Model<State> = {
-  /** For messages. */
+  /** The name of the model in counterexamples. */
   readonly name: string;
   /** The state before the first operation. */
   readonly initial: State;
   /**
-   * The state after an action took effect in `state`, or `undefined` if it could not have ended like that there.
-   * With `outcome.kind` `"unknown"` every result is acceptable. A `fail` that is not ignored had no effect.
+   * Returns the state after the action takes effect in `state`, or `undefined` if the action's
+   * outcome is impossible in that state.
+   *
+   * If the outcome is `"unknown"`, every result is acceptable. A `fail` must leave the state
+   * unchanged.
    */
   readonly step: (state: State, action: Action) => State | undefined;
-  /** Whether an action gives no information about any state: an unknown read, a failed write. Default: every `fail`. */
+  /**
+   * Whether the checker may drop an action because it neither changes nor reveals the state, such
+   * as a read of unknown outcome. Default: true for every `fail`.
+   */
   readonly ignores?: (action: Action) => boolean;
-  /** Whether an action leaves every state as it is. Optional; it makes the search faster. Default: no. */
+  /** Whether an action never changes the state. This makes the search faster. Default: false. */
   readonly isReadOnly?: (action: Action) => boolean;
-  /** Names the part of the object that an operation is about; parts are judged by themselves. Default: the key. */
+  /**
+   * Returns the part that an operation belongs to. Each part is checked alone. Default: the key.
+   */
   readonly partition?: (operation: Operation) => HistoryKey | undefined;
-  /** Two states are the same exactly if this is. Default: the state as JSON, with sorted names. */
+  /**
+   * Returns a value that is equal for two states if and only if they are the same state. Default:
+   * the state as JSON, with sorted property names.
+   */
   readonly identify?: (state: State) => string | number;
-  /** Returns the problem with a call's function or input, if there is one. Default: none. */
+  /** Returns why a call's function or input is invalid, or `undefined` if the call is valid. */
   readonly problemWithCall?: (f: string, input: Json | undefined) => string | undefined;
-  /** Returns the problem with the value of an `ok`, if there is one. Default: none. */
+  /** Returns why the value of an `ok` is invalid, or `undefined` if it is valid. */
   readonly problemWithResult?: (
     f: string,
     input: Json | undefined,
     result: Json | undefined,
   ) => string | undefined;
-  /** An action for people, such as `write 1`. Default: function, input and result as JSON. */
+  /** Describes an action, such as `write 1`. Default: function, input and result as JSON. */
   readonly describeAction?: (action: Action) => string;
-  /** A state for people. Default: the state as JSON. */
+  /** Describes a state. Default: the state as JSON. */
   readonly describeState?: (state: State) => string;
-  /** Knowledge that shortens the search over one part's operations. A wrong hint gives wrong verdicts. */
+  /** Returns facts that shorten the search of one part. A wrong hint causes wrong verdicts. */
   readonly hints?: (operations: readonly Operation[]) => Hints<State>;
 };
 
-/** Facts about the operations of one part that shorten the search. Each is optional and must hold without exception. */
+/** Facts about the operations of one part. Each is optional, and must hold without exception. */
 export type Hints<State> = {
-  /** The only state in which an action of known outcome can take effect; `undefined` if there are several. */
+  /**
+   * Returns the only state in which an action of known outcome can take effect, or `undefined` if
+   * there are several. A read that returned 3 requires the state 3.
+   */
   readonly requires?: (action: Action) => State | undefined;
-  /** Whether an action may leave `state` behind when it takes effect in some other state. */
+  /** Whether an action can change some other state into `state`. */
   readonly mayProduce?: (action: Action, state: State) => boolean;
   /**
-   * Whether it can make a difference to a later `action` that an action of unknown outcome has just produced `state`.
-   * If it makes none to any, that action need not have taken effect.
+   * Whether `action` could depend on `state`, which an operation of unknown outcome has just
+   * produced. If no pending action could, the search does not try that operation.
    */
   readonly mayMatter?: (action: Action, state: State) => boolean;
-  /** The state that an action always leaves behind when it changes the state; `undefined` if it depends on the one before. */
+  /**
+   * Returns the state after an action that overwrites the state, such as a write. Returns
+   * `undefined` if the result depends on the previous state.
+   */
   readonly sets?: (action: Action) => State | undefined;
   /**
-   * Maps states that no operation of the part can distinguish, now or later, to one of them: the search then tries only one
-   * of the orders that lead to them. Default: the state itself.
+   * Maps states that no operation of the part can ever distinguish to one representative. The
+   * search then tries only one of the orders that lead to these states. Default: the state itself.
    */
   readonly standIn?: (state: State) => State;
-  /** Whether operations without a state in `sets` may lead from one state to another, or to itself. */
+  /**
+   * Whether `to` equals `from`, or may be reached from it without an action that `sets` a state.
+   */
   readonly isReachable?: (from: State, to: State) => boolean;
   /**
-   * For models whose unknown operations commute and can always take effect: the ways to lead from one state to another
-   * by some of those `pending`. An `undefined` between two ways is a pause in a long enumeration.
+   * Yields the subsets of `pending` that lead from one state to another. Use it only if operations
+   * of unknown outcome commute and can always take effect, like additions to a counter.
+   *
+   * A long enumeration should yield `undefined` now and then, so that the search can check its
+   * limits.
    */
   readonly bridge?: (
     from: State,
@@ -72,13 +97,19 @@ export type Hints<State> = {
   ) => Iterable<readonly Operation[] | undefined>;
 };
 
-/** The complaint about a read that is invoked with `[key, null]`: taken as one object, its history gets a wrong verdict. */
+/**
+ * Returns a problem if a read is invoked with `[key, null]`. Such a history has many keys, and
+ * would get a wrong verdict if it were checked as one object.
+ */
 export function problemWithReadInput(f: string, input: Json | undefined): string | undefined {
   if (!isList(input) || input.length !== 2 || input[1] !== null) return undefined;
-  return `${f} is invoked with ${canonicalText(input)}: if values are [key, value], use the option --independent`;
+  return (
+    `${f} is invoked with ${canonicalText(input)}: ` +
+    "if values are [key, value], use the option --independent"
+  );
 }
 
-/** The complaint about a result that repeats its input wrongly; such results may also be left out. */
+/** Returns a problem unless the result repeats the input or is absent. */
 export function problemWithEcho(
   f: string,
   input: Json | undefined,

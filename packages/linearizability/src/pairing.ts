@@ -1,5 +1,7 @@
-// Converts events to operations: assigns each completion to its invocation, and rejects impossible events with their line.
-// Splits the operations into parts: a history is linearizable exactly if each part is (locality, Herlihy and Wing).
+// Pairs each invocation with its completion to form an operation, and rejects impossible events.
+//
+// Also splits the operations into parts, usually by key. A history is linearizable if and only if
+// each part is (locality, Herlihy and Wing), and small parts are much cheaper to search.
 
 import {
   type Action,
@@ -15,10 +17,10 @@ const deepest = 100;
 
 type Shapes = Pick<Model<never>, "problemWithCall" | "problemWithResult">;
 
-/** An operation without a completion so far, its place among the operations, and the line of its invocation. */
-type Open = { readonly operation: Operation; readonly place: number; readonly line: number };
+/** An operation that has not completed yet, its index in `operations`, and the line of its call. */
+type Open = { readonly operation: Operation; readonly index: number; readonly line: number };
 
-/** Collects events one by one. */
+/** Builds operations from events, one event at a time. */
 export class Pairing {
   /** In the order of their calls. An operation has an unknown outcome until it is completed. */
   readonly operations: Operation[] = [];
@@ -48,13 +50,14 @@ export class Pairing {
         called: this.#position,
         returned: undefined,
       };
-      this.#open.set(process, { operation, place: this.operations.push(operation) - 1, line });
+      this.#open.set(process, { operation, index: this.operations.length, line });
+      this.operations.push(operation);
       return;
     }
     this.#open.delete(process);
     if (type !== "ok" && type !== "fail") return;
     const outcome = type === "ok" ? { kind: type, value } : { kind: type };
-    this.operations[open.place] = { ...open.operation, outcome, returned: this.#position };
+    this.operations[open.index] = { ...open.operation, outcome, returned: this.#position };
   }
 
   #problemWithOrder(
@@ -66,10 +69,13 @@ export class Pairing {
       return `process ${process} completes ${f} (${type}) without an invoke`;
     }
     const { operation, line } = open;
-    if (type === "invoke")
-      return `process ${process} invokes ${f} while its ${operation.f} of line ${line} is still open`;
-    if (f !== operation.f)
+    if (type === "invoke") {
+      const earlier = `${operation.f} of line ${line}`;
+      return `process ${process} invokes ${f} while its ${earlier} is still open`;
+    }
+    if (f !== operation.f) {
       return `process ${process} completes ${f}, but line ${line} invoked ${operation.f}`;
+    }
     if (key !== undefined && key !== operation.key) {
       const invoked =
         operation.key === undefined ? "no key" : `key ${JSON.stringify(operation.key)}`;
@@ -82,10 +88,13 @@ export class Pairing {
 function problemWithValue({ type, value }: HistoryEvent): string | undefined {
   if (!isNestedAtMost(value, deepest)) return `value is nested more than ${deepest} deep`;
   if ((type !== "invoke" && type !== "ok") || hasExactNumbers(value)) return undefined;
-  return "value has a number beyond 2^53, which is rounded when read: write it as a text";
+  return "value has a number beyond 2^53, which is rounded when read: write it as a string";
 }
 
-/** The operations of a history; throws `HistoryError` with the position of the first event that does not fit. */
+/**
+ * Returns the operations of a history. Throws `HistoryError` with the position of the first invalid
+ * event.
+ */
 export function pairOperations(
   events: readonly HistoryEvent[],
   shapes: Shapes,
@@ -98,9 +107,9 @@ export function pairOperations(
 /** The operations on one key. */
 export type Part = {
   readonly key: HistoryKey | undefined;
-  /** All of them, in the order of their calls. */
+  /** All operations, in the order of their calls. */
   readonly all: readonly Operation[];
-  /** Those that the model does not ignore. */
+  /** The operations that the model does not ignore. */
   readonly relevant: readonly Operation[];
 };
 

@@ -1,4 +1,4 @@
-// Parses history files in the JSON format of Jepsen: one event per line, or an array of events. Stops at the first error.
+// Parses a history file in the JSON format of Jepsen, and stops at the first error.
 
 import { checkArgument, isObject } from "./arguments.ts";
 import { type HistoryEvent, HistoryError, type HistoryKey } from "./history.ts";
@@ -8,7 +8,10 @@ import { Pairing } from "./pairing.ts";
 
 /** How the values of a file are written. */
 export type ParseOptions = {
-  /** Whether every value is `[key, value]`, as Jepsen's `independent` writes operations on several keys. Default false. */
+  /**
+   * Whether every value is `[key, value]`, as Jepsen's `independent` writes operations on several
+   * keys. Default false.
+   */
   readonly independent?: boolean;
 };
 
@@ -16,21 +19,25 @@ type Fields = Readonly<Record<string, Json | undefined>>;
 type Complain = (name: string, rule: string) => never;
 
 const eventTypes = ["invoke", "ok", "fail", "info"] as const;
-/** Jepsen records the faults that it injects under this process; they are no operations on the object. */
+/** Jepsen records its injected faults under this process. They are not operations on the object. */
 const nemesis = "nemesis";
 
 /**
- * Reads JSON lines, or one JSON list of events. Empty lines and the events of Jepsen's nemesis are skipped, fields of other
- * names ignored. With a model, functions and values are checked against it too. Throws `HistoryError` with the reason and the
- * line; in a list, with the position of the event.
+ * Parses a history from JSON lines, or from one JSON array of events. Empty lines, unknown fields
+ * and the events of Jepsen's nemesis are skipped. With a model, functions and values are checked
+ * against that model.
+ *
+ * Throws `HistoryError` with the reason and the line. For an array, `line` is the position of the
+ * event.
  */
 export function parseHistory(
   text: string,
   model: Pick<Model<never>, "problemWithCall" | "problemWithResult"> = {},
   options: ParseOptions = {},
 ): readonly HistoryEvent[] {
-  if (typeof text !== "string")
-    throw new HistoryError(1, `the history is ${typeof text}, not text`);
+  if (typeof text !== "string") {
+    throw new HistoryError(1, `the history is ${typeof text}, not a string`);
+  }
   checkArgument(isObject(model) && isObject(options), "model and options must be objects");
   const { independent = false } = options;
   const pairing = new Pairing(model);
@@ -51,7 +58,8 @@ export function parseHistory(
 /** Yields the values of the file with their lines, or with their positions in a list. */
 function* readValues(text: string): Iterable<readonly [unknown, number]> {
   if (text.trimStart().startsWith("[")) {
-    const list = parseJson(text, 1) as readonly unknown[]; // a JSON text that begins like this is a list
+    // The cast holds because valid JSON that begins with a bracket is an array.
+    const list = parseJson(text, 1) as readonly unknown[];
     for (const [index, each] of list.entries()) yield [each, index + 1];
   } else {
     for (const [index, line] of text.split("\n").entries()) {
@@ -72,15 +80,17 @@ function readEvent(fields: Fields, line: number, independent: boolean): HistoryE
   }
   if (type === undefined) return complain("type", `write one of ${eventTypes.join(", ")}`);
   if (typeof f !== "string" || f === "") return complain("f", "write the function's name");
-  if (time !== undefined && time !== null && typeof time !== "number")
+  if (time !== undefined && time !== null && typeof time !== "number") {
     return complain("time", "write nanoseconds");
+  }
   const { key, value } = independent ? splitValue(fields, complain) : fields;
   const keyField = independent ? "value" : "key";
-  if (!isKey(key))
+  if (!isKey(key)) {
     return complain(
       keyField,
-      "the key must be a text, a whole number, or null for a single object",
+      "the key must be a string, a whole number, or null for a single object",
     );
+  }
   return {
     process,
     type,
@@ -91,11 +101,12 @@ function readEvent(fields: Fields, line: number, independent: boolean): HistoryE
   };
 }
 
-/** Takes `[key, value]` apart. Only an `invoke` must have it: a completion is on the key of its invocation. */
+/** Splits `[key, value]`. A completion may omit the pair, because its invocation has the key. */
 function splitValue({ type, value: pair }: Fields, complain: Complain): Fields {
   if (isList(pair) && pair.length === 2) return { key: pair[0], value: pair[1] };
-  if (type === "invoke" || (type === "ok" && pair !== undefined))
+  if (type === "invoke" || (type === "ok" && pair !== undefined)) {
     return complain("value", "write [key, value]");
+  }
   return {};
 }
 

@@ -1,6 +1,9 @@
-// Reduces a counterexample to the operations that contradict each other. Without a write, every read of its value would look
-// wrong, so an operation with an effect is not removed but made optional: it may have taken effect or not. The operations
-// that still contradict each other while all others are optional are the counterexample.
+// Reduces a violation to the operations that contradict each other.
+//
+// An operation with an effect cannot simply be removed: without a write, every read of its value
+// would look wrong. So it is made optional, and may or may not have taken effect. The operations
+// that still contradict each other while all others are optional are the core of the
+// counterexample.
 
 import type { Operation } from "./history.ts";
 import type { Model } from "./model.ts";
@@ -8,19 +11,21 @@ import { isIgnored } from "./pairing.ts";
 import { decide } from "./search/decision.ts";
 import type { Searched } from "./search/problem.ts";
 
-/** Steps for one attempt; an attempt that needs more is taken as failed. */
+/**
+ * The steps for one attempt to shrink. If an attempt needs more, its operations stay in the core.
+ */
 const stepsPerAttempt = 30_000;
 
 type Shrunk = {
   /** The operations that contradict each other, in the order of their calls. */
   readonly core: readonly Operation[];
-  /** The others, made optional; those without an effect are gone. */
+  /** The other operations, made optional. Operations without an effect are dropped. */
   readonly optional: readonly Searched[];
   /** Whether no single operation of the core can be made optional as well. */
   readonly isMinimal: boolean;
 };
 
-/** Shrinks operations that are not linearizable, while there is time. */
+/** Shrinks operations that are not linearizable, until no more can be omitted or time runs out. */
 export function shrink<State>(
   model: Model<State>,
   operations: readonly Operation[],
@@ -40,7 +45,8 @@ export function shrink<State>(
       if (fails(attempt)) core = attempt;
     }
     isMinimal = chunk === 1 && core.length === before && hasTime();
-    // Single operations are tried again until a whole round removes none: each removal may enable another.
+    // Repeat with single operations until a whole round removes none, because each removal may
+    // enable another.
     chunk = chunk === 1 ? 1 : Math.ceil(chunk / 2);
   }
   return { core, optional: optionalBeside(model, operations, core), isMinimal };

@@ -1,4 +1,4 @@
-// The checker against a second one that tries every order: they must agree on every small history.
+// Compares the checker with a brute-force checker. They must agree on every small history.
 
 import { expect, test } from "vitest";
 import {
@@ -107,7 +107,7 @@ test.each([
   }
 });
 
-test("what is linearizable stays so when operations are made optional", () => {
+test("a linearizable history stays linearizable when operations are made optional", () => {
   for (let seed = 1; seed <= 8000; seed += 1) {
     const random = seeded(seed);
     const history = simulate({
@@ -126,7 +126,7 @@ test("what is linearizable stays so when operations are made optional", () => {
   }
 });
 
-test("the search that uses unknown operations again never refuses what is linearizable", () => {
+test("the search that reuses unknown operations never rejects a linearizable history", () => {
   const object = simulatedRegister(smallValues(3));
   let refused = 0;
   for (let seed = 1; seed <= 5000; seed += 1) {
@@ -161,7 +161,9 @@ function bruteForce(history: readonly HistoryEvent[], object: Simulated, rule: R
   return isLinearizable(history, object.initial, rule) ? "linearizable" : "not-linearizable";
 }
 
-/** Cheaper than one assertion for each of the many histories. */
+/**
+ * Throws if the verdicts differ. This is cheaper than an assertion for each of the many histories.
+ */
 function expectVerdict(found: {
   readonly seed: number;
   readonly history: readonly HistoryEvent[];

@@ -1,4 +1,4 @@
-// The command as users start it: exit codes, what it prints, and where.
+// Runs the command in a process, and checks its exit codes and output.
 
 import { spawnSync } from "node:child_process";
 import { lstatSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -61,7 +61,7 @@ test("the picture is written through a symbolic link, which stays", () => {
   expect(readFileSync(join(folder, "real.html"), "utf8")).toContain("stuck here");
 });
 
-test("what is not decided in time ends with exit code 2", () => {
+test("a history that is not decided in time ends with exit code 2", () => {
   const { status, stdout, stderr } = linearizability(
     "check",
     "--model",
@@ -96,7 +96,8 @@ test("a history that is not UTF-8 is bad input, with the line", () => {
   const path = join(folder, "latin1.jsonl");
   writeFileSync(
     path,
-    '{"process":0,"type":"invoke","f":"read"}\n{"process":0,"type":"ok","f":"read","value":"\u00e9"}',
+    '{"process":0,"type":"invoke","f":"read"}\n' +
+      '{"process":0,"type":"ok","f":"read","value":"\u00e9"}',
     "latin1",
   );
   const { status, stderr } = linearizability("check", "--model", "register", path);

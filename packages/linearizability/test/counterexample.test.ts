@@ -1,4 +1,4 @@
-// Counterexamples: few operations, still contradictory, told in words and drawn.
+// A counterexample has few operations, still contradicts itself, and can be described and drawn.
 
 import { expect, test } from "vitest";
 import {
@@ -78,7 +78,7 @@ test("two adds with one result are shown without the adds around them", () => {
   expect(omitted).toBe(29);
 });
 
-test("what is shown contradicts itself whether or not any of the operations left out took effect", () => {
+test("a counterexample contradicts itself whether or not the omitted operations took effect", () => {
   const object = simulatedRegister(smallValues(3));
   let checked = 0;
   for (let seed = 1; seed <= 3000; seed += 1) {
@@ -105,7 +105,7 @@ test("what is shown contradicts itself whether or not any of the operations left
   expect(checked).toBeGreaterThan(300);
 });
 
-test("what is shown of a large history is not linearizable by itself", () => {
+test("the counterexample of a large history is not linearizable by itself", () => {
   const object = simulatedRegister(smallValues(30));
   const found = [1, 2, 3, 4, 5, 6].flatMap((seed) => {
     const history = simulate({ seed, object, clients: 5, operations: 200, inventedShare: 0.02 });
@@ -141,15 +141,15 @@ test("the description lists the operations, the longest order and where it is st
       "  1. write 1  =>  1",
       "  2. write 2  =>  2",
       "",
-      "Then it is stuck: 3. read -> 1 returned before any other that is left,",
-      "so one of those called before its return must come next, and none of them leads on:",
+      "Then it is stuck: 3. read -> 1 returned first of the remaining operations.",
+      "An operation called before that return must come next, but each is a dead end:",
       "",
       "  3. read -> 1",
     ].join("\n"),
   );
 });
 
-test("the picture has a bar per operation, marks where it is stuck, and takes no value for markup", () => {
+test("the picture has a bar per operation, marks where it is stuck, and escapes values", () => {
   const history = story('0 invoke write "<script>&"', "0 ok", "1 invoke read", "1 ok null").map(
     (event) => ({
       ...event,
@@ -196,7 +196,7 @@ function positionsOf({ operations }: Counterexample): ReadonlySet<number> {
   );
 }
 
-/** The completion of a call, or -1. */
+/** Returns the index of the event that completes a call, or -1. */
 function returnAfter(history: readonly HistoryEvent[], call: number): number {
   return history.findIndex(
     ({ process, type }, at) => at > call && type !== "invoke" && process === history[call]?.process,

@@ -1,5 +1,5 @@
-// Histories of the size and shape that other people's systems leave behind, with the mistakes that such systems make: every one
-// is decided, and the mistakes are found although each answer by itself could be true.
+// Realistic histories of systems with typical replication bugs. Every history must be decided, and
+// the bugs must be found although each result alone looks plausible.
 
 import { expect, test } from "vitest";
 import {
@@ -30,7 +30,7 @@ type Case = readonly [
   defects: readonly Defect[],
 ];
 
-// On a register, a change that is lost or repeated often looks like one that was overwritten.
+// On a register, a lost or repeated write often looks like a write that was overwritten.
 const cases: readonly Case[] = [
   [
     "registers with cas on few values",
@@ -70,8 +70,9 @@ const seeds = [1, 2, 3];
 test.each(cases)(
   "%s of 50 clients, thousands of operations: without a defect linearizable",
   (_, verdictOf, object) => {
-    for (const seed of seeds)
+    for (const seed of seeds) {
       expect(verdictOf(simulate({ ...shape, seed, object })), `seed ${seed}`).toBe("linearizable");
+    }
   },
 );
 

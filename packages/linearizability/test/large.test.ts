@@ -1,4 +1,4 @@
-// Histories as large as real ones, linearizable by construction, and the same with one result altered.
+// Large histories that are linearizable by construction, and the same with one result altered.
 
 import { expect, test } from "vitest";
 import {
@@ -62,11 +62,14 @@ const cases: readonly Case[] = [
   ],
 ];
 
-test.each(cases)("%s: what is linearizable by construction passes", (_, verdictOf, plan) => {
-  for (const seed of [1, 2, 3]) {
-    expect(verdictOf(simulate({ ...plan, seed })), `seed ${seed}`).toBe("linearizable");
-  }
-});
+test.each(cases)(
+  "%s: a history that is linearizable by construction passes",
+  (_, verdictOf, plan) => {
+    for (const seed of [1, 2, 3]) {
+      expect(verdictOf(simulate({ ...plan, seed })), `seed ${seed}`).toBe("linearizable");
+    }
+  },
+);
 
 test.each(cases.filter(([name]) => !name.startsWith("one")))(
   "%s: the same with one altered result fails",
@@ -97,7 +100,7 @@ function verdictWith<State>(model: Model<State>): Verdict {
   return (history) => checkHistory(history, model, { maxMs: 20_000, shrinkMs: 0 }).verdict;
 }
 
-/** Gives the first read after a position a value that nobody can have written. */
+/** Changes the first read after a position to return a value that was never written. */
 function alterRead(history: readonly HistoryEvent[], position: number): readonly HistoryEvent[] {
   const at = history.findIndex(
     ({ type, f }, index) => index > position && type === "ok" && (f === "read" || f === "get"),

@@ -1,4 +1,5 @@
-// What is not decided within the limits is undecided, never a pass; a violation that is in reach is found all the same.
+// A history that exceeds a limit is undecided and never passes. A violation on another key is still
+// found.
 
 import { expect, test } from "vitest";
 import { checkHistory, type HistoryEvent, register } from "../src/index.ts";
@@ -59,7 +60,7 @@ test("a violation on one key is found although another takes long", () => {
   expect(verdict).toBe("not-linearizable");
 });
 
-test("limits that cannot be meant are refused", () => {
+test("invalid limits are rejected", () => {
   expect(() => checkHistory([], register(), { maxSteps: 0 })).toThrow(
     expect.objectContaining({
       code: "QUORATE_ARGUMENT_INVALID",
@@ -69,8 +70,8 @@ test("limits that cannot be meant are refused", () => {
   expect(() => checkHistory([], register(), { maxMs: Number.NaN })).toThrow("maxMs is NaN");
 });
 
-test("a history that is no array of events is refused", () => {
-  // As a program without types may call it.
+test("a history that is not an array of events is refused", () => {
+  // The cast imitates a caller without a type checker.
   const text = "0 invoke read" as unknown as readonly HistoryEvent[];
   expect(() => checkHistory(text, register())).toThrow(
     "the history is string, not an array of events",

@@ -1,9 +1,9 @@
-// Short histories of a lock, under the model without expiry and the model with it.
+// Short histories of a lock, checked with and without expiry.
 
 import { expect, test } from "vitest";
 import { checkHistory, type HistoryEvent, lock } from "../src/index.ts";
 
-/** Reads operations that follow each other: function, holder, outcome and token. */
+/** Parses sequential operations, each written as function, holder, outcome and token. */
 function historyOf(story: string): HistoryEvent[] {
   return story.split(", ").flatMap((operation, process) => {
     const [f = "", holder = "", type = "ok", token = 0] = operation.split(" ");

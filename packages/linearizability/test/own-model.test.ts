@@ -1,4 +1,4 @@
-// A model that users bring: a lock, with nothing but a first state and a step.
+// A user-defined model of a lock, with only an initial state and a step function.
 
 import { expect, test } from "vitest";
 import { checkHistory, describeCounterexample, type Json, type Model } from "../src/index.ts";
@@ -16,7 +16,7 @@ const lock: Model<Lock> = {
   },
 };
 
-test("a model of one's own needs no more than a first state and a step", () => {
+test("a user's model needs only an initial state and a step function", () => {
   const history = story(
     '0 invoke acquire "a"',
     "0 ok",

@@ -1,4 +1,4 @@
-// What a history file may say, and how it is refused if it says something else.
+// The history files that `parseHistory` accepts, and its errors for the others.
 
 import { expect, test } from "vitest";
 import {
@@ -13,7 +13,8 @@ import {
 const call = '{"process":0,"type":"invoke","f":"write","value":1}';
 
 test("events are read line by line; empty lines, other fields and a final newline do not matter", () => {
-  const text = `${call}\n\n{"process":0,"type":"ok","f":"write","value":1,"time":12,"node":"n1","key":null}\r\n`;
+  const ok = '{"process":0,"type":"ok","f":"write","value":1,"time":12,"node":"n1","key":null}';
+  const text = `${call}\n\n${ok}\r\n`;
   expect(parseHistory(text, register())).toEqual([
     { process: 0, type: "invoke", f: "write", value: 1 },
     { process: 0, type: "ok", f: "write", value: 1, time: 12 },
@@ -95,7 +96,7 @@ test.each([
     "carries 2, but 1",
   ],
   [
-    "a cas that is no pair",
+    "a cas that is not a pair",
     ['{"process":0,"type":"invoke","f":"cas","value":[1]}'],
     1,
     "[expected, new]",
@@ -181,7 +182,7 @@ test("the nemesis of Jepsen is skipped, whatever its events look like", () => {
   expect(parseHistory(toLines(events), register())).toEqual([events[0], events[3]]);
 });
 
-test("a number and a text are different keys", () => {
+test("a number and a string are different keys", () => {
   const events = [
     { process: 0, type: "invoke", f: "write", value: 1, key: 3 },
     { process: 0, type: "ok", f: "write", value: 1, key: 3 },
@@ -207,7 +208,7 @@ test("independent keys are read from the values, and errors without a pair are a
   ]);
 });
 
-test("an independent value that is no pair is refused", () => {
+test("an independent value that is not a pair is refused", () => {
   const text = '{"process":0,"type":"invoke","f":"write","value":1}';
   expect(refusal(() => parseHistory(text, register(), { independent: true })).reason).toContain(
     "[key, value]",
@@ -234,8 +235,9 @@ function refusal(run: () => unknown): {
   try {
     run();
   } catch (error) {
-    if (error instanceof HistoryError)
+    if (error instanceof HistoryError) {
       return { code: error.code, line: error.line, reason: error.reason };
+    }
     throw error;
   }
   throw new Error("it was not refused");

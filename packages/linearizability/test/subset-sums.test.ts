@@ -1,4 +1,4 @@
-// The enumeration of adds that sum to a gap, against trying every subset.
+// Compares `subsetsWithSum` with trying every subset.
 
 import { expect, test } from "vitest";
 import type { Operation } from "../src/index.ts";

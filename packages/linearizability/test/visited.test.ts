@@ -1,4 +1,4 @@
-// The search's memory: which configurations it takes for covered by one that it has been to.
+// Which configurations the search skips because a visited configuration covers them.
 
 import { expect, test } from "vitest";
 import { register } from "../src/index.ts";
@@ -8,7 +8,10 @@ import { buildProblem } from "../src/search/problem.ts";
 import { Visited } from "../src/search/visited.ts";
 import { story } from "./support/story.ts";
 
-/** Forty writes of known outcome, 0 to 39, and two unknown ones, 40 and 41; all are open at once. */
+/**
+ * Returns a configuration of 42 concurrent writes, with `added` applied. Writes 0 to 39 have a
+ * known outcome, and 40 and 41 do not.
+ */
 function configuration(...added: readonly number[]): Configuration {
   const known = Array.from({ length: 40 }, (_, index) => index);
   const history = story(
@@ -38,7 +41,7 @@ test("other operations, or another state, are another configuration", () => {
   expect(visited.add(otherState, true)).toBe(true);
 });
 
-test("fewer unknown operations spent cover more of them, and not the other way round", () => {
+test("a configuration that spent fewer unknown operations covers one that spent more, but not the reverse", () => {
   const visited = new Visited();
   expect(visited.add(configuration(3, 40), true)).toBe(true);
   expect(visited.add(configuration(3, 41), true)).toBe(true);
@@ -47,7 +50,7 @@ test("fewer unknown operations spent cover more of them, and not the other way r
   expect(visited.add(configuration(3, 41), true)).toBe(false);
 });
 
-test("what is taken back leaves no trace", () => {
+test("removing an operation restores the configuration", () => {
   const visited = new Visited();
   const found = configuration(3);
   visited.add(found, true);
@@ -60,7 +63,7 @@ test("what is taken back leaves no trace", () => {
   expect(visited.add(found, true)).toBe(false);
 });
 
-test("the memory grows without forgetting", () => {
+test("the set keeps its entries when it grows", () => {
   const visited = new Visited();
   const pairs = Array.from(
     { length: 1500 },

@@ -1,5 +1,7 @@
-// A counter: fetch-and-add and read. Adds of known outcome are nearly ordered by the values they returned; adds of unknown
-// outcome are taken only where their sum leads to a value that an operation observed.
+// The model of a counter, with fetch-and-add and read.
+//
+// The returned values almost determine the order of the additions. Additions of unknown outcome are
+// tried only where their sum leads to a value that another operation observed.
 
 import { checkArgument } from "../arguments.ts";
 import type { Action, Operation } from "../history.ts";
@@ -8,8 +10,10 @@ import { type Hints, type Model, problemWithReadInput } from "../model.ts";
 import { subsetsWithSum } from "./subset-sums.ts";
 
 /**
- * `add` of a delta → `[delta, valueAfter]`, `read` → the value, `null` meaning 0. All are safe integers. A `fail` of
- * `add` means that nothing was added. `initial` is the value before the first add; default 0.
+ * Returns the model of a counter that starts at `initial`. All values are safe integers.
+ *
+ * - `add` takes a delta and returns `[delta, valueAfter]`. A `fail` means that nothing was added.
+ * - `read` returns the value, where `null` means 0.
  */
 export function counter(initial = 0): Model<number> {
   checkArgument(typeof initial === "number", "the initial value must be a number");
@@ -37,14 +41,16 @@ export function counter(initial = 0): Model<number> {
 function hints(operations: readonly Operation[]): Hints<number> {
   const isKnown = operations.every(({ outcome }) => outcome.kind !== "unknown");
   const onlyGrows = operations.every((each) => delta(each) >= 0);
-  return {
+  const always: Hints<number> = {
     requires: (action) => (action.outcome.kind === "ok" ? valueBefore(action) : undefined),
-    // An unknown add may produce any value: with one among them, the hint would exclude nothing.
-    ...(isKnown
-      ? { mayProduce: (action, state) => delta(action) !== 0 && valueAfter(action) === state }
-      : {}),
     isReachable: (from, to) => !onlyGrows || to >= from,
     bridge: (from, to, pending) => subsetsWithSum(to - from, pending, delta),
+  };
+  // An addition of unknown outcome may produce any value, so `mayProduce` would exclude nothing.
+  if (!isKnown) return always;
+  return {
+    ...always,
+    mayProduce: (action, state) => delta(action) !== 0 && valueAfter(action) === state,
   };
 }
 

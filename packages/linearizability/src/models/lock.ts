@@ -1,4 +1,4 @@
-// A lock with fencing tokens, one name at a time: acquire, check and release.
+// The model of a lock with fencing tokens.
 
 import { checkArgument, isObject } from "../arguments.ts";
 import type { Action } from "../history.ts";
@@ -9,10 +9,14 @@ import type { Model } from "../model.ts";
 export type LockState = { readonly holder: string | null; readonly token: number };
 
 /**
- * `acquire` → a token above all earlier ones; `check` succeeds only for the holder; `release` frees the lock if its caller holds it.
- * The input of each is a string that names the holder. A failed `acquire` found the lock held, a failed `check` found it lost.
+ * Returns the model of a lock. The input of each function is a string that names the caller.
  *
- * With `expires`, the lock may pass on at any moment, and failures prove nothing. A former holder must still never pass a check.
+ * - `acquire` returns a token above all earlier tokens. A `fail` means that the lock was held.
+ * - `check` succeeds if and only if the caller holds the lock.
+ * - `release` frees the lock if the caller holds it.
+ *
+ * With `expires`, the lock may pass to another holder at any moment, and a `fail` proves nothing. A
+ * former holder must still never pass a `check`.
  */
 export function lock(options: { readonly expires?: boolean } = {}): Model<LockState> {
   checkArgument(isObject(options), "options must be an object");
@@ -32,10 +36,11 @@ export function lock(options: { readonly expires?: boolean } = {}): Model<LockSt
     name: expires ? "expiring-lock" : "lock",
     initial: { holder: null, token: 0 },
     step,
-    ignores: ({ f, outcome }) =>
-      outcome.kind === "fail"
-        ? expires || f === "release"
-        : outcome.kind === "unknown" && (f === "check" || (expires && f === "release")),
+    ignores: ({ f, outcome }) => {
+      if (outcome.kind === "ok") return false;
+      if (outcome.kind === "fail") return expires || f === "release";
+      return f === "check" || (expires && f === "release");
+    },
     isReadOnly: ({ f, outcome }) => f === "check" || outcome.kind === "fail",
     problemWithCall,
     problemWithResult: (f, _input, result) =>
@@ -46,8 +51,9 @@ export function lock(options: { readonly expires?: boolean } = {}): Model<LockSt
 }
 
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
-  if (!["acquire", "check", "release"].includes(f))
+  if (!["acquire", "check", "release"].includes(f)) {
     return `unknown f "${f}": a lock has acquire, check and release`;
+  }
   return typeof input === "string"
     ? undefined
     : `the value of ${f} must be a string that names the holder`;

@@ -1,12 +1,16 @@
-// A register: read, write and compare-and-set of any JSON value.
+// The model of a register that holds any JSON value, with read, write and compare-and-set.
 
 import type { Action } from "../history.ts";
 import { canonicalText, isList, type Json } from "../json.ts";
 import { type Hints, type Model, problemWithEcho, problemWithReadInput } from "../model.ts";
 
 /**
- * `read` → the value, `write` of a value, `cas` of `[expected, new]`. Values are compared deeply. A `fail` of `cas`
- * means that the comparison failed. `initial` is the value before the first write; default `null`, absent.
+ * Returns the model of a register that starts at `initial`. The default, `null`, means absent.
+ * Values are compared deeply.
+ *
+ * - `read` returns the value.
+ * - `write` takes the new value.
+ * - `cas` takes `[expected, new]`. A `fail` means that the value differed from `expected`.
  */
 export function register(initial: Json = null): Model<Json> {
   return {
@@ -49,7 +53,10 @@ const hints: Hints<Json> = {
   },
 };
 
-/** Values that no read has returned and no cas compares with are all alike. */
+/**
+ * Maps all values that no read returned and no cas expects to one value, because no operation can
+ * distinguish them.
+ */
 function standInFor(operations: readonly Action[]): (state: Json) => Json {
   const seen = new Set(
     operations.flatMap(({ f, input, outcome }) => {
@@ -64,8 +71,9 @@ function standInFor(operations: readonly Action[]): (state: Json) => Json {
 
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
   if (f === "read") return problemWithReadInput(f, input);
-  if (f === "write")
+  if (f === "write") {
     return input === undefined ? "write has no value: give the value that is written" : undefined;
+  }
   if (f !== "cas") return `unknown f "${f}": a register has read, write and cas`;
   return isList(input) && input.length === 2
     ? undefined
@@ -84,8 +92,9 @@ function problemWithResult(
 }
 
 function describeAction({ f, input, outcome }: Action): string {
-  if (f === "read")
+  if (f === "read") {
     return outcome.kind === "ok" ? `read -> ${canonicalText(outcome.value)}` : "read";
+  }
   const values = f === "cas" && isList(input) ? input : [input];
   const what = `${f} ${values.map(canonicalText).join(" to ")}`;
   if (outcome.kind === "unknown") return `${what} -> unknown`;
@@ -104,7 +113,7 @@ function written({ f, input, outcome }: Action): Json | undefined {
   return f === "write" ? input : comparison(input).next;
 }
 
-/** A cas that puts back what it expects changes nothing either. */
+/** Reads and failed actions change nothing, and neither does a cas that writes what it expects. */
 function isReadOnly({ f, input, outcome }: Action): boolean {
   if (f === "read" || outcome.kind === "fail") return true;
   return f === "cas" && equal(comparison(input).expected, comparison(input).next);

@@ -1,10 +1,13 @@
-// A map of strings, one key at a time: get, put and append.
+// The model of a map of strings, with get, put and append. The state is the string of one key.
 
 import type { Action } from "../history.ts";
 import { canonicalText, type Json } from "../json.ts";
 import { type Hints, type Model, problemWithEcho, problemWithReadInput } from "../model.ts";
 
-/** `get` → the string, `put` of a string, `append` of a string. A key that was never put is `""`. */
+/**
+ * Returns the model of a map of strings. `put` and `append` take a string, and `get` returns the
+ * string. A key that was never written holds `""`.
+ */
 export function stringMap(): Model<string> {
   return {
     name: "string-map",
@@ -31,17 +34,21 @@ const hints: Hints<string> = {
   },
   sets: ({ f, input }) => (f === "put" ? text(input) : undefined),
   isReachable: (from, to) => to.startsWith(from),
-  // A later append only extends the string, and a later put replaces it unseen.
+  // Only a get can observe the state: an append extends the string, and a put replaces it.
   mayMatter: (action, state) => observed(action)?.startsWith(state) === true,
 };
 
-/** If no get returns a string that begins with a state, it stays unseen until the next put: one state represents them all. */
+/**
+ * Maps all states that are not a prefix of any string that a get returned to one state. No get can
+ * succeed in such a state until the next put, so they are all alike.
+ */
 function standInFor(operations: readonly Action[]): (state: string) => string {
   const seen = operations.flatMap((action) => observed(action) ?? []).toSorted();
   const unseen = "?".repeat(1 + seen.reduce((most, each) => Math.max(most, each.length), 0));
   return (state) => {
     // In sorted order, the first string that is not less than the state is the only candidate.
-    let [low, high] = [0, seen.length];
+    let low = 0;
+    let high = seen.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if ((seen[middle] ?? "") < state) low = middle + 1;
@@ -63,8 +70,9 @@ function text(value: Json | undefined): string {
 
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
   if (f === "get") return problemWithReadInput(f, input);
-  if (f !== "put" && f !== "append")
+  if (f !== "put" && f !== "append") {
     return `unknown f "${f}": a string map has get, put and append`;
+  }
   return typeof input === "string" ? undefined : `the value of ${f} must be a string`;
 }
 

@@ -1,14 +1,17 @@
-// Determines which pending additions can have a given sum. Equal deltas are counted, not permuted.
+// Enumerates the subsets of additions that have a given sum, for the counter's `bridge` hint. Among
+// additions with equal deltas only the count matters, so they are never permuted.
 
 import type { Action, Operation } from "../history.ts";
 
-/** The operations with one delta, in a list of such groups. */
+/** The operations with the same delta. The groups form a linked list. */
 type Group = {
   readonly delta: number;
   readonly members: readonly Operation[];
-  /** Least and greatest sum that this group and the later ones can reach, and sums that they are known not to reach. */
+  /** The least sum that this group and the later groups can reach. */
   readonly least: number;
+  /** The greatest sum that this group and the later groups can reach. */
   readonly greatest: number;
+  /** Sums that this group and the later groups are known not to reach. */
   readonly unreachable: Set<number>;
   readonly next: Group | undefined;
 };
@@ -18,7 +21,10 @@ type Pace = { steps: number };
 
 const stepsBetweenPauses = 256;
 
-/** Every choice of operations whose deltas sum to `sum`, up to exchange of equal ones; `undefined` is a pause. */
+/**
+ * Yields each subset of the operations whose deltas add up to `sum`. Yields `undefined` now and
+ * then, so that the search can check its limits.
+ */
 export function* subsetsWithSum(
   sum: number,
   operations: readonly Operation[],
@@ -37,7 +43,10 @@ export function* subsetsWithSum(
   yield* choose(first, sum, [], { steps: 0 });
 }
 
-/** Completes `chosen` with the groups from one on, whose deltas must sum to `rest`. Returns whether that is possible. */
+/**
+ * Yields each way to extend `chosen` from `group` and the later groups, with deltas that add up to
+ * `rest`. Returns whether there was a way.
+ */
 function* choose(
   group: Group | undefined,
   rest: number,
@@ -58,8 +67,9 @@ function* choose(
     if (left < least || left > greatest) break;
     pace.steps += 1;
     if (pace.steps % stepsBetweenPauses === 0) yield undefined;
-    if (yield* choose(group.next, left, [...chosen, ...group.members.slice(0, count)], pace))
-      isFound = true;
+    const extended = [...chosen, ...group.members.slice(0, count)];
+    const isCompleted = yield* choose(group.next, left, extended, pace);
+    if (isCompleted) isFound = true;
   }
   if (!isFound) group.unreachable.add(rest);
   return isFound;

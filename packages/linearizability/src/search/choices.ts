@@ -1,5 +1,8 @@
-// The candidates for the next effect: operations called before the first pending return, in the order of their returns,
-// because the one that returned first leaves the least room. A read that fits is taken at once, and nothing else is tried.
+// Chooses the operations that the search tries next.
+//
+// Only an operation that was called before the first pending return can be next. The candidates are
+// tried in the order of their returns, because the first to return has the least freedom. A read
+// that fits the state is taken without alternatives, since it cannot rule out any order.
 
 import { at, itemAt } from "./cells.ts";
 import type { Configuration } from "./configuration.ts";
@@ -11,15 +14,15 @@ export type Move = { readonly operations: readonly number[]; readonly state: num
 type Choices = {
   /** Operations to try one by one, in the order of their numbers. */
   readonly singles: number[];
-  /** Other states than the present one that operations require. */
+  /** States other than the current state that candidates require. */
   readonly targets: number[];
   /** Operations of unknown outcome that the model's `bridge` may combine to reach the targets. */
   readonly unknown: number[];
 };
 
 /**
- * Yields the moves from a configuration, and `undefined` for a step of the search that has found none. With `onlyFirstWay`,
- * one way to each required state is enough.
+ * Yields the moves from a configuration. Yields `undefined` for work that found no move, so that
+ * the work counts as a step. With `onlyFirstWay`, only one bridge to each required state is tried.
  */
 export function* movesOf(
   problem: Problem,
@@ -33,13 +36,14 @@ export function* movesOf(
   const { singles, targets, unknown } = choices;
   for (const operation of singles) {
     const after = itemAt(operations, operation).step(state);
-    // An unknown operation without effect is as good as one that never happened, and stays available.
+    // Skip an operation of unknown outcome that changes nothing here. It stays available for later.
     const isIdle = operation >= knownCount && after === state;
     yield after === none || isIdle ? undefined : { operations: [operation], state: after };
   }
   if (bridge === undefined || unknown.length === 0) return;
-  // A target is of no use if another one cannot be reached from it.
-  for (const target of targets.filter((one) => targets.every((other) => isReachable(one, other)))) {
+  // A target is useless if some other target cannot be reached from it.
+  const useful = targets.filter((target) => targets.every((other) => isReachable(target, other)));
+  for (const target of useful) {
     // Beginning an enumeration is work, so it counts as a step even if there is no way.
     yield undefined;
     for (const way of bridge(state, target, unknown)) {
@@ -49,7 +53,10 @@ export function* movesOf(
   }
 }
 
-/** Returns undefined if the configuration leads nowhere: some operation can no longer get the state that it requires. */
+/**
+ * Returns the candidates of a configuration. Returns undefined at a dead end, where some operation
+ * can no longer get the state that it requires.
+ */
 function choicesOf(problem: Problem, from: Configuration): Choices | undefined {
   const { operations, knownCount } = problem;
   const { state, firstPending, lastCalled } = from;
@@ -64,25 +71,38 @@ function choicesOf(problem: Problem, from: Configuration): Choices | undefined {
     const isKnown = operation < knownCount;
     if (called >= limit) break;
     if (until < lastCalled) continue;
-    if (!isKnown && problem.bridge !== undefined) choices.unknown.push(operation);
-    else if (before !== none && !from.has(before)) continue;
-    else if (required !== none && required !== state) {
+    if (!isKnown && problem.bridge !== undefined) {
+      choices.unknown.push(operation);
+      continue;
+    }
+    const waitsForEqual = before !== none && !from.has(before);
+    if (waitsForEqual) continue;
+    if (required !== none && required !== state) {
       if (!from.canServe(operation)) return undefined;
       if (!choices.targets.includes(required)) choices.targets.push(required);
-    } else if (!isKnown || !isReadOnly) insertInOrder(choices.singles, operation);
-    else if (step(state) === state) return { singles: [operation], targets: [], unknown: [] };
+    } else if (!isKnown || !isReadOnly) {
+      insertInOrder(choices.singles, operation);
+    } else if (step(state) === state) {
+      return { singles: [operation], targets: [], unknown: [] };
+    }
   }
-  // Look past the operations called so far, to the next of all that requires a state.
+  // To find a dead end early, also check the next pending operation that requires a state, even if
+  // it is not a candidate yet.
   let next = firstPending;
-  while (next < knownCount && (itemAt(operations, next).required === none || from.has(next)))
+  while (next < knownCount && (itemAt(operations, next).required === none || from.has(next))) {
     next += 1;
+  }
   return next === knownCount || from.canServe(next) ? choices : undefined;
 }
 
-/** Faster than sorting afterwards, because the numbers arrive almost in order. */
+/**
+ * Inserts a number into a sorted array. This is faster than sorting afterwards, because the numbers
+ * arrive almost in order.
+ */
 function insertInOrder(numbers: number[], number: number): void {
   let place = numbers.length;
-  for (; place > 0 && at(numbers, place - 1) > number; place -= 1)
+  for (; place > 0 && at(numbers, place - 1) > number; place -= 1) {
     numbers[place] = at(numbers, place - 1);
+  }
   numbers[place] = number;
 }

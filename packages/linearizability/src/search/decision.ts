@@ -1,19 +1,25 @@
-// Decides one part of a history: the exact search, and beside it, if outcomes are unknown and it takes long, the smaller
-// search that may use unknown operations repeatedly and can therefore only prove "not linearizable".
+// Decides whether one part of a history is linearizable.
+//
+// Operations of unknown outcome can make the exact search very large. If it takes long, a smaller
+// search runs beside it, in which these operations may take effect repeatedly. The smaller search
+// allows more orders, so it can prove only "not linearizable".
 
 import type { Model } from "../model.ts";
 import { buildProblem, type Problem, type Searched } from "./problem.ts";
 import { Search, type SearchVerdict } from "./search.ts";
 
-/** Steps that the exact search gets before the smaller one starts beside it. */
+/** The number of steps that the exact search runs alone. */
 const headStartSteps = 5000;
 
-/** The question whether some operations of one part are linearizable, answered in slices. */
+/** The searches for one part. They run in slices, so that several parts can take turns. */
 export class Decision {
   readonly #problem: Problem;
   readonly #exact: Search;
   #smaller: Search | undefined;
-  /** False if there are no unknown operations, or the smaller search has found an order, which proves nothing. */
+  /**
+   * False if there are no unknown operations, or the smaller search has found an order, which
+   * proves nothing.
+   */
   #needsSmaller: boolean;
   #smallerSteps = 0;
 
@@ -23,11 +29,12 @@ export class Decision {
     this.#needsSmaller = problem.operations.length > problem.knownCount;
   }
 
-  /** Goes on for at most that many steps, and as many of the smaller search. */
+  /** Continues each of the two searches for at most `maxSteps` steps. */
   run(maxSteps: number): SearchVerdict {
     const verdict = this.#exact.run(maxSteps);
-    if (verdict !== "running" || !this.#needsSmaller || this.#exact.steps < headStartSteps)
+    if (verdict !== "running" || !this.#needsSmaller || this.#exact.steps < headStartSteps) {
       return verdict;
+    }
     this.#smaller ??= new Search(this.#problem, { reusesUnknown: true });
     const smaller = this.#smaller.run(maxSteps);
     this.#smallerSteps = this.#smaller.steps;
@@ -48,7 +55,10 @@ export class Decision {
   }
 }
 
-/** Decides in one go; "running" if the steps did not suffice. Operations that the model ignores must be gone. */
+/**
+ * Runs a decision without interruption. Returns "running" if `maxSteps` did not suffice. The
+ * operations must not include any that the model ignores.
+ */
 export function decide<State>(
   model: Model<State>,
   operations: readonly Searched[],

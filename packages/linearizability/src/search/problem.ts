@@ -1,5 +1,6 @@
-// One part of a history made ready for the search: operations are numbered in the order of their returns, states are
-// interned as small numbers, and the model's hints become questions about these numbers.
+// Prepares one part of a history for the search, which works only with small integers. Operations
+// are numbered in the order of their returns, and states in the order of their discovery. The
+// model's hints become functions of these numbers.
 
 import { type Action, actionText, type Operation } from "../history.ts";
 import { canonicalText, type Json } from "../json.ts";
@@ -9,19 +10,20 @@ import { itemAt } from "./cells.ts";
 /** Means "none" where the number of a state or an operation is expected. */
 export const none = -1;
 
-/** Beyond every position. */
+/** A position after every event of a history. */
 const forever = 0x3fffffff;
 
-/** How many earlier equal operations are looked at for one that goes first. */
+/** How many earlier equal operations `chainEqual` examines for each operation. */
 const chainReach = 8;
 
-/** Rough cost in bytes of keeping one state besides its text, and of keeping the result of one step. */
+/** Estimated bytes to store one state without its identity, and to store the result of one step. */
 const stateBytes = 100;
 const stepBytes = 40;
 
 /**
- * An operation of unknown outcome may have a position before which it returned: it cannot take effect after an operation
- * with an effect, of known outcome, that was called later. Shrinking makes operations optional like that.
+ * An operation in a search. `until` is set if shrinking has made the operation optional, and is the
+ * position at which it originally returned. It cannot take effect after a writing operation of
+ * known outcome that was called after that position.
  */
 export type Searched = Operation & { readonly until?: number };
 
@@ -29,34 +31,40 @@ export type Searched = Operation & { readonly until?: number };
 type Prepared = {
   readonly given: Searched;
   readonly called: number;
-  /** Beyond every position if the outcome is unknown. */
+  /** The position of the return, or `forever` if the outcome is unknown. */
   readonly returned: number;
-  /** See `Searched`; beyond every position if the operation is never too late. */
+  /** The operation's `until` (see `Searched`), or `forever` if it has none. */
   readonly until: number;
-  /** An equal operation that may always go first, or `none`. */
+  /** An equal operation that must take effect first, or `none`. See `chainEqual`. */
   before: number;
   /** The only state in which the operation can take effect, or `none` if there may be several. */
   readonly required: number;
   readonly isReadOnly: boolean;
-  /** The state after the operation, or `none` if it cannot take effect. Equal operations share this function. */
+  /**
+   * The state after the operation, or `none` if it cannot take effect. Equal operations share this
+   * function.
+   */
   readonly step: (state: number) => number;
 };
 
-/** Returns some operations for a state, in the order of their numbers. */
+/** Returns the numbers of the operations that relate to a state in some way, ascending. */
 type Selection = (state: number) => readonly number[];
 
-/** Operations 0 to `knownCount` exclusive returned, in that order; the others may take effect any time or never. */
+/**
+ * The input of a search. The first `knownCount` operations have a known outcome, and are ordered by
+ * their returns. The others may take effect at any time after their calls, or never.
+ */
 export type Problem = {
   readonly operations: readonly Prepared[];
   readonly knownCount: number;
   /** The numbers of all operations, in the order of their calls. */
   readonly byCall: readonly number[];
   readonly initial: number;
-  /** Operations that may lead to a state from another; `undefined` without such a hint of the model. */
+  /** The operations that may produce a state. Undefined if the model has no `mayProduce` hint. */
   readonly producersOf: Selection | undefined;
-  /** Operations that may depend on a state that an unknown one produced; `undefined` without such a hint of the model. */
+  /** The operations that may observe a state. Undefined if the model has no `mayMatter` hint. */
   readonly witnessesOf: Selection | undefined;
-  /** Operations that set a state from which a given one can be reached. */
+  /** The operations that set a state from which the given state can be reached. */
   readonly settersFor: Selection;
   /** Whether operations that set no state may lead from one state to another. */
   readonly isReachable: (from: number, to: number) => boolean;
@@ -69,12 +77,13 @@ export type Problem = {
 };
 
 /**
- * The hints of the model that a search follows. All of them end it early; to find the longest partial order, it follows only
- * the one that leaves out unknown operations without a visible effect.
+ * Which hints of the model a search uses. Most hints end a hopeless search early. So the search for
+ * the longest partial order uses "only-unseen": it only skips operations of unknown outcome that no
+ * other operation observes.
  */
 export type HintUse = "all" | "only-unseen";
 
-/** Prepares operations of one part. Ignored ones must be gone. */
+/** Prepares the operations of one part. They must not include any that the model ignores. */
 export function buildProblem<State>(
   model: Model<State>,
   part: readonly Searched[],
@@ -141,7 +150,10 @@ function returnOf(operation: Operation): number {
   return operation.returned ?? forever;
 }
 
-/** Numbers the states from 0, indistinguishable ones alike. Each step from a state is computed once for equal actions. */
+/**
+ * Numbers the states from 0. Indistinguishable states share a number. The result of a step is
+ * cached for each state, and shared by equal actions.
+ */
 function internStates<State>(model: Model<State>, { standIn = (state) => state }: Hints<State>) {
   const states: { readonly state: State }[] = [];
   const numbers = new Map<string | number, number>();
@@ -150,11 +162,12 @@ function internStates<State>(model: Model<State>, { standIn = (state) => state }
   const stateOf = (number: number): State => itemAt(states, number).state;
   const numberOf = (given: State): number => {
     const state = standIn(given);
-    // Without `identify`, states are JSON: the model's documentation asks for it.
+    // The cast holds because a model without `identify` must have JSON states.
     const identity = model.identify?.(state) ?? canonicalText(state as Json);
     return remembered(numbers, identity, () => {
       bytes += stateBytes + 2 * String(identity).length;
-      return states.push({ state }) - 1;
+      states.push({ state });
+      return states.length - 1;
     });
   };
   const stepOf = (action: Action): Prepared["step"] =>
@@ -169,9 +182,11 @@ function internStates<State>(model: Model<State>, { standIn = (state) => state }
 }
 
 /**
- * Of two equal operations, one that was called and returned no later than the other may go first: exchanging them in an
- * order that works gives another that works. So each waits for such a predecessor, and permutations are never tried. One
- * that can be too late is never waited for.
+ * Fixes the order of equal operations, so that the search never tries their permutations.
+ *
+ * Suppose A and B are equal, and A was called and returned no later than B. In any valid order, the
+ * two can be exchanged so that A goes first. So B waits for A. No operation waits for an operation
+ * with an `until`, because that operation may have become impossible.
  */
 function chainEqual(operations: readonly Prepared[], byCall: readonly number[]): void {
   for (const equals of Map.groupBy(byCall, (number) => itemAt(operations, number).step).values()) {

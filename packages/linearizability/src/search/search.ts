@@ -1,5 +1,6 @@
-// The search of Wing and Gong with Lowe's cache of visited configurations: depth first over the orders in which operations
-// may have taken effect. `movesOf` determines the operations that can be next.
+// The search for a valid order: depth first over the orders in which the operations may have taken
+// effect (Wing and Gong), with a cache of visited configurations (Lowe). choices.ts selects the
+// operations that can be next.
 
 import { at, itemAt } from "./cells.ts";
 import { type Move, movesOf } from "./choices.ts";
@@ -7,10 +8,13 @@ import { Configuration, type Mark } from "./configuration.ts";
 import type { Problem } from "./problem.ts";
 import { Visited } from "./visited.ts";
 
-/** How a search over one part ends, or that it has not. */
+/** The result of a search, or "running" if it needs more steps. */
 export type SearchVerdict = "linearizable" | "not-linearizable" | "running";
 
-/** One level of the search: the operations that led here, the mark from before them, and the remaining moves. */
+/**
+ * One level of the search's stack: the operations that led to it, the mark from before these
+ * operations, and the moves that remain to be tried.
+ */
 type Level = {
   readonly taken: readonly number[];
   readonly mark: Mark;
@@ -31,8 +35,9 @@ export class Search {
   steps = 0;
 
   /**
-   * With `reusesUnknown`, an operation of unknown outcome may take effect any number of times: a much smaller search
-   * whose "not-linearizable" also holds for the exact search, while its "linearizable" proves nothing.
+   * With `reusesUnknown`, an operation of unknown outcome may take effect any number of times. That
+   * search is much smaller. Its "not-linearizable" also holds for the exact search, but its
+   * "linearizable" proves nothing.
    */
   constructor(
     problem: Problem,
@@ -47,11 +52,12 @@ export class Search {
     }
   }
 
-  /** Goes on for at most that many steps; a step tries one move. */
+  /** Continues for at most `maxSteps` steps. A step tries one move. */
   run(maxSteps: number): SearchVerdict {
     const end = this.steps + maxSteps;
-    for (; this.steps < end && this.#verdict === "running"; this.steps += 1)
+    for (; this.steps < end && this.#verdict === "running"; this.steps += 1) {
       this.#verdict = this.#step();
+    }
     return this.#verdict;
   }
 
@@ -60,7 +66,10 @@ export class Search {
     return this.#visited.sizeBytes;
   }
 
-  /** The longest order found so far that works, as operation numbers. Complete once the verdict is "linearizable". */
+  /**
+   * The longest valid order so far, as operation numbers. It is complete if the verdict is
+   * "linearizable".
+   */
   get longest(): readonly number[] {
     this.#remember();
     return this.#longest;
@@ -96,7 +105,9 @@ export class Search {
     if (isHopeless || !this.#descend(taken, mark)) this.#undo(taken, mark);
   }
 
-  /** Adds a level for the present configuration. Returns false instead if that configuration need not be tried. */
+  /**
+   * Adds a level for the current configuration. Returns false instead if it was already visited.
+   */
   #descend(taken: readonly number[], mark: Mark): boolean {
     const comparesUnknown =
       !this.#reusesUnknown && this.#problem.operations.length > this.#problem.knownCount;
@@ -110,8 +121,9 @@ export class Search {
   }
 
   #undo(taken: readonly number[], mark: Mark): void {
-    for (let place = taken.length - 1; place >= 0; place -= 1)
+    for (let place = taken.length - 1; place >= 0; place -= 1) {
       this.#configuration.remove(at(taken, place));
+    }
     this.#configuration.restore(mark);
   }
 

@@ -1,21 +1,29 @@
-// The visited configurations of a search. A configuration is skipped if an earlier one had the same state and the same
-// operations of known outcome, and had used fewer operations of unknown outcome.
+// The configurations that a search has visited.
+//
+// A configuration is skipped if an earlier configuration had the same state and the same operations
+// of known outcome, and had "spent" only a subset of its operations of unknown outcome. The earlier
+// configuration had all the same moves available, so the new one cannot get further.
 
 import { at, scramble } from "./cells.ts";
 import type { Configuration } from "./configuration.ts";
 
 const headerWords = 5;
 
-/** A set of configurations: open addressing over entries in one growing array. */
+/** A hash set with open addressing. All entries share one typed array, to save memory. */
 export class Visited {
   #slots = new Int32Array(256);
   #count = 0;
-  /** Entries [hash, state, firstPending, window length, first spent set, window...] and spent sets [next, words...]. */
+  /**
+   * Holds two kinds of items:
+   *
+   * - an entry: hash, state, firstPending, length of the window, first spent set, window;
+   * - a spent set: the entry's next spent set, and the bits of the operations of unknown outcome.
+   */
   #pool = new Int32Array(2048);
   /** Position 0 means "empty", so the first entry is at 1. */
   #end = 1;
 
-  /** Adds a configuration; `false` if it need not be tried. */
+  /** Adds a configuration. Returns false if an earlier configuration covers it. */
   add(configuration: Configuration, comparesUnknown: boolean): boolean {
     const hash = scramble(configuration.hash ^ scramble(configuration.state));
     const slot = this.#find(configuration, hash);
@@ -49,19 +57,24 @@ export class Visited {
 
   #equals(entry: number, configuration: Configuration): boolean {
     const { state, firstPending, known } = configuration;
-    if (at(this.#pool, entry + 1) !== state || at(this.#pool, entry + 2) !== firstPending)
+    if (at(this.#pool, entry + 1) !== state || at(this.#pool, entry + 2) !== firstPending) {
       return false;
+    }
     const length = windowLength(configuration);
     if (at(this.#pool, entry + 3) !== length) return false;
     const first = firstPending >>> 5;
     for (let word = 0; word < length; word += 1) {
-      if (at(this.#pool, entry + headerWords + word) !== (at(known, first + word) | 0))
+      if (at(this.#pool, entry + headerWords + word) !== (at(known, first + word) | 0)) {
         return false;
+      }
     }
     return true;
   }
 
-  /** Everything before `firstPending` has taken effect, so only the words from there to the last are kept. */
+  /**
+   * Stores a new entry. All operations before `firstPending` have taken effect and none after
+   * `lastKnown` has, so only the "window" of words between them is stored.
+   */
   #store(configuration: Configuration, hash: number): number {
     const { state, firstPending, known } = configuration;
     const length = windowLength(configuration);
@@ -72,8 +85,9 @@ export class Visited {
     this.#pool[entry + 3] = length;
     this.#pool[entry + 4] = 0;
     const first = firstPending >>> 5;
-    for (let word = 0; word < length; word += 1)
+    for (let word = 0; word < length; word += 1) {
       this.#pool[entry + headerWords + word] = at(known, first + word);
+    }
     return entry;
   }
 
@@ -81,15 +95,20 @@ export class Visited {
     const place = this.#reserve(1 + unknown.length);
     this.#pool[place] = at(this.#pool, entry + 4);
     this.#pool[entry + 4] = place;
-    for (let word = 0; word < unknown.length; word += 1)
+    for (let word = 0; word < unknown.length; word += 1) {
       this.#pool[place + 1 + word] = at(unknown, word);
+    }
   }
 
   #hasSpentLess(entry: number, unknown: Uint32Array): boolean {
     for (let place = at(this.#pool, entry + 4); place !== 0; place = at(this.#pool, place)) {
       let word = 0;
-      while (word < unknown.length && (at(this.#pool, place + 1 + word) & ~at(unknown, word)) === 0)
+      while (
+        word < unknown.length &&
+        (at(this.#pool, place + 1 + word) & ~at(unknown, word)) === 0
+      ) {
         word += 1;
+      }
       if (word === unknown.length) return true;
     }
     return false;

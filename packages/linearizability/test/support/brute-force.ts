@@ -1,5 +1,5 @@
-// A second checker that shares nothing with the one under test but the shape of events: it tries every order, remembers
-// nothing and prunes nothing. For histories of a few operations on one object.
+// A reference checker for a few operations on one object. It tries every order, without a cache or
+// pruning, and shares only the type of events with the real checker.
 
 import type { HistoryEvent, Json } from "../../src/index.ts";
 
@@ -12,7 +12,9 @@ type Done = {
   readonly to: number;
 };
 
-/** The states an operation may leave behind; none if it cannot have ended like that. */
+/**
+ * Returns the possible states after an operation. Empty if its outcome is impossible in `state`.
+ */
 export type Rule = (state: Json, operation: Done) => readonly Json[];
 
 export function isLinearizable(

@@ -1,10 +1,9 @@
-// Objects that are wrong as replicated ones are when something is missing: now and then, and with answers that look right.
+// Simulated objects with typical replication bugs. A bug shows rarely, and with plausible results.
 
 import type { Json } from "../../src/index.ts";
 import type { Answer, Simulated } from "./objects.ts";
 import { type Random, seeded } from "./random.ts";
 
-/** What goes wrong. */
 export type Defect =
   /** A read is answered by a replica that is some changes behind. */
   | "stale read"
@@ -15,7 +14,7 @@ export type Defect =
 
 const kept = 8;
 
-/** An object with a defect that shows in some share of the calls, once `after` of them have been right. */
+/** Returns an object whose defect shows in a share of the calls, after `after` correct calls. */
 export function defective(
   object: Simulated,
   plan: { defect: Defect; share: number; seed: number; after: number },
@@ -26,7 +25,7 @@ export function defective(
     ...object,
     initial: [object.initial],
     apply: (states, call) => {
-      // What `initial` and this function return.
+      // The cast holds because only `initial` and this function produce these states.
       const past = states as readonly [Json, ...Json[]];
       const { state, answer } = object.apply(past[0], call);
       const isChange = JSON.stringify(state) !== JSON.stringify(past[0]);
@@ -51,8 +50,9 @@ function wrong(
   },
 ): { readonly state: Json; readonly answer: Answer } {
   const { object, past, state, answer, isChange, call, random } = facts;
-  if (defect === "stale read" && !isChange)
+  if (defect === "stale read" && !isChange) {
     return { state: past, answer: object.apply(random.pick(past), call).answer };
+  }
   if (defect === "lost change" && isChange) return { state: past, answer };
   const changed = isChange ? ([state, ...past.slice(0, kept)] as const) : past;
   if (defect !== "repeated change" || !isChange) return { state: changed, answer };

@@ -1,5 +1,5 @@
-// The objects that the tests simulate, written apart from the models under test: what is called, what happens, and what a
-// wrong answer looks like.
+// The objects that the tests simulate: their calls, their effects, and their possible wrong
+// results. They share no code with the models under test.
 
 import type { Json } from "../../src/index.ts";
 import type { Random } from "./random.ts";
@@ -10,9 +10,9 @@ export type Answer = { readonly type: "ok" | "fail"; readonly value?: Json };
 export type Simulated = {
   readonly initial: Json;
   readonly call: (random: Random) => Call;
-  /** Takes a call's effect on a state. */
+  /** Applies a call to a state. */
   readonly apply: (state: Json, call: Call) => { readonly state: Json; readonly answer: Answer };
-  /** Some answer of the right shape, true or not. */
+  /** Returns a random result of the right shape, which may be wrong. */
   readonly invent: (call: Call, random: Random) => Answer;
 };
 
@@ -27,13 +27,15 @@ export function simulatedRegister(value: (random: Random) => Json, casShare = 0.
       if (call.f === "read") return { state, answer: { type: "ok", value: state } };
       if (call.f === "write") return { state: call.value ?? null, answer: { type: "ok" } };
       const [expected, next] = call.value as readonly [Json, Json];
-      if (JSON.stringify(state) !== JSON.stringify(expected))
+      if (JSON.stringify(state) !== JSON.stringify(expected)) {
         return { state, answer: { type: "fail" } };
+      }
       return { state: next, answer: { type: "ok", value: call.value ?? null } };
     },
     invent: (call, random) => {
-      if (call.f === "read")
+      if (call.f === "read") {
         return { type: "ok", value: random.chance(0.15) ? null : value(random) };
+      }
       return { type: call.f === "cas" && random.chance(0.5) ? "fail" : "ok" };
     },
   };

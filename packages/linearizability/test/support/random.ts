@@ -1,4 +1,4 @@
-// Chance for tests: the same seed gives the same history.
+// Seeded random numbers, so that the same seed gives the same history.
 
 export type Random = {
   /** A whole number, 0 inclusive to `end` exclusive. */

@@ -1,5 +1,5 @@
-// Histories that are linearizable by construction: every operation takes effect at one moment between its call and its
-// return, or, if its outcome is unknown, at any later moment or never.
+// Histories that are linearizable by construction: every operation takes effect at one moment
+// between its call and its return, or, if its outcome is unknown, at any later moment or never.
 
 import type { HistoryEvent, Json } from "../../src/index.ts";
 import type { Answer, Call, Simulated } from "./objects.ts";
@@ -16,7 +16,7 @@ export type Plan = {
   readonly unknownShare?: number;
   /** Share of operations that are refused without effect. */
   readonly failShare?: number;
-  /** Share of events at which an open operation gets a made-up answer instead of the true one. */
+  /** Share of events at which an open operation gets a random result instead of the true result. */
   readonly inventedShare?: number;
 };
 
@@ -100,7 +100,7 @@ function eventOf(open: Open, type: HistoryEvent["type"], value: Json | undefined
   };
 }
 
-/** A made-up small history: calls and returns at random, answers half true and half invented. */
+/** Returns a small random history, with a mix of true and invented results. */
 export function randomSmall(seed: number, object: Simulated): readonly HistoryEvent[] {
   const random = seeded(seed);
   return simulate({
@@ -114,7 +114,7 @@ export function randomSmall(seed: number, object: Simulated): readonly HistoryEv
   });
 }
 
-/** The same random stream for values: `below(n)` written for value functions. */
+/** Returns a generator of values from 0 to `count` exclusive. */
 export function smallValues(count: number): (random: Random) => number {
   return (random) => 1 + random.below(count);
 }

@@ -2,7 +2,10 @@
 
 import type { HistoryEvent, Json } from "../../src/index.ts";
 
-/** `PROCESS TYPE [F] [VALUE as JSON]`; a completion takes function and value from its invocation unless it says more. */
+/**
+ * Parses lines of the form `PROCESS TYPE [F] [VALUE as JSON]`. A completion that omits function and
+ * value takes them from its invocation.
+ */
 export function story(...lines: readonly string[]): readonly HistoryEvent[] {
   const open = new Map<number, { readonly f: string; readonly value?: Json }>();
   return lines.map((line) => {
