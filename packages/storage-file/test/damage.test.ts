@@ -24,6 +24,7 @@ const name = (segmentId: number): string => `segment-${String(segmentId).padStar
 
 /** A log of one segment. */
 let small: TestDisk;
+/** A log of several segments. */
 let large: TestDisk;
 let smallFound: Found;
 

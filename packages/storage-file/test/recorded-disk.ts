@@ -37,7 +37,10 @@ export type CrashImage = {
 /** Which crashes to try. */
 export type CrashKind = "boundaries" | "cut writes" | "lost sectors";
 
-/** Returns a file system that records every change of the disk in `steps`. */
+/**
+ * Returns a file system that records every change of the disk in `steps`. `known` has the numbers
+ * of the files that exist already.
+ */
 export function recording(
   disk: TestDisk,
   steps: Step[],
