@@ -244,9 +244,6 @@ importers:
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../../packages/codec-msgpack
-      '@quorate/connection':
-        specifier: workspace:^
-        version: link:../../packages/connection
       '@quorate/dns':
         specifier: workspace:^
         version: link:../../tooling/dns
@@ -307,6 +304,9 @@ importers:
       '@quorate/memory':
         specifier: workspace:^
         version: link:../../packages/memory
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../../packages/server
       '@quorate/transport-nats':
         specifier: workspace:^
         version: link:../../packages/transport-nats

@@ -3,7 +3,6 @@
 import { createRequire } from "node:module";
 import type { ServiceDefinition } from "@quorate/cli/service";
 import type { RefusalsOf } from "@quorate/state";
-import { serviceRoutes } from "./routes/service-routes.ts";
 import { describeRefusal, type ServiceState, serviceState } from "./state/service-state.ts";
 
 // Read at run time, because a copy in the source would be outdated after the next release.
@@ -12,7 +11,8 @@ const manifest: { readonly version: string } = createRequire(import.meta.url)(".
 export const definition: ServiceDefinition<ServiceState> = {
   state: serviceState,
   version: manifest.version,
-  routes: serviceRoutes,
+  // Only a node needs the routes. The other commands start faster without them.
+  routes: async () => (await import("./routes/service-routes.ts")).serviceRoutes,
   // The code and the facts come from a refusal of this state.
   describeRefusal: (code, facts) => describeRefusal({ code, facts } as RefusalsOf<ServiceState>),
 };

@@ -83,6 +83,15 @@ test.each([
   },
 );
 
+const auditLine = new RegExp(
+  [
+    '"client":"operator"',
+    '"action":"PATCH /v1/cluster/members/n1"',
+    '"result":"ok"',
+    '"msg":"audit"',
+  ].join(".*"),
+);
+
 /** Runs a command with real requests. Returns all its output, then its exit code. */
 async function quorate(line: string, env: Readonly<Record<string, string>> = {}): Promise<string> {
   let output = "";
@@ -179,15 +188,6 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   );
   expect(await quorate("counter add hits", { ...env, QUORATE_TOKEN: second })).toBe("2\nexit 0");
   expect(log.match(/access\w*Reloaded/g)).toEqual(["accessReloaded", "accessNotReloaded"]);
-  expect(log).toMatch(
-    new RegExp(
-      [
-        '"client":"operator"',
-        '"action":"PATCH /v1/cluster/members/n1"',
-        '"result":"ok"',
-        '"msg":"audit"',
-      ].join(".*"),
-    ),
-  );
+  expect(log).toMatch(auditLine);
   expect(log).not.toMatch(/quorate_|sha256:/);
 });

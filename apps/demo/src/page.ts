@@ -1,16 +1,18 @@
-// Serves the cluster page with faults allowed, on loopback. The page itself has no data; picture and actions require the token
-// of this run, in a header that pages of other sites cannot send.
+// Serves the cluster page with faults allowed, on loopback. The page itself has no data; picture
+// and actions require the token of this run, in a header that pages of other sites cannot send.
 
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { listenHttp } from "@quorate/counter/http";
+import { listenHttp } from "@quorate/server";
 import { pageResponse, type Picture } from "@quorate/dashboard";
 import { Hono } from "hono";
 import { bearerAuth } from "hono/bearer-auth";
 import { actionsOf } from "./actions.ts";
 import type { Session } from "./session.ts";
 
-/** Time for open pages to fetch the verdict. Browsers run the timers of hidden tabs once a second. */
+/**
+ * Time for open pages to fetch the verdict. Browsers run the timers of hidden tabs once a second.
+ */
 const graceMs = 1500;
 
 export type OpenPage = {
@@ -25,8 +27,9 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
   const app = new Hono();
   app.use(async (context, next) => {
     // Another name is a sign of DNS rebinding.
-    if (/^(?:127\.0\.0\.1|localhost)(?::\d{1,5})?$/i.test(context.req.header("host") ?? ""))
+    if (/^(?:127\.0\.0\.1|localhost)(?::\d{1,5})?$/i.test(context.req.header("host") ?? "")) {
       return next();
+    }
     return context.json({ detail: "Open this page as 127.0.0.1 or localhost." }, 403);
   });
   app.get("/", () => pageResponse("demo"));
@@ -37,8 +40,9 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
   });
   app.post("/api/actions/:id", async (context) => {
     const action = actionsOf(session).find(({ id }) => id === context.req.param("id"));
-    if (action === undefined)
+    if (action === undefined) {
       return context.json({ detail: "This action is not possible now." }, 409);
+    }
     await action.run();
     return context.body(null, 204);
   });

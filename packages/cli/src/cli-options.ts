@@ -28,6 +28,8 @@ export type CliOptions<S extends State> = ServiceDefinition<S> & {
 
 const { anyObject, callback, count, exactObject, is, listOf, optional, port, text } = shape;
 
+const honoApp = port("a Hono app", "fetch", "route");
+
 const cliOptions = exactObject<CliOptions<State>>({
   name: is(
     "a name of lowercase letters, digits and hyphens that begins with a letter",
@@ -36,7 +38,9 @@ const cliOptions = exactObject<CliOptions<State>>({
   version: text,
   description: optional(text),
   state: anyObject,
-  routes: optional(port("a Hono app", "fetch", "route")),
+  routes: optional((value, path) =>
+    typeof value === "function" ? undefined : honoApp(value, path),
+  ),
   describeRefusal: optional(callback),
   commands: optional(callback),
   wrapTransport: optional(callback),

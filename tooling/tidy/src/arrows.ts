@@ -94,7 +94,16 @@ const table: Readonly<Record<string, Arrows>> = {
     outsideLibraries: Infinity,
   },
   "apps/demo": {
-    mayImport: ["contracts", "cli", "client", "counter", "dashboard", "memory", "transport-nats"],
+    mayImport: [
+      "contracts",
+      "cli",
+      "client",
+      "counter",
+      "dashboard",
+      "memory",
+      "server",
+      "transport-nats",
+    ],
     testsMayImport: ["programs"],
     outsideLibraries: Infinity,
   },

@@ -48,8 +48,11 @@ class TestClient {
 
   /** Sends the beginning of a write, with this many bytes of its body. */
   sendPart(bytes: number): this {
-    const headers =
-      `host: localhost\r\ncontent-type: application/json\r\n` + `content-length: ${bytes + 1}`;
+    const headers = [
+      "host: localhost",
+      "content-type: application/json",
+      `content-length: ${bytes + 1}`,
+    ].join("\r\n");
     this.socket.write(`PUT /v1/registers/r HTTP/1.1\r\n${headers}\r\n\r\n${" ".repeat(bytes)}`);
     return this;
   }

@@ -2,16 +2,12 @@
 
 import { type FakeOptions, FakeService as General } from "@quorate/cli/test/support/fake-node.ts";
 import { definition } from "../../src/definition.ts";
+import { serviceRoutes } from "../../src/routes/service-routes.ts";
 
-export {
-  fakeClusterId,
-  type Reply,
-  replyOf,
-  type RequestOptions,
-} from "@quorate/cli/test/support/fake-node.ts";
+export { fakeClusterId, replyOf } from "@quorate/cli/test/support/fake-node.ts";
 
 export class FakeService extends General {
   constructor(options: FakeOptions = {}) {
-    super(options, definition);
+    super({ ...options, routes: serviceRoutes }, definition);
   }
 }

@@ -1,4 +1,5 @@
-// A thousand malformed requests from one seed: every one is answered as a problem of the client's, and none changes anything.
+// A thousand malformed requests from one seed: every one is answered as a problem of the client's,
+// and none changes anything.
 
 import { expect, test } from "vitest";
 import { FakeService, replyOf } from "./fake-node.ts";
@@ -39,8 +40,9 @@ async function verdictOn(
   const init = { method, headers, ...(body === undefined ? {} : { body }) };
   const reply = await replyOf(await service.handle(new Request(`http://node.test${path}`, init)));
   const isProblem = reply.headers.get("content-type") === "application/problem+json";
-  if (method === "HEAD")
+  if (method === "HEAD") {
     return reply.status >= 400 && reply.status < 500 ? undefined : `${reply.status}`;
+  }
   const members = [
     "type",
     "title",

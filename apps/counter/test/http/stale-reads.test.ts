@@ -7,8 +7,9 @@ const path = "/v1/counters?consistency=stale&max_age_ms=100";
 
 async function idleCluster(): Promise<VirtualCluster> {
   const cluster = await VirtualCluster.start({ raft: { adaptive: true } });
-  while ((cluster.service("n2").node.raft.currentStatus().stateAgeMs ?? 0) < 150)
+  while ((cluster.service("n2").node.raft.currentStatus().stateAgeMs ?? 0) < 150) {
     await cluster.clock.run(10);
+  }
   return cluster;
 }
 

@@ -17,7 +17,12 @@ export type ServiceDefinition<S extends State> = {
   readonly state: S;
   /** The version of the program, for `--version` and for the status of a node. */
   readonly version: string;
-} & Pick<ServeOptions, "routes" | "describeRefusal">;
+  /**
+   * A Hono app with the routes of the application, or a function that imports it. With a function,
+   * the commands that start no node do not load the routes. Default: none.
+   */
+  readonly routes?: ServeOptions["routes"] | (() => Promise<ServeOptions["routes"]>);
+} & Pick<ServeOptions, "describeRefusal">;
 
 /** The options of `startNode` and of `serve`, without those in `ServiceDefinition`. */
 export type ServiceOptions<S extends State> = (
@@ -42,7 +47,9 @@ export async function startService<S extends State>(
 ): Promise<RunningService<S>> {
   checkArgument(shape.anyObject, "definition", definition);
   checkArgument(shape.anyObject, "options", options);
-  const { state, version, routes, describeRefusal } = definition;
+  const { state, version, describeRefusal } = definition;
+  const routes =
+    typeof definition.routes === "function" ? await definition.routes() : definition.routes;
   const { onDefect = console.error } = options;
   const limits = { maxCommandBytes: MAX_COMMAND_BYTES, ...options.limits };
   const onCommandFailed = ({ path, error }: CommandFailure): void =>

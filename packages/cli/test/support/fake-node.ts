@@ -87,7 +87,6 @@ export class FakeService {
     const nodeRoutes = [clientRoutes(answers, this.clock)];
     this.handle = createHttpApp(service, {
       ...options,
-      routes: definition.routes,
       nodeRoutes,
     }).handle;
   }
