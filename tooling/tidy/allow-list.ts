@@ -14,18 +14,6 @@ export const allowList: readonly Allowance[] = [
     reason: "It needs Node 22.13: in 22.12, node:sqlite exists only behind a flag.",
   },
   {
-    rule: "usedDependencies",
-    path: "apps/counter/package.json",
-    subject: "@quorate/storage-sqlite",
-    reason: "Never imported: the build bundles the file of its worker.",
-  },
-  {
-    rule: "usedDependencies",
-    path: "apps/counter/package.json",
-    subject: "node-forge",
-    reason: "The bundle of the command loads it for `quorate tls`.",
-  },
-  {
     rule: "manifests",
     path: "packages/cli/package.json",
     reason: "Its nodes can store in SQLite, so it needs the Node that storage-sqlite needs: 22.13.",

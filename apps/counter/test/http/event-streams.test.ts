@@ -65,7 +65,8 @@ test("a client that reads slowly misses changes, but not the latest one", async 
   }
   const seen = [];
   for (let value = 0; value < 5; ) {
-    const event = (await events.next()) as { data: { value: number } }; // the shape is that of counters
+    // This stream sends the events of a counter.
+    const event = (await events.next()) as { data: { value: number } };
     value = event.data.value;
     seen.push(value);
   }

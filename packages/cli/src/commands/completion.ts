@@ -1,5 +1,5 @@
-// The command `completion`, which prints a script for bash, zsh or fish. The scripts ask the program
-// for their candidates, so they stay correct after an upgrade.
+// The command `completion`, which prints a script for bash, zsh or fish. The scripts ask the
+// program for their candidates, so they stay correct after an upgrade.
 
 import { Argument, type Command, type Option } from "commander";
 import type { Cli } from "../program/cli.ts";
