@@ -1,5 +1,6 @@
-// Operate a replicated state as a service: HTTP with routes of your own, a port for clients, status, members and backups. Here three
-// members run in one process and in memory; replicated-state.ts has files and TCP.
+// Operate a replicated state as a service: HTTP with routes of your own, a port for clients,
+// status, members and backups. Here three members run in one process and in memory;
+// replicated-state.ts has files and TCP.
 
 import { connect } from "@quorate/client";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";

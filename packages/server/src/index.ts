@@ -1,4 +1,12 @@
 // Makes a running node with any replicated state a service: over HTTP, and at a port for clients.
+//
+//   serve.ts       opens and closes both ports
+//   http/          the Hono app: middleware, routes, and helpers for the routes of an application
+//   client-port/   the binary protocol of @quorate/client
+//   access/        tokens, roles, limits and the option `authorize`, for both ports
+//   node/          the watches, the status and the checks of the node that both ports use
+//   sockets/       addresses and TLS
+//   json/          converts and checks JSON
 
 export { serve } from "./serve.ts";
 export type { RunningService } from "./serve.ts";

@@ -21,7 +21,9 @@ export type HttpPort = HostPort & {
    */
   readonly hosts?: readonly string[];
   readonly limits?: Partial<HttpLimits>;
-  /** PEM strings for HTTPS. `ca` has the authorities of client certificates. Default: plain HTTP. */
+  /**
+   * PEM strings for HTTPS. `ca` has the authorities of client certificates. Default: plain HTTP.
+   */
   readonly tls?: CertificateSet;
 };
 

@@ -72,10 +72,11 @@ const aNode = shape.port("a node", "propose", "openSnapshot");
 const GRACE_MS = 3000;
 
 /**
- * Serves a node over HTTP and to clients, and resolves when it listens. Closing the service closes the node.
+ * Serves a node over HTTP and to clients, and resolves when it listens. Closing the service closes
+ * the node.
  *
- * Rejects with `QUORATE_OPTIONS_INVALID`, `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE` or `QUORATE_TLS_UNUSABLE`; then
- * nothing listens, and the node goes on.
+ * Rejects with `QUORATE_OPTIONS_INVALID`, `QUORATE_ADDRESS_IN_USE`, `QUORATE_ADDRESS_UNUSABLE` or
+ * `QUORATE_TLS_UNUSABLE`; then nothing listens, and the node goes on.
  *
  * @example
  * await using service = await serve(node, { http: 8080, client: 8201 });
@@ -112,13 +113,8 @@ export async function serve<S extends State, U extends User = User>(
     limits: http?.limits ?? {},
   });
 
-  const { httpListener, clientListener } = await listen(node, {
-    http,
-    client,
-    access,
-    service,
-    onDefect,
-  });
+  const parts = { http, client, access, service, onDefect };
+  const { httpListener, clientListener } = await listen(node, parts);
   recordCertificates(node, "http", http?.tls);
   recordCertificates(node, "client", client?.tls);
   const close = closerOf(node, async () => {

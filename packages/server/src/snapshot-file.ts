@@ -1,4 +1,5 @@
-// The format of saved snapshots, in files and over HTTP: one line of JSON with the metadata, then the bytes.
+// The format of a backup, in files and over HTTP: one line of JSON with the metadata, then the
+// bytes of the snapshot.
 
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
@@ -10,7 +11,7 @@ import type { SnapshotSource } from "@quorate/node";
 export type SavedSnapshot = ChecksummedSnapshot & {
   readonly format: typeof format;
   readonly version: number;
-  /** Whose state it is, and which node gave it. */
+  /** The name of the cluster. `node` is the member that sent the snapshot. */
   readonly cluster: string;
   readonly node: string;
 };
@@ -20,7 +21,7 @@ const version = 1;
 const maxHeaderBytes = 1024 * 1024;
 const newline = 10;
 
-/** The first line of a saved snapshot. */
+/** Returns the first line of a saved snapshot. */
 export function encodeHeader(
   of: ChecksummedSnapshot & { readonly cluster: string; readonly node: string },
 ): Uint8Array {
@@ -40,7 +41,10 @@ export function encodeHeader(
   return new TextEncoder().encode(`${JSON.stringify(header)}\n`);
 }
 
-/** Opens a saved snapshot. The snapshot store verifies its bytes. Rejects with `QUORATE_SNAPSHOT_CORRUPT`. */
+/**
+ * Opens a saved snapshot without verifying its checksum, which the snapshot store does. Rejects
+ * with `QUORATE_SNAPSHOT_CORRUPT`.
+ */
 export async function openSnapshotFile(
   file: string,
 ): Promise<SnapshotSource & { readonly saved: SavedSnapshot }> {
@@ -48,8 +52,9 @@ export async function openSnapshotFile(
   const saved = parseHeader(file, header);
   const start = header.byteLength + 1;
   const found = sizeBytes - start;
-  if (found !== saved.sizeBytes)
+  if (found !== saved.sizeBytes) {
     throw corrupt(file, `expected ${saved.sizeBytes} bytes of state, found ${found}`);
+  }
   return { saved, snapshot: saved, chunks: () => createReadStream(file, { start }) };
 }
 
@@ -98,7 +103,9 @@ function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
   }
   if (saved?.format !== format) throw corrupt(file, "it is no snapshot of Quorate");
   if (saved.version !== version) {
-    const message = `${file} has format version ${String(saved.version)}, but this program reads version ${version}`;
+    const message =
+      `${file} has format version ${String(saved.version)}, ` +
+      `but this program reads version ${version}`;
     const hint = "Use the version of Quorate that wrote it, or a later one.";
     throw new QuorateError({ code: "QUORATE_FORMAT_UNSUPPORTED", message, hint });
   }

@@ -157,7 +157,7 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
         access: { tokens, limits: { bytesPerSecond: 100 } },
       });
       const name = "x".repeat(100_000);
-      await node.batch((call) => longNames(25).map((each) => call.counters.add(each)));
+      await node.batch((planned) => longNames(25).map((each) => planned.counters.add(each)));
       const { counters } = client(port, { token: "app-token" }).read;
       await (large === "request" ? counters.get(name) : counters.all());
       expect(await (await ask("app-token", "/v1/status")).json()).toMatchObject({

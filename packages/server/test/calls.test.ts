@@ -1,4 +1,4 @@
-// Calls and queries of clients over both wires, through failures of members.
+// Calls and queries of clients over TCP and HTTP, while members fail.
 import { QuorateError } from "@quorate/contracts";
 import { refusalOf } from "@quorate/state";
 import { afterEach, describe, expect, test, vi } from "vitest";
@@ -26,7 +26,7 @@ describe.each(wires)("over %s", (wire) => {
     expect(answers).toEqual([1, 2, 3]);
   });
 
-  test("calls have the input of their beginning, also if the caller changes it", async () => {
+  test("calls have the input of their beginning, even if the caller changes it", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);
     const input = { name: "hits", by: 1 };
@@ -87,7 +87,7 @@ describe.each(wires)("over %s", (wire) => {
     expect(answers.toSorted((a, b) => a - b)).toEqual(
       Array.from({ length: 50 }, (_, at) => at + 2),
     );
-    // An election takes up to 300 ms without any vote that is split.
+    // An election takes up to 300 ms unless the vote is split.
     expect(cluster.clock.now() - startMs).toBeLessThan(700);
   });
 
@@ -126,7 +126,7 @@ describe.each(wires)("over %s", (wire) => {
       retryable: true,
     });
     expect(await tookMs).toBeLessThan(2100);
-    // By now the leader has stepped down, and refuses what it cannot replicate.
+    // By now the leader has stepped down, so it refuses further calls.
     await cluster.clock.run(1000);
     const next = await cluster.settle(rejectionOf(client.read.counters.get("hits")));
     expect(next).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
@@ -173,7 +173,7 @@ describe.each(wires)("over %s", (wire) => {
 
   test("names that the state does not have, and options of a wrong type, are refused with the remedy", async () => {
     cluster = await Cluster.start();
-    // Types prevent both, but programs in JavaScript have none.
+    // TypeScript rejects both calls, but JavaScript does not.
     const { call, read } = cluster.connect(wire) as unknown as Record<
       "call" | "read",
       Record<string, Record<string, Function>>
@@ -271,7 +271,7 @@ test("a transfer to a member that does not take over ends with that, and is not 
   expect(transfers).toHaveBeenCalledTimes(1);
 });
 
-test("a client has at most 10,000 commands under way", async () => {
+test("a client has at most 10,000 commands in flight", async () => {
   cluster = await Cluster.start();
   const client = cluster.connect("tcp");
   await cluster.settle(client.call.counters.add(hit));

@@ -1,4 +1,4 @@
-// The change feed of clients over both wires, through failures of members.
+// The change feed of clients over TCP and HTTP, while members fail.
 
 import { afterEach, describe, expect, test } from "vitest";
 import { Cluster, hit, type Wire } from "./support/cluster.ts";

@@ -24,7 +24,7 @@ test("a service, its client, a watch and a feed work in the state of Vue", async
   expect(await service.handle(new Request("http://localhost/livez"))).toMatchObject({ ok: true });
   await using client = reactive(connect<Shop>(reactive({ endpoints: [service.clientUrl ?? ""] })));
   await client.call.counters.add(reactive(hit));
-  await client.batch((call) => reactive([call.counters.add(hit)]));
+  await client.batch((planned) => reactive([planned.counters.add(hit)]));
   const watch = reactive(client.watch.counters.get("hits"));
   const feed = reactive(client.changes.counters.counters());
   expect(await watch.next()).toMatchObject({ value: 2 });

@@ -1,4 +1,4 @@
-// The limits of a client port: whatever clients send or do not read, the node goes on.
+// The limits of the client port. The node keeps working, whatever clients send or fail to read.
 import { maxFrameBytes } from "@quorate/client/internal";
 import { encodeFrame } from "@quorate/connection";
 import { afterEach, expect, test, vi } from "vitest";
@@ -24,7 +24,7 @@ test("a frame of 4 MiB is processed in slices, between which the node does other
   expect(Math.max(...slices)).toBe(128);
 });
 
-test("no more requests are read while as many are under way as may be", async () => {
+test("no more requests are read while maxInFlight requests are in flight", async () => {
   cluster = await Cluster.start({ maxInFlight: 10 });
   const { raft } = cluster.member("a").node;
   const answer = Promise.withResolvers<Awaited<ReturnType<typeof raft.query>>>();
@@ -63,8 +63,9 @@ test("a new connection takes the place of the one that was idle for the longest 
 
 test("a new connection is refused if all others are busy", async () => {
   cluster = await Cluster.start({ maxConnections: 2 });
-  for (const client of [await RawClient.open(cluster), await RawClient.open(cluster)])
+  for (const client of [await RawClient.open(cluster), await RawClient.open(cluster)]) {
     client.send(watch);
+  }
   await cluster.clock.run(10);
   const refused = await RawClient.open(cluster);
   expect(refused.codes).toEqual(["QUORATE_BUSY"]);
@@ -116,7 +117,7 @@ test("small answers that a client does not read keep no buffer in memory that th
     await cluster.clock.run(10);
   }
   const uncountedBytes = write.mock.calls.map(([frame]) => frame.buffer.byteLength - frame.length);
-  // The first one was written before the node could see that the client does not read.
+  // The first answer was written before the node could detect that the client does not read.
   expect(uncountedBytes.slice(1)).toEqual([0, 0, 0, 0]);
 });
 

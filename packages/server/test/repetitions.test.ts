@@ -40,7 +40,7 @@ function refuse(code: string) {
   return () => ({ ...place, result: { ...rejection(code, "refused"), ...place, replayed: false } });
 }
 
-/** The call takes effect, but the leader reports that it does not know. */
+/** The call takes effect, but the leader reports an unknown outcome. */
 async function runAndTimeOut(run: () => Promise<unknown>): Promise<never> {
   await run();
   throw new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: "no commit in time" });

@@ -1,4 +1,4 @@
-// A served node: both ports, routes of the application, and an end that leaves nothing open.
+// `serve`: both ports, the routes of an application, and a shutdown that leaves nothing open.
 
 import { once } from "node:events";
 import { get } from "node:http";
@@ -96,7 +96,9 @@ test("a follower that cannot redirect, because the members have no HTTP addresse
   const response = await cluster.settle(Promise.resolve(handle(request)));
   expect(response.status).toBe(503);
   expect(await response.json()).toMatchObject({
-    detail: `${cluster.leader} leads, but ${follower} does not know the address of its HTTP interface.`,
+    detail:
+      `${cluster.leader} leads, ` +
+      `but ${follower} does not know the address of its HTTP interface.`,
     hint: expect.stringContaining("address http of every member"),
   });
 });

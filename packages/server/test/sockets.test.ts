@@ -43,7 +43,7 @@ test("a client calls and watches over TCP, many calls at once", async () => {
   expect((await Promise.all(calls)).toSorted((a, b) => a - b)).toEqual(
     calls.map((_, at) => at + 1),
   );
-  // A watch runs after the commit, so the answer to a call can arrive before that of the watch.
+  // A watch runs after the commit, so a call's answer can arrive before the watch's answer.
   let latest = await values.next();
   while (latest.value !== undefined && latest.value < 2000) latest = await values.next();
   expect(latest.value).toBe(2000);
@@ -60,7 +60,7 @@ test("a client calls and watches through an HTTP server, with nothing but fetch"
   expect(await client.call.counters.add({ name: "http", by: 1 })).toBe(1);
   expect((await values.next()).value).toBe(1);
   await client.close();
-  // Only a server without open responses closes.
+  // The server closes only if no response is still open.
   await new Promise((resolve) => void server.close(resolve));
 });
 
@@ -90,7 +90,7 @@ test("in another HTTP server, the pages of the listed hosts can call, and the no
 test.each([{}, { hosts: "shop.example" }, { hosts: [], host: "0.0.0.0" }])(
   "http: %j is refused",
   async (http) => {
-    // Types prevent these.
+    // TypeScript rejects these values, but JavaScript does not.
     await expect(serveNode(node, { http: http as never })).rejects.toMatchObject({
       code: "QUORATE_OPTIONS_INVALID",
     });
@@ -154,7 +154,7 @@ test.each([
   [{ host: "127.0.0.1", port: 0, tls: { cert: "" } }, /^client\.tls\.cert must be /],
 ])("the options %j are refused with the option's name", async (options, message) => {
   const refused = { code: "QUORATE_OPTIONS_INVALID", message: expect.stringMatching(message) };
-  // Types prevent the last one.
+  // TypeScript rejects the last value, but JavaScript does not.
   await expect(serveNode(node, { client: options as ClientPortOptions })).rejects.toMatchObject(
     refused,
   );

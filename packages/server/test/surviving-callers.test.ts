@@ -62,7 +62,7 @@ class Callers {
     this.grants.push({ lock, clusterId });
   }
 
-  /** A client that shares a session with another one receives the answers of that client. */
+  /** Detects a shared session, in which a client would receive the answers of another client. */
   async #countOnce(client: Client): Promise<void> {
     this.#commands += 1;
     const by = this.#commands;

@@ -1,4 +1,4 @@
-// Watches of clients over both wires, through failures of members.
+// Watches of clients over TCP and HTTP, while members fail.
 import type { ClientWatchOptions, WatchStatus } from "@quorate/client";
 import { type Call, encodeCall } from "@quorate/state/internal";
 import { afterEach, describe, expect, test, vi } from "vitest";
@@ -96,7 +96,7 @@ describe.each(wires)("over %s", (wire) => {
     cluster = await Cluster.start();
     const query = vi.spyOn(cluster.member("a").node.machine, "query");
     await cluster.settle(cluster.connect(wire, ["a"]).watch.counters.get("hits").next());
-    // The run that gives the answer is that of `machine.watch`.
+    // The answer comes from the run of the query in `machine.watch`.
     expect(query).not.toHaveBeenCalledWith(expect.objectContaining({ path: "counters.get" }));
   });
 

@@ -308,7 +308,8 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
   const wanted = publishedPackages(checkout).map(({ manifest }) =>
     specifierOf(rehearsal, manifest.name),
   );
-  await run([...manager.add, ...wanted], project);
+  // The example in the README of @quorate/server imports Hono.
+  await run([...manager.add, ...wanted, "hono@4"], project);
   if (manager === npm) {
     await compile(checkout, cwd);
   } else {

@@ -163,8 +163,9 @@ export class AccessControl {
     }
     const certificate = remote.certificate?.();
     if (certificate === undefined) return unauthenticated("the client sent no token");
-    if ("refusal" in certificate)
+    if ("refusal" in certificate) {
       return unauthenticated(`the client sent no token, and ${certificate.refusal}`);
+    }
     const account = this.#certificates.get(certificate.name);
     return (
       account ?? unauthenticated(`access.certificates does not list the name "${certificate.name}"`)
@@ -205,7 +206,9 @@ export class Caller {
     return this.#account.limits.bytesPerSecond !== undefined;
   }
 
-  /** Applies the current rules. Returns a refusal if the token or certificate is no longer accepted. */
+  /**
+   * Applies the current rules. Returns a refusal if the token or certificate is no longer accepted.
+   */
   refresh(): ClientRefusal | undefined {
     const account = this.control.lookUp(this.#credentials);
     if ("code" in account) return account;
@@ -266,8 +269,9 @@ export class Caller {
     const { requestsPerSecond = Infinity, bytesPerSecond = Infinity } = this.#account.limits;
     if (requestsPerSecond === Infinity && bytesPerSecond === Infinity) return;
     const usage = this.#currentUsage();
-    if (usage.requests + 1 > requestsPerSecond)
+    if (usage.requests + 1 > requestsPerSecond) {
       throw this.#limited(`${requestsPerSecond} requests per second`);
+    }
     if (usage.bytes >= bytesPerSecond) throw this.#limited(`${bytesPerSecond} bytes per second`);
     usage.requests += 1;
   }
@@ -282,8 +286,9 @@ export class Caller {
    */
   countWatch(): () => void {
     const { usage, limits } = this.#account;
-    if (usage.watches >= (limits.maxWatches ?? Infinity))
+    if (usage.watches >= (limits.maxWatches ?? Infinity)) {
       throw this.#limited(`${limits.maxWatches} watches`);
+    }
     usage.watches += 1;
     let isCounted = true;
     return () => {

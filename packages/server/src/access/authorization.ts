@@ -9,7 +9,7 @@ import type { Role } from "./rules.ts";
 
 /** The facts that a node has about the sender of a request. */
 export type CallerFacts = {
-  /** The name of its token or certificate in `access`; `anonymous` with open access. */
+  /** The name of the sender's token or certificate in `access`, or `anonymous` with open access. */
   readonly name: string;
   /** The `token` of the client. With open access, the node has not checked it. */
   readonly token: string | undefined;
@@ -22,7 +22,7 @@ export type CallerFacts = {
 /** A user of the application. `id` must be the same at every node, and after a new login. */
 export type User = { readonly id: string };
 
-/** One thing that a user wants to do. */
+/** An action that a user requests. */
 export type Action = {
   /**
    * `call`: a command, alone or in a batch. `query`: a read or a watch. `changes`: a change feed.
@@ -31,7 +31,7 @@ export type Action = {
   readonly type: "call" | "query" | "changes" | "admin";
   /** The command, query or table, such as `shop.orders`. For `admin`, the method and the route. */
   readonly path: string;
-  /** As the caller has sent it: the state has not checked it yet. */
+  /** The input as the caller has sent it. The state has not checked it yet. */
   readonly input: unknown;
 };
 
@@ -58,11 +58,11 @@ type PermissionParts = {
   readonly authorization: Authorization;
   readonly clock: Clock;
   readonly onDefect: (error: unknown) => void;
-  /** Returns the present facts: the rules of access can change while a connection is open. */
+  /** Returns the current facts. The rules of access can change while a connection is open. */
   readonly caller: () => CallerFacts & { readonly role: Role };
 };
 
-/** How long a decision holds for a connection or a watch that stays open, in ms. */
+/** How long a decision holds for a connection or a watch that stays open. */
 const VALID_MS = 10_000;
 const TIMEOUT_MS = 5000;
 
@@ -102,7 +102,8 @@ export class Permissions {
       const { role } = caller();
       const decide = async (action: Action) => authorization.allow({ ...action, user, role });
       const decisions: unknown[] = await this.#ask(() => Promise.all(actions.map(decide)));
-      // Only `true` allows: a mistake such as a returned record must not open the service.
+      // Only `true` allows an action. A mistake, such as returning a record, must not open the
+      // service.
       const refused = actions.find((_action, position) => decisions[position] !== true);
       if (refused !== undefined) throw forbidden(refused);
       return user;
@@ -119,11 +120,13 @@ export class Permissions {
     const onRefused = (error: unknown): void => {
       if (!isOver) onFailure(error);
     };
-    const check = (): void => void this.require(actions).then(plan, onRefused);
-    const plan = (): void => {
+    const check = (): void => {
+      this.require(actions).then(scheduleCheck, onRefused);
+    };
+    const scheduleCheck = (): void => {
       if (!isOver) cancelTimer = clock.schedule(clock.now() + VALID_MS, check);
     };
-    plan();
+    scheduleCheck();
     return () => {
       isOver = true;
       cancelTimer?.();
@@ -147,7 +150,10 @@ export class Permissions {
     });
   }
 
-  /** Runs code of the application. The text of its errors is not for callers. */
+  /**
+   * Runs code of the application with a time limit. Its errors are reported as defects, and callers
+   * never see their messages.
+   */
   async #ask<Result>(decide: () => Promise<Result>): Promise<Result> {
     const { clock, onDefect } = this.#parts;
     const timeout = Promise.withResolvers<never>();
@@ -170,7 +176,10 @@ export function callActions(calls: readonly Call[]): readonly Action[] {
   return calls.map(({ path, input }) => ({ type: "call", path, input }));
 }
 
-/** A feed is a built-in query. The empty query only finds the leader, and reads nothing. */
+/**
+ * Returns the actions of a query. A change feed is a built-in query with its own type of action.
+ * The empty query only finds the leader, so it needs no permission.
+ */
 export function queryActions({ path, input }: Call): readonly Action[] {
   if (path === emptyQuery.path) return [];
   if (path !== changesPath) return [{ type: "query", path, input }];

@@ -8,31 +8,45 @@ import { isLoopback } from "../sockets/addresses.ts";
 /** All roles, the weakest first. */
 export const roles = ["read", "write", "admin"] as const;
 
-/** Each role includes the ones before it: `read` queries and watches, `write` calls commands, `admin` changes the cluster. */
+/**
+ * `read` may query and watch. `write` may also call commands. `admin` may also change the cluster.
+ */
 export type Role = (typeof roles)[number];
 
-/** Limits of one client at one node, for both ports together. Beyond them: `QUORATE_RATE_LIMITED`. Default: no limits. */
+/**
+ * The limits of one client at one node, for both ports together. Requests beyond a limit fail with
+ * `QUORATE_RATE_LIMITED`. Default: no limits.
+ */
 export type AccessLimits = {
-  /** The requests of one second may arrive at once. */
+  /** All requests of one second may arrive at once. */
   readonly requestsPerSecond?: number;
-  /** Bytes of requests and responses. A larger response is sent completely, and later requests are rejected for longer. */
+  /**
+   * Bytes of requests and responses. A response that exceeds the limit is still sent completely,
+   * and the following requests are then refused for longer.
+   */
   readonly bytesPerSecond?: number;
   /** Open watches and event streams. */
   readonly maxWatches?: number;
 };
 
-/** A client. Entries with the same name count together against their limits. */
+/** A client and its role. Entries with the same name share their limits. */
 export type Grant = { readonly name: string; readonly role: Role; readonly limits?: AccessLimits };
 
 /** The clients that may use a node. All others are rejected. */
 export type AccessRules = {
-  /** `hash`: see `hashToken`. */
+  /** `hash` is the result of `hashToken`. */
   readonly tokens?: readonly (Grant & { readonly hash: string })[];
-  /** `name` is the common name in a certificate that an authority in `tls.ca` of the port has signed. */
+  /**
+   * `name` is the common name in a certificate that an authority in `tls.ca` of the port has
+   * signed.
+   */
   readonly certificates?: readonly Grant[];
   /** Defaults for the limits of each client. */
   readonly limits?: AccessLimits;
-  /** Allows ports without TLS beyond loopback addresses, where tokens can be read on the network. Default false. */
+  /**
+   * Allows ports without TLS beyond loopback addresses, where tokens can be read on the network.
+   * Default false.
+   */
   readonly insecure?: boolean;
 };
 
@@ -45,7 +59,10 @@ export function createToken(): { readonly token: string; readonly hash: string }
   return { token, hash: hashToken(token) };
 }
 
-/** Returns `sha256:` and 64 hexadecimal digits. A fast hash is sufficient for random tokens, but not for passwords. */
+/**
+ * Returns `sha256:` and 64 hexadecimal digits. This fast hash is sufficient for random tokens, but
+ * not for passwords.
+ */
 export function hashToken(token: string): string {
   checkArgument(shape.string, "token", token);
   return `sha256:${hash("sha256", token)}`;
@@ -68,7 +85,10 @@ const rules = only<AccessRules>({
   insecure: optional(flag),
 });
 
-/** Returns the first mistake in a value for `access`. It does not quote the value, which may be a token in the wrong place. */
+/**
+ * Returns the first mistake in a value for `access`. The message never quotes the value, which may
+ * be a token in the wrong place.
+ */
 export function accessMistake(
   value: unknown,
 ): { readonly path: string; readonly message: string } | undefined {
@@ -77,24 +97,30 @@ export function accessMistake(
     typeof value === "object" && !Array.isArray(value)
       ? rules(value, "access")
       : { path: "access", expected: '"open" or an object' };
-  if (mismatch !== undefined)
+  if (mismatch !== undefined) {
     return { path: mismatch.path, message: `must be ${mismatch.expected}` };
+  }
   const { tokens = [], certificates = [] } = value as AccessRules; // checked above
   const keys = [...tokens.map((token) => token.hash), ...certificates.map(({ name }) => name)];
   if (keys.length === 0) return { path: "access", message: "must list a token or a certificate" };
-  if (new Set(keys).size < keys.length)
+  if (new Set(keys).size < keys.length) {
     return { path: "access", message: "lists a token or a certificate twice" };
+  }
   return undefined;
 }
 
 /** A port on which a node listens. */
 export type ExposedPort = { readonly host: string; readonly tls?: object | undefined };
 
-/** Throws `QUORATE_OPTIONS_INVALID` if `access` is malformed, or does not protect a port that other machines can reach. */
+/**
+ * Throws `QUORATE_OPTIONS_INVALID` if `access` is malformed, or does not protect a port that other
+ * machines can reach.
+ */
 export function checkAccess(access: Access | undefined, ports: readonly ExposedPort[]): void {
   const mistake = access === undefined ? undefined : accessMistake(access);
-  if (mistake !== undefined)
+  if (mistake !== undefined) {
     throw invalidAccess(`${mistake.path} ${mistake.message}`, "correct this option");
+  }
   for (const { host, tls } of ports.filter((port) => !isLoopback(port.host))) {
     if (access === undefined) {
       const hint = 'list tokens, or set access to "open" in a trusted network';
@@ -111,13 +137,12 @@ export function invalidAccess(message: string, hint: string): QuorateError {
   return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }
 
-/** An object without other properties: a misspelled limit must not be ignored. */
+/** Refuses unknown properties, so that a misspelled limit is not ignored. */
 function only<T>(properties: Parameters<typeof object<T>>[0]): shape.Shape {
   const known = Object.keys(properties);
   return (value, path) => {
-    const key = Object.keys(typeof value === "object" ? (value ?? {}) : {}).find(
-      (name) => !known.includes(name),
-    );
+    const given = typeof value === "object" && value !== null ? Object.keys(value) : [];
+    const key = given.find((name) => !known.includes(name));
     if (key === undefined) return object<T>(properties)(value, path);
     return { path: `${path}.${key}`, expected: `one of the keys ${known.join(", ")}`, value: key };
   };

@@ -1,4 +1,5 @@
-// The client port without its sockets: everything that the connections of one node share.
+// The client port without its sockets. It limits the number of connections, and holds the parts
+// that they share. Tests connect to it through channels in memory.
 
 import type { ByteChannel, ByteChannelEvents } from "@quorate/client/internal";
 import { refusalFrame } from "@quorate/connection/internal";
@@ -15,7 +16,7 @@ type ClientPortParts = Pick<ConnectionParts, "limits" | "clock" | "access" | "on
 /** The connections of clients to one node. */
 export class ClientPort {
   readonly #shared: Omit<ConnectionParts, "nodeId" | "remote" | "onEnd">;
-  /** The id of an ephemeral node changes. */
+  /** The id is read for each connection, because an ephemeral node changes its id. */
   readonly #node: { readonly id: string };
   readonly #connections = new Set<ClientConnection>();
   #isClosing = false;
@@ -33,7 +34,7 @@ export class ClientPort {
     return this.#connections.size;
   }
 
-  /** Takes a connection. Returns the listener for the events of its channel. */
+  /** Accepts a connection, and returns the listener for the events of its channel. */
   accept(channel: ByteChannel, remote: Remote = {}): ByteChannelEvents {
     const { maxConnections } = this.#shared.limits;
     if (this.#isClosing || (this.#connections.size >= maxConnections && !this.#makeRoom())) {
@@ -62,7 +63,10 @@ export class ClientPort {
     for (const connection of this.#connections) connection.checkClient();
   }
 
-  /** Takes no more connections and requests, answers those under way for at most `graceMs`, then ends all connections. */
+  /**
+   * Stops accepting connections and requests, waits at most `graceMs` for the requests in flight,
+   * and then closes all connections.
+   */
   async close(graceMs: number): Promise<void> {
     this.#isClosing = true;
     this.#shared.answers.watches.close();

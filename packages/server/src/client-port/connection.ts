@@ -1,6 +1,10 @@
-// One client's connection: handshake, requests in, answers out. Requests are processed in slices,
-// so that a large frame does not hold up the node. No further ones are read while many are in
-// flight. The answers that are ready together leave in one frame.
+// One connection to the client port: its handshake, its requests and their answers.
+//
+// A write passes `onData`, `#processSlice` and `#onRequest`, which gives it to `node-answers.ts`.
+// Its answer returns through `#onAnswer`, `#send` and `#flush`.
+//
+// Requests are processed in slices, so that a large frame does not block the node. The socket is
+// paused while too many requests are in flight. Answers that are ready together share one frame.
 
 import {
   answerKind,
@@ -37,10 +41,13 @@ import {
 import type { UnreadAnswers } from "./unread-answers.ts";
 import type { Watch } from "../node/watches.ts";
 
-/** A client that was disconnected because its token or certificate is no longer accepted. `client` is its address. */
+/**
+ * A client that was disconnected because its token or certificate is no longer accepted. `client`
+ * is its address.
+ */
 export type DisconnectedClient = ClientRefusal & { readonly client: string };
 
-/** What a connection shares with the others of its port, and its events. */
+/** The parts that a connection shares with its port, and the callbacks for its events. */
 export type ConnectionParts = {
   readonly clusterName: string;
   readonly nodeId: string;
@@ -55,9 +62,12 @@ export type ConnectionParts = {
 };
 
 const beforeHello: FrameLimits = { hello: maxHandshakeBytes };
-/** How often a connection is checked: for silence, unread answers, and a certificate that has expired. */
+/** How often a connection is checked for silence, unread answers and an expired certificate. */
 const CHECK_MS = 1000;
-/** The work of one turn of the event loop. The client and the peers handle the first slice of a frame while the next one is processed. */
+/**
+ * The work of one turn of the event loop. The client and the peers can already handle the first
+ * slice of a frame while this node processes the next slice.
+ */
 const SLICE = { requests: 128, bytes: 256 * 1024 };
 
 /** A connection that a client has opened. */
@@ -78,10 +88,10 @@ export class ClientConnection {
   /** The cluster that the client requires; undefined until the client has sent one. */
   #expectedClusterId: string | undefined;
   #sentClusterId: string | undefined;
-  #underWay = 0;
+  #inFlight = 0;
   /** Settles when all commands so far are allowed or refused. */
   #decided: Promise<unknown> = Promise.resolve();
-  /** The client has not read what was written. */
+  /** True while the socket's buffer is full, because the client reads too slowly. */
   #isFull = false;
   #isReading = true;
   #isSliceScheduled = false;
@@ -105,12 +115,12 @@ export class ClientConnection {
     });
   }
 
-  /** True if nothing is under way. */
+  /** True if the connection has no request in flight and no watch. */
   get isIdle(): boolean {
-    return this.#underWay === 0 && this.#watches.size === 0 && this.#unprocessed.length === 0;
+    return this.#inFlight === 0 && this.#watches.size === 0 && this.#unprocessed.length === 0;
   }
 
-  /** Bytes from the client. Whatever they are, they end at most this connection. */
+  /** Takes bytes from the client. Invalid bytes close this connection, and have no other effect. */
   onData(bytes: Uint8Array): void {
     if (this.#state === "ended") return;
     try {
@@ -128,12 +138,18 @@ export class ClientConnection {
     for (const watch of this.#watches.values()) watch.resume();
   }
 
-  /** The channel has closed. Requests under way continue, but their answers are discarded. */
+  /**
+   * Called when the channel has closed. Requests in flight continue, but their answers are
+   * discarded.
+   */
   onClose(): void {
     this.#stop();
   }
 
-  /** Disconnects the client if it is not to be served any longer, for example because its certificate has expired. */
+  /**
+   * Disconnects the client if it is no longer accepted, for example because its certificate has
+   * expired.
+   */
   checkClient(): void {
     if (this.#state === "greeting" || this.#state === "ended") return;
     const refusal = this.#caller?.refresh() ?? certificateRefusal(this.#parts);
@@ -141,7 +157,10 @@ export class ClientConnection {
     this.#checkUser();
   }
 
-  /** Sends the client the reason, and ends the connection. Only an identified client receives the names of cluster and node. */
+  /**
+   * Sends the reason to the client, and closes the connection. Only an identified client receives
+   * the names of the cluster and the node.
+   */
   refuse(refusal: ClientRefusal): void {
     if (this.#state === "ended") return;
     this.#stop();
@@ -151,7 +170,7 @@ export class ClientConnection {
     this.#channel.end();
   }
 
-  /** Takes no more requests, answers those under way, and ends. */
+  /** Stops accepting requests, answers the requests in flight, and then closes the connection. */
   end(): void {
     if (this.#state === "ended" || this.#state === "ending") return;
     this.#state = "ending";
@@ -163,15 +182,15 @@ export class ClientConnection {
     return this.#channel.bufferedBytes();
   }
 
-  /** Ends at once. */
+  /** Closes the connection at once. */
   destroy(): void {
     this.#stop();
     this.#channel.destroy();
   }
 
   /**
-   * Ends the connection of a user whose token has expired. Otherwise its requests would fail, even
-   * if its client has a newer token for the next connection.
+   * Closes the connection if `authorize` no longer recognises its user. The client then reconnects
+   * with its newest token. On the old connection, all its requests would fail.
    */
   #checkUser(): void {
     this.#caller?.permissions?.user().catch((error: unknown) => this.#disconnect(refusalOf(error)));
@@ -184,9 +203,11 @@ export class ClientConnection {
   }
 
   #onFrame(type: FrameType, payload: Uint8Array): void {
-    if (type === "hello") this.#onHello(payload);
-    else if (type === "ping") {
-      // Bounds the memory for a client that sends but never reads. The bytes that wait are a sign of life too.
+    if (type === "hello") {
+      this.#onHello(payload);
+    } else if (type === "ping") {
+      // A client that pings but never reads would fill the memory with replies. If bytes are
+      // already waiting, they show the client that this node is alive.
       if (this.unreadBytes() === 0) this.#channel.write(encodeFrame("alive"));
     } else if (type === "requests" && this.#state === "open") {
       this.usedAtMs = this.#parts.clock.now();
@@ -201,12 +222,19 @@ export class ClientConnection {
     const version = chooseVersion(versions);
     if (version === undefined) {
       const detail = `the node supports none of the client's versions: ${versions.join(", ")}`;
-      return this.refuse({ code: "QUORATE_VERSION_MISMATCH", detail });
+      this.refuse({ code: "QUORATE_VERSION_MISMATCH", detail });
+      return;
     }
     const caller = certificateRefusal(this.#parts) ?? access.identify(token, remote);
-    if ("code" in caller) return this.refuse(caller);
-    if (caller.permissions === undefined) return this.#welcome(caller, version);
-    // Each further hello would run the code of the application again.
+    if ("code" in caller) {
+      this.refuse(caller);
+      return;
+    }
+    if (caller.permissions === undefined) {
+      this.#welcome(caller, version);
+      return;
+    }
+    // Accept no frame until the decision. Each further hello would call `identify` again.
     this.#reader.limits = {};
     caller.permissions.user().then(
       () => this.#welcome(caller, version),
@@ -228,11 +256,12 @@ export class ClientConnection {
     );
   }
 
-  /** Processes requests until the share of this turn is done, or as many are under way as may be. */
+  /** Processes requests until the slice of this turn is used up, or `maxInFlight` is reached. */
   #processSlice(): void {
-    let [requests, bytes] = [0, 0];
+    let requests = 0;
+    let bytes = 0;
     try {
-      while (this.#state === "open" && this.#underWay < this.#parts.limits.maxInFlight) {
+      while (this.#state === "open" && this.#inFlight < this.#parts.limits.maxInFlight) {
         const [frame] = this.#unprocessed;
         if (frame === undefined || this.#caller === undefined) break;
         if (requests >= SLICE.requests || bytes >= SLICE.bytes) {
@@ -240,12 +269,13 @@ export class ClientConnection {
           break;
         }
         const message = frame.next();
-        if (message === undefined) this.#unprocessed.shift();
-        else {
-          requests += 1;
-          bytes += message.content.length;
-          this.#onRequest(message, this.#caller);
+        if (message === undefined) {
+          this.#unprocessed.shift();
+          continue;
         }
+        requests += 1;
+        bytes += message.content.length;
+        this.#onRequest(message, this.#caller);
       }
       this.#updateReading();
     } catch (error) {
@@ -266,15 +296,15 @@ export class ClientConnection {
     const { id, content } = message;
     const { answers, limits } = this.#parts;
     if (content.length > limits.maxRequestBytes) {
-      return this.#send(
-        id,
-        encodeFailure(tooLarge("request", content.length, limits.maxRequestBytes)),
-      );
+      const error = tooLarge("request", content.length, limits.maxRequestBytes);
+      this.#send(id, encodeFailure(error));
+      return;
     }
     const request = decodeRequest(message);
     if (request.type === "cancel") {
       this.#watches.get(id)?.end();
-      return void this.#watches.delete(id);
+      this.#watches.delete(id);
+      return;
     }
     if (request.type === "cluster") {
       this.#expectedClusterId = request.clusterId;
@@ -282,16 +312,18 @@ export class ClientConnection {
     }
     const expectedClusterId = this.#expectedClusterId;
     try {
-      // If it is limited, `checkRole` refuses a bundle, and its calls arrive one by one.
+      // A bundle is not counted. If the client has a limit, `checkRole` refuses the bundle, and the
+      // client sends its calls one by one.
       if (request.type !== "write" || !isBundleRequest(request.request)) caller.countRequest();
       caller.countBytes(content.length);
       answers.checkCluster(request, expectedClusterId);
       const audit = checkRole(caller, request);
       this.#checkUser();
       if (request.type === "watch") {
-        return this.#watch(id, { ...request, expectedClusterId }, caller);
+        this.#watch(id, { ...request, expectedClusterId }, caller);
+        return;
       }
-      this.#underWay += 1;
+      this.#inFlight += 1;
       const { permissions } = caller;
       const asked = permissions === undefined ? request : this.#permit(permissions, request);
       const answering = answers.answer(asked, { audit, expectedClusterId });
@@ -311,7 +343,7 @@ export class ClientConnection {
   }
 
   #onAnswer(id: number, answer: Uint8Array): void {
-    this.#underWay -= 1;
+    this.#inFlight -= 1;
     this.#send(id, answer);
     if (this.#unprocessed.length > 0) this.#scheduleSlice();
     if (this.#state === "ending") this.#endIfDone();
@@ -320,7 +352,8 @@ export class ClientConnection {
   #watch(id: number, request: WatchRequest, caller: Caller): void {
     const { answers, limits } = this.#parts;
     if (this.#watches.has(id) || this.#watches.size >= limits.maxWatches) {
-      return this.#send(id, encodeFailure(tooManyWatches(limits.maxWatches)));
+      this.#send(id, encodeFailure(tooManyWatches(limits.maxWatches)));
+      return;
     }
     const watcher = {
       isReady: () => !this.#isFull,
@@ -347,8 +380,8 @@ export class ClientConnection {
   }
 
   /**
-   * The node may have been empty at the welcome, and an ephemeral node changes its cluster. The
-   * cluster id must precede the first answer with data of that cluster.
+   * Sends the cluster id before the first answer with data of that cluster. The id may be new since
+   * the welcome: the node may have been empty then, and an ephemeral node can change its cluster.
    */
   #sendNewClusterId(): void {
     const { clusterId } = this.#parts.answers;
@@ -372,11 +405,14 @@ export class ClientConnection {
     if (this.#channel.write(this.#frames.take(this.unreadBytes() > 0))) return;
     this.#isFull = true;
     this.#updateReading();
-    // Requests that were taken before are still answered, but not without bound.
+    // The requests in flight are still answered, so the unread answers need a limit.
     this.#parts.unread.add(this, this.#parts.clock.now());
   }
 
-  /** Bytes are taken only from clients that read their answers, and when earlier requests are processed. */
+  /**
+   * Pauses the socket while the client does not read its answers, or while requests are
+   * unprocessed.
+   */
   #updateReading(): void {
     const isReading = !this.#isFull && this.#unprocessed.length === 0;
     if (isReading === this.#isReading || this.#state === "ended") return;
@@ -386,7 +422,7 @@ export class ClientConnection {
   }
 
   #endIfDone(): void {
-    if (this.#underWay > 0) return;
+    if (this.#inFlight > 0) return;
     this.#flush();
     this.#stop();
     this.#channel.end();

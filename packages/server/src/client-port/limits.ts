@@ -6,11 +6,11 @@ import { shape } from "@quorate/contracts/internal";
 /** Limits of a client port. */
 export type ClientLimits = {
   /**
-   * Open connections. Beyond it, a new one replaces the connection that was idle for the longest time, and is refused if none is
-   * idle. Default 1024.
+   * Open connections. Beyond this limit, a new connection replaces the connection that has been
+   * idle longest. It is refused if all are busy. Default 1024.
    */
   readonly maxConnections: number;
-  /** Requests of one connection that are processed at once. Further ones are read later. Default 1024. */
+  /** Requests in flight on one connection. Further requests are read later. Default 1024. */
   readonly maxInFlight: number;
   /** Watches of one connection. Default 1024. */
   readonly maxWatches: number;
@@ -18,17 +18,28 @@ export type ClientLimits = {
   readonly maxRequestBytes: number;
   /** The largest frame of requests in bytes. Default 4 MiB. */
   readonly maxFrameBytes: number;
-  /** Answers that a client has not read, in bytes. Beyond it, its connection is closed. Default 64 MiB. */
+  /**
+   * Bytes of answers that one client has not read. Beyond this limit, its connection is closed.
+   * Default 64 MiB.
+   */
   readonly maxUnreadBytes: number;
-  /** The same for all connections. Beyond it, those that did not read for the longest time are closed. Default 128 MiB. */
+  /**
+   * Bytes of unread answers on all connections. Beyond this limit, the connections that have been
+   * behind longest are closed. Default 128 MiB.
+   */
   readonly maxUnreadBytesTotal: number;
-  /** Time in which a client must read some of the answers that wait for it, in ms. Default 30 000. */
+  /**
+   * Time in which a client must read some of the answers that wait for it, in ms. Default 30 000.
+   */
   readonly readingMs: number;
   /** Time for the handshake in ms. Default 5000. */
   readonly handshakeMs: number;
   /** Time for a frame from its first byte to its last, in ms. Default 30 000. */
   readonly frameMs: number;
-  /** A connection without any byte for this long is closed, in ms. Clients send pings every 2 s. Default 30 000. */
+  /**
+   * A connection without any byte for this long is closed, in ms. Clients send pings every 2 s.
+   * Default 30 000.
+   */
   readonly silenceMs: number;
 };
 
@@ -52,7 +63,7 @@ export const defaultClientLimits: ClientLimits = {
 const { object, optional, wholeNumber } = shape;
 const count = optional(wholeNumber({ from: 1 }));
 
-/** Accepts limits that can work. */
+/** Checks the option `client.limits`. */
 export const clientLimits: shape.Shape = object({
   ...Object.fromEntries(Object.keys(defaultClientLimits).map((name) => [name, count])),
   maxRequestBytes: optional(wholeNumber({ from: 1, to: maxContentBytes })),

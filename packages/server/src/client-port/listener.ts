@@ -1,4 +1,4 @@
-// The client port of a node: its sockets, TCP or TLS.
+// The sockets of the client port, TCP or TLS. Each socket becomes a `ClientConnection`.
 
 import { once } from "node:events";
 import { createServer as createTcpServer, type Server, type Socket } from "node:net";
@@ -15,12 +15,18 @@ import { listenAt } from "../sockets/listen.ts";
 import { type ClientLimits, defaultClientLimits } from "./limits.ts";
 import type { ServedNode } from "./node-answers.ts";
 
-/** The port for clients with the binary protocol. Port 0 lets the system choose. */
+/** The port for `@quorate/client`. With port 0, the system chooses a free port. */
 export type ClientPortOptions = HostPort & {
-  /** PEM texts. `ca`: the authorities of client certificates; with open access, clients then need one. Default: plain TCP. */
+  /**
+   * PEM strings. `ca` has the authorities of client certificates. With `ca` and open access, every
+   * client needs a certificate. Default: plain TCP.
+   */
   readonly tls?: CertificateSet;
   readonly limits?: Partial<ClientLimits>;
-  /** Called after a client was disconnected because its token or certificate is no longer accepted. Must not throw. */
+  /**
+   * Called after a client was disconnected because its token or certificate is no longer accepted.
+   * Must not throw.
+   */
   readonly onDisconnected?: (client: DisconnectedClient) => void;
 };
 
@@ -31,11 +37,17 @@ export type ClientListener = {
   setTls(tls: CertificateSet): void;
   /** Disconnects clients that the current rules of access do not accept. */
   checkClients(): void;
-  /** Takes no more requests, answers those under way for at most `graceMs`, then closes everything. Idempotent. */
+  /**
+   * Stops accepting requests, waits at most `graceMs` for the requests in flight, and then closes
+   * all connections. Idempotent.
+   */
   close(graceMs: number): Promise<void>;
 };
 
-/** Opens the client port. `wallClock` returns milliseconds since 1970, for the validity of certificates. */
+/**
+ * Opens the client port. `wallClock` returns milliseconds since 1970, for the validity of
+ * certificates.
+ */
 export async function listenClients(
   node: ServedNode,
   options: ClientPortOptions,
@@ -63,17 +75,16 @@ export async function listenClients(
   const server: Server = tls?.server ?? createTcpServer();
   server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) => {
     socket.setNoDelay(true);
-    const events = clients.accept(
-      channelOf(socket),
-      tls?.remoteOf(socket) ?? { address: remoteAddressOf(socket) },
-    );
+    const remote = tls?.remoteOf(socket) ?? { address: remoteAddressOf(socket) };
+    const events = clients.accept(channelOf(socket), remote);
     socket.on("data", (bytes: Buffer) => events.onData(bytes));
     socket.on("drain", () => events.onDrain());
     // An error is always followed by "close", which is handled.
     socket.on("error", () => {});
     socket.once("close", () => events.onClose("closed"));
   });
-  // Besides those that are served: connections in the TLS handshake, and those that are being closed in favour of others.
+  // Leaves room for connections in the TLS handshake, and for connections that are being closed in
+  // favour of new ones.
   server.maxConnections = 3 * maxConnections;
   let closing: Promise<unknown> | undefined;
   return {
@@ -85,7 +96,8 @@ export async function listenClients(
     checkClients: () => clients.checkClients(),
     async close(graceMs) {
       tls?.closeHandshakes();
-      await (closing ??= Promise.all([once(server.close(), "close"), clients.close(graceMs)]));
+      closing ??= Promise.all([once(server.close(), "close"), clients.close(graceMs)]);
+      await closing;
     },
   };
 }

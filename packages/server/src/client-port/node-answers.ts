@@ -1,4 +1,5 @@
-// Answers the requests of clients with a node: one answer for each request, whatever happens, and any number for a watch.
+// Passes the decoded requests of `@quorate/client` to the node, and encodes the results. Both ports
+// use it. Every request gets exactly one answer, except that a watch gets any number.
 
 import type { ClientRequest } from "@quorate/client/internal";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
@@ -17,7 +18,7 @@ import type { Audit, Caller } from "../access/access-control.ts";
 import { checkCluster } from "../node/expected-cluster.ts";
 import { serverStatus } from "../node/status.ts";
 import { countedQuery } from "../node/waiting-inputs.ts";
-import { type Follower, OpenWatches, type Watch } from "../node/watches.ts";
+import { type WatchCallbacks, OpenWatches, type Watch } from "../node/watches.ts";
 
 /** The parts of a `StateNode` that serve clients. */
 export type ServedNode = Pick<
@@ -28,7 +29,7 @@ export type ServedNode = Pick<
 /** Requests with one answer. */
 export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" | "cluster" }>;
 
-/** `expectedClusterId`: the cluster that the client requires. */
+/** A watch, with the cluster that its client requires. */
 export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex"> & {
   readonly expectedClusterId?: string | undefined;
 };
@@ -38,27 +39,35 @@ type AnswerOptions = Pick<WatchRequest, "expectedClusterId"> & {
 };
 
 /** The client's end of a watch, where answers and failures are bytes. */
-export type Watcher = Pick<Follower, "isReady"> &
+export type Watcher = Pick<WatchCallbacks, "isReady"> &
   Record<"onAnswer" | "onEnd", (bytes: Uint8Array) => void>;
 
-/** Returns where clients reach a member, as HOST:PORT and its path; undefined if unknown. */
+/**
+ * Returns the address at which clients reach a member: `HOST:PORT` and, over HTTP, a path.
+ * Undefined if the member has no such address.
+ */
 export type AddressOf = (memberId: string) => string | undefined;
 
-/** Of answers that do not come from the log. */
+/** The index and term of answers that do not come from the log. */
 const noPlace: Place = { index: 0, term: 0 };
-/** The longest time that a query may wait, in ms. */
+/** The longest time that a query may wait. */
 const MAX_WAIT_MS = 60_000;
 
-/** Returns the audit of an administrative request. Throws `QUORATE_FORBIDDEN` or `QUORATE_BYTES_MALFORMED`. */
+/**
+ * Throws `QUORATE_FORBIDDEN` unless the caller has the role that the request needs. For an
+ * administrative request, returns the function that audits its result. Also throws
+ * `QUORATE_BYTES_MALFORMED`.
+ */
 export function checkRole(caller: Caller, request: ClientRequest): Audit | undefined {
   switch (request.type) {
     case "transfer":
       return caller.requireAdmin({ action: "transfer leadership", input: request.to ?? "" });
     case "write":
       if (isBundleRequest(request.request)) caller.checkBundle();
-      return caller.requireCommands(
-        mayCall(request.request, caller.control.adminCommands) ? decodeCalls(request.request) : [],
-      );
+      if (!mayCall(request.request, caller.control.adminCommands)) {
+        return caller.requireCommands([]);
+      }
+      return caller.requireCommands(decodeCalls(request.request));
     case "query":
     case "watch":
     case "cancel":
@@ -69,7 +78,10 @@ export function checkRole(caller: Caller, request: ClientRequest): Audit | undef
   }
 }
 
-/** A request contains the paths of its commands as UTF-8. A search costs less than decoding it. */
+/**
+ * Returns false if a request certainly calls none of these commands. It contains the paths of its
+ * commands as UTF-8, and searching for them is cheaper than decoding it.
+ */
 function mayCall(request: Uint8Array, paths: ReadonlySet<string>): boolean {
   const bytes = Buffer.from(request.buffer, request.byteOffset, request.length);
   for (const path of paths) if (bytes.includes(path)) return true;
@@ -103,8 +115,8 @@ export class NodeAnswers {
   }
 
   /**
-   * Resolves with the bytes of the result or failure. Does not reject. A request that waits for its
-   * permission is a promise.
+   * Resolves with the encoded result or failure, and never rejects. `asked` is a promise if the
+   * request still waits for the option `authorize`.
    */
   async answer(
     asked: SingleRequest | Promise<SingleRequest>,
@@ -135,12 +147,12 @@ export class NodeAnswers {
     }
   }
 
-  /** Starts a watch. The watcher is called only after this has returned. */
+  /** Starts a watch. The watcher is never called before this method returns. */
   watch(request: WatchRequest, { isReady, onAnswer, onEnd }: Watcher): Watch {
     const { call, minIndex, expectedClusterId } = request;
     const { raft, id } = this.#node;
     const onError = (error: unknown): void => onEnd(this.#failure(error));
-    const follower: Follower = {
+    const callbacks: WatchCallbacks = {
       isReady,
       onAnswer: (answer, index) => {
         if (index < minIndex) {
@@ -153,11 +165,11 @@ export class NodeAnswers {
       onError,
     };
     // A client does not wait for this node to find a leader: it asks the next node.
-    const watch = this.watches.follow(call, follower, { startMs: 0, expectedClusterId });
+    const watch = this.watches.follow(call, callbacks, { startMs: 0, expectedClusterId });
     return watch;
   }
 
-  /** Returns the bytes of an error, with what clients need to go on elsewhere. */
+  /** Encodes an error, with the facts that a client needs to continue at another node. */
   #failure(error: unknown): Uint8Array {
     const { state, id } = this.#node.raft.currentStatus();
     if (state !== "running") return encodeFailure(stopped(id, error));
@@ -172,7 +184,8 @@ export class NodeAnswers {
     request: Exclude<SingleRequest, { type: "write" | "query" }>,
   ): Promise<CallResult> {
     if (request.type === "status") return answered(noPlace, serverStatus(this.#node));
-    return answered(noPlace, { ...(await this.#node.raft.transferLeadership(request.to)) });
+    const transferred = await this.#node.raft.transferLeadership(request.to);
+    return answered(noPlace, { ...transferred });
   }
 }
 
@@ -189,12 +202,12 @@ export function tooLarge(
   });
 }
 
-/** The result of a request that does not enter the log. `answer`: plain data, as queries return it. */
+/** Returns the result of a request that does not enter the log. `answer` must be plain data. */
 function answered({ index, term }: Place, answer: unknown): CallResult {
   return { type: "answered", index, term, replayed: false, answer: answer as Data | undefined };
 }
 
-/** Another node may still answer, whatever stopped this one. */
+/** The error is retryable, because another node may answer, whatever stopped this node. */
 function stopped(id: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_CLOSED",

@@ -40,9 +40,10 @@ export async function permitted(
 }
 
 /**
- * Starts a watch that counts against the limits of its caller, and lasts only while it is allowed.
- * The watcher is called only after this has returned. Throws `QUORATE_RATE_LIMITED` or
- * `QUORATE_BYTES_MALFORMED`.
+ * Starts a watch that counts against the limits of its caller, and that ends when it is no longer
+ * allowed. The watcher is never called before this function returns.
+ *
+ * Throws `QUORATE_RATE_LIMITED` or `QUORATE_BYTES_MALFORMED`.
  */
 export function watchAs(
   caller: Caller,
@@ -73,12 +74,18 @@ export function watchAs(
       onEnd(encodeFailure(expired(error))),
     );
   };
-  if (permissions === undefined) start();
-  else permissions.require(actions).then(start, (error: unknown) => onEnd(encodeFailure(error)));
+  if (permissions === undefined) {
+    start();
+  } else {
+    permissions.require(actions).then(start, (error: unknown) => onEnd(encodeFailure(error)));
+  }
   return { resume: () => watch?.resume(), end };
 }
 
-/** A secret protects the answers of a session, so only keys need a user. */
+/**
+ * Authorizes the calls of a write, and binds its idempotency key to the user. A session needs no
+ * such binding, because its secret protects its answers.
+ */
 async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Promise<Uint8Array> {
   const request = decodeRequest(bytes);
   if (request.type === "call" && request.engine !== TABLES) {
@@ -90,7 +97,7 @@ async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Prom
   return encodeRequest({ ...request, key: keyOfUser(user, request.key) });
 }
 
-/** Retryable, because the client may have a newer token or cookie than the watch began with. */
+/** The error is retryable, because the client may have a newer token or cookie by now. */
 function expired(cause: unknown): QuorateError {
   const message = `the permission of the watch has expired: ${messageOf(cause)}`;
   return new QuorateError({ code: "QUORATE_AUTHORIZATION_FAILED", message, hint: "watch again" });

@@ -1,5 +1,5 @@
-// Answers that clients have not read yet, on all connections of a port. Clients that do not read lose their connections before the
-// node runs out of memory.
+// Limits the answers that clients have not read yet, over all connections of a port. A client that
+// does not read loses its connection before the node runs out of memory.
 
 import type { ClientLimits } from "./limits.ts";
 
@@ -8,7 +8,7 @@ export type SlowReader = { unreadBytes(): number; destroy(): void };
 
 type Progress = { readonly unreadBytes: number; readonly atMs: number };
 
-/** The slow readers of one port, the earliest first. */
+/** The slow readers of one port, in the order in which they fell behind. */
 export class UnreadAnswers {
   readonly #limits: ClientLimits;
   readonly #readers = new Map<SlowReader, Progress>();
@@ -17,21 +17,24 @@ export class UnreadAnswers {
     this.#limits = limits;
   }
 
-  /** More was written to this connection than its client has read. */
+  /**
+   * Records that a connection has unread answers, and closes connections if a limit is exceeded.
+   */
   add(reader: SlowReader, nowMs: number): void {
-    if (!this.#readers.has(reader))
+    if (!this.#readers.has(reader)) {
       this.#readers.set(reader, { unreadBytes: reader.unreadBytes(), atMs: nowMs });
+    }
     if (reader.unreadBytes() > this.#limits.maxUnreadBytes) reader.destroy();
     let totalBytes = 0;
-    for (const one of this.#readers.keys()) totalBytes += one.unreadBytes();
-    for (const one of this.#readers.keys()) {
+    for (const slow of this.#readers.keys()) totalBytes += slow.unreadBytes();
+    for (const slow of this.#readers.keys()) {
       if (totalBytes <= this.#limits.maxUnreadBytesTotal) return;
-      totalBytes -= one.unreadBytes();
-      one.destroy();
+      totalBytes -= slow.unreadBytes();
+      slow.destroy();
     }
   }
 
-  /** The client has read everything, or its connection has ended. */
+  /** Forgets a connection that has ended, or whose client has read everything. */
   remove(reader: SlowReader): void {
     this.#readers.delete(reader);
   }
@@ -41,8 +44,8 @@ export class UnreadAnswers {
     const progress = this.#readers.get(reader);
     if (progress === undefined) return;
     const unreadBytes = reader.unreadBytes();
-    if (unreadBytes !== progress.unreadBytes)
+    if (unreadBytes !== progress.unreadBytes) {
       this.#readers.set(reader, { unreadBytes, atMs: nowMs });
-    else if (nowMs - progress.atMs >= this.#limits.readingMs) reader.destroy();
+    } else if (nowMs - progress.atMs >= this.#limits.readingMs) reader.destroy();
   }
 }

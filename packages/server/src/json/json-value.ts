@@ -45,8 +45,9 @@ function plainMember([name, value]: [string, unknown]): [string, JsonValue][] {
  * Unicode, such as `"\ud800"`.
  */
 export function whyUnstorable(value: JsonValue): string | undefined {
-  if (typeof value === "number" && !Number.isFinite(value))
+  if (typeof value === "number" && !Number.isFinite(value)) {
     return "a number is too large for a double-precision value";
+  }
   if (typeof value === "string" && !value.isWellFormed()) return "a text has half a surrogate pair";
   if (typeof value !== "object" || value === null) return undefined;
   // An entry is an array of name and value, so names are checked too.

@@ -2,9 +2,9 @@
 
 type Moment = { index: number; readonly atMs: number };
 
-/** Moments that are remembered, and the least time between two of them: a minute at least. */
-const maxMoments = 600;
-const spacingMs = 100;
+/** A full history drops its older half, so it covers at least 30 s. */
+const MAX_MOMENTS = 600;
+const SPACING_MS = 100;
 
 /** The latest moments at which the commit index moved. */
 export class CommitHistory {
@@ -13,16 +13,22 @@ export class CommitHistory {
   /** Records the current commit index. Updates within the spacing are merged into one moment. */
   note(index: number, nowMs: number): void {
     const last = this.#moments.at(-1);
-    if (last !== undefined && nowMs - last.atMs < spacingMs) last.index = index;
-    else this.#moments.push({ index, atMs: nowMs });
-    if (this.#moments.length > maxMoments) this.#moments = this.#moments.slice(-maxMoments / 2);
+    if (last !== undefined && nowMs - last.atMs < SPACING_MS) {
+      last.index = index;
+      return;
+    }
+    this.#moments.push({ index, atMs: nowMs });
+    if (this.#moments.length > MAX_MOMENTS) this.#moments = this.#moments.slice(-MAX_MOMENTS / 2);
   }
 
-  /** How long ago the entry at `index` was committed, in ms; undefined if that is not remembered. */
+  /**
+   * Returns how many ms ago the entry at `index` was committed, or undefined if the history does
+   * not cover it.
+   */
   msSince(index: number, nowMs: number): number | undefined {
     const at = this.#moments.findIndex((moment) => moment.index >= index);
     const moment = this.#moments[at];
-    // The first recorded moment also covers all earlier entries.
+    // The first moment also covers all earlier entries, whose commit times are unknown.
     if (moment === undefined || at === 0) return undefined;
     return Math.round(nowMs - moment.atMs);
   }

@@ -1,5 +1,7 @@
 // Refuses the requests of a caller that began with another cluster, before they have an effect.
-// Sessions, indexes and revisions of two clusters look alike: the caller would use those of others.
+//
+// A restored or newly formed cluster repeats the sessions, indexes and revisions of the old
+// cluster. Without this check, the caller would use values that now belong to other callers.
 
 import { clusterChanged, clusterIdHeader } from "@quorate/client/internal";
 import { QuorateError } from "@quorate/contracts";
@@ -7,7 +9,7 @@ import type { ServiceNode } from "./service-node.ts";
 
 type Raft = Pick<ServiceNode["raft"], "clusterId" | "currentStatus">;
 
-/** Bounds the text of a caller in an error. */
+/** Limits the part of a caller's header that an error quotes. */
 const MAX_ID_LENGTH = 128;
 
 /**

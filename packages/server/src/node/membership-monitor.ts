@@ -1,5 +1,5 @@
-// Reports the place of this node in its cluster: it waits to be added, it has joined, it was
-// removed, or it has no leader and why.
+// Sends notices about the membership of this node: it waits to be added, it has joined, or it was
+// removed. It also reports why the node has no leader.
 
 import type { Clock } from "@quorate/contracts";
 import type {
@@ -19,11 +19,11 @@ export type MonitorParts = {
   readonly onNotice: (notice: Notice) => void;
 };
 
-/** Time without a leader until it is reported. An election takes much less. */
+/** A missing leader is reported after this time. An election takes much less. */
 const LEADERLESS_MS = 3000;
-/** A node that may not campaign has no events, so a timer runs while it has no leader. */
+/** A node that may not campaign emits no events, so its status is polled while it has no leader. */
 const REVIEW_MS = 250;
-/** Limit of different reasons to report while there is no leader. */
+/** The most reasons that are reported during one period without a leader. */
 const MAX_REASONS = 16;
 
 /** Derives notices from the status of one node. */
@@ -42,7 +42,7 @@ export class MembershipMonitor {
     this.#review();
   }
 
-  /** Returns why this node is not a member, or has no leader; undefined without a problem. */
+  /** Returns why this node is not a member or has no leader, or undefined if all is well. */
   explain(): string | undefined {
     const { node } = this.#parts;
     const status = node.currentStatus();
@@ -61,7 +61,7 @@ export class MembershipMonitor {
     this.#cancelTimer?.();
   }
 
-  /** The id of an ephemeral node changes. */
+  /** Read each time, because an ephemeral node changes its id. */
   get #nodeId(): string {
     return this.#parts.node.currentStatus().id;
   }
@@ -69,13 +69,16 @@ export class MembershipMonitor {
   #onEvent(event: NodeEvent): void {
     switch (event.type) {
       case "commitAdvanced":
-        return this.commits.note(event.commitIndex, this.#parts.clock.now());
+        this.commits.note(event.commitIndex, this.#parts.clock.now());
+        break;
       case "leaderChanged":
         if (event.leaderId !== undefined) this.commits.forget();
-        return this.#review();
+        this.#review();
+        break;
       case "configurationChanged":
       case "removed":
-        return this.#review();
+        this.#review();
+        break;
       default:
     }
   }
@@ -95,9 +98,11 @@ export class MembershipMonitor {
 
   #reviewPlace(status: NodeStatus): void {
     if (status.isRemoved && status.isLeaving) return;
-    if (status.isRemoved) return this.#changePlace("removed", this.#describeRemoval());
-    if (status.isWaitingToBeAdded) return this.#changePlace("joining", this.#describeWaiting());
-    if (this.#place !== undefined && isInLog(status)) {
+    if (status.isRemoved) {
+      this.#changePlace("removed", this.#describeRemoval());
+    } else if (status.isWaitingToBeAdded) {
+      this.#changePlace("joining", this.#describeWaiting());
+    } else if (this.#place !== undefined && isInLog(status)) {
       this.#changePlace("joined", `${status.id} is now a member of the cluster`);
     }
   }
@@ -120,7 +125,7 @@ export class MembershipMonitor {
     }
     this.#leaderlessSinceMs ??= clock.now();
     if (clock.now() - this.#leaderlessSinceMs < LEADERLESS_MS) return;
-    // Times and terms change all the time. Each reason is reported once, whatever its numbers are.
+    // Times and terms change constantly. Remove them, so that each reason is reported only once.
     const detail = node.explain();
     const reason = detail.replaceAll(/\d+ ms|term \d+|"formUntil": "[^"]+"/g, "");
     if (this.#reportedReasons.has(reason) || this.#reportedReasons.size >= MAX_REASONS) return;
@@ -160,7 +165,10 @@ function flagsFor({ peer, http, client }: MemberAddress): string {
     .join(" ");
 }
 
-/** The configuration of an empty node is its own list, which always contains it. */
+/**
+ * Returns true if a configuration in the log lists this node. The initial configuration of an empty
+ * node does not count, because it always lists the node.
+ */
 function isInLog({ id, configuration, configurationIndex }: NodeStatus): boolean {
   const isListed = configuration.voters.includes(id) || configuration.learners.includes(id);
   return isListed && configurationIndex > 0;

@@ -1,10 +1,9 @@
-// The status of a node for clients and operators.
+// The status that `client.status()` returns. `GET /v1/status` extends it.
 
 import type { ServerStatus } from "@quorate/client";
 import { decodeAddress } from "@quorate/node/internal";
 import type { ServiceNode } from "./service-node.ts";
 
-/** Returns the status of this moment: plain data. */
 export function serverStatus({
   raft,
   machine,
@@ -28,15 +27,14 @@ export function serverStatus({
     limits: machine.limits,
     members: [...voters, ...learners].map((id) => {
       const peer = progress.get(id);
-      return {
+      const member = {
         id,
         voter: voters.includes(id),
         addresses: decodeAddress(addresses.get(id) ?? "") ?? {},
-        ...(peer !== undefined && {
-          matchIndex: peer.matchIndex,
-          lastContactMs: Math.round(peer.lastContactMs),
-        }),
       };
+      if (peer === undefined) return member;
+      const lastContactMs = Math.round(peer.lastContactMs);
+      return { ...member, matchIndex: peer.matchIndex, lastContactMs };
     }),
   };
 }

@@ -1,5 +1,7 @@
-// Limits the memory of the inputs that a node keeps for watches and waiting queries. Their number
-// is no limit: 250 kB of a request can become 16 MiB of heap, so one reader could end the process.
+// Limits the memory of the inputs that a node keeps for watches and waiting queries.
+//
+// Limiting their number is not sufficient. A request of 250 kB can decode to 16 MiB of heap, so a
+// single reader could exhaust the memory of the process.
 
 import { QuorateError } from "@quorate/contracts";
 import { type Call, heapBytesOf } from "@quorate/state/internal";
@@ -8,12 +10,12 @@ import { type Call, heapBytesOf } from "@quorate/state/internal";
 const SMALL_BYTES = 2048;
 const MAX_BYTES = 16 * 1024 * 1024;
 
-/** All ports of a node share its limit. */
+/** The usage of each node. All ports of a node share one limit. */
 const usages = new WeakMap<object, { sizeBytes: number }>();
 
 /**
- * Counts the input of a call at this Raft node, until the returned function is called. That
- * function is idempotent. Throws `QUORATE_BUSY` or `QUORATE_DATA_INVALID`.
+ * Counts the input of a call against the limit of `raft`, and returns the idempotent function that
+ * releases it. Throws `QUORATE_BUSY` or `QUORATE_DATA_INVALID`.
  */
 export function countInput(raft: object, { path, input }: Call): () => void {
   let sizeBytes = path.length + heapBytesOf(input);

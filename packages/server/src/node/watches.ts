@@ -1,5 +1,6 @@
-// Watches of clients on the state of one node. For each, only the latest answer waits for a client
-// that reads slowly. `CurrentWatches` decides when a watch begins, and when it must end.
+// The watches of clients on the state of one node, for every protocol. If a client reads slowly,
+// only the latest answer of each watch waits for it. The node decides when a watch can begin and
+// when it must end.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { CurrentWatches, type WatchPatience } from "@quorate/node/internal";
@@ -15,25 +16,25 @@ export type WatchParts = {
 };
 
 /** The client's end of a watch. */
-export type Follower = {
+export type WatchCallbacks = {
   /** Returns false while the client has not read earlier answers. */
   readonly isReady: () => boolean;
   readonly onAnswer: (answer: unknown, index: number) => void;
-  /** The node has ended the watch. */
+  /** Called if the node ends the watch. */
   readonly onError: (error: unknown) => void;
 };
 
-/** `expectedClusterId`: the cluster that the client requires. */
+/** How long a watch waits for a leader, and the cluster that its client requires. */
 export type FollowOptions = WatchPatience & { readonly expectedClusterId?: string | undefined };
 
 export type Watch = {
-  /** The client has read the earlier answers. */
+  /** Call this when the client has read the earlier answers. */
   resume(): void;
-  /** The client does not watch any longer. */
+  /** Call this when the client stops watching. */
   end(): void;
 };
 
-/** All watches of one kind. */
+/** The open watches of one protocol. */
 export class OpenWatches {
   readonly #watches: CurrentWatches;
   readonly #node: WatchParts["node"];
@@ -50,15 +51,15 @@ export class OpenWatches {
     return this.#watches.size;
   }
 
-  /** Follows the answer of a query. The follower is called only after this has returned. */
-  follow(query: Call | Uint8Array, follower: Follower, options: FollowOptions): Watch {
+  /** Watches a query. The callbacks are never called before this method returns. */
+  follow(query: Call | Uint8Array, callbacks: WatchCallbacks, options: FollowOptions): Watch {
     const { clusterId } = this.#node;
     let latest: { readonly answer: unknown; readonly index: number } | undefined;
     const resume = (): void => {
-      if (latest === undefined || !follower.isReady()) return;
+      if (latest === undefined || !callbacks.isReady()) return;
       const { answer, index } = latest;
       latest = undefined;
-      follower.onAnswer(answer, index);
+      callbacks.onAnswer(answer, index);
     };
     const onAnswer = (answer: unknown, index: number): void => {
       // A watch that waits for its first answer can outlast the cluster of an ephemeral node.
@@ -74,7 +75,7 @@ export class OpenWatches {
     const onError = (error: unknown): void => {
       latest = undefined;
       release?.();
-      follower.onError(error);
+      callbacks.onError(error);
     };
     let stop: () => void;
     try {
@@ -94,14 +95,14 @@ export class OpenWatches {
     return { resume, end };
   }
 
-  /** Ends all watches, also later ones: their clients continue elsewhere. */
+  /** Ends all watches and refuses new watches, so that their clients continue at another node. */
   close(): void {
     this.#isClosed = true;
     this.#watches.failAll(serverClosing());
   }
 }
 
-/** Retryable, because the cluster may still run on other nodes. */
+/** The error is retryable, because the cluster may still run on other nodes. */
 function clusterLeft(clusterId: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_STALE_TOO_OLD",

@@ -1,5 +1,8 @@
-// TLS for either port: the node's certificate, a bound on unfinished handshakes, and the certificates of clients. These are checked
-// after the handshake, so that a rejected client receives the reason, and again while its connection is open.
+// TLS for either port: the node's certificate, a limit on unfinished handshakes, and the
+// certificates of clients.
+//
+// A client's certificate is checked after the handshake, so that a refused client receives the
+// reason. It is checked again while the connection is open.
 
 import type { Socket } from "node:net";
 import { type Server, type TlsOptions, TLSSocket } from "node:tls";
@@ -10,17 +13,17 @@ import type { Remote } from "../access/access-control.ts";
 
 const { object, optional, text } = shape;
 
-/** Accepts the option `tls` of a port. */
+/** Checks the option `tls` of a port. */
 export const tlsShape: shape.Shape = optional(
   object<CertificateSet>({ ca: optional(text), cert: text, key: text }),
 );
 
 type PortTlsParts<S> = {
   readonly createServer: (options: TlsOptions) => S;
-  /** Unfinished handshakes. Beyond it, the oldest one is closed. */
+  /** The limit of unfinished handshakes. Beyond it, the oldest handshake is closed. */
   readonly maxHandshakes: number;
   readonly handshakeMs: number;
-  /** Milliseconds since 1970. */
+  /** Returns the milliseconds since 1970, for the validity of certificates. */
   readonly wallClock?: (() => number) | undefined;
 };
 
@@ -30,7 +33,7 @@ export class PortTls<S extends Server> {
   readonly #trust: PeerTrust | undefined;
   readonly #wallClock: () => number;
   #inUse: { readonly tls: CertificateSet; readonly credentials: Credentials };
-  /** By address, the oldest first. */
+  /** The sockets in the handshake, by address. The oldest comes first. */
   readonly #handshakes = new Map<string, Socket>();
 
   /** Throws `QUORATE_TLS_UNUSABLE`. */
@@ -58,7 +61,7 @@ export class PortTls<S extends Server> {
     this.server.prependListener("secureConnection", (socket) =>
       this.#handshakes.delete(addressOf(socket)),
     );
-    // Before the listener of `node:tls`, which begins the handshake.
+    // This must run before the listener of `node:tls`, which begins the handshake.
     this.server.prependListener("connection", () => this.#refresh());
     this.server.on("connection", (socket: Socket) => {
       const address = addressOf(socket);
@@ -76,18 +79,20 @@ export class PortTls<S extends Server> {
     this.server.setSecureContext(credentials.tlsOptions);
   }
 
-  /** Selects again from the bundles, if one of their certificates has expired or become valid. */
+  /** Selects the certificates from their bundles again, if one has expired or become valid. */
   #refresh(): void {
     const { tls, credentials } = this.#inUse;
     if (!credentials.isOutdated(this.#wallClock())) return;
     try {
       this.replace(tls);
     } catch {
-      // The renewed certificate is unusable. As with unusable files, the previous one stays.
+      // The renewed certificate is unusable, so the previous certificate stays in use.
     }
   }
 
-  /** Closes the oldest connections that have not finished their handshake, until `keep` are left. */
+  /**
+   * Closes the oldest connections that have not finished their handshake, until `keep` are left.
+   */
   closeHandshakes(keep = 0): void {
     for (const [address, socket] of this.#handshakes) {
       if (this.#handshakes.size <= keep) return;
@@ -104,7 +109,8 @@ export class PortTls<S extends Server> {
       const refusal = trust.refusalOf(socket);
       const presented = trust.certificateOf(socket);
       if (refusal !== undefined || presented === undefined) return { refusal: refusal ?? "" };
-      // Node escapes line breaks within the values of a subject. The subject may be missing, contrary to its type.
+      // Node escapes line breaks within the values of a subject, so a value cannot forge a line.
+      // Contrary to its type, the subject may be missing.
       const names = (presented.subject ?? "").split("\n").filter((line) => line.startsWith("CN="));
       return { name: names.length === 1 ? names.join("").slice("CN=".length) : "" };
     };

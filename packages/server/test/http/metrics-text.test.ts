@@ -1,4 +1,4 @@
-// The text of `GET /metrics` is what the library of Prometheus writes.
+// `GET /metrics` has the same format as the output of the Prometheus library.
 
 import { Registry } from "@prometheus-io/client";
 import type { MetricValues } from "@quorate/node";

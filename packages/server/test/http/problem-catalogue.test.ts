@@ -1,4 +1,5 @@
-// The table of HTTP statuses: its entries fit the interface, and codes of applications have a description too.
+// The table of HTTP statuses: its entries fit the interface, and codes of applications have a
+// description too.
 
 import { expect, test } from "vitest";
 import {

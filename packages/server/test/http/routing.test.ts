@@ -165,19 +165,19 @@ describe.each(["with", "after", "in chunks after"])(
             .then(() => readJson(c)),
       ],
       ["Hono, and then readJson", (c) => c.req.text().then(() => readJson(c))],
-      ])("is read through %s", async (_way, read) => {
+    ])("is read through %s", async (_way, read) => {
       expect(await send("post", read)).toMatchObject({ status: 200, json: { read: { a: 1 } } });
     });
 
     test.each<[string, (c: Context) => Promise<unknown>]>([
-    ["readJson", readJson],
-    ["the raw request", (c) => c.req.raw.text()],
-  ])("cannot be read again after %s has read it, which is a defect", async (_way, first) => {
-    const reply = await send("post", (c) => first(c).then(() => readJson(c)));
-    expect(reply).toMatchObject({
-      status: 500,
-      defects: [{ message: "the route reads the body twice" }],
-    });
+      ["readJson", readJson],
+      ["the raw request", (c) => c.req.raw.text()],
+    ])("cannot be read again after %s has read it, which is a defect", async (_way, first) => {
+      const reply = await send("post", (c) => first(c).then(() => readJson(c)));
+      expect(reply).toMatchObject({
+        status: 500,
+        defects: [{ message: "the route reads the body twice" }],
+      });
     });
 
     test("is ignored for GET", async () => {

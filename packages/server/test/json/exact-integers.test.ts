@@ -1,4 +1,4 @@
-// Which numbers a JSON text may have: integers must come back as they are written.
+// JSON may have only integers that are returned exactly as they were written.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

@@ -1,4 +1,4 @@
-// Where a text stops being JSON: the scanner and JSON.parse must agree on what JSON is.
+// The position of a mistake in JSON. The scanner and `JSON.parse` must accept the same strings.
 
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

@@ -1,4 +1,4 @@
-// Data that JSON lacks has a form of its own in answers.
+// How answers represent data that JSON has no type for.
 
 import { expect, test } from "vitest";
 import { plainJson } from "../../src/json/json-value.ts";

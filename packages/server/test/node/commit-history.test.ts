@@ -1,4 +1,4 @@
-// For how long a member has been behind: answered from a bounded memory, or not at all.
+// The bounded history from which a leader computes how long a member has been behind.
 
 import { expect, test } from "vitest";
 import { CommitHistory } from "../../src/node/commit-history.ts";

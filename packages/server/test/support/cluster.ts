@@ -1,4 +1,5 @@
-// Three members with a replicated state and their client ports and HTTP handlers, in one process and in virtual time.
+// Three members with a replicated state and their client ports and HTTP handlers, in one process
+// and in virtual time.
 
 import { connect, type ConnectOptions, type StateClient } from "@quorate/client";
 import type { ByteChannelEvents } from "@quorate/client/internal";
@@ -82,7 +83,7 @@ export class Cluster {
   readonly connections: Connection[] = [];
   readonly clients: Client[] = [];
   #network = memoryNetwork();
-  /** Members that take bytes and requests, and answer nothing. */
+  /** The members that receive requests and never answer. */
   readonly #hanging = new Set<string>();
   readonly #ids = ["a", "b", "c"];
   #seed = 1;
@@ -138,12 +139,16 @@ export class Cluster {
   /** Ends a member with all its connections. */
   async kill(id: string): Promise<void> {
     this.#hanging.add(id);
-    for (const connection of this.connections)
+    for (const connection of this.connections) {
       if (connection.member === id) connection.cut("the process has ended");
+    }
     await this.member(id).node.close({ timeoutMs: 0 });
   }
 
-  /** From now on a member answers neither clients nor members, and closes no connection: its process is suspended. */
+  /**
+   * From now on a member answers neither clients nor members, and closes no connection: its process
+   * is suspended.
+   */
   suspend(id: string): void {
     this.#hanging.add(id);
     this.isolate(id);
@@ -181,7 +186,9 @@ export class Cluster {
     await this.settle(this.member("a").node.ready());
   }
 
-  /** Starts a member again, on an empty disk or on this one. It reaches no other member. */
+  /**
+   * Restarts a member on the given disk, or on an empty disk. It cannot reach the other members.
+   */
   async restartAlone(id: string, disk = memoryDisk()): Promise<void> {
     await this.kill(id);
     this.suspend(id);
@@ -241,7 +248,9 @@ export class Cluster {
       const caller = access.identify(tokenOf(c.req.raw), {}, c.req.raw.headers) as Caller;
       return answerClient(c, { caller, answers, streams });
     });
-    app.onError((error) => Promise.reject(error));
+    app.onError((error) => {
+      throw error;
+    });
     const handle = async (request: Request) => app.fetch(request);
     this.members.set(id, { node, disk, port, handle });
     this.#hanging.delete(id);

@@ -6,7 +6,9 @@ import { pipeline } from "node:stream/promises";
 
 type Handler = (request: Request) => Response | Promise<Response>;
 
-/** Returns a server that does not listen yet. A client that leaves cancels the body of its response. */
+/**
+ * Returns a server that does not listen yet. A client that leaves cancels the body of its response.
+ */
 export function httpServer(handle: Handler): Server {
   return createServer((incoming, outgoing) => void respond(handle, incoming, outgoing));
 }

@@ -1,4 +1,5 @@
-// Connections without sockets: the bytes of one end arrive at the other one a turn of the event loop later.
+// Connections without sockets: the bytes of one end arrive at the other one a turn of the event
+// loop later.
 
 import type { ByteChannel, ByteChannelEvents } from "@quorate/client/internal";
 
@@ -17,7 +18,7 @@ export type End = {
 export function pipe(events: { near(): ByteChannelEvents; far(): ByteChannelEvents }): {
   readonly near: End;
   readonly far: End;
-  /** Cuts the connection. Bytes that are under way are lost. */
+  /** Cuts the connection. Bytes in flight are lost. */
   readonly cut: (reason: string) => void;
 } {
   let isOpen = true;

@@ -8,11 +8,11 @@ import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { onTestFinished } from "vitest";
 import { type RunningService, serve, type ServeOptions } from "../../src/index.ts";
-import { type Shop, shop } from "./cluster.ts";
+import { shop } from "./cluster.ts";
 
 const ids = ["a", "b", "c"];
 
-/** `${origin}/a` is the member `a`. `${origin}/any` is one running member after the other. */
+/** `${origin}/a` leads to the member `a`. `${origin}/any` leads to the running members in turn. */
 export async function proxiedCluster(options: ServeOptions = {}, script = "") {
   const services = new Map<string, RunningService>();
   const proxy = createServer(forwardTo(services, script)).listen(0, "127.0.0.1");

@@ -1,4 +1,4 @@
-// A client that sends what a test likes, well-formed or not.
+// A client that sends any bytes, even malformed ones.
 
 import {
   type ByteChannelEvents,
@@ -58,7 +58,7 @@ export class RawClient {
     this.far = far;
   }
 
-  /** Connects to a member, and greets it unless the test does. */
+  /** Connects to a member, and sends a hello unless the test sends its own. */
   static async open(cluster: Cluster, { id = "a", greets = true } = {}): Promise<RawClient> {
     const client: RawClient = new RawClient(() => server);
     const server = cluster.member(id).port.accept(client.far.channel);

@@ -41,7 +41,9 @@ function redirectToLeader(c: Context, service: Service, error: unknown): Respons
     const noAddress = new QuorateError({
       code: "QUORATE_NO_LEADER",
       message: `${leaderId} leads, but ${nodeId} does not know the address of its HTTP interface.`,
-      hint: "Add the address http of every member to the members, or send the request to the leader.",
+      hint:
+        "Add the address http of every member to the members, " +
+        "or send the request to the leader.",
     });
     return problemResponse(c, service, noAddress);
   }
@@ -57,9 +59,10 @@ function redirectToLeader(c: Context, service: Service, error: unknown): Respons
     });
     return problemResponse(c, service, noLeader);
   }
+  const ownRole = `${nodeId} is a ${role} in term ${term}`;
   const notLeader = new QuorateError({
     code: "QUORATE_NOT_LEADER",
-    message: `${nodeId} is a ${role} in term ${term}; the leader is ${leader.id} at ${leader.http}.`,
+    message: `${ownRole}; the leader is ${leader.id} at ${leader.http}.`,
     hint: "Follow the Location header.",
     retryable: true,
   });

@@ -172,8 +172,8 @@ function readmissionOf(service: Service, id: string): MembershipChange {
   const incarnation = peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
   if (incarnation !== undefined) return { type: "readmit", id, incarnation };
   requireMember(service, id);
-  const message =
-    `${id} has not contacted the leader with a new store: ` + "there is nothing to readmit.";
+  const cause = `${id} has not contacted the leader with a new store`;
+  const message = `${cause}: there is nothing to readmit.`;
   throw requestError("QUORATE_CHANGE_REFUSED", message, { reason: "notReplaced" });
 }
 

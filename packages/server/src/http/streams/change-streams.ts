@@ -110,7 +110,7 @@ function firstPage(
   if (signal.aborted) return Promise.resolve(undefined);
   const { promise, resolve, reject } = Promise.withResolvers<unknown>();
   const onAbort = (): void => resolve(undefined);
-  const follower = {
+  const callbacks = {
     isReady: () => true,
     onAnswer(answer: unknown): void {
       onAnswer();
@@ -118,7 +118,7 @@ function firstPage(
     },
     onError: reject,
   };
-  const watch = watches.follow(call, follower, PATIENCE);
+  const watch = watches.follow(call, callbacks, PATIENCE);
   signal.addEventListener("abort", onAbort);
   return promise.finally(() => {
     watch.end();
