@@ -2,13 +2,13 @@
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { Activity, activityOf, DRAIN_MS } from "./activity.ts";
-import * as inputs from "./inputs.ts";
-import { oncePer, type PeriodOptions } from "./interval.ts";
-import { DEFAULT_TTL_MS, Lease, type LeaseParts, type LocksCaller } from "./lease.ts";
-import type { JobPage, LockPage } from "./queries.ts";
-import { jobMembers, type RunOptions, Runner, type Work } from "./runner.ts";
-import { state } from "./state.ts";
+import { Activity, activityOf, DRAIN_MS } from "./leases/activity.ts";
+import * as inputs from "./state/inputs.ts";
+import { oncePer, type PeriodOptions } from "./schedulers/interval.ts";
+import { DEFAULT_TTL_MS, Lease, type LeaseParts, type LocksCaller } from "./leases/lease.ts";
+import type { JobPage, LockPage } from "./state/queries.ts";
+import { jobMembers, type RunOptions, Runner, type Work } from "./jobs/runner.ts";
+import { state } from "./state/definition.ts";
 
 /** The options of `locks`. */
 export type LocksOptions = {

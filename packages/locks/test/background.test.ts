@@ -6,7 +6,7 @@ import { startNode } from "@quorate/node";
 import { createTask } from "node-cron";
 import { expect, onTestFinished, test } from "vitest";
 import { locks } from "../src/index.ts";
-import { coordinator } from "../src/node-cron.ts";
+import { coordinator } from "../src/schedulers/node-cron.ts";
 import { name, startNodeCron } from "./support/schedulers.ts";
 
 const file = fileURLToPath(new URL("fixtures/crashing-task.mjs", import.meta.url));

@@ -6,7 +6,7 @@ import { systemClock } from "@quorate/contracts";
 import { Cron } from "croner";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Locks, RunOptions } from "../src/index.ts";
-import { OncePer } from "../src/nestjs.ts";
+import { OncePer } from "../src/schedulers/nestjs.ts";
 import { settle, startCluster } from "./support/cluster.ts";
 import { decorate, startCroner, startNest, startNodeCron } from "./support/schedulers.ts";
 

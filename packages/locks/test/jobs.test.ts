@@ -2,7 +2,7 @@
 
 import { expect, test, vi } from "vitest";
 import type { JobRun, RunOptions } from "../src/index.ts";
-import { oncePer } from "../src/interval.ts";
+import { oncePer } from "../src/schedulers/interval.ts";
 import { pass, settle, start, startCluster } from "./support/cluster.ts";
 import { name, recordWork } from "./support/schedulers.ts";
 

@@ -6,11 +6,11 @@ import { Interval, Cron as NestCron, Timeout } from "@nestjs/schedule";
 import { Cron } from "croner";
 import type * as NodeCron from "node-cron";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { once } from "../src/croner.ts";
+import { once } from "../src/schedulers/croner.ts";
 import type { JobOptions, Locks } from "../src/index.ts";
-import { oncePer } from "../src/interval.ts";
-import { OncePer } from "../src/nestjs.ts";
-import { coordinator, runOf } from "../src/node-cron.ts";
+import { oncePer } from "../src/schedulers/interval.ts";
+import { OncePer } from "../src/schedulers/nestjs.ts";
+import { coordinator, runOf } from "../src/schedulers/node-cron.ts";
 import { pass, settle, start, startCluster } from "./support/cluster.ts";
 import {
   decorate,

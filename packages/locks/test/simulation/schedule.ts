@@ -8,7 +8,7 @@ import {
   type TimedAction,
 } from "@quorate/simulator";
 import { type IncompleteRun, locks } from "../../src/index.ts";
-import { oncePer } from "../../src/interval.ts";
+import { oncePer } from "../../src/schedulers/interval.ts";
 import type { Member } from "./holders.ts";
 
 const MINUTE_MS = 60_000;

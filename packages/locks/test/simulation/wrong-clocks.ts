@@ -4,7 +4,7 @@
 import { codeOf } from "@quorate/contracts";
 import { simulateApplication } from "@quorate/simulator";
 import { locks } from "../../src/index.ts";
-import { oncePer } from "../../src/interval.ts";
+import { oncePer } from "../../src/schedulers/interval.ts";
 import type { Member, Variant } from "./holders.ts";
 import { CALM_MS, EVERY_MS, jobCluster } from "./job-cluster.ts";
 

@@ -6,9 +6,9 @@ import { ScheduleModule } from "@nestjs/schedule";
 import { Cron, type CronOptions, scheduledJobs } from "croner";
 import { schedule, type TaskFn, type TaskOptions } from "node-cron";
 import { onTestFinished, vi } from "vitest";
-import { once } from "../../src/croner.ts";
+import { once } from "../../src/schedulers/croner.ts";
 import type { JobOptions, JobRun, Locks } from "../../src/index.ts";
-import { coordinator } from "../../src/node-cron.ts";
+import { coordinator } from "../../src/schedulers/node-cron.ts";
 import { start } from "./cluster.ts";
 
 export const name = "a:job";

@@ -4,10 +4,10 @@
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { TaskContext } from "node-cron";
 import { lastDueAt } from "./due-times.ts";
-import type { Locks } from "./locks.ts";
+import type { Locks } from "../locks.ts";
 import { findTask, type GetTasks, settingsOf, type Task } from "./node-cron-task.ts";
-import { isCausedByClose } from "./quiet-close.ts";
-import { Interruption, jobMembers, type JobOptions, type JobRun } from "./runner.ts";
+import { isCausedByClose } from "../jobs/quiet-close.ts";
+import { Interruption, jobMembers, type JobOptions, type JobRun } from "../jobs/runner.ts";
 
 /** The interface `RunCoordinator` of node-cron. */
 export type RunCoordinator = {

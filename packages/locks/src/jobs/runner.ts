@@ -3,7 +3,7 @@
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import * as inputs from "./inputs.ts";
+import * as inputs from "../state/inputs.ts";
 import {
   type Blocked,
   type IncompleteRun,
@@ -11,8 +11,8 @@ import {
   lockOfRun,
   type Started,
   type StartInput,
-} from "./jobs.ts";
-import { DEFAULT_TTL_MS, Lease, type LeaseParts, randomId } from "./lease.ts";
+} from "../state/jobs.ts";
+import { DEFAULT_TTL_MS, Lease, type LeaseParts, randomId } from "../leases/lease.ts";
 
 /** The options of a job. */
 export type JobOptions = Pick<JobRules, "noOverlap" | "maxAttempts"> & {

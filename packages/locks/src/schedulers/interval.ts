@@ -1,10 +1,10 @@
 // Jobs without a scheduler. The due time is the start of the current period.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import * as inputs from "./inputs.ts";
-import type { Locks } from "./locks.ts";
-import { quietOnClose } from "./quiet-close.ts";
-import { jobMembers, type JobOptions, type Work } from "./runner.ts";
+import * as inputs from "../state/inputs.ts";
+import type { Locks } from "../locks.ts";
+import { quietOnClose } from "../jobs/quiet-close.ts";
+import { jobMembers, type JobOptions, type Work } from "../jobs/runner.ts";
 
 /** The options of a job that runs once in each period. */
 export type PeriodOptions = JobOptions & {

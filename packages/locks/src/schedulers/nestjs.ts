@@ -5,10 +5,10 @@ import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import { CronTime } from "cron";
 import { lastDueAt, type NextDueAt, nextSecond } from "./due-times.ts";
-import * as inputs from "./inputs.ts";
-import type { Locks } from "./locks.ts";
-import { quietOnClose } from "./quiet-close.ts";
-import { jobMembers, type JobOptions, type RunOptions, type Work } from "./runner.ts";
+import * as inputs from "../state/inputs.ts";
+import type { Locks } from "../locks.ts";
+import { quietOnClose } from "../jobs/quiet-close.ts";
+import { jobMembers, type JobOptions, type RunOptions, type Work } from "../jobs/runner.ts";
 
 /** The options of `OncePer`. */
 export type OncePerOptions = JobOptions & {

@@ -6,9 +6,9 @@
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { Calls, Reads, Watches } from "@quorate/state";
 import type { Activity } from "./activity.ts";
-import type { ClaimInput } from "./inputs.ts";
-import type { Grant, WatchedClaim } from "./queue.ts";
-import type { state } from "./state.ts";
+import type { ClaimInput } from "../state/inputs.ts";
+import type { Grant, WatchedClaim } from "../state/queue.ts";
+import type { state } from "../state/definition.ts";
 
 type State = { readonly locks: typeof state };
 type Bounds = { readonly timeoutMs?: number; readonly signal?: AbortSignal };

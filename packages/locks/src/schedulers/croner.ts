@@ -2,9 +2,9 @@
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import { nextSecond } from "./due-times.ts";
-import type { Locks } from "./locks.ts";
-import { quietOnClose } from "./quiet-close.ts";
-import { jobMembers, type JobOptions, type JobRun, type RunOptions } from "./runner.ts";
+import type { Locks } from "../locks.ts";
+import { quietOnClose } from "../jobs/quiet-close.ts";
+import { jobMembers, type JobOptions, type JobRun, type RunOptions } from "../jobs/runner.ts";
 
 /** The part of a `Cron` that the guard uses. */
 export type CronerJob = {
