@@ -1,20 +1,26 @@
 // The API of locks, leadership and jobs. It is the same on a member of the cluster and on a client.
+// The methods check the user's arguments, and leave the work to leases/ and jobs/.
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { InternalCaller, LocksCaller } from "./caller.ts";
+import { jobMembers, type RunOptions, runOptions, type Work } from "./jobs/options.ts";
+import { guardPeriods, type PeriodOptions } from "./jobs/periods.ts";
+import { Runner } from "./jobs/runner.ts";
 import { Activity, activityOf, DRAIN_MS } from "./leases/activity.ts";
-import * as inputs from "./state/inputs.ts";
-import { oncePer, type PeriodOptions } from "./schedulers/interval.ts";
-import { DEFAULT_TTL_MS, Lease, type LeaseParts, type LocksCaller } from "./leases/lease.ts";
-import type { JobPage, LockPage } from "./state/queries.ts";
-import { jobMembers, type RunOptions, Runner, type Work } from "./jobs/runner.ts";
+import { DEFAULT_TTL_MS, Lease, type LeaseParts } from "./leases/lease.ts";
 import { state } from "./state/definition.ts";
+import * as inputs from "./state/inputs.ts";
+import type { JobInfo, JobPage, LockInfo, LockPage } from "./state/queries.ts";
 
 /** The options of `locks`. */
 export type LocksOptions = {
   /** The name of this process that operators see. Default: the id of the member, or "client". */
   readonly owner?: string;
-  /** The share of `ttlMs` by which a signal aborts early, for clocks of different speed and late timers: 0 to 0.5. Default 0.1. */
+  /**
+   * The share of `ttlMs` by which the signal of a lock aborts early, from 0 to 0.5. This margin
+   * covers late timers and clocks of different speed. Default 0.1.
+   */
   readonly maxClockDrift?: number;
   /** Default: the system's clock. */
   readonly clock?: Clock;
@@ -22,17 +28,20 @@ export type LocksOptions = {
 
 /** The options of one lock. */
 export type LockOptions = {
-  /** How long the lock outlives a holder that has died, from 100 ms to 24 hours. Default 10 000. */
+  /**
+   * How long the lock stays held after its holder has died, from 100 ms to 24 hours. Default
+   * 10 000.
+   */
   readonly ttlMs?: number;
-  /** Ends the waiting. For `lead`, it also ends the leadership. */
+  /** Ends the wait for the lock. For `lead`, it also ends the leadership. */
   readonly signal?: AbortSignal;
 };
 
 /** The options of `acquire`. */
 export type AcquireOptions = LockOptions & {
   /**
-   * The longest wait, from 0 on. The cluster has at least a second for its first answer, so 0 gets
-   * a free lock. Default: no limit.
+   * The longest wait in ms. The cluster always gets at least a second for its first response, so 0
+   * still acquires a free lock. Default: no limit.
    */
   readonly waitMs?: number | undefined;
 };
@@ -46,26 +55,36 @@ export type EveryOptions = Omit<PeriodOptions, "name"> & {
 /** A lock that is held, and renewed until it is released or lost. */
 export type Lock = AsyncDisposable & {
   readonly name: string;
-  /** A safe integer that is larger than every earlier token. Send it with writes, so that their receiver can reject lower ones. */
+  /**
+   * The fencing token: a safe integer that is larger than every earlier token. Send it with each
+   * write, so that the receiver can reject writes with lower tokens.
+   */
   readonly token: number;
   /**
-   * Aborted when the lock ends. Its reason has the code `QUORATE_LOCK_LOST`, `QUORATE_CLOSED`,
+   * Aborts when the lock ends. Its reason has the code `QUORATE_LOCK_LOST`, `QUORATE_CLOSED`,
    * `QUORATE_ABORTED` or `QUORATE_CLUSTER_CHANGED`.
    */
   readonly signal: AbortSignal;
-  /** Passes the lock on. Idempotent, and never rejects: if the cluster is unreachable, the lock expires. */
+  /**
+   * Passes the lock to the next waiter. Idempotent, and never rejects: if the cluster is
+   * unreachable, the lock expires.
+   */
   readonly release: () => Promise<void>;
 };
 
-/** Covers failures that a second attempt overcomes, such as an expired session. */
-const TRY_PATIENCE_MS = 1000;
-/** Limits the delay of a period after the wall clock was set, or the machine was suspended. */
+/** How long `tryAcquire` retries temporary failures, such as an expired session. */
+const TRY_RETRY_MS = 1000;
+/**
+ * The longest pause of the timer of `every`. It limits the delay of a run after the wall clock was
+ * set, or after the machine was suspended.
+ */
 const MAX_SLEEP_MS = 10_000;
 const { exactObject, is, optional } = shape;
 const lockMembers = { ttlMs: optional(inputs.ttlMs), signal: optional(shape.signal) };
 const shapes = {
   caller: is('a node or client whose state has "locks: locks.state"', (caller) => {
-    return (caller as Partial<LocksCaller> | undefined)?.call?.locks !== undefined; // any value may lack the members
+    // The cast is safe for any value, because each step tolerates a missing member.
+    return (caller as Partial<LocksCaller> | undefined)?.call?.locks !== undefined;
   }),
   locks: exactObject<LocksOptions>({
     owner: optional(inputs.text),
@@ -87,7 +106,8 @@ const shapes = {
 };
 
 /**
- * Returns the locks of a node or a client. Its state must contain `locks: locks.state`. Throws `QUORATE_ARGUMENT_INVALID`.
+ * Returns the locks of a node or a client. Its state must contain `locks: locks.state`. Throws
+ * `QUORATE_ARGUMENT_INVALID`.
  *
  * @example
  * await using lock = await locks(node).acquire("import", { ttlMs: 10_000 });
@@ -98,8 +118,14 @@ export function locks(caller: LocksCaller, options: LocksOptions = {}): Locks {
 /** The definition of the replicated state. */
 locks.state = state;
 
-/** Locks, leadership and jobs. Names have 1 to 256 characters; invalid arguments are rejected with `QUORATE_ARGUMENT_INVALID`. */
+/**
+ * Locks, leadership and jobs.
+ *
+ * The name of a lock has 1 to 256 characters, and the name of a job has 1 to 240. All methods
+ * reject invalid arguments with `QUORATE_ARGUMENT_INVALID`.
+ */
 export class Locks {
+  /** The clock from which the guards of schedulers read the time. */
   readonly clock: Clock;
   readonly #parts: LeaseParts;
   readonly #runner: Runner;
@@ -107,14 +133,19 @@ export class Locks {
   constructor(caller: LocksCaller, options: LocksOptions) {
     checkArgument(shapes.caller, "the first argument of locks", caller);
     checkArgument(shapes.locks, "options", options);
-    const { owner, clock = systemClock, maxClockDrift = 0.1 } = options;
+    const { owner = caller.id ?? "client", clock = systemClock, maxClockDrift = 0.1 } = options;
+    // `locks.state` has all commands of the definition. Only its type hides some of them.
+    const internalCaller = caller as InternalCaller;
+    const activity = new Activity(clock, activityOf(internalCaller, clock));
     this.clock = clock;
-    const activity = new Activity(clock, activityOf(caller, clock));
-    this.#parts = { caller, clock, maxClockDrift, activity, owner: owner ?? caller.id ?? "client" };
+    this.#parts = { caller: internalCaller, clock, maxClockDrift, activity, owner };
     this.#runner = new Runner(this.#parts);
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  /**
+   * Keeps Vue from wrapping this object in a proxy, through which private fields are not
+   * accessible.
+   */
   get [Symbol.toStringTag](): string {
     return "Locks";
   }
@@ -130,27 +161,36 @@ export class Locks {
    * permanent error of the node or client.
    */
   async acquire(name: string, options: AcquireOptions = {}): Promise<Lock> {
+    checkArgument(inputs.text, "name", name);
     checkArgument(shapes.acquire, "options", options);
-    const { waitMs = Number.POSITIVE_INFINITY, ...lockOptions } = options;
-    const lease = this.#lease(name, lockOptions);
+    const { waitMs = Number.POSITIVE_INFINITY } = options;
+    const lease = this.#lease(name, options);
     if (Number.isFinite(waitMs)) {
       lease.limitWait(waitMs);
     }
     return this.#wait(lease, options.signal);
   }
 
-  /** Returns the lock, or undefined if another owner holds it. Rejects like any call if the cluster does not answer. */
+  /**
+   * Returns the lock, or undefined if another owner holds it. If the cluster does not respond, it
+   * rejects like any other call.
+   */
   async tryAcquire(name: string, options: LockOptions = {}): Promise<Lock | undefined> {
-    return this.#acquire(this.#lease(name, options), false, options.signal);
+    checkArgument(inputs.text, "name", name);
+    checkArgument(shapes.lock, "options", options);
+    return this.#acquire(this.#lease(name, options), { waits: false, signal: options.signal });
   }
 
   /**
-   * Yields each time this process becomes the leader for a name. The leadership lasts until it is
-   * lost or released, even if the body of the loop returns earlier. The loop ends when `signal`
-   * aborts or the node or client is closed. It throws if the node fails, or if the client meets
-   * another cluster.
+   * Yields a lock each time this process becomes the leader for a name. The leadership lasts until
+   * it is lost or released, even if the body of the loop finishes earlier.
+   *
+   * The loop ends when `signal` aborts, or when the node or client is closed. It throws if the node
+   * fails, or if the client reaches another cluster.
    */
   async *lead(name: string, options: LockOptions = {}): AsyncGenerator<Lock, void, undefined> {
+    checkArgument(inputs.text, "name", name);
+    checkArgument(shapes.lock, "options", options);
     const stopped = this.#parts.caller.signal;
     const { activity } = this.#parts;
     const isOver = () => stopped.aborted || activity.isClosed || options.signal?.aborted === true;
@@ -159,13 +199,14 @@ export class Locks {
       const unlink = link(lease, options.signal);
       try {
         yield await this.#wait(lease);
-        if (lease.check())
+        if (lease.check()) {
           await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
+        }
       } catch (error) {
         if (!isOver()) throw error;
       } finally {
         unlink();
-        await this.#checked(lease.release());
+        await this.#checkLeasesAfter(lease.release());
       }
     }
     if (isQuorateError(stopped.reason)) throw stopped.reason;
@@ -182,8 +223,9 @@ export class Locks {
   every(name: string, options: EveryOptions, work: Work): void {
     checkArgument(inputs.jobName, "name", name);
     checkArgument(shapes.every, "options", options);
+    checkArgument(shape.callback, "work", work);
     const { signal, ...period } = options;
-    const guard = oncePer(this, { ...period, name }, work);
+    const guard = guardPeriods(this, { ...period, name }, work);
     const { activity, caller, clock } = this.#parts;
     const ended = AbortSignal.any([caller.signal, activity.draining, signal ?? caller.signal]);
     let cancelTimer = (): void => {};
@@ -198,12 +240,17 @@ export class Locks {
   }
 
   /**
-   * Runs `work` unless an instance has started this due time of the job, or a later one. Resolves
-   * with true if it ran here, and with false once `close()` was called. Rejects with the error of
-   * `work`, with `QUORATE_CLOCK_AHEAD`, with `QUORATE_JOB_BLOCKED`, or like any call if the cluster
-   * does not answer for `ttlMs`.
+   * Runs `work`, unless an instance has started this due time of the job or a later due time.
+   * Resolves with true if the work ran on this instance. Once `close()` was called, it resolves
+   * with false.
+   *
+   * Rejects with the error of `work`, with `QUORATE_CLOCK_AHEAD`, or with `QUORATE_JOB_BLOCKED`. If
+   * the cluster does not respond for `ttlMs`, it rejects like any other call.
    */
-  runOnce(name: string, options: RunOptions, work: Work): Promise<boolean> {
+  async runOnce(name: string, options: RunOptions, work: Work): Promise<boolean> {
+    checkArgument(inputs.jobName, "name", name);
+    checkArgument(runOptions, "options", options);
+    checkArgument(shape.callback, "work", work);
     return this.#runner.runOnce(name, options, work);
   }
 
@@ -214,32 +261,33 @@ export class Locks {
   async list(options: inputs.ListOptions = {}): Promise<LockPage> {
     checkArgument(shapes.list, "options", options);
     const { prefix, after, limit } = options;
-    return this.#checked(this.#parts.caller.read.locks.list({ prefix, after, limit }));
+    return this.#checkLeasesAfter(this.#parts.caller.read.locks.list({ prefix, after, limit }));
   }
 
   /** Returns a page of the jobs, each as `inspectJob` returns it, with `state` and `lastRun`. */
   async listJobs(options: inputs.ListOptions = {}): Promise<JobPage> {
     checkArgument(shapes.list, "options", options);
     const { prefix, after, limit } = options;
-    return this.#checked(this.#parts.caller.read.locks.listJobs({ prefix, after, limit }));
+    return this.#checkLeasesAfter(this.#parts.caller.read.locks.listJobs({ prefix, after, limit }));
   }
 
   /**
-   * Returns the owner of a lock, its token, its remaining time and the waiting owners; undefined if
-   * it is free. The remaining time does not pass while the cluster has no leader.
+   * Returns the owner of a lock, its token, its remaining time and the waiting owners. Returns
+   * undefined if the lock is free. The remaining time does not decrease while the cluster has no
+   * leader.
    */
-  async inspect(name: string) {
+  async inspect(name: string): Promise<LockInfo | undefined> {
     checkArgument(inputs.text, "name", name);
-    return this.#checked(this.#parts.caller.read.locks.get(name));
+    return this.#checkLeasesAfter(this.#parts.caller.read.locks.get(name));
   }
 
   /**
-   * Returns the latest due time of a job, its running runs and its last 32 incomplete runs;
-   * undefined if it never ran. `blockedForMs` is present if the job needs `resetJob`.
+   * Returns the latest due time of a job, its runs in progress and its last 32 incomplete runs.
+   * Returns undefined if the job never ran. `blockedForMs` is present if the job needs `resetJob`.
    */
-  async inspectJob(name: string) {
+  async inspectJob(name: string): Promise<JobInfo | undefined> {
     checkArgument(inputs.text, "name", name);
-    return this.#checked(this.#parts.caller.read.locks.job(name));
+    return this.#checkLeasesAfter(this.#parts.caller.read.locks.job(name));
   }
 
   /**
@@ -250,13 +298,15 @@ export class Locks {
    */
   async resetJob(name: string): Promise<boolean> {
     checkArgument(inputs.text, "name", name);
-    return this.#checked(this.#parts.caller.call.locks.resetJob({ name }));
+    return this.#checkLeasesAfter(this.#parts.caller.call.locks.resetJob({ name }));
   }
 
   /**
-   * Takes a lock from its holder, whose signal aborts. The lock passes on when the holder releases it or its time is over. With
-   * `immediately` it passes on at once, possibly before the signal aborts. Returns false if the lock was free.
-   * A service requires the role `admin`.
+   * Takes a lock from its holder, whose signal aborts. Returns false if the lock was free. A
+   * service requires the role `admin`.
+   *
+   * The lock passes on when the holder releases it, or when its time to live is over. With
+   * `immediately` it passes on at once, possibly before the holder's signal aborts.
    */
   async revoke(
     name: string,
@@ -265,13 +315,16 @@ export class Locks {
     checkArgument(inputs.text, "name", name);
     checkArgument(shapes.revoke, "options", options);
     const { immediately = false } = options;
-    return this.#checked(this.#parts.caller.call.locks.revoke({ name, immediately }));
+    return this.#checkLeasesAfter(this.#parts.caller.call.locks.revoke({ name, immediately }));
   }
 
   /**
-   * Starts no more jobs, and waits for the running ones for `timeoutMs` (default 10 000). Then it
-   * aborts all signals, leaves all queues and releases all locks of this object, which takes at
-   * most another second. The `close()` of a node or client does the same. Idempotent.
+   * Closes the locks and jobs of this object. The `close()` of a node or client does the same.
+   * Idempotent.
+   *
+   * No further job starts, and running jobs get `timeoutMs` (default 10 000) to finish. Then all
+   * signals abort, waiters leave their queues, and all locks are released. The releases take at
+   * most another second.
    */
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     checkArgument(shapes.close, "options", options);
@@ -283,29 +336,27 @@ export class Locks {
   }
 
   #lease(name: string, options: LockOptions): Lease {
-    checkArgument(inputs.text, "name", name);
-    checkArgument(shapes.lock, "options", options);
     return new Lease(this.#parts, { name, ttlMs: options.ttlMs ?? DEFAULT_TTL_MS });
   }
 
   async #wait(lease: Lease, signal?: AbortSignal): Promise<Lock> {
-    const lock = await this.#acquire(lease, true, signal);
+    const lock = await this.#acquire(lease, { waits: true, signal });
     if (lock === undefined) throw lease.signal.reason;
     return lock;
   }
 
   async #acquire(
     lease: Lease,
-    waits: boolean,
-    signal: AbortSignal | undefined,
+    { waits, signal }: { readonly waits: boolean; readonly signal: AbortSignal | undefined },
   ): Promise<Lock | undefined> {
     const unlink = link(lease, signal);
     const { acquire } = this.#parts.caller.call.locks;
-    const patienceMs = waits ? Infinity : TRY_PATIENCE_MS;
-    const asking = lease.obtain((bounds) => acquire({ ...lease.claim, waits }, bounds), patienceMs);
-    const { token } = await asking.finally(unlink);
+    const input = { ...lease.claim, waits };
+    const retryForMs = waits ? Number.POSITIVE_INFINITY : TRY_RETRY_MS;
+    const granting = lease.obtain((options) => acquire(input, options), retryForMs);
+    const { token } = await granting.finally(unlink);
     if (token === undefined) return undefined;
-    const release = () => this.#checked(lease.release());
+    const release = () => this.#checkLeasesAfter(lease.release());
     return {
       name: lease.claim.name,
       token,
@@ -315,12 +366,12 @@ export class Locks {
     };
   }
 
-  #checked<T>(result: Promise<T>): Promise<T> {
-    return this.#parts.activity.checked(result);
+  #checkLeasesAfter<T>(result: Promise<T>): Promise<T> {
+    return this.#parts.activity.checkLeasesAfter(result);
   }
 }
 
-/** Ends a lease when the signal aborts, until the returned function is called. */
+/** Ends a lease when the user's signal aborts. Returns a function that removes this link. */
 function link(lease: Lease, signal: AbortSignal | undefined): () => void {
   const abort = () => lease.end("QUORATE_ABORTED", "aborted by the caller's signal");
   if (signal?.aborted === true) abort();

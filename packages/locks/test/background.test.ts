@@ -1,4 +1,4 @@
-// Background tasks of node-cron. They run in a real process, and so in real time.
+// Background tasks of node-cron. They run in a real child process, so these tests use real time.
 
 import { fileURLToPath } from "node:url";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";

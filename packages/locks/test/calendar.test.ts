@@ -1,5 +1,5 @@
-// Summer time, months and weekdays. Each real scheduler runs in virtual time, and its guard must
-// name the time of each call as the due time, and the time of the call before as the previous one.
+// Summer time, months and weekdays. Each real scheduler runs in virtual time. Its guard must pass
+// the time of each call as `dueAt`, and the time of the previous call as `previousDueAt`.
 
 import { Cron as NestCron } from "@nestjs/schedule";
 import { systemClock } from "@quorate/contracts";
@@ -21,7 +21,10 @@ const schedulers: Record<string, Scheduler> = {
     startNest(locks, [NestCron(pattern, { timeZone }), OncePer()], () => {}),
 };
 
-/** Changes of the clocks. Lord Howe moves by half an hour, Santiago at midnight. */
+/**
+ * Days on which summer time begins or ends. Lord Howe shifts by half an hour, and Santiago shifts
+ * at midnight.
+ */
 const changes = [
   ["Europe/London", "2027-03-28T01:00Z"],
   ["Europe/London", "2027-10-31T01:00Z"],
@@ -57,7 +60,10 @@ async function observe(begin: (locks: Locks) => unknown, from: number, forMs: nu
   return { calls, expected };
 }
 
-/** Croner wakes every 30 seconds. Skipping the time between its runs saves a minute. */
+/**
+ * Runs a job of Croner until `end`, and skips the time between its runs. Croner wakes every 30
+ * seconds, and simulating each of these timers would take a minute.
+ */
 async function runCroner(job: Cron, end: number): Promise<void> {
   for (let next = Number(job.nextRun()); next < end; next = Number(job.nextRun())) {
     vi.setSystemTime(next - 60_000);

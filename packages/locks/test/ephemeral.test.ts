@@ -70,7 +70,7 @@ test("the holder of a lost cluster ends before the next one begins, with a highe
   expect(next.token).toBeGreaterThan(old.token);
 });
 
-test("a loop of leaderships goes on in the new cluster", async () => {
+test("a loop of leaderships continues in the new cluster", async () => {
   const { node, loseCluster } = await startCluster();
   const leaderships = locks(node).lead("poller", { ttlMs: 2000 });
   await settle(leaderships.next());

@@ -163,7 +163,7 @@ test("a reset changes nothing in a job that is not blocked", async () => {
   expect(await settle(a.locks.runOnce(name, early, () => {}))).toBe(false);
 });
 
-test("a run of the future that finishes after the reset hides no later report", async () => {
+test("a run with a future due time that finishes after the reset hides no later report", async () => {
   const { a } = await startCluster();
   const { startRun, finishRun } = a.node.call.locks;
   a.ahead.wallMs = YEAR_MS;

@@ -57,7 +57,7 @@ test("a waiter that was cut off gets the lock at once, not at its next renewal",
 });
 
 test.each([1, 2, 3, 4, 5].flatMap((seed) => [["a", seed] as const, ["b", seed] as const]))(
-  "when holder %s is cut off, its signal aborts, and then another holds within the time to live plus a second (seed %i)",
+  "the cut-off holder %s aborts, and then another holds within ttlMs plus a second (seed %i)",
   async (id, seed) => {
     const cluster = await startCluster(seed);
     const aborted = vi.fn<() => void>();

@@ -1,5 +1,5 @@
-// The README says what each option of each scheduler means on several instances. A new version of a
-// scheduler must not add an option that nobody has examined.
+// The README says what each option of each scheduler means on several instances. This test fails if
+// a new version of a scheduler adds an option that the README does not list.
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";

@@ -1,4 +1,5 @@
-// Tokens and locks in a cluster that is restored from a backup, or recovered from the disk of one member.
+// Tokens and locks in a cluster that is restored from a backup, or recovered from the disk of one
+// member.
 
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import {
@@ -10,6 +11,7 @@ import {
 } from "@quorate/node";
 import { beforeEach, expect, test, vi } from "vitest";
 import { locks } from "../src/index.ts";
+import { definition } from "../src/state/definition.ts";
 import { pass, settle, start } from "./support/cluster.ts";
 
 const DAY_MS = 86_400_000;
@@ -20,13 +22,14 @@ beforeEach(() => {
   return () => void vi.useRealTimers();
 });
 
-/** Sets the clock and starts a cluster of one member: an empty one, or a restored one. */
+/** Sets the clock and starts a cluster of one member: empty, or with the data `beginning`. */
 async function startAt(now: number, beginning?: ClusterData) {
   vi.setSystemTime(now);
   const disk = memoryDisk();
   const stores = () => ({ storage: memoryLogStorage(disk), snapshots: memorySnapshotStore(disk) });
-  if (beginning !== undefined)
+  if (beginning !== undefined) {
     await settle(writeNewCluster(beginning, { clusterName: "test", nodeId: "a" }, stores()));
+  }
   const { storage, snapshots: store } = stores();
   const place = {
     id: "a",
@@ -35,14 +38,12 @@ async function startAt(now: number, beginning?: ClusterData) {
     snapshots: { store },
     transport: memoryNetwork().transport("a"),
   };
-  const node = await settle(
-    startNode({ cluster: "test", state: { locks: locks.state }, ...place }),
-  );
+  const node = await settle(startNode({ cluster: "test", state: { locks: definition }, ...place }));
   await settle(node.ready());
   const take = async (name: string) => (await locks(node).acquire(name)).token;
   return {
     node,
-    /** Returns a token. */
+    /** Acquires a lock and returns its token. */
     take: () => settle(take("first")),
     async backUp(): Promise<ClusterData> {
       const source = await settle(node.openSnapshot());
@@ -56,14 +57,14 @@ async function startAt(now: number, beginning?: ClusterData) {
         },
       });
     },
-    /** Returns a copy of the disk, as a member has it that receives nothing from now on. */
+    /** Returns a copy of the disk, like the disk of a member that is cut off from now on. */
     copyDisk(): Promise<ClusterData> {
       const copy = structuredClone(disk);
       return settle(
         readClusterData({ storage: memoryLogStorage(copy), snapshots: memorySnapshotStore(copy) }),
       );
     },
-    /** Grants 100 locks at a time of its clock, and stops. Returns the highest token. */
+    /** Sets the clock to `lostAt`, grants 100 locks, and stops. Returns the highest token. */
     async loseAt(lostAt: number): Promise<number> {
       vi.setSystemTime(lostAt);
       const tokens = await settle(
@@ -102,7 +103,7 @@ test.each(clocks)(
     await lost.take();
     const backup = await lost.backUp();
     await lost.loseAt(start);
-    // The clock of the first one is corrected after the restore.
+    // The clock of the first restored cluster is corrected after its restore.
     const highest = await (await startAt(now, backup)).loseAt(start + YEAR_MS);
     expect(await (await startAt(now + 1000, backup)).loseAt(now)).toBeGreaterThan(highest + 100);
   },

@@ -33,7 +33,7 @@ const asTask = (work: Work): NodeCron.TaskFn => {
   return (context) => work({ ...runOf(context), dueAt: Number(context.date) });
 };
 
-/** Each fires at the even seconds from 4000 on. */
+/** Each scheduler fires at every even second, beginning 4000 ms after the start. */
 const schedulers: Record<string, Scheduler> = {
   "node-cron": (locks, work, { exclusive = false, job = {} }) =>
     startNodeCron(locks, { pattern, noOverlap: exclusive, job }, asTask(work)),
@@ -275,7 +275,7 @@ describe("croner", () => {
     expect(caught.mock.calls).toEqual([[new Error("no paper"), job]]);
   });
 
-  test("without catch, an outage of the cluster is no unhandled rejection", async () => {
+  test("without catch, an outage of the cluster causes no unhandled rejection", async () => {
     const { b } = await startCluster();
     const onError = vi.fn<(error: unknown) => void>();
     b.isolate();
@@ -319,7 +319,7 @@ describe("NestJS", () => {
     await expect(call([OncePer()])).rejects.toThrow("has no schedule");
   });
 
-  test("a call outside the schedule is refused, not skipped in silence", async () => {
+  test("a call outside the schedule is refused, not skipped silently", async () => {
     const { locks } = (await startCluster()).a;
     const decorators = [NestCron("0 12 * * *", { timeZone: "UTC" }), OncePer()];
     const service = new (decorate(locks, decorators, () => {}))();

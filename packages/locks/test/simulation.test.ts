@@ -1,7 +1,8 @@
-// Locks and jobs in the simulator, and planted mistakes that it must find. `pnpm nightly` runs the long versions.
+// Locks and jobs in the simulator, and planted mistakes that it must find. `pnpm nightly` runs the
+// long versions.
 
 import { expect, test, vi } from "vitest";
-import { locks } from "../src/index.ts";
+import { definition } from "../src/state/definition.ts";
 import { simulateHolders, type Variant } from "./simulation/holders.ts";
 import { simulateJobRules } from "./simulation/job-rules.ts";
 import { simulateSchedule } from "./simulation/schedule.ts";
@@ -10,9 +11,9 @@ import { simulateWrongClocks } from "./simulation/wrong-clocks.ts";
 vi.setConfig({ testTimeout: 0 });
 const isCi = process.env["CI"] === "true";
 const seeds = (length: number) => Array.from({ length }, (_, at) => at + 1);
-const { commands } = locks.state;
+const { commands } = definition;
 const withCommands = (changed: Partial<typeof commands>) => ({
-  ...locks.state,
+  ...definition,
   commands: { ...commands, ...changed },
 });
 

@@ -3,6 +3,7 @@
 import { defineState, localState } from "@quorate/state";
 import { expect, test } from "vitest";
 import { locks } from "../src/index.ts";
+import { definition } from "../src/state/definition.ts";
 
 const guarded = defineState({
   tables: { ...locks.state.tables },
@@ -11,15 +12,15 @@ const guarded = defineState({
       locks.state.commands.check(tables, { name: "x", token }, context),
   },
 });
-/** Acquires a lock whose claims are due, before the leader has deleted them. */
+/** Acquires a lock whose claims have expired, before the leader has deleted them. */
 const overdue = defineState({
-  tables: { ...locks.state.tables },
+  tables: { ...definition.tables },
   commands: {
     acquire(tables, _input: undefined, context) {
       for (const [key, stored] of Array.from(tables.lockClaims.entries())) {
         tables.lockClaims.set(key, stored, { ttlMs: 0 });
       }
-      return locks.state.commands.acquire(tables, { ...claim, id: "next" }, context);
+      return definition.commands.acquire(tables, { ...claim, id: "next" }, context);
     },
   },
 });
@@ -28,7 +29,7 @@ const numbers = (length: number) => Array.from({ length }, (_, at) => at + 1);
 
 function start() {
   const time = { now: 1.9e12 };
-  const local = localState({ locks: locks.state, guarded, overdue }, { now: () => time.now });
+  const local = localState({ locks: definition, guarded, overdue }, { now: () => time.now });
   const tokenOf = async (name: string) =>
     Number((await local.call.locks.acquire({ ...claim, name })).token);
   return { ...local, time, tokenOf };

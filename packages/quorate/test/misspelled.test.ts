@@ -1,4 +1,5 @@
-// A misspelled option would be ignored, so every options object refuses names that it lacks.
+// Every options object rejects unknown names, because a misspelled option would otherwise be
+// ignored.
 
 import { expect, onTestFinished, test } from "vitest";
 import { once } from "../src/croner.ts";
@@ -10,7 +11,7 @@ import { coordinator } from "../src/node-cron.ts";
 const state = { locks: locks.state };
 const typo: object = { timeout: 5 };
 const work = () => {};
-const claim = { name: "x", id: "1" };
+const lock = { name: "x" };
 const refusal = {
   code: "QUORATE_ARGUMENT_INVALID",
   message: expect.stringMatching(/^a property of options must be "\w+".*, not "timeout"/),
@@ -49,8 +50,8 @@ test("the error lists the options of the method that was called", async () => {
 
 test.for<(node: StateNode<typeof state>) => unknown>([
   (node) => locks(node, typo),
-  (node) => node.call.locks.release(claim, typo),
-  (node) => node.batch((call) => [call.locks.release(claim)], typo),
+  (node) => node.call.locks.revoke(lock, typo),
+  (node) => node.batch((call) => [call.locks.revoke(lock)], typo),
   (node) => node.read.locks.get("x", typo),
   (node) => node.watch.locks.get("x", typo),
   (node) => node.changes.locks.lockJobs(typo),
@@ -72,8 +73,8 @@ const endpoint = "http://127.0.0.1:1";
 const newClient = () => connect<typeof state>({ endpoints: [endpoint], timeoutMs: 0 });
 
 test.for<(client: ReturnType<typeof newClient>) => unknown>([
-  (client) => client.call.locks.release(claim, typo),
-  (client) => client.batch((call) => [call.locks.release(claim)], typo),
+  (client) => client.call.locks.revoke(lock, typo),
+  (client) => client.batch((call) => [call.locks.revoke(lock)], typo),
   (client) => client.read.locks.get("x", typo),
   (client) => client.watch.locks.get("x", typo),
   (client) => client.changes.locks.lockJobs(typo),
@@ -88,7 +89,7 @@ test("one object with a signal and a timeout serves calls, reads and watches", a
   const node = await startAlone();
   const bounds = { signal: new AbortController().signal, timeoutMs: 60_000 };
   await node.ready(bounds);
-  await node.call.locks.release(claim, bounds);
+  await node.call.locks.revoke(lock, bounds);
   expect(await node.read.locks.get("x", bounds)).toBeUndefined();
   expect(await node.watch.locks.get("x", bounds).next()).toMatchObject({ done: false });
 });

@@ -1,13 +1,16 @@
-// Closing aborts a run that takes too long, and its work then usually throws. A scheduler would log
-// that as a failure, and croner would end the process. The next run reports the interruption.
+// Keeps the errors that closing causes away from the scheduler.
+//
+// Closing aborts a run that takes too long, and the work of that run then usually throws. A
+// scheduler would log this as a failure, and Croner would end the process. No information is lost:
+// the next run reports the interruption.
 
 import { codeOf } from "@quorate/contracts";
-import type { JobRun, Work } from "./runner.ts";
+import type { JobRun, Work } from "./options.ts";
 
-/** Ends the search in causes that contain themselves. */
+/** The largest number of causes to follow, because a chain of causes can be circular. */
 const MAX_CAUSES = 8;
 
-/** Returns work that does not throw an error which closing has caused. */
+/** Wraps the work of a job, so that it ignores errors that closing has caused. */
 export function quietOnClose(work: Work): Work {
   return async (run) => {
     try {
@@ -18,7 +21,10 @@ export function quietOnClose(work: Work): Work {
   };
 }
 
-/** Returns true if closing has aborted the run, and the error or one of its causes says so. */
+/**
+ * Returns true if closing has aborted the run, and the error or one of its causes has the code
+ * `QUORATE_CLOSED`.
+ */
 export function isCausedByClose(error: unknown, { signal }: JobRun): boolean {
   if (!signal.aborted || codeOf(signal.reason) !== "QUORATE_CLOSED") return false;
   let cause = error;

@@ -1,9 +1,9 @@
-// The caller's side of jobs: asks for a due time, runs the work under the lock of the run, and
-// repeats the interrupted runs of other instances. jobs.ts contains the rules of the cluster.
+// The caller's side of jobs: requests a due time, runs the work under the lock of the run, and
+// repeats the interrupted runs of other instances. state/jobs.ts contains the rules of the cluster.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
-import * as inputs from "../state/inputs.ts";
+import type { CallOptions } from "../caller.ts";
+import { DEFAULT_TTL_MS, Lease, type LeaseParts, randomId } from "../leases/lease.ts";
 import {
   type Blocked,
   type IncompleteRun,
@@ -12,82 +12,29 @@ import {
   type Started,
   type StartInput,
 } from "../state/jobs.ts";
-import { DEFAULT_TTL_MS, Lease, type LeaseParts, randomId } from "../leases/lease.ts";
+import type { RunOptions, Work } from "./options.ts";
 
-/** The options of a job. */
-export type JobOptions = Pick<JobRules, "noOverlap" | "maxAttempts"> & {
-  /** How long a run outlives an instance that has died, from 100 ms to 24 hours. Default 10 000. */
-  readonly ttlMs?: number;
-  /**
-   * Called at least once for each incomplete run, by the instance that starts a later one. Must not
-   * throw. Default: prints it.
-   */
-  readonly onIncomplete?: (run: IncompleteRun & { readonly name: string }) => void;
-  /** Called with errors that no caller awaits, as those of a repeated run. Default: prints them. */
-  readonly onError?: (error: unknown) => void;
-};
-
-/** The options of one run of a job. */
-export type RunOptions = JobOptions &
-  JobRules & {
-    /** The scheduled time in ms since 1970. It identifies the run, so all instances must agree. */
-    readonly dueAt: number;
-    /** The scheduled time before `dueAt`. Without it, missed due times are not reported. */
-    readonly previousDueAt?: number | undefined;
-    /** Runs the work here in any case, and uses up no due time. `noOverlap` sees the run. */
-    readonly isManual?: boolean;
-    /** Called if `noOverlap` skips the due time, on the first instance that asks for it. */
-    readonly onOverlap?: () => void;
-    /** Called before the work with the number of runs that `maxRuns` still allows. */
-    readonly onRunsLeft?: (runsLeft: number) => void;
-  };
-
-/** The lock of a run, and its due time in ms since 1970. */
-export type JobRun = {
-  readonly token: number;
-  readonly signal: AbortSignal;
-  readonly dueAt: number;
-  /** 1, or more if `maxAttempts` repeats an interrupted run. */
-  readonly attempt: number;
-};
-
-/** The work of a job. */
-export type Work = (run: JobRun) => unknown;
-
-/** The work of a guard throws this if its scheduler has dropped the run. */
+/**
+ * Thrown by the work of a guard if its scheduler has dropped the run. The run then counts as
+ * interrupted, not as failed.
+ */
 export class Interruption extends Error {}
 
 type Request = { readonly name: string; readonly options: RunOptions; readonly work: Work };
 
 /** The clocks of the instances may differ by this much without the loss of a due time. */
 const MAX_CLOCK_OFFSET_MS = 2000;
+/** Keeps the lock of a manual run within 256 characters, even if the job's name has 240. */
+const MANUAL_SUFFIX_LENGTH = 14;
 
-const { callback, exactObject, flag, optional } = shape;
-/** The shapes of `JobOptions`. Guards add those of their own options. */
-export const jobMembers = {
-  ttlMs: optional(inputs.ttlMs),
-  noOverlap: inputs.jobRules.noOverlap,
-  maxAttempts: inputs.jobRules.maxAttempts,
-  onIncomplete: optional(callback),
-  onError: optional(callback),
-};
-const runOptions = exactObject<RunOptions>({
-  ...jobMembers,
-  ...inputs.jobRules,
-  dueAt: inputs.natural,
-  previousDueAt: optional(inputs.natural),
-  isManual: optional(flag),
-  onOverlap: optional(callback),
-  onRunsLeft: optional(callback),
-});
-
+/** Starts the runs of one `Locks` object. */
 export class Runner {
   readonly #parts: LeaseParts;
-  /** The locks of the runs for which this instance has no answer yet. */
-  readonly #asked = new Set<string>();
+  /** The locks of the runs that this instance has requested, and that are not decided yet. */
+  readonly #requestedLocks = new Set<string>();
   /** The locks of the runs that this instance executes, or is ready to repeat. */
-  readonly #attended = new Set<string>();
-  /** For each job with `noOverlap`, the time at which its last run on this instance has ended. */
+  readonly #handledLocks = new Set<string>();
+  /** For each job with `noOverlap`, the time at which its last run on this instance ended. */
   readonly #busyUntil = new Map<string, number>();
 
   constructor(parts: LeaseParts) {
@@ -96,9 +43,6 @@ export class Runner {
 
   /** See `Locks.runOnce`. */
   async runOnce(name: string, options: RunOptions, work: Work): Promise<boolean> {
-    checkArgument(inputs.jobName, "name", name);
-    checkArgument(runOptions, "options", options);
-    checkArgument(callback, "work", work);
     const { activity } = this.#parts;
     if (options.isManual === true && !activity.startsRuns) {
       const message = `job "${name}" does not start, because its node, client or locks are closing`;
@@ -113,12 +57,13 @@ export class Runner {
   async #start(request: Request): Promise<boolean> {
     const { name, options } = request;
     const { dueAt, ttlMs = DEFAULT_TTL_MS } = options;
-    const manualLock = options.isManual === true ? `${name}@${randomId().slice(-14)}` : undefined;
+    const manualLock = options.isManual === true ? newManualLock(name) : undefined;
     const lease = new Lease(this.#parts, { name: lockOfRun(name, { dueAt, manualLock }), ttlMs });
     const previousDueAt = this.#previousDueAt(request);
     const input = { ...lease.claim, ...rulesOf(options), name, dueAt, previousDueAt, manualLock };
-    const started = await this.#ask(lease, input);
+    const started = await this.#requestStart(lease, input);
     const { token, repeatable = [] } = started;
+    // Be ready to repeat each unfinished run, except the run that this call executes itself.
     for (const other of repeatable) {
       if (token === undefined || other !== dueAt) {
         this.#standBy({ ...request, options: { ...options, dueAt: other } });
@@ -132,34 +77,42 @@ export class Runner {
     return true;
   }
 
-  async #ask(lease: Lease, input: StartInput): Promise<Started> {
+  /** Sends `startRun` until the cluster has granted or skipped the due time. */
+  async #requestStart(lease: Lease, input: StartInput): Promise<Started> {
     const { activity, caller, clock } = this.#parts;
     const previousLock = lockOfRun(input.name, { dueAt: input.previousDueAt });
     const previousAgeMs = Math.max(0, clock.wallTime() - input.previousDueAt);
     const awaitsUntilMs = clock.now() + MAX_CLOCK_OFFSET_MS - previousAgeMs;
-    this.#asked.add(lease.claim.name);
-    // A call without an answer may have started the run, so it is repeated even while closing.
+    this.#requestedLocks.add(lease.claim.name);
+    // While closing, give up only if the cluster has told this instance to wait. A call without a
+    // response may have started the run, so that call is repeated.
     let wasToldToWait = false;
     try {
-      return await lease.obtain(async (bounds): Promise<Started> => {
+      return await lease.obtain(async (callOptions): Promise<Started> => {
         if (wasToldToWait && !activity.startsRuns) return {};
         wasToldToWait = false;
-        // After an election, the repeated calls of this instance arrive in any order.
-        const awaitsPrevious = clock.now() < awaitsUntilMs || this.#asked.has(previousLock);
-        const answer = await caller.call.locks.startRun({ ...input, awaitsPrevious }, bounds);
+        // Let the previous due time start first. An instance with a slower clock may still request
+        // it. So may this instance, because its calls arrive in any order after an election.
+        const awaitsPrevious =
+          clock.now() < awaitsUntilMs || this.#requestedLocks.has(previousLock);
+        const answer = await caller.call.locks.startRun({ ...input, awaitsPrevious }, callOptions);
         wasToldToWait = answer.retryInMs !== undefined;
         return answer;
       }, input.ttlMs);
     } catch (error) {
-      // Closing skips a due time. The scheduler must not log that as a failure.
+      // A due time that fails during closing is skipped. The scheduler must not log it as a
+      // failure.
       if (!activity.startsRuns && input.manualLock === undefined) return {};
-      return explainBlock(error);
+      throw explainBlock(error);
     } finally {
-      this.#asked.delete(lease.claim.name);
+      this.#requestedLocks.delete(lease.claim.name);
     }
   }
 
-  /** Returns 0 for a due time that the scheduler has skipped because of this instance's run. */
+  /**
+   * Returns the previous due time for the report of missed runs. Returns 0 if that due time fell
+   * into a run of this instance: the scheduler has then skipped it on purpose.
+   */
   #previousDueAt({ name, options }: Request): number {
     const { previousDueAt = 0 } = options;
     return previousDueAt > (this.#busyUntil.get(name) ?? 0) ? previousDueAt : 0;
@@ -171,7 +124,7 @@ export class Runner {
     const { token, attempt = 1, incomplete = [] } = started;
     let hasFailed = false;
     let isDropped = false;
-    this.#attended.add(lease.claim.name);
+    this.#handledLocks.add(lease.claim.name);
     try {
       notify(options, started);
       for (const found of incomplete) {
@@ -187,7 +140,7 @@ export class Runner {
         void lease.release();
       }
       const isRecorded = await this.#finish(lease, { name, hasFailed });
-      this.#attended.delete(lease.claim.name);
+      this.#handledLocks.delete(lease.claim.name);
       if (options.noOverlap === true) {
         this.#busyUntil.set(name, this.#parts.clock.wallTime());
       }
@@ -197,12 +150,18 @@ export class Runner {
     }
   }
 
-  /** Returns false if the lock was lost first. The run then counts as interrupted. */
+  /**
+   * Records the end of a run. Returns false if the lock was lost first, so that the run counts as
+   * interrupted.
+   */
   async #finish(lease: Lease, run: { readonly name: string; readonly hasFailed: boolean }) {
     const { caller, activity } = this.#parts;
     const input = { ...run, id: lease.claim.id };
     try {
-      await activity.checked(lease.send((bounds) => caller.call.locks.finishRun(input, bounds)));
+      const finishing = lease.send((callOptions) =>
+        caller.call.locks.finishRun(input, callOptions),
+      );
+      await activity.checkLeasesAfter(finishing);
       lease.end("QUORATE_LOCK_LOST", "the run has finished");
       return true;
     } catch {
@@ -216,7 +175,7 @@ export class Runner {
     const { activity, caller } = this.#parts;
     const { maxAttempts = 1, onError = console.error } = request.options;
     const lock = lockOfRun(request.name, request.options);
-    if (maxAttempts === 1 || this.#attended.has(lock)) return;
+    if (maxAttempts === 1 || this.#handledLocks.has(lock)) return;
     if (!activity.startsRuns || caller.signal.aborted) return;
     const repetition = this.#repeat(request, lock).catch((error: unknown) => {
       if (!activity.isClosed && !caller.signal.aborted) {
@@ -231,19 +190,22 @@ export class Runner {
     const { name, options } = request;
     const lease = new Lease(this.#parts, { name: lock, ttlMs: options.ttlMs ?? DEFAULT_TTL_MS });
     const input = { ...lease.claim, ...rulesOf(options), name, dueAt: options.dueAt };
-    this.#attended.add(lock);
+    this.#handledLocks.add(lock);
+    const sendRepeat = async (callOptions: CallOptions): Promise<Started> =>
+      activity.startsRuns ? caller.call.locks.repeatRun(input, callOptions) : {};
     const started = await lease
-      .obtain(
-        async (bounds): Promise<Started> =>
-          activity.startsRuns ? caller.call.locks.repeatRun(input, bounds) : {},
-        Number.POSITIVE_INFINITY,
-      )
-      .finally(() => this.#attended.delete(lock));
+      .obtain(sendRepeat, Number.POSITIVE_INFINITY)
+      .finally(() => this.#handledLocks.delete(lock));
     const { token } = started;
     if (token === undefined) return;
     const repeated = { ...request, options: { ...options, isManual: false } };
     await this.#execute(repeated, lease, { ...started, token });
   }
+}
+
+/** Returns a new name for the lock of a run outside the schedule. */
+function newManualLock(jobName: string): string {
+  return `${jobName}@${randomId().slice(-MANUAL_SUFFIX_LENGTH)}`;
 }
 
 function rulesOf({ noOverlap, maxAttempts, maxRuns, minGapMs }: JobRules): JobRules {
@@ -259,15 +221,18 @@ function notify({ onOverlap, onRunsLeft }: RunOptions, { overlaps, runsLeft }: S
   }
 }
 
-/** A scheduler usually only prints its errors, so the message must contain the cause. */
-function explainBlock(error: unknown): never {
-  if (!isQuorateError(error) || error.code !== "QUORATE_JOB_BLOCKED") throw error;
+/**
+ * Returns the refusal `QUORATE_JOB_BLOCKED` with its facts in the message, because a scheduler
+ * usually prints only the message. Returns any other error unchanged.
+ */
+function explainBlock(error: unknown): unknown {
+  if (!isQuorateError(error) || error.code !== "QUORATE_JOB_BLOCKED") return error;
   const details = error.details["refusal"] as Blocked; // the facts of this refusal
   const message =
     `job "${details.name}" is blocked: a wrong clock has started its due time ` +
     `${new Date(details.latestDueAt).toISOString()}, ` +
     `and the leader's clock now shows ${new Date(details.now).toISOString()}`;
-  throw new QuorateError({ code: error.code, message, details, cause: error });
+  return new QuorateError({ code: error.code, message, details, cause: error });
 }
 
 function printIncomplete(run: IncompleteRun & { readonly name: string }): void {

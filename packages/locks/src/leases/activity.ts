@@ -1,26 +1,39 @@
-// The leases and runs in progress of one node, client or `Locks` object, and how they end when it
-// is closed:
+// Tracks the leases and runs in progress, so that closing can end them in order. Each node or
+// client has one `Activity`, and each of its `Locks` objects has a child of that activity.
 //
 //   open ──► draining: no run starts ──► closed: signals abort, then claims are removed
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
-import type { Lease, LocksCaller } from "./lease.ts";
+import type { InternalCaller } from "../caller.ts";
 
-/** Long enough for an election. A claim that is not removed expires. */
+/** The part of a `Lease` that an activity uses. */
+type TrackedLease = {
+  check(): boolean;
+  retryNow(): void;
+  end(code: string, reason: string): void;
+  release(): Promise<void>;
+};
+
+/**
+ * How long `close` waits for the cluster to remove the claims. It is long enough for an election. A
+ * claim that is not removed expires.
+ */
 const RELEASE_MS = 1000;
 /** How long `close` waits for runs, unless a node or the caller sets the limit. */
 export const DRAIN_MS = 10_000;
 
-const activities = new WeakMap<LocksCaller, Activity>();
+const activities = new WeakMap<InternalCaller, Activity>();
 
-/** Returns the activity of a node or client, which is closed before the node or client stops. */
-export function activityOf(caller: LocksCaller, clock: Clock): Activity {
+/** Returns the activity of a node or client. It is closed before the node or client stops. */
+export function activityOf(caller: InternalCaller, clock: Clock): Activity {
   const known = activities.get(caller);
   if (known !== undefined) return known;
   const activity = new Activity(clock);
   activities.set(caller, activity);
   const onEnd = (): void => {
-    // A close without time runs no hook. After a failure, each due time must still report it.
+    // `close({ timeoutMs: 0 })` runs no hook, so new runs must be stopped here too. If the node or
+    // client has failed instead, runs are still attempted, so that each due time reports the
+    // failure.
     if (!isQuorateError(caller.signal.reason)) {
       activity.stopStarting();
     }
@@ -34,11 +47,12 @@ export function activityOf(caller: LocksCaller, clock: Clock): Activity {
   return activity;
 }
 
+/** The leases and runs in progress of one node, client or `Locks` object. */
 export class Activity {
   readonly #clock: Clock;
   /** The activity of the node or client, if this is the activity of one `Locks` object. */
   readonly #parent: Activity | undefined;
-  readonly #leases = new Set<Lease>();
+  readonly #leases = new Set<TrackedLease>();
   readonly #runs = new Set<Promise<unknown>>();
   readonly #releases = new Set<Promise<void>>();
   #latestReleaseMs = 0;
@@ -50,7 +64,7 @@ export class Activity {
     this.#parent = parent;
   }
 
-  /** Aborted when this object starts no more runs. */
+  /** Aborts when this object stops starting runs. */
   get draining(): AbortSignal {
     return this.#draining.signal;
   }
@@ -70,12 +84,12 @@ export class Activity {
     throw new QuorateError({ code: "QUORATE_CLOSED", message });
   }
 
-  addLease(lease: Lease): void {
+  addLease(lease: TrackedLease): void {
     this.#leases.add(lease);
     this.#parent?.addLease(lease);
   }
 
-  deleteLease(lease: Lease): void {
+  deleteLease(lease: TrackedLease): void {
     this.#leases.delete(lease);
     this.#parent?.deleteLease(lease);
   }
@@ -91,15 +105,18 @@ export class Activity {
     this.#parent?.addRelease(release);
   }
 
-  /** Aborts the signals of all leases of the node or client whose time is over. */
+  /** Ends every lease whose time is over, among all leases of the node or client. */
   checkLeases(): void {
     for (const lease of (this.#parent ?? this).#leases) {
       lease.check();
     }
   }
 
-  /** Returns the result after `checkLeases`, because the process may have stalled meanwhile. */
-  checked<T>(result: Promise<T>): Promise<T> {
+  /**
+   * Calls `checkLeases` before a result reaches the user. The process may have stalled during the
+   * call, and the user must not continue with a lost lock whose signal has not aborted.
+   */
+  checkLeasesAfter<T>(result: Promise<T>): Promise<T> {
     return result.finally(() => this.checkLeases());
   }
 
@@ -108,24 +125,27 @@ export class Activity {
   }
 
   /**
-   * Waits for the runs until a signal aborts or for a number of ms. Then releases all leases.
+   * Waits for the runs in progress, and then releases all leases. `limit` bounds the wait: it is a
+   * signal or a number of ms.
    *
-   * It also waits while the cluster does not answer. Otherwise a short outage would lose a run that
-   * the cluster has granted, or leave a finished one to be repeated.
+   * The wait continues while the cluster is unreachable. Otherwise a short outage could lose a run
+   * that the cluster has granted, or cause a finished run to be repeated.
    */
   async close(limit: AbortSignal | number): Promise<void> {
     this.stopStarting();
     for (const lease of this.#leases) {
-      lease.askAgain();
+      lease.retryNow();
     }
     await this.#waitFor(this.#runs, limit);
     this.#isClosed = true;
     for (const lease of Array.from(this.#leases)) {
-      // The signal aborts first: the next holder must not start while this one appears to hold.
+      // Abort the signal before the release. Otherwise the next holder could start while this
+      // holder still works.
       lease.end("QUORATE_CLOSED", "its node, client or locks were closed");
       void lease.release();
     }
-    await this.#waitFor(this.#releases, this.#latestReleaseMs + RELEASE_MS - this.#clock.now());
+    const releaseLimitMs = this.#latestReleaseMs + RELEASE_MS - this.#clock.now();
+    await this.#waitFor(this.#releases, releaseLimitMs);
   }
 
   async #waitFor(pending: ReadonlySet<Promise<unknown>>, limit: AbortSignal | number) {

@@ -1,31 +1,21 @@
-// The caller's side of one claim: waits for the lock, renews it, and aborts its signal before the cluster lets it expire.
+// The caller's side of one claim: waits for the lock, renews it, and aborts its signal before the
+// cluster lets the claim expire. state/queue.ts contains the rules of the cluster.
 //
 //   caller   sends ──────────── 0.9 × ttl ────────────► aborts
-//   leader          receives ─────────────── ttl ───────────────► may grant the lock to the next claim
+//   leader          receives ─────────────── ttl ───────────────► may grant to the next claim
 
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import type { Calls, Reads, Watches } from "@quorate/state";
-import type { Activity } from "./activity.ts";
+import type { CallOptions, InternalCaller } from "../caller.ts";
 import type { ClaimInput } from "../state/inputs.ts";
 import type { Grant, WatchedClaim } from "../state/queue.ts";
-import type { state } from "../state/definition.ts";
+import type { Activity } from "./activity.ts";
 
-type State = { readonly locks: typeof state };
-type Bounds = { readonly timeoutMs?: number; readonly signal?: AbortSignal };
+/** Sends one call to the cluster. */
+type Send<Result> = (options: CallOptions) => Promise<Result>;
 
-/** A node or a client whose state contains `locks: locks.state`. */
-export type LocksCaller = {
-  readonly call: Calls<State, Bounds>;
-  readonly read: Reads<State, Bounds>;
-  readonly watch: Watches<State>;
-  readonly signal: AbortSignal;
-  readonly id?: string;
-  /** Adds work that `close()` awaits. A node passes a signal that aborts when the time is over. */
-  readonly beforeClose?: (hook: (signal?: AbortSignal) => Promise<void>) => unknown;
-};
-
+/** The values that all leases of one `Locks` object share. */
 export type LeaseParts = {
-  readonly caller: LocksCaller;
+  readonly caller: InternalCaller;
   readonly clock: Clock;
   readonly maxClockDrift: number;
   readonly owner: string;
@@ -34,27 +24,38 @@ export type LeaseParts = {
 
 export const DEFAULT_TTL_MS = 10_000;
 const RENEWALS_PER_TTL = 3;
-/** Most locks are released sooner, and need no watch. */
+/**
+ * A holder starts to watch its claim after this time. Most locks are released sooner, and need no
+ * watch.
+ */
 const WATCH_AFTER_MS = 250;
-/** A free lock is granted even if `waitMs` is shorter than the first call. */
+/** The shortest time for the first response, so that a `waitMs` of 0 still gets a free lock. */
 const MIN_ANSWER_MS = 1000;
+/** A caller with a limited time for retries gives up after this many grants that came too late. */
+const MAX_LATE_GRANTS = 3;
 const MIN_PAUSE_MS = 20;
 const MAX_PAUSE_MS = 1000;
 
+/** One claim on a lock, from the first request until the lock is released or lost. */
 export class Lease {
   readonly claim: ClaimInput;
   readonly #parts: LeaseParts;
   readonly #ending = new AbortController();
   #hasEnded = false;
-  /** Returns the time for which the lock is certainly held, in ms. Undefined until it is granted. */
+  /**
+   * Returns the time for which the lock is certainly still held, in ms. Undefined until the lock is
+   * granted.
+   */
   #leftMs: (() => number) | undefined;
   #cancelExpiry = (): void => {};
+  /** Ends the current pause. */
   #wake = (): void => {};
-  /** The watch has reported a change since the last call was sent. */
-  #hasNews = false;
+  /** True if the next call must be sent without a pause, usually because the watch has fired. */
+  #isCallDue = false;
   #watching: { readonly key: string; readonly stop: AbortController } | undefined;
+  /** The temporary failure of the latest call. It becomes the cause of the signal's reason. */
   #lastError: unknown;
-  /** The limit of the wait behind other claims: its length, and its end by the monotonic clock. */
+  /** The option `waitMs`, and the time of the monotonic clock at which that wait ends. */
   #waitLimit: { readonly waitMs: number; readonly untilMs: number } | undefined;
   #released: Promise<void> | undefined;
 
@@ -65,7 +66,8 @@ export class Lease {
     this.#parts = parts;
     this.claim = { ...claim, owner: parts.owner, id: randomId() };
     parts.activity.addLease(this);
-    // After a stall, the holder's code may run before any timer. Its next look at the signal must show the loss.
+    // After a stall, the holder's code may run before the timer of the expiry fires. So the signal
+    // checks the time whenever the holder reads it.
     const { signal } = this.#ending;
     Object.defineProperty(signal, "aborted", { get: () => !this.check() });
     signal.throwIfAborted = () => {
@@ -77,7 +79,10 @@ export class Lease {
     return this.#ending.signal;
   }
 
-  /** Ends the lease if its time is over or its caller is closed. Returns true if it continues. */
+  /**
+   * Ends the lease if its time is over, or if its node or client has stopped. Returns true if the
+   * lease continues.
+   */
   check(): boolean {
     if (this.#hasEnded) return false;
     const { signal } = this.#parts.caller;
@@ -86,7 +91,10 @@ export class Lease {
     return !this.#hasEnded;
   }
 
-  /** Aborts the signal and stops the renewals. The claim keeps its place until it is released or expires. */
+  /**
+   * Aborts the signal and stops the renewals. In the cluster, the claim keeps its place until it is
+   * released or expires.
+   */
   end(code: string, reason: string, cause: unknown = this.#lastError): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
@@ -95,12 +103,13 @@ export class Lease {
     this.#stopWatching();
     this.#wake();
     const { name } = this.claim;
-    this.#ending.abort(
-      new QuorateError({ code, message: `lock "${name}": ${reason}`, details: { name }, cause }),
-    );
+    const message = `lock "${name}": ${reason}`;
+    this.#ending.abort(new QuorateError({ code, message, details: { name }, cause }));
   }
 
-  /** Ends the lease and removes the claim. Never rejects: a claim that cannot be removed expires. */
+  /**
+   * Ends the lease and removes the claim. Never rejects: a claim that cannot be removed expires.
+   */
   release(): Promise<void> {
     this.end("QUORATE_LOCK_LOST", "released");
     const { caller, activity } = this.#parts;
@@ -117,66 +126,46 @@ export class Lease {
     const { clock } = this.#parts;
     this.#waitLimit = { waitMs, untilMs: clock.now() + waitMs };
     const giveUpMs = clock.now() + Math.max(waitMs, MIN_ANSWER_MS);
-    // The grant replaces this timer with the timer of the expiry.
+    // The grant of the lock replaces this timer with the timer of the expiry.
     this.#cancelExpiry = clock.schedule(giveUpMs, () => this.#giveUp());
   }
 
-  /** Ends the pause of a lease that waits. */
-  askAgain(): void {
-    if (this.#leftMs !== undefined) return;
-    this.#hasNews = true;
-    this.#wake();
-  }
-
-  /** Asks until the lock is granted or denied. Tolerates temporary failures for `patienceMs`. */
-  obtain<G extends Grant>(ask: (bounds: Bounds) => Promise<G>, patienceMs: number): Promise<G> {
-    const asking = this.#ask(ask, patienceMs);
-    // A call that failed may have left a claim behind.
-    asking.catch(() => this.release());
-    return this.#parts.activity.checked(asking);
-  }
-
-  async #ask<G extends Grant>(ask: (bounds: Bounds) => Promise<G>, patienceMs: number): Promise<G> {
-    const { ttlMs } = this.claim;
-    for (let lateGrants = 0; lateGrants < 3 || patienceMs === Number.POSITIVE_INFINITY; ) {
-      const { answer, leftMs } = await this.send(ask, patienceMs);
-      const { token, retryInMs, watchKey: key } = answer;
-      if (retryInMs !== undefined) {
-        await this.#waitForTurn(retryInMs, key);
-      } else if (key === undefined || token === undefined) {
-        this.end("QUORATE_LOCK_LOST", "held by another owner");
-        return answer;
-      } else if (leftMs() > ttlMs / RENEWALS_PER_TTL) {
-        this.#extend(leftMs);
-        this.#stopWatching();
-        this.#keep({ key, token }).catch((error: unknown) =>
-          this.end("QUORATE_LOCK_LOST", "its renewal failed", error),
-        );
-        return answer;
-      } else lateGrants += 1;
+  /** Makes a waiting lease send its next call at once. Has no effect once the lock is granted. */
+  retryNow(): void {
+    if (this.#leftMs === undefined) {
+      this.#skipPause();
     }
-    this.end(
-      "QUORATE_LOCK_LOST",
-      `the cluster answers too slowly for a time to live of ${ttlMs} ms`,
-    );
-    throw this.signal.reason;
   }
 
-  /** Repeats a call until it is answered. Rejects if the lease ends, if the failure is permanent, or after `patienceMs`. */
-  async send<T>(ask: (bounds: Bounds) => Promise<T>, patienceMs = Number.POSITIVE_INFINITY) {
+  /**
+   * Requests the lock until it is granted or denied, and then keeps a granted lock renewed. Retries
+   * temporary failures for `retryForMs`.
+   */
+  obtain<G extends Grant>(request: Send<G>, retryForMs: number): Promise<G> {
+    const granting = this.#requestUntilDecided(request, retryForMs);
+    // A call that failed may have left a claim behind.
+    granting.catch(() => this.release());
+    return this.#parts.activity.checkLeasesAfter(granting);
+  }
+
+  /**
+   * Repeats a call until it gets a response. Rejects if the lease ends, if a failure is permanent,
+   * or if the failures last longer than `retryForMs`.
+   *
+   * The returned `leftMs` counts down from the moment at which the call was sent. The leader has
+   * received the call later, so the claim cannot expire before this countdown ends.
+   */
+  async send<T>(request: Send<T>, retryForMs = Number.POSITIVE_INFINITY) {
     const { clock, maxClockDrift } = this.#parts;
     const { signal, claim } = this;
-    const giveUpMs = clock.now() + patienceMs;
-    for (
-      let pauseMs = MIN_PAUSE_MS;
-      ;
-      pauseMs = Math.min(2 * pauseMs, claim.ttlMs / 20, MAX_PAUSE_MS)
-    ) {
+    const giveUpMs = clock.now() + retryForMs;
+    let pauseMs = MIN_PAUSE_MS;
+    for (;;) {
       signal.throwIfAborted();
-      this.#hasNews = false;
+      this.#isCallDue = false;
       const leftMs = countdown(clock, claim.ttlMs * (1 - maxClockDrift));
       try {
-        const answer = await ask({ signal });
+        const answer = await request({ signal });
         this.#lastError = undefined;
         signal.throwIfAborted();
         return { answer, leftMs };
@@ -186,9 +175,39 @@ export class Lease {
         this.#lastError = error;
       }
       await this.#pause(pauseMs);
+      pauseMs = Math.min(2 * pauseMs, claim.ttlMs / 20, MAX_PAUSE_MS);
     }
   }
 
+  async #requestUntilDecided<G extends Grant>(request: Send<G>, retryForMs: number): Promise<G> {
+    const { ttlMs } = this.claim;
+    let lateGrants = 0;
+    while (lateGrants < MAX_LATE_GRANTS || retryForMs === Number.POSITIVE_INFINITY) {
+      const { answer, leftMs } = await this.send(request, retryForMs);
+      const { token, retryInMs, watchKey: key } = answer;
+      if (retryInMs !== undefined) {
+        await this.#waitForTurn(retryInMs, key);
+      } else if (key === undefined || token === undefined) {
+        this.end("QUORATE_LOCK_LOST", "held by another owner");
+        return answer;
+      } else if (leftMs() > ttlMs / RENEWALS_PER_TTL) {
+        this.#extend(leftMs);
+        this.#stopWatching();
+        this.#keepRenewed({ key, token }).catch((error: unknown) =>
+          this.end("QUORATE_LOCK_LOST", "its renewal failed", error),
+        );
+        return answer;
+      } else {
+        // The grant has arrived with little or no time left. The next request renews the claim.
+        lateGrants += 1;
+      }
+    }
+    const reason = `the cluster answers too slowly for a time to live of ${ttlMs} ms`;
+    this.end("QUORATE_LOCK_LOST", reason);
+    throw this.signal.reason;
+  }
+
+  /** Pauses until the lock may be free, the waiting claim needs a renewal, or `waitMs` is over. */
   async #waitForTurn(retryInMs: number, key: string | undefined): Promise<void> {
     const untilMs = this.#waitLimit?.untilMs ?? Number.POSITIVE_INFINITY;
     const allowedMs = untilMs - this.#parts.clock.now();
@@ -198,27 +217,37 @@ export class Lease {
       void this.#watch({ key });
     }
     const renewalMs = this.claim.ttlMs / RENEWALS_PER_TTL;
-    await this.#pauseUnlessNews(Math.min(retryInMs, renewalMs, allowedMs));
+    await this.#pauseUnlessCallDue(Math.min(retryInMs, renewalMs, allowedMs));
   }
 
   #giveUp(): void {
     this.end("QUORATE_WAIT_TIMEOUT", `not granted within ${this.#waitLimit?.waitMs} ms`);
   }
 
-  async #keep({ key, token }: { readonly key: string; readonly token: number }): Promise<void> {
+  /** Renews a granted lock until the lease ends. */
+  async #keepRenewed({
+    key,
+    token,
+  }: {
+    readonly key: string;
+    readonly token: number;
+  }): Promise<void> {
     const { caller, maxClockDrift } = this.#parts;
     const { name, id, ttlMs } = this.claim;
-    const untilRenewalMs = () =>
-      (this.#leftMs?.() ?? 0) - ttlMs * (1 - maxClockDrift) * (1 - 1 / RENEWALS_PER_TTL);
+    const leftAtRenewalMs = ttlMs * (1 - maxClockDrift) * (1 - 1 / RENEWALS_PER_TTL);
+    const untilRenewalMs = () => (this.#leftMs?.() ?? 0) - leftAtRenewalMs;
     await this.#pause(Math.min(WATCH_AFTER_MS, untilRenewalMs()));
     while (this.check()) {
       void this.#watch({ key, token });
-      await this.#pauseUnlessNews(untilRenewalMs());
-      const { answer, leftMs } = await this.send((bounds) =>
-        caller.call.locks.renew({ name, id, token }, bounds),
+      await this.#pauseUnlessCallDue(untilRenewalMs());
+      const { answer: isRenewed, leftMs } = await this.send((options) =>
+        caller.call.locks.renew({ name, id, token }, options),
       );
-      if (answer) this.#extend(leftMs);
-      else this.end("QUORATE_LOCK_LOST", "revoked");
+      if (isRenewed) {
+        this.#extend(leftMs);
+      } else {
+        this.end("QUORATE_LOCK_LOST", "revoked");
+      }
     }
   }
 
@@ -243,28 +272,31 @@ export class Lease {
   }
 
   /**
-   * Wakes a waiter when the claim ahead has ended, and a holder when its own claim has ended. A
-   * watch may be stale, so only calls decide.
+   * Watches a claim, and ends the pause when that claim has ended. A waiter watches the claim ahead
+   * of it, and a holder watches its own claim.
+   *
+   * A watch may report an outdated state. So it only triggers the next call, and the result of that
+   * call decides.
    */
   async #watch(claim: WatchedClaim): Promise<void> {
     if (this.#hasEnded || this.#watching?.key === claim.key) return;
     this.#stopWatching();
     const watching = { key: claim.key, stop: new AbortController() };
     this.#watching = watching;
-    // The watch outlasts an outage, so that the lock is handed over as soon as the outage ends.
+    // The watch has no timeout, so that the lock is handed over as soon as an outage ends.
     const options = { signal: watching.stop.signal, timeoutMs: Number.POSITIVE_INFINITY };
     try {
       for await (const exists of this.#parts.caller.watch.locks.hasClaim(claim, options)) {
-        if (exists) continue;
-        this.#hasNews = true;
-        this.#wake();
+        if (!exists) {
+          this.#skipPause();
+        }
       }
     } catch (error) {
-      // The next renewal detects a change too, and starts another watch. After an ephemeral node
-      // has dropped its data, the claim has probably ended, so that renewal is due now.
+      // A failed watch does no harm: the next renewal detects a change too, and starts another
+      // watch. But if an ephemeral node has dropped its data, the claim has probably ended, so
+      // renew at once.
       if (codeOf(error) === "QUORATE_CLUSTER_CHANGED") {
-        this.#hasNews = true;
-        this.#wake();
+        this.#skipPause();
       }
     }
     if (this.#watching === watching) {
@@ -277,8 +309,13 @@ export class Lease {
     this.#watching = undefined;
   }
 
-  async #pauseUnlessNews(ms: number): Promise<void> {
-    if (!this.#hasNews) await this.#pause(ms);
+  #skipPause(): void {
+    this.#isCallDue = true;
+    this.#wake();
+  }
+
+  async #pauseUnlessCallDue(ms: number): Promise<void> {
+    if (!this.#isCallDue) await this.#pause(ms);
   }
 
   async #pause(ms: number): Promise<void> {
@@ -293,10 +330,13 @@ export class Lease {
 }
 
 /**
- * The cluster abandons a call if two leaders in a row were lost with it, because its command may be
- * the cause. The commands of locks are harmless, and two elections must not end a lock or a waiter.
+ * Returns true if a failed call should be repeated. Two codes count as temporary only for locks:
  *
- * An ephemeral node goes on in another cluster. A client does not: its signal ends its leases.
+ * - `QUORATE_COMMAND_ABANDONED`: two leaders in a row were lost during the call, so the cluster
+ *   suspects its command. The commands of locks are harmless, and two elections must not end a
+ *   lease.
+ * - `QUORATE_CLUSTER_CHANGED`: an ephemeral node continues in another cluster. A client does not
+ *   continue, but its signal aborts, which ends its leases anyway.
  */
 function isTemporary(error: unknown): boolean {
   if (!isQuorateError(error)) return false;
@@ -304,14 +344,20 @@ function isTemporary(error: unknown): boolean {
   return error.code === "QUORATE_COMMAND_ABANDONED" || error.code === "QUORATE_CLUSTER_CHANGED";
 }
 
-/** Counts down by the faster of two clocks: the monotonic one stops while a machine is suspended, and the wall clock can be set back. */
+/**
+ * Returns a function that returns how much of `ms` is left.
+ *
+ * It follows the clock that has advanced more, because each clock alone can miss time. The
+ * monotonic clock stops while the machine is suspended, and the wall clock can be set back.
+ */
 function countdown(clock: Clock, ms: number): () => number {
-  const [startedMs, startedAt] = [clock.now(), clock.wallTime()];
+  const startedMs = clock.now();
+  const startedAt = clock.wallTime();
   return () => ms - Math.max(clock.now() - startedMs, clock.wallTime() - startedAt);
 }
 
+/** Returns 96 random bits as 21 digits and letters. */
 export function randomId(): string {
-  return Array.from(crypto.getRandomValues(new Uint32Array(3)), (part) =>
-    part.toString(36).padStart(7, "0"),
-  ).join("");
+  const parts = crypto.getRandomValues(new Uint32Array(3));
+  return Array.from(parts, (part) => part.toString(36).padStart(7, "0")).join("");
 }

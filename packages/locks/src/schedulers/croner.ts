@@ -1,10 +1,10 @@
-// A guard for jobs of `croner`. It reads the due times and the options from the job.
+// The guard for jobs of Croner. It reads the due times and the options from the `Cron`.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
-import { nextSecond } from "./due-times.ts";
-import type { Locks } from "../locks.ts";
+import { jobMembers, type JobOptions, type JobRun, type RunOptions } from "../jobs/options.ts";
 import { quietOnClose } from "../jobs/quiet-close.ts";
-import { jobMembers, type JobOptions, type JobRun, type RunOptions } from "../jobs/runner.ts";
+import type { Locks } from "../locks.ts";
+import { nextSecond } from "./due-times.ts";
 
 /** The part of a `Cron` that the guard uses. */
 export type CronerJob = {
@@ -21,7 +21,7 @@ export type CronerJob = {
   stop(): void;
 };
 
-/** Members that croner does not declare as public. */
+/** The members of a `Cron` that the guard needs, but that Croner does not declare as public. */
 type Internals = {
   readonly constructor: new (pattern: string, options: object) => CronerJob;
   readonly fn: unknown;
@@ -31,9 +31,11 @@ type Internals = {
 const jobOptions = shape.exactObject<JobOptions>(jobMembers);
 
 /**
- * Returns a callback for a `Cron` with a name, which runs `work` on one instance. The work receives
- * its run and croner's `context`. The options of the `Cron` hold across instances: see the README.
- * Errors go to croner's `catch`. Without it, errors of the cluster go to `onError`.
+ * Returns a callback for a named `Cron`. The callback runs `work` on one instance for each due
+ * time, and passes the run and Croner's `context` to it. The README lists how the options of the
+ * `Cron` apply across instances.
+ *
+ * Errors go to Croner's option `catch`. Without that option, errors of the cluster go to `onError`.
  *
  * @example
  * new Cron("0 3 * * *", { name: "report", protect: true }, once(locks(node), report));
@@ -50,8 +52,9 @@ export function once<Context = undefined>(
     checkArgument(shape.text, "the option name of the Cron", job.name);
     const now = locks.clock.wallTime();
     const onError = options.onError ?? catcherOf(job);
-    const timing = isTriggered(job, guard)
-      ? { dueAt: Math.floor(now), isManual: true }
+    const isManual = isTriggered(job, guard);
+    const timing = isManual
+      ? { dueAt: Math.floor(now), isManual }
       : { ...dueTimesOf(job, now), ...countInCluster(job) };
     const run = { ...protectionOf(job), ...options, ...timing, onError };
     let hasStarted = false;
@@ -60,22 +63,22 @@ export function once<Context = undefined>(
       return work(started, context);
     };
     try {
-      await locks.runOnce(
-        String(job.name),
-        run,
-        "isManual" in timing ? begin : quietOnClose(begin),
-      );
+      await locks.runOnce(String(job.name), run, isManual ? begin : quietOnClose(begin));
     } catch (error) {
-      // Without `catch`, a rejection ends the process. An outage of the cluster must not do that.
-      if (hasStarted || Boolean(job.options.catch) || "isManual" in timing) throw error;
+      // Without the option `catch`, a rejection of this callback ends the process. That is Croner's
+      // behaviour for an error of the work, but an outage of the cluster must not cause it.
+      if (hasStarted || Boolean(job.options.catch) || isManual) throw error;
       onError(error);
     }
   };
 }
 
 /**
- * Returns true for a call by `trigger()`. A job that fires has no timer until its callback has
- * returned. A wrapper may call the guard later than that, so its calls count as scheduled.
+ * Returns true if `trigger()` has called the guard, and not the schedule.
+ *
+ * During a scheduled call, the job has no timer: Croner sets the next timer after the callback has
+ * returned. This test works only if the guard is the callback itself. A wrapper may call the guard
+ * later, so all calls through a wrapper count as scheduled.
  */
 function isTriggered(job: CronerJob, guard: unknown): boolean {
   const { fn, _states: states } = internalsOf(job);
@@ -90,14 +93,18 @@ function dueTimesOf(job: CronerJob, now: number): RunOptions {
     const [dueAt, previousDueAt] = job.previousRuns(2, before).map(Number);
     return { dueAt: Number(dueAt), previousDueAt };
   }
-  // Each instance counts the interval from its own last call, so the instances fire at different
-  // matches of the pattern. A job without a callback only calculates.
+  // Each instance counts the option `interval` from its own last call, so the instances fire at
+  // different matches of the pattern. Take the latest match as the due time, and let the cluster
+  // enforce the gap. The second `Cron` has no callback, so it only calculates.
   const Cron = internalsOf(job).constructor;
   const [dueAt] = new Cron(pattern, { ...job.options, interval: 0 }).previousRuns(1, before);
   return { dueAt: Number(dueAt), minGapMs: interval * 1000 };
 }
 
-/** Croner counts each call as a run, even if the cluster skips it. It would stop too early. */
+/**
+ * Moves the count for `maxRuns` into the cluster. Croner counts each call as a run, even if the
+ * cluster skips it, so Croner alone would stop the job too early.
+ */
 function countInCluster(job: CronerJob): Pick<RunOptions, "maxRuns" | "onRunsLeft"> {
   const { maxRuns = Number.POSITIVE_INFINITY } = job.options;
   if (maxRuns === Number.POSITIVE_INFINITY) return {};

@@ -1,11 +1,15 @@
-// Finds past due times with a scheduler that can only calculate the next one. Using the scheduler's
-// own calendar ensures that time zones and summer time mean the same here and there.
+// Finds past due times with a scheduler that can only calculate the next due time. The search uses
+// the scheduler's own calendar, so that the guard and the scheduler agree on time zones and summer
+// time.
 
-/** Returns the first due time after a time. Both are whole seconds, in ms since 1970. */
+/** Returns the first due time after `after`. Both times are whole seconds, in ms since 1970. */
 export type NextDueAt = (after: number) => number;
 
 const SECOND_MS = 1000;
-/** A job for 29 February waits up to eight years. */
+/**
+ * The limit of the search. A job for 29 February waits up to eight years, and the doubling steps
+ * may need twice that range.
+ */
 const MAX_LOOK_BACK_MS = 18 * 366 * 24 * 60 * 60 * SECOND_MS;
 
 /** Returns the first whole second after a time. */
@@ -17,8 +21,9 @@ export function nextSecond(timeMs: number): number {
 export function lastDueAt(next: NextDueAt, before: number): number | undefined {
   const last = search(next, before);
   if (last === undefined) return undefined;
-  // When summer time ends, an hour occurs twice. A search from within that hour can find a time
-  // that a running scheduler skips. It would start twice, or be reported as missed.
+  // When summer time ends, an hour occurs twice. A search that begins within that hour can find a
+  // time that a running scheduler skips. The job would then run twice, or report that time as
+  // missed. So accept `last` only if the scheduler reaches it from the due time before it.
   const earlier = search(next, last);
   return earlier !== undefined && next(earlier) > last ? earlier : last;
 }
@@ -34,7 +39,11 @@ function search(next: NextDueAt, before: number): number | undefined {
   return undefined;
 }
 
-/** Visiting each due time instead would take 3,600 steps for `* * 3 * * *`. */
+/**
+ * Returns the last due time before `before`. It is `found`, or lies between `found` and
+ * `noneAfter`. Visiting each due time instead of bisecting would take 3,600 steps for
+ * `* * 3 * * *`.
+ */
 function bisect(
   next: NextDueAt,
   range: { readonly found: number; readonly noneAfter: number; readonly before: number },

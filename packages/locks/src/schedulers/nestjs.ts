@@ -4,11 +4,11 @@
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import { CronTime } from "cron";
-import { lastDueAt, type NextDueAt, nextSecond } from "./due-times.ts";
-import * as inputs from "../state/inputs.ts";
-import type { Locks } from "../locks.ts";
+import { jobMembers, type JobOptions, type RunOptions, type Work } from "../jobs/options.ts";
 import { quietOnClose } from "../jobs/quiet-close.ts";
-import { jobMembers, type JobOptions, type RunOptions, type Work } from "../jobs/runner.ts";
+import type { Locks } from "../locks.ts";
+import * as inputs from "../state/inputs.ts";
+import { lastDueAt, type NextDueAt, nextSecond } from "./due-times.ts";
 
 /** The options of `OncePer`. */
 export type OncePerOptions = JobOptions & {
@@ -34,9 +34,15 @@ type CronMetadata = {
 
 /** A timer may fire this much too early. */
 const EARLY_MS = 20;
-/** A later call does not come from the schedule, unless the process has stalled. */
+/**
+ * A call that comes this long after its due time is not from the schedule, unless the process has
+ * stalled.
+ */
 const LATE_MS = 60_000;
-/** A run must not be skipped because the run before it was late. */
+/**
+ * The shortest gap between two runs, as a share of the interval. It is below 1, so that a run is
+ * not skipped only because the previous run was late.
+ */
 const SHORTEST_SHARE_OF_INTERVAL = 0.9;
 
 const oncePerOptions = shape.exactObject<OncePerOptions>({
@@ -46,10 +52,11 @@ const oncePerOptions = shape.exactObject<OncePerOptions>({
 });
 
 /**
- * Decorates a method so that one instance runs it for each due time of its `@Cron`, or once in each
- * `@Interval`. Their options hold across instances: see the README. The class needs a property
- * `locks`. The method receives `{ token, signal, dueAt, attempt }`. Errors go to the logger of the
- * scheduler. `@Timeout` is refused with `QUORATE_OPTIONS_INVALID`.
+ * Decorates a method, so that one instance runs it for each due time of its `@Cron`, or once in
+ * each `@Interval`. The README lists how the options of these decorators apply across instances.
+ *
+ * The class needs a property `locks`. The method receives `{ token, signal, dueAt, attempt }`.
+ * Errors go to the logger of the scheduler. `@Timeout` is rejected with `QUORATE_OPTIONS_INVALID`.
  */
 export function OncePer(options: OncePerOptions = {}) {
   checkArgument(oncePerOptions, "options", options);
@@ -68,14 +75,17 @@ export function OncePer(options: OncePerOptions = {}) {
       const hasRun = await this.locks.runOnce(name, { ...timing, ...job }, work);
       if (!hasRun && now - timing.dueAt > LATE_MS) throw calledOutsideSchedule(name, timing.dueAt);
     }
-    // Refuses a `@Timeout` below the guard before the application starts.
+    // Throws if `@Timeout` is already applied, so that the mistake shows before the application
+    // starts.
     scheduleOf([method]);
-    // Inherits the metadata of earlier decorators, so that their order does not matter.
+    // The guard inherits the metadata of earlier decorators, so that the order of the decorators
+    // does not matter.
     Object.setPrototypeOf(guarded, method);
     descriptor.value = guarded;
   };
 }
 
+/** Reads the schedule from the metadata of the first method that has it. Throws for `@Timeout`. */
 function scheduleOf(methods: readonly unknown[]): Schedule {
   // NestJS loads reflect-metadata, which adds this function.
   const { getMetadata } = Reflect as { getMetadata?: (key: string, target: unknown) => unknown };
@@ -105,7 +115,11 @@ function cronTiming(cron: CronMetadata, now: number): RunOptions {
   return { dueAt, previousDueAt: lastDueAt(next, dueAt), noOverlap };
 }
 
-/** Each instance counts an interval from its own start, so only the gap between runs is common. */
+/**
+ * Returns the timing of a method with an interval. Each instance counts the interval from its own
+ * start, so the instances have no common due times. The cluster enforces a gap between runs
+ * instead.
+ */
 function intervalTiming(intervalMs: number | undefined, now: number): RunOptions {
   if (intervalMs === undefined) {
     throw new QuorateError({

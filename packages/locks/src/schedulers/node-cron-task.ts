@@ -1,5 +1,8 @@
-// Reads a task of `node-cron`. Its coordinator receives only a name and a due time, and a task has
-// no public access to its options. So this file finds the task and uses its undeclared members.
+// Finds a task of node-cron and reads its options, for node-cron.ts.
+//
+// node-cron passes only a name and a due time to its coordinator, and a task has no public access
+// to its options. So this file searches the registry of tasks, and reads members that node-cron
+// does not declare.
 
 import { createRequire } from "node:module";
 import { QuorateError } from "@quorate/contracts";
@@ -15,6 +18,7 @@ export type Settings = {
   readonly maxRandomDelay?: number;
 };
 
+/** A task, with the members that node-cron does not declare. */
 export type Task = ScheduledTask & {
   readonly timeMatcher: { getNextMatch(after: Date): Date };
   logger: Record<"info" | "warn" | "error" | "debug", (...logged: readonly unknown[]) => void>;
@@ -24,15 +28,20 @@ export type Task = ScheduledTask & {
     onMatch(date: Date, execution: object): unknown;
     onMaxExecutions(date: Date): void;
   };
-  /** These three are present if the task is a file, which runs in the background. */
+  /** The options of a background task, which is a file that runs in a child process. */
   readonly options?: Settings;
+  /** The coordinator of a background task. */
   readonly runCoordinator?: unknown;
+  /** The child process of a background task. */
   readonly forkProcess?: Record<"once" | "off", (event: "exit", listener: () => void) => void>;
 };
 
 const hasCalendar = shape.object({ timeMatcher: shape.port("TimeMatcher", "getNextMatch") });
 
-/** Returns the task with this name. Throws `QUORATE_OPTIONS_INVALID` if there is none. */
+/**
+ * Returns the task with this name. If several tasks have the name, it prefers the task that uses
+ * `coordinator`. Throws `QUORATE_OPTIONS_INVALID` if there is no such task.
+ */
 export function findTask(
   name: string,
   {
@@ -40,14 +49,13 @@ export function findTask(
     registry,
   }: { readonly coordinator: object; readonly registry?: GetTasks | undefined },
 ): Task {
-  const named = (registries: readonly GetTasks[]) =>
-    registries
-      .flatMap((each) => [...each().values()])
-      .filter((task): task is Task => hasCalendar(task, "") === undefined)
-      .filter((task) => task.name === name && (task.runner ?? task.options) !== undefined);
-  const tasks = named(registry === undefined ? [getTasks, ...requiredRegistries()] : [registry]);
-  const task = tasks.find((each) => (each.runner ?? each).runCoordinator === coordinator);
-  const found = task ?? tasks[0];
+  const registries = registry === undefined ? [getTasks, ...requiredRegistries()] : [registry];
+  const tasks = registries
+    .flatMap((each) => [...each().values()])
+    .filter((task): task is Task => hasCalendar(task, "") === undefined)
+    .filter((task) => task.name === name && (task.runner ?? task.options) !== undefined);
+  const usesCoordinator = (task: Task) => (task.runner ?? task).runCoordinator === coordinator;
+  const found = tasks.find(usesCoordinator) ?? tasks[0];
   if (found !== undefined) return found;
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
@@ -73,7 +81,10 @@ export function settingsOf(task: Task, { maxAttempts = 1 }: { maxAttempts?: numb
   return settings;
 }
 
-/** `require` loads another copy of node-cron than `import`, and each copy has its own tasks. */
+/**
+ * Returns the `getTasks` of each copy of node-cron that `require` has loaded. `require` and
+ * `import` load different copies, and each copy has its own tasks.
+ */
 function requiredRegistries(): GetTasks[] {
   const { cache } = createRequire(process.execPath);
   return Object.keys(cache)

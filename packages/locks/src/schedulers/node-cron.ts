@@ -1,13 +1,17 @@
-// The run coordinator of `node-cron`. Its keys consist of the name of a task, a colon, and the due
-// time in ISO 8601. node-cron calls the task itself, so the work of a run waits for its events.
+// The run coordinator for node-cron. Before each due time, node-cron calls `shouldRun` with a key:
+// the name of the task, a colon, and the due time in ISO 8601.
+//
+// Unlike the other guards, the coordinator does not call the task. node-cron does that, so the work
+// of a run only waits for the event that reports the end of the task.
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { TaskContext } from "node-cron";
-import { lastDueAt } from "./due-times.ts";
-import type { Locks } from "../locks.ts";
-import { findTask, type GetTasks, settingsOf, type Task } from "./node-cron-task.ts";
+import { jobMembers, type JobOptions, type JobRun } from "../jobs/options.ts";
 import { isCausedByClose } from "../jobs/quiet-close.ts";
-import { Interruption, jobMembers, type JobOptions, type JobRun } from "../jobs/runner.ts";
+import { Interruption } from "../jobs/runner.ts";
+import type { Locks } from "../locks.ts";
+import { lastDueAt } from "./due-times.ts";
+import { findTask, type GetTasks, settingsOf, type Task } from "./node-cron-task.ts";
 
 /** The interface `RunCoordinator` of node-cron. */
 export type RunCoordinator = {
@@ -31,8 +35,9 @@ const coordinatorOptions = shape.exactObject<CoordinatorOptions>({
 const executionsByTask = new WeakMap<object, Executions>();
 
 /**
- * Returns a coordinator that lets one instance run each due time of a task. The options of the task
- * hold across instances: see the README. Its `distributedLease` is the default of `ttlMs`.
+ * Returns a coordinator that lets one instance run each due time of a task. The README lists how
+ * the options of the task apply across instances. Its option `distributedLease` is the default of
+ * `ttlMs`.
  *
  * @example
  * cron.setRunCoordinator(coordinator(locks(node)));
@@ -139,7 +144,10 @@ class Executions {
     }
   }
 
-  /** Calls the task with a past due time as its `date`. `execute()` would pass the present. */
+  /**
+   * Repeats an interrupted run: calls the task with the past due time as its `date`. The public
+   * `execute()` would pass the present time.
+   */
   async repeat(run: JobRun): Promise<void> {
     const execution = { id: String(run.token), reason: "scheduled", startedAt: new Date() };
     this.runs.set(run.dueAt, run);
@@ -154,7 +162,10 @@ class Executions {
     this.#isExhausted ||= runsLeft === 0;
   }
 
-  /** node-cron counts only the runs of this instance, so it would never reach `maxExecutions`. */
+  /**
+   * Ends the task once the cluster has reached `maxExecutions`. node-cron counts only the runs of
+   * this instance, so it would not end the task by itself.
+   */
   destroyIfExhausted(): void {
     const task = this.#task;
     if (!this.#isExhausted || this.runs.size > 0 || task.getStatus() === "destroyed") return;
@@ -165,14 +176,18 @@ class Executions {
     }
   }
 
-  /** node-cron logs the error of a task itself, so `quietOnClose` cannot take it out. */
+  /**
+   * Keeps errors that closing has caused out of the log of the task. node-cron calls the task and
+   * logs its error itself, so `quietOnClose` cannot catch that error.
+   */
   #filterLog(): void {
     const { logger } = this.#task;
     const error = (...logged: readonly unknown[]) => {
       if ([...this.runs.values()].some((run) => isCausedByClose(logged[0], run))) return;
       logger.error(...logged);
     };
-    // Other tasks share the logger. Its methods may need it as `this`.
+    // Wrap the logger instead of changing it, because other tasks share it. Its methods may need
+    // the logger as `this`.
     this.#task.logger = {
       info: (...logged) => logger.info(...logged),
       warn: (...logged) => logger.warn(...logged),
@@ -181,7 +196,10 @@ class Executions {
     };
   }
 
-  /** A stop cancels a random delay without any event. The lock would be held for ever. */
+  /**
+   * Interrupts a run whose task was stopped during its random delay. node-cron emits no event for
+   * the end of such a run, so its lock would be held for ever.
+   */
   #onStopped(): void {
     const latest = this.#latest;
     const hasDelay = (this.#task.runner?.maxRandomDelay ?? 0) > 0;

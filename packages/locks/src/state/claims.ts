@@ -1,6 +1,8 @@
-// How claims are stored. Each claim is a record with a time to live, so a renewal writes one small
-// record, and the leader deletes a claim that is not renewed. The key consists of the name of the
-// lock and a position, so the order of the keys is the order of arrival.
+// How the claims on locks are stored. queue.ts contains the rules that use them.
+//
+// Each claim is one record with a time to live. A renewal therefore writes one small record, and
+// the leader deletes a claim that is not renewed. A key consists of the name of the lock and a
+// position, so the keys of a lock are sorted in the order of arrival.
 
 import { type ReadableTables, table, type WritableTables } from "@quorate/state";
 import type { ListOptions } from "./inputs.ts";
@@ -12,7 +14,10 @@ export type Claim = {
   readonly ttlMs: number;
   /** Present once the claim holds the lock. */
   readonly token?: number;
-  /** Always present, so that a revocation needs no space in a full state. */
+  /**
+   * Always present, so that a revocation does not enlarge the record. It must succeed even if the
+   * state is full.
+   */
   readonly isRevoked: boolean;
 };
 
@@ -23,21 +28,30 @@ type Readable = ReadableTables<typeof claimTables>;
 type Writable = WritableTables<typeof claimTables>;
 
 const POSITION_DIGITS = 16;
-/** `elapsedMs` is rounded down, so a renewal can be almost 1 ms younger than it appears. */
+/**
+ * Added to each time to live. `elapsedMs` is rounded down, so without this addition a claim could
+ * expire almost 1 ms too early.
+ */
 const ROUNDING_MS = 1;
 
 /**
  * Returns the claim that holds a lock or gets it next.
  *
- * A claim counts until it is deleted. On a follower, `elapsedMs` is an estimate that runs on during
- * an election, so a query that compared deadlines would show a held lock as free.
+ * An expired claim counts until the leader has deleted it. On a follower, `elapsedMs` is an
+ * estimate that keeps running during an election. A query that compared it with deadlines could
+ * show a held lock as free.
  */
 export function firstClaim({ lockClaims }: Readable, name: string): StoredClaim | undefined {
   const [entry] = lockClaims.page({ prefix: prefixOf(name), limit: 1 }).entries;
-  return entry && { key: entry[0], claim: entry[1] };
+  if (entry === undefined) return undefined;
+  const [key, claim] = entry;
+  return { key, claim };
 }
 
-/** Returns the claims on a lock in the order of their arrival, until they are deleted. */
+/**
+ * Returns the claims on a lock in the order of arrival, including expired claims that the leader
+ * has not deleted yet.
+ */
 export function queueOf({ lockClaims }: Readable, name: string): StoredClaim[] {
   const queue: StoredClaim[] = [];
   let after: string | undefined;
@@ -54,18 +68,22 @@ export function nextLockName(
   { lockClaims }: Readable,
   { prefix = "", after }: ListOptions,
 ): string | undefined {
-  const [entry] = lockClaims.page({
-    prefix: JSON.stringify(prefix).slice(0, -1),
-    after: after === undefined ? undefined : prefixOf(after) + "9".repeat(POSITION_DIGITS),
-    limit: 1,
-  }).entries;
-  return entry && String(JSON.parse(entry[0].slice(0, -POSITION_DIGITS - 1)));
+  // A key begins with the quoted name. Without its closing quote, a prefix matches longer names.
+  const keyPrefix = JSON.stringify(prefix).slice(0, -1);
+  const lastKey = after === undefined ? undefined : prefixOf(after) + "9".repeat(POSITION_DIGITS);
+  const [entry] = lockClaims.page({ prefix: keyPrefix, after: lastKey, limit: 1 }).entries;
+  if (entry === undefined) return undefined;
+  const [key] = entry;
+  const quotedName = key.slice(0, -POSITION_DIGITS - ":".length);
+  return String(JSON.parse(quotedName));
 }
 
 /**
  * Deletes expired claims from the front of a queue, and returns the first claim that remains.
  *
- * The leader deletes expired records in slices. A lock must not wait for those of other tables.
+ * The leader also deletes expired records, but only a limited number at a time. Without this
+ * function, a lock could stay blocked while the leader works through the expired records of other
+ * tables.
  */
 export function firstLiveClaim(tables: Writable, name: string): StoredClaim | undefined {
   for (;;) {
@@ -96,7 +114,10 @@ export function storeRevoked(tables: Writable, { key, claim }: StoredClaim): voi
   tables.lockClaims.set(key, { ...claim, isRevoked: true }, { ttlMs: remainingMs(tables, key) });
 }
 
-/** The closing quote ensures that the prefix of one name never matches the keys of another name. */
+/**
+ * Returns the start of all keys of a lock. The name is quoted, so that the prefix of the lock "a"
+ * does not match the keys of the lock "a:b".
+ */
 function prefixOf(name: string): string {
   return `${JSON.stringify(name)}:`;
 }

@@ -1,7 +1,17 @@
-// Locks and jobs as a replicated state. queue.ts, tokens.ts and jobs.ts contain the rules.
+// Locks and jobs as a replicated state. This file lists the commands and queries with the schemas
+// of their inputs. queue.ts, tokens.ts and jobs.ts contain the rules.
 
 import { shape } from "@quorate/contracts/internal";
-import { checked, defineState } from "@quorate/state";
+import {
+  checked,
+  type Context,
+  type Data,
+  type Definition,
+  defineState,
+  type ReadableTables,
+  type Table,
+  type WritableTables,
+} from "@quorate/state";
 import {
   claim,
   type ClaimName,
@@ -18,6 +28,49 @@ import * as queries from "./queries.ts";
 import * as queue from "./queue.ts";
 import { MAX_TOKEN_FLOOR, raiseTokens } from "./tokens.ts";
 
+/**
+ * The type of `locks.state`. It contains the commands and queries that applications may use. The
+ * records of its tables, and the commands that `Locks` sends, can change in any release.
+ */
+export interface LocksState extends PublicDefinition<OpaqueTables> {}
+
+type OpaqueTables = {
+  readonly lockClaims: Table<Data>;
+  readonly lockCounters: Table<Data>;
+  readonly lockJobs: Table<Data>;
+};
+
+type PublicDefinition<T extends Definition["tables"]> = Definition<
+  T,
+  {
+    /**
+     * Throws the refusal `QUORATE_LOCK_LOST` unless the token holds the lock. Call it at the start
+     * of your own commands.
+     */
+    check: (tables: WritableTables<T>, lock: queue.HeldLock, context: Context) => void;
+    /** See `Locks.revoke`. */
+    revoke: (tables: WritableTables<T>, input: queue.RevokeInput, context: Context) => boolean;
+    /** Makes all later tokens larger than `above`. Returns the counter of the tokens. */
+    raiseTokens: (tables: WritableTables<T>, input: { above: number }, context: Context) => number;
+    /** See `Locks.resetJob`. */
+    resetJob: (tables: WritableTables<T>, input: { name: string }, context: Context) => boolean;
+  },
+  {
+    /** See `Locks.inspect`. */
+    get: (tables: ReadableTables<T>, name: string) => queries.LockInfo | undefined;
+    /** See `Locks.list`. */
+    list: (tables: ReadableTables<T>, options: ListOptions, context: Context) => queries.LockPage;
+    /** See `Locks.inspectJob`. */
+    job: (tables: ReadableTables<T>, name: string, context: Context) => queries.JobInfo | undefined;
+    /** See `Locks.listJobs`. */
+    listJobs: (
+      tables: ReadableTables<T>,
+      options: ListOptions,
+      context: Context,
+    ) => queries.JobPage;
+  }
+>;
+
 const tokenFloor = schema<{ above: number }>({
   above: shape.wholeNumber({ from: 0, to: MAX_TOKEN_FLOOR }),
 });
@@ -30,7 +83,8 @@ const runStart = schema<jobs.StartInput>({
   manualLock: shape.optional(text),
 });
 
-const definition = defineState({
+/** The whole definition, with the commands and queries that only this package sends. */
+export const definition = defineState({
   tables: jobs.jobTables,
   commands: {
     acquire: checked(schema<queue.AcquireInput>({ ...claim, waits: shape.flag }), queue.acquire),
@@ -39,10 +93,6 @@ const definition = defineState({
       queue.renew,
     ),
     release: checked(schema<ClaimName>(claimName), queue.release),
-    /**
-     * Throws the refusal `QUORATE_LOCK_LOST` unless the token holds the lock. Call it from your own
-     * commands.
-     */
     check: checked(schema<queue.HeldLock>({ name: text, token: natural }), queue.check),
     startRun: checked(runStart, jobs.startRun),
     repeatRun: checked(schema<jobs.RepeatInput>(run), jobs.repeatRun),
@@ -68,7 +118,8 @@ const definition = defineState({
   },
 });
 
-/** The type of `locks.state`. Its name keeps the declarations of states that contain it short. */
-export interface LocksState extends Readonly<typeof definition> {}
+// The assignment lets the compiler compare the public signatures with the definition.
+const publicPart: PublicDefinition<typeof jobs.jobTables> = definition;
 
-export const state: LocksState = definition;
+/** The value of `locks.state`. The cast only hides the types of the records. */
+export const state = publicPart as unknown as LocksState;

@@ -1,5 +1,6 @@
-// The inputs of the commands with their bounds. The API checks them before it sends a call, and the
-// leader before it runs the command.
+// The inputs of the commands, with their bounds. `Locks` checks the arguments of the user against
+// these shapes, and the leader checks the input of each command again, because it comes from a
+// socket.
 
 import { shape } from "@quorate/contracts/internal";
 import type { StandardSchema } from "@quorate/state";
@@ -11,7 +12,7 @@ export type ClaimInput = ClaimName & { readonly owner: string; readonly ttlMs: n
 
 /** Selects a page of locks or jobs. */
 export type ListOptions = {
-  /** Only names that begin with it. Default: all names. */
+  /** Selects the names that begin with this string. Default: all names. */
   readonly prefix?: string | undefined;
   /** The `next` of the previous page. */
   readonly after?: string | undefined;
@@ -25,7 +26,10 @@ const textOf = (maxLength: number) =>
     (value) => typeof value === "string" && value !== "" && value.length <= maxLength,
   );
 export const text = textOf(256);
-/** The name of a run's lock also contains the due time. */
+/**
+ * Shorter than the name of a lock, because the lock of a run appends the due time to the name of
+ * the job.
+ */
 export const jobName = textOf(240);
 export const ttlMs = shape.wholeNumber({ from: 100, to: 24 * 60 * 60 * 1000 });
 export const natural = shape.wholeNumber({ from: 0 });
@@ -49,7 +53,7 @@ export function schema<T>(members: Parameters<typeof shape.object<T>>[0]): Stand
   const findMismatch = shape.object<T>(members);
   const validate = (value: unknown) => {
     const mismatch = findMismatch(value, "");
-    if (mismatch === undefined) return { value: value as T }; // it has the shape
+    if (mismatch === undefined) return { value: value as T }; // the check above has passed
     return { issues: [{ path: [mismatch.path], message: `must be ${mismatch.expected}` }] };
   };
   return { "~standard": { version: 1, vendor: "quorate", validate } };

@@ -1,9 +1,11 @@
-// The rules of jobs that run once. A job stores its latest due time and starts only later ones.
-// Each run holds its own lock: if that lock ends before the run has finished, the run was
-// interrupted.
+// The rules of jobs that run once. jobs/runner.ts is the caller's side.
 //
-// Due times are dates. If the clocks of the leader and of an instance are ahead, a due time in the
-// future starts, and blocks all earlier ones. `startRun` reports that, and `resetJob` ends it.
+// A job stores its latest due time and starts only later due times. Each run holds a lock of its
+// own. If that lock ends before the run has finished, the run was interrupted.
+//
+// Due times are dates, so they depend on wall clocks. If the clocks of the leader and of an
+// instance are both ahead, a due time in the future starts and blocks all earlier due times.
+// `startRun` reports this block, and `resetJob` removes it.
 
 import {
   type Context,
@@ -28,30 +30,36 @@ export type IncompleteRun =
 export type FinishedRun = {
   readonly dueAt: number;
   readonly owner: string;
-  /** By the leader's clock. */
+  /** Read from the leader's clock. */
   readonly finishedAt: number;
   readonly outcome: "succeeded" | "failed";
 };
 
 /** A run that has started and not finished. */
 type Run = {
+  /** Counts the runs of the job. Due times cannot order runs, because a reset sets them back. */
   readonly number: number;
   readonly dueAt: number;
   readonly owner: string;
+  /** The id of the claim on the lock of this run. */
   readonly id: string;
   /** 1 for the first start of the due time. */
   readonly attempt: number;
+  /** The name of the lock, if the run was started outside the schedule. */
   readonly manualLock?: string;
 };
 
-/** A row of the table of jobs. Runs have numbers, because a reset takes due times backwards. */
+/** A record in the table of jobs. */
 export type Job = {
   readonly latestDueAt: number;
   /** The number of the latest run that has started. */
   readonly latestRun: number;
-  /** The highest number of a finished run. Its owner has reported all that was found until then. */
+  /**
+   * The highest number of a finished run. The owner of that run has reported every incomplete run
+   * whose `foundBy` is at most this number.
+   */
   readonly finishedRun: number;
-  /** The number of due times that have started since the job has `maxRuns`. */
+  /** The number of due times that have started since `maxRuns` was set for the job. */
   readonly countedRuns: number;
   readonly running: readonly Run[];
   /** `foundBy` is the number of the run that detected the incomplete run. */
@@ -64,38 +72,44 @@ export type JobRules = {
   /** Skips a due time while a run of the job is in progress on any instance. Default false. */
   readonly noOverlap?: boolean | undefined;
   /**
-   * An interrupted run starts again until it has started this often, from 1 to 100. A run that
-   * throws is not repeated. Default 1.
+   * The largest number of starts of one due time, from 1 to 100. Only an interrupted run starts
+   * again. A run that throws is not repeated. Default 1.
    */
   readonly maxAttempts?: number | undefined;
-  /** The job starts this many due times in all, on all instances together. Default: no limit. */
+  /**
+   * The total number of due times that the job starts, on all instances together. Default: no
+   * limit.
+   */
   readonly maxRuns?: number | undefined;
-  /** Skips a due time that follows the latest due time by less than this. Default 0. */
+  /** Skips a due time that is less than this many ms after the latest due time. Default 0. */
   readonly minGapMs?: number | undefined;
 };
 
 export type RepeatInput = ClaimInput & JobRules & { readonly dueAt: number };
 export type StartInput = RepeatInput & {
+  /** The due time before `dueAt`, or 0 if no missed due time is to be reported. */
   readonly previousDueAt: number;
-  /** Set while an instance with a slower clock may still ask for `previousDueAt`. */
+  /** True while an instance with a slower clock may still request `previousDueAt`. */
   readonly awaitsPrevious?: boolean | undefined;
   /** The lock of a run outside the schedule. Such a run ignores the rules, and always starts. */
   readonly manualLock?: string | undefined;
 };
 export type FinishInput = ClaimName & { readonly hasFailed?: boolean };
 
+/** The result of `startRun` and `repeatRun`. The caller runs the work if it contains a token. */
 export type Started = Grant & {
-  /** Present with the token. */
+  /** 1 for the first start of the due time. Present if the token is present. */
   readonly attempt?: number;
   /** The runs that the caller must report. */
   readonly incomplete?: readonly IncompleteRun[];
   /** Present if `noOverlap` has skipped the due time. */
   readonly overlaps?: true;
-  /** Present if the job has `maxRuns`. */
+  /** The number of runs that `maxRuns` still allows. Present if the job has `maxRuns`. */
   readonly runsLeft?: number;
   /** The due times of the unfinished runs that may start again. */
   readonly repeatable?: readonly number[];
 };
+
 /** The facts of the refusal `QUORATE_JOB_BLOCKED`. */
 export type Blocked = { readonly name: string; readonly latestDueAt: number; readonly now: number };
 
@@ -107,13 +121,18 @@ const MAX_INCOMPLETE = 32;
 const MAX_RUNNING = 32;
 /** The clocks of the instances may be this much ahead of the leader's clock. */
 const MAX_AHEAD_MS = 60_000;
+/** The pause of a caller that waits for another instance to start the previous due time. */
 const AWAIT_PREVIOUS_MS = 100;
 
+/** Returns the name of the lock that a run holds. */
 export function lockOfRun(name: string, run: Pick<StartInput, "dueAt" | "manualLock">): string {
   return run.manualLock ?? `${name}@${run.dueAt}`;
 }
 
-/** Grants a due time to its first caller, which may repeat the call. */
+/**
+ * Grants a due time to the first caller that requests it. If that caller repeats the call, it gets
+ * the same grant again.
+ */
 export function startRun(tables: Writable, input: StartInput, context: Context): Started {
   const { name, dueAt, maxRuns } = input;
   const { now } = context;
@@ -133,8 +152,9 @@ export function startRun(tables: Writable, input: StartInput, context: Context):
 }
 
 /**
- * Grants an interrupted run to its first caller. Lets the caller wait while the run is in progress.
- * The answer is empty once the run has finished or has used all its attempts.
+ * Grants an interrupted run to the first caller that requests it. While the run is still in
+ * progress, the result tells the caller to wait. The result is empty once the run has finished or
+ * has used all its attempts.
  */
 export function repeatRun(tables: Writable, input: RepeatInput, context: Context): Started {
   const { name, id, owner, dueAt } = input;
@@ -143,7 +163,8 @@ export function repeatRun(tables: Writable, input: RepeatInput, context: Context
   if (job === undefined || run === undefined) return {};
   if (run.id === id) return grantRun(tables, { job, input }, context);
   if (!mayRepeat(run, input)) return {};
-  for (const other of input.noOverlap === true ? job.running : [run]) {
+  const blockingRuns = input.noOverlap === true ? job.running : [run];
+  for (const other of blockingRuns) {
     const holder = firstLiveClaim(tables, lockOfRun(name, other));
     if (holder === undefined) continue;
     return { retryInMs: remainingMs(tables, holder.key), watchKey: holder.key };
@@ -170,8 +191,10 @@ export function finishRun(tables: Writable, input: FinishInput, { now }: Context
 }
 
 /**
- * Lets a blocked job continue with the first due time after the present. Earlier due times may have
- * started before the job was blocked. Returns false, without effect, if the job is not blocked.
+ * Lets a blocked job continue with the first due time after the present. Earlier due times stay
+ * skipped, because they may have started before the job was blocked.
+ *
+ * Returns false, and changes nothing, if the job is not blocked.
  */
 export function resetJob(
   tables: Writable,
@@ -181,7 +204,8 @@ export function resetJob(
   const job = tables.lockJobs.get(name);
   if (job === undefined || !isBlocked(job, context)) return false;
   const { now } = context;
-  // The run in the future has listed the due times before it as missed. Most of them can now start.
+  // The run in the future has listed all due times before it as missed. Remove the due times after
+  // the present from these reports, because they can now start.
   const incomplete = job.incomplete.flatMap((found) => {
     const { run } = found;
     if (run.reason !== "missed" || run.dueAt <= now) return [found];
@@ -196,7 +220,10 @@ export function isBlocked({ latestDueAt }: Job, { now }: Context): boolean {
   return latestDueAt > now + MAX_AHEAD_MS;
 }
 
-/** Separates the unfinished runs that still hold their lock from the others. */
+/**
+ * Splits the unfinished runs of a job: a run is `running` if it still holds its lock, and
+ * `interrupted` otherwise.
+ */
 export function runsOf(tables: Readable, name: string, job: Job) {
   const running = job.running.filter(
     (run) => firstClaim(tables, lockOfRun(name, run))?.claim.id === run.id,
@@ -210,16 +237,19 @@ export function describeInterruption({ dueAt, owner }: Run): IncompleteRun {
 
 type Request = { readonly job: Job; readonly input: StartInput };
 
+/** Applies the rules of the job to a due time: starts it, skips it, or tells the caller to wait. */
 function decideStart(tables: Writable, request: Request, context: Context): Started {
   const { job, input } = request;
   const { name, id, dueAt, maxRuns = Number.POSITIVE_INFINITY, minGapMs = 0 } = input;
-  if (job.running.some((run) => run.id === id)) return grantRun(tables, request, context);
+  const isRepeatedCall = job.running.some((run) => run.id === id);
+  if (isRepeatedCall) return grantRun(tables, request, context);
   if (input.manualLock === undefined) {
     if (dueAt <= job.latestDueAt || job.countedRuns >= maxRuns) return {};
     if (job.latestRun > 0 && dueAt < job.latestDueAt + minGapMs) return {};
     const holdsLock = (run: Run) => firstLiveClaim(tables, lockOfRun(name, run)) !== undefined;
     if (input.noOverlap === true && job.running.some(holdsLock)) {
-      // Without this record, a slower instance could start the due time, or report it as missed.
+      // Record the skipped due time. Otherwise a slower instance could still start it, or the next
+      // run would report it as missed.
       tables.lockJobs.set(name, { ...job, latestDueAt: dueAt });
       return { overlaps: true };
     }
@@ -228,7 +258,10 @@ function decideStart(tables: Writable, request: Request, context: Context): Star
   return grantRun(tables, { job: withNewRun(tables, request), input }, context);
 }
 
-/** Acquires the lock of a run. Stores the job only then, so that no run is recorded in vain. */
+/**
+ * Acquires the lock of a run, and stores the job only if the lock is granted. A run that was
+ * recorded without its lock would count as interrupted.
+ */
 function grantRun(
   tables: Writable,
   { job, input }: { readonly job: Job; readonly input: RepeatInput },
@@ -264,12 +297,17 @@ function withNewRun(tables: Readable, { job, input }: Request): Job {
   return isManual ? withRun : { ...withRun, latestDueAt: dueAt, countedRuns };
 }
 
-/** Returns the interrupted runs that a new run reports. They never start again. */
+/**
+ * Returns the interrupted runs that a new run removes from the job and reports. They never start
+ * again.
+ */
 function findAbandoned(tables: Readable, { job, input }: Request): readonly Run[] {
   const { interrupted } = runsOf(tables, input.name, job);
   const isManual = input.manualLock !== undefined;
   const spent = isManual ? [] : interrupted.filter((each) => !mayRepeat(each, input));
-  // A refused caller does not learn of the runs to repeat, so a full list would stay full for ever.
+  // If the list is full, give up the oldest interrupted run. Otherwise every start would be
+  // refused. A refusal does not name the runs to repeat, so no instance would repeat them, and the
+  // list would stay full for ever.
   const isFull = job.running.length - spent.length >= MAX_RUNNING;
   return isFull ? interrupted.slice(0, 1) : spent;
 }
@@ -279,9 +317,11 @@ function append(running: readonly Run[], run: Run): Run[] {
   return [...running, run];
 }
 
+/** Returns a report of the due times before this run that no instance has started, if any. */
 function findMissed({ job, input }: Request): IncompleteRun[] {
   const { dueAt, previousDueAt } = input;
-  // A scheduler that prevents overlap does not ask for the due times during its own run.
+  // A scheduler that prevents overlap does not request the due times during its own run. These due
+  // times were skipped on purpose, so they do not count as missed.
   const busyUntil = input.noOverlap === true ? (job.lastRun?.finishedAt ?? 0) : 0;
   const after = Math.max(job.latestDueAt, busyUntil);
   // After its clock was set back, a scheduler can name a previous due time in the future.
@@ -290,8 +330,10 @@ function findMissed({ job, input }: Request): IncompleteRun[] {
 }
 
 /**
- * Returns true if another instance may be about to ask for the previous due time. A start of the
- * later due time would lose that run. A long gap comes from an outage, not from the clocks.
+ * Returns true if an instance with a slower clock may be about to request the previous due time.
+ *
+ * If the later due time started now, the previous due time could never start. A gap of more than a
+ * minute is no reason to wait: its cause is an outage, not a difference between clocks.
  */
 function awaitsSlowerClock(request: Request): boolean {
   const { job, input } = request;
@@ -303,7 +345,7 @@ function mayRepeat(run: Run, { maxAttempts = 1 }: JobRules): boolean {
   return run.manualLock === undefined && run.attempt < maxAttempts;
 }
 
-/** A new job has missed no due time before its first one. */
+/** Returns the record of a new job. Due times before `firstDueAt` do not count as missed. */
 function emptyJob(firstDueAt: number): Job {
   const counts = { latestRun: 0, finishedRun: 0, countedRuns: 0 };
   return { latestDueAt: firstDueAt - 1, ...counts, running: [], incomplete: [] };

@@ -1,4 +1,4 @@
-// The queries for operators: one lock or job, and pages of them.
+// The queries for operators. They return one lock or job, or a page of locks or jobs.
 
 import type { Context, ReadableTables } from "@quorate/state";
 import { nextLockName, queueOf, remainingMs } from "./claims.ts";
@@ -13,10 +13,11 @@ import {
   runsOf,
 } from "./jobs.ts";
 
+/** A lock that is held, as `inspect` and `list` return it. */
 export type LockInfo = {
   readonly name: string;
   readonly owner: string;
-  /** Undefined in the moment between two holders. */
+  /** Undefined if the previous holder has left, and `owner` has not collected its token yet. */
   readonly token: number | undefined;
   readonly ttlMs: number;
   readonly remainingMs: number;
@@ -25,25 +26,28 @@ export type LockInfo = {
   readonly waiting: readonly string[];
 };
 
+/** A job, as `inspectJob` returns it. */
 export type JobInfo = {
+  /** The latest due time that has started or was skipped, in ms since 1970. */
   readonly latestDueAt: number;
-  /** Present if `latestDueAt` is more than a minute in the future. */
+  /** The time until `latestDueAt`. Present if that is more than a minute, which blocks the job. */
   readonly blockedForMs: number | undefined;
   readonly running: readonly { readonly dueAt: number; readonly owner: string }[];
   readonly incomplete: readonly IncompleteRun[];
 };
 
+/** A job, as `listJobs` returns it. */
 export type ListedJob = JobInfo & {
   readonly name: string;
   /** A job is `interrupted` from the interruption of a run until the next start. */
   readonly state: "idle" | "running" | "interrupted" | "blocked";
-  /** The run that has finished last. */
+  /** The run that finished most recently. */
   readonly lastRun: FinishedRun | undefined;
 };
 
-/** `next` is the `after` of the next page. It is absent on the last page. */
+/** A page of locks. Pass `next` as `after` to get the next page. The last page has no `next`. */
 export type LockPage = { readonly locks: readonly LockInfo[]; readonly next?: string };
-/** `next` is the `after` of the next page. It is absent on the last page. */
+/** A page of jobs. Pass `next` as `after` to get the next page. The last page has no `next`. */
 export type JobPage = { readonly jobs: readonly ListedJob[]; readonly next?: string };
 
 type Readable = ReadableTables<typeof jobTables>;
@@ -85,13 +89,13 @@ export function list(tables: Readable, options: ListOptions): LockPage {
 
 export function job(tables: Readable, name: string, context: Context): JobInfo | undefined {
   const row = tables.lockJobs.get(name);
-  return row && describeJob(tables, [name, row], context);
+  return row === undefined ? undefined : describeJob(tables, { name, row }, context);
 }
 
 export function listJobs(tables: Readable, options: ListOptions, context: Context): JobPage {
   const { entries, next } = tables.lockJobs.page(options);
   const jobs = entries.map(([name, row]): ListedJob => {
-    const info = describeJob(tables, [name, row], context);
+    const info = describeJob(tables, { name, row }, context);
     return { name, state: stateOf(row, info), lastRun: row.lastRun, ...info };
   });
   return next === undefined ? { jobs } : { jobs, next };
@@ -99,7 +103,7 @@ export function listJobs(tables: Readable, options: ListOptions, context: Contex
 
 function describeJob(
   tables: Readable,
-  [name, row]: readonly [string, Job],
+  { name, row }: { readonly name: string; readonly row: Job },
   context: Context,
 ): JobInfo {
   const { running, interrupted } = runsOf(tables, name, row);

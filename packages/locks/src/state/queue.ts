@@ -1,6 +1,9 @@
-// The rules of a lock. A lock is a queue of claims in the order of their arrival, and the first
-// claim holds it. A claim expires unless it is renewed. Its time is `context.elapsedMs`, which
-// never runs faster than real time: no setting of a clock and no election passes a lock on early.
+// The rules of a lock. leases/lease.ts is the caller's side.
+//
+// A lock is a queue of claims in the order of arrival, and the first claim holds the lock. A claim
+// expires unless it is renewed. Its time is measured by `context.elapsedMs`, which never runs
+// faster than real time. So neither a change of a wall clock nor an election passes a lock on
+// early.
 
 import { type Context, type ReadableTables, refusal, type WritableTables } from "@quorate/state";
 import {
@@ -17,20 +20,23 @@ import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { nextToken, skipLostTokens, tokenTables } from "./tokens.ts";
 import { untilOldEnoughMs } from "./young-cluster.ts";
 
-/** The answer to a claim. It is empty for a claim that neither holds the lock nor waits. */
+/** The result of `acquire`. It is empty if the claim neither holds the lock nor waits for it. */
 export type Grant = {
   /** Present if the claim holds the lock. */
   readonly token?: number;
   /** Present if the claim waits: the time until the lock may be free. */
   readonly retryInMs?: number;
   /**
-   * The key to watch with `hasClaim`: the holder's own key, or the key of the claim ahead of a
-   * waiter. So a release or an expiry wakes one waiter, not all of them.
+   * The key to watch with `hasClaim`. A holder watches its own key, and a waiter watches the key of
+   * the claim ahead of it. A release or an expiry therefore wakes only one waiter.
    */
   readonly watchKey?: string;
 };
 
-/** A holder passes its token, because another claim can take the key of a deleted claim. */
+/**
+ * The input of `hasClaim`. A holder passes its token too, because a new claim can get the key of a
+ * deleted claim.
+ */
 export type WatchedClaim = { readonly key: string; readonly token?: number | undefined };
 
 export type AcquireInput = ClaimInput & { readonly waits: boolean };
@@ -43,7 +49,10 @@ type Writable = WritableTables<typeof queueTables>;
 
 const MAX_CLAIMS = 256;
 
-/** Adds a claim or renews it, and gives it a token if it is the first. */
+/**
+ * Adds a claim to the queue of a lock, or renews the claim if it is there already. The first claim
+ * of the queue gets a token. Any other claim is stored only if `waits` is set.
+ */
 export function acquire(tables: Writable, input: AcquireInput, context: Context): Grant {
   const retryInMs = untilOldEnoughMs(input.ttlMs, context);
   if (retryInMs > 0) return input.waits ? { retryInMs } : {};
@@ -64,7 +73,10 @@ export function acquire(tables: Writable, input: AcquireInput, context: Context)
   return { retryInMs: remainingMs(tables, first.key), watchKey: ahead.key };
 }
 
-/** Gives the holder its full time again. Unlike `acquire`, it never grants a lock that was lost. */
+/**
+ * Gives the holder its full time to live again. Returns false if the caller no longer holds the
+ * lock. Unlike `acquire`, this command never grants a lock anew.
+ */
 export function renew(tables: Writable, input: ClaimName & HeldLock): boolean {
   const holder = holderWith(tables, input);
   if (holder?.claim.id !== input.id) return false;
@@ -86,8 +98,8 @@ export function release(tables: Writable, { name, id }: ClaimName): void {
 }
 
 /**
- * Rejects further renewals of the holder. The holder keeps its place until it has stopped or
- * expired, unless `immediately` is set. Returns false if the lock is free.
+ * Makes all further renewals of the holder fail. The holder keeps its place until it releases the
+ * lock or its claim expires, unless `immediately` is set. Returns false if the lock is free.
  */
 export function revoke(tables: Writable, { name, immediately }: RevokeInput): boolean {
   const first = firstLiveClaim(tables, name);
@@ -101,10 +113,10 @@ export function revoke(tables: Writable, { name, immediately }: RevokeInput): bo
 }
 
 /**
- * Returns true if a claim exists and, given a token, holds its lock with that token.
+ * Returns true if a claim exists. With a token, the claim must also hold its lock with that token.
  *
- * It reads one key and no time. A watch that scans or reads the time runs only at intervals, which
- * would delay every handover.
+ * This query reads one key and does not read the time. A watch that scans a table or reads the time
+ * is evaluated only at intervals, which would delay every handover.
  */
 export function hasClaim({ lockClaims }: Readable, { key, token }: WatchedClaim): boolean {
   const claim = lockClaims.get(key);
@@ -113,8 +125,11 @@ export function hasClaim({ lockClaims }: Readable, { key, token }: WatchedClaim)
 }
 
 /**
- * Revokes the locks in the backup, because the lost cluster may have passed them on. Gives every
- * claim its full time again, because its owner may have renewed it after the backup.
+ * Adapts the locks of a backup to a restored cluster.
+ *
+ * Every held lock is revoked, because the lost cluster may have passed it on after the backup.
+ * Every claim gets its full time to live again, because its owner may have renewed it after the
+ * backup.
  */
 export function onRestore(tables: Writable, restoredAt: number, context: Context): void {
   skipLostTokens(tables, restoredAt, context);

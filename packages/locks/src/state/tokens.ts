@@ -1,24 +1,33 @@
-// Fencing tokens. One counter serves all locks. The wall clock is the floor of the counter: a
-// cluster that forms again without its data then continues above the tokens of the lost cluster.
+// Fencing tokens. One counter serves all locks.
+//
+// The counter never falls behind the wall clock in microseconds. So if a cluster loses its data and
+// forms again, its tokens continue above the tokens of the lost cluster.
 
 import { type Context, table, type WritableTables } from "@quorate/state";
 
 export const tokenTables = { lockCounters: table<number>("locks.counters") };
 type Writable = WritableTables<typeof tokenTables>;
 
-/** Leaves 10^15 safe integers, even after a clock was set to an absurd year. */
+/**
+ * The highest value to which a clock or the command `raiseTokens` can raise the counter. It leaves
+ * 10^15 safe integers, even after a clock was set to an absurd year.
+ */
 export const MAX_TOKEN_FLOOR = 8e15;
-/** No number of restores takes the last 7 × 10^12 safe integers. */
+/** The highest value to which restores can raise the counter. It leaves 7 × 10^12 safe integers. */
 const MAX_RESTORED_TOKEN = 9e15;
-/** No cluster grants a million locks a second. */
+/** No cluster grants a million locks a second, so the counter does not outrun the clock. */
 const TOKENS_PER_MS = 1000;
+/** A restore tolerates a lost cluster whose clock was this far ahead of its own clock. */
 const RESTORE_MARGIN_MS = 366 * 24 * 60 * 60 * 1000;
 /**
- * Each restore adds this for every ms since 1970. A larger value would exhaust the safe integers
- * after fewer than 100 restores.
+ * Each restore adds this number of tokens for every ms since 1970. A larger value would exhaust the
+ * safe integers in fewer than 100 restores.
  */
 const RESTORED_TOKENS_PER_MS = 10;
-/** Bounds the step of a restore above `MAX_TOKEN_FLOOR`, so that 100 further restores fit. */
+/**
+ * The bounds of the step by which a restore raises a counter that has reached `MAX_TOKEN_FLOOR`. At
+ * least 100 such steps fit below `MAX_RESTORED_TOKEN`.
+ */
 const MIN_RESTORE_STEP = 2 ** 40;
 const MAX_RESTORE_STEP = 2 ** 43;
 
@@ -28,7 +37,7 @@ export function nextToken(tables: Writable, { now, revision }: Context): number 
   return raiseTokens(tables, { above: Math.max(latestToken(tables) + 1, revision, byClock) });
 }
 
-/** Makes all later tokens larger than a number. Returns the counter. */
+/** Makes all later tokens larger than `above`. Returns the new value of the counter. */
 export function raiseTokens(tables: Writable, { above }: { readonly above: number }): number {
   const counter = Math.max(latestToken(tables), above);
   tables.lockCounters.set("token", counter);
@@ -40,10 +49,12 @@ export function skipLostTokens(tables: Writable, restoredAt: number, { now }: Co
   const counter = latestToken(tables);
   const latest = Math.max(counter, Math.max(now, restoredAt) * TOKENS_PER_MS);
   const margin = RESTORE_MARGIN_MS * TOKENS_PER_MS;
-  // The last term separates two restores of one backup, even if their clocks are behind the backup.
+  // The last term grows with the time of the restore. It separates two restores of the same backup,
+  // even if both clocks are behind the tokens in the backup.
   const byClock = latest + margin + restoredAt * RESTORED_TOKENS_PER_MS;
   raiseTokens(tables, { above: Math.min(byClock, MAX_TOKEN_FLOOR) });
-  // An absurd clock may have raised the counter to the highest floor. Tokens must still not repeat.
+  // An absurd clock may have raised the counter to `MAX_TOKEN_FLOOR`, and the step above then has
+  // no effect. Take a smaller step beyond that limit, so that tokens still do not repeat.
   const step = Math.min(MIN_RESTORE_STEP + restoredAt, MAX_RESTORE_STEP);
   raiseTokens(tables, { above: Math.min(counter + step, MAX_RESTORED_TOKEN) });
 }

@@ -1,21 +1,26 @@
-// The workload for locks and leadership. Every instance competes with the real API, and acts on a shared resource while its signal
-// is not aborted. Two holders must never act under the same token, and none under a token below one that has acted.
+// The workload for locks and leadership. Every instance competes through the real API, and acts on
+// a shared resource until its signal aborts.
+//
+// Two holders must never act under the same token. No holder may act under a token that is lower
+// than the token of an earlier action.
 
 import { checkHistory, type HistoryEvent, lock as lockModel } from "@quorate/linearizability";
 import { type Instance, simulateApplication } from "@quorate/simulator";
 import { type Lock, locks } from "../../src/index.ts";
+import { definition } from "../../src/state/definition.ts";
 import { Witness } from "./witness.ts";
 
-export type Member = Instance<{ readonly locks: typeof locks.state }>;
+export type Member = Instance<{ readonly locks: typeof definition }>;
 type Holder = Member & { readonly witness: Witness };
 
 /** Replaces the state of the package, to plant a mistake. */
 export type Variant = {
-  readonly state?: typeof locks.state;
+  readonly state?: typeof definition;
 };
 
 const network = { loss: 0.01, duplicate: 0.02, delay: 0.02, isolate: 4, partition: 2, oneWay: 1 };
-// Two clocks differ by up to 1.05², just within the default of `maxClockDrift`.
+// The speeds of two clocks differ by a factor of up to 1.05², which is just within the default of
+// `maxClockDrift`.
 const faults = {
   ...network,
   pause: 8,
@@ -31,12 +36,15 @@ const faults = {
   transfer: 4,
 };
 
-/** Simulates one minute times `stretch`, by which all timeouts and faults are longer too. Rejects if a property is violated. */
+/**
+ * Simulates `stretch` minutes. All timeouts and faults are `stretch` times longer too. Rejects if a
+ * property is violated.
+ */
 export async function simulateHolders(
   { seed, stretch }: { seed: number; stretch: number },
   variant: Variant = {},
 ) {
-  const { state = locks.state } = variant;
+  const { state = definition } = variant;
   const resource = new Resource((seed % 2 === 0 ? 600 : 1500) * stretch);
   const result = await simulateApplication({
     seed,
@@ -52,8 +60,9 @@ export async function simulateHolders(
       compete({ ...member, witness: new Witness(member, resource.ttlMs) }, resource),
   });
   const { verdict } = checkHistory(resource.history, lockModel({ expires: true }));
-  if (verdict !== "linearizable")
+  if (verdict !== "linearizable") {
     throw new Error(`seed ${seed}, stretch ${stretch}: the history is ${verdict}`);
+  }
   return { ...result, counts: resource.counts };
 }
 
@@ -76,21 +85,23 @@ function compete(member: Holder, resource: Resource): Promise<unknown> {
       acquired(lock?.token);
       if (lock === undefined) continue;
       await resource.use(member, lock, random() * 15, async () => {
-        // Also after the lock was lost, like work that was under way.
+        // The check is sent even if the lock was lost, like work that is still in progress.
         const checked = resource.invoke("check", holder);
-        checked(
-          await node.call.locks.check({ name: "work", token: lock.token }).then(
-            () => lock.token,
-            () => undefined,
-          ),
+        const acceptedToken = await node.call.locks.check({ name: "work", token: lock.token }).then(
+          () => lock.token,
+          () => undefined,
         );
+        checked(acceptedToken);
       });
     }
   };
   return Promise.all([lead(), work()]);
 }
 
-/** The signal of a lock can abort in time only under these conditions. */
+/**
+ * Returns true if the holder's process can notice an expiry. Otherwise its signal may abort too
+ * late.
+ */
 function canSeeExpiry({ isRunning, witness }: Holder): boolean {
   return isRunning() && !witness.hasMissedTime();
 }
@@ -140,9 +151,12 @@ class Resource {
     const before = this.#latest.get(lock.name);
     this.#latest.set(lock.name, { member, lock });
     if (before === undefined || before.lock === lock) return;
-    const facts = `${member.node.id} acts on "${lock.name}" under ${lock.token}, after ${before.member.node.id} under ${before.lock.token}`;
+    const facts =
+      `${member.node.id} acts on "${lock.name}" under ${lock.token}, ` +
+      `after ${before.member.node.id} under ${before.lock.token}`;
     if (lock.token <= before.lock.token) member.report("growing tokens", facts);
-    if (canSeeExpiry(before.member) && !before.lock.signal.aborted)
+    if (canSeeExpiry(before.member) && !before.lock.signal.aborted) {
       member.report("one holder", `${facts}, whose signal is not aborted`);
+    }
   }
 }

@@ -1,5 +1,8 @@
-// The long simulations: 500 hours of locks and a week of a job. `--hours`, `--first` (seed) and `--job-hours` select a part.
-// Every fifth seed has the default timeouts of Raft and lasts a minute. The others multiply both by `--stretch`, at the same cost.
+// The long simulations: 500 hours of locks and a week of a job. `--hours` and `--job-hours` change
+// these durations, and `--first` sets the first seed.
+//
+// Every fifth seed has the default timeouts of Raft and lasts a minute. The other seeds multiply
+// the timeouts and the duration by `--stretch`, which costs the same CPU time.
 
 import { parseArgs } from "node:util";
 import { simulateHolders } from "./holders.ts";

@@ -1,5 +1,6 @@
-// The workload for jobs: three instances schedule a job every minute, and one fault strikes every ten minutes. The faults come from a
-// script, so the check can tell whether a fault explains an incomplete run.
+// The workload for jobs: three instances run a job every minute, and one fault occurs every ten
+// minutes. The faults come from a script, so the check can determine whether a fault explains an
+// incomplete run.
 
 import {
   type Action,
@@ -9,13 +10,14 @@ import {
 } from "@quorate/simulator";
 import { type IncompleteRun, locks } from "../../src/index.ts";
 import { oncePer } from "../../src/schedulers/interval.ts";
+import { definition } from "../../src/state/definition.ts";
 import type { Member } from "./holders.ts";
 
 const MINUTE_MS = 60_000;
 const OUTAGE_MS = 3 * MINUTE_MS;
 const ids = ["n1", "n2", "n3"];
 
-/** `victims` die or have no majority for `forMs`. */
+/** One fault. Its `victims` die, or have no majority for `forMs`. */
 type Episode = {
   readonly action: TimedAction;
   readonly victims: readonly string[];
@@ -23,7 +25,7 @@ type Episode = {
 };
 type Run = { readonly owner: string; isComplete: boolean };
 
-/** Rejects if a due time starts twice, or if an incomplete one is not reported or has no cause. */
+/** Rejects if a due time starts twice, or if an incomplete run is not reported or has no cause. */
 export async function simulateSchedule({ seed, hours }: { seed: number; hours: number }) {
   const episodes = Array.from({ length: 6 * hours }, (_, position) => episodeAt(position, seed));
   const runs = new Map<number, Run>();
@@ -59,7 +61,7 @@ export async function simulateSchedule({ seed, hours }: { seed: number; hours: n
     raft: { heartbeatMs: 2000, electionTimeoutMs: [6000, 9000] },
     snapshots: { everyEntries: 200, retainEntries: 20 },
     wallClockErrorMs: 500,
-    state: { locks: locks.state },
+    state: { locks: definition },
     main,
   });
   const counts = { complete: 0, interrupted: 0, missed: 0 };
@@ -74,8 +76,9 @@ export async function simulateSchedule({ seed, hours }: { seed: number; hours: n
         action.atMs < dueAt - epoch + MINUTE_MS && dueAt - epoch < action.atMs + forMs,
     );
     const facts = { run: runs.get(dueAt), report, episode };
-    if (!isExplained(facts))
+    if (!isExplained(facts)) {
       throw new Error(`seed ${seed}, due at ${dueAt - epoch} ms: ${JSON.stringify(facts)}`);
+    }
     counts[report?.reason ?? "complete"] += 1;
   }
   return counts;

@@ -9,7 +9,7 @@ import type { Instance } from "@quorate/simulator";
 type Reading = { readonly trueMs: number; readonly monotonicMs: number; readonly wallMs: number };
 type Process = Pick<Instance<never>, "clock" | "trueMs">;
 
-/** A clock that only drifts runs faster than this. */
+/** The lowest speed that drift alone can give a clock. A slower clock has missed time. */
 const MIN_SPEED = 0.94;
 
 export class Witness {

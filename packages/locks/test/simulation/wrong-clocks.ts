@@ -11,7 +11,7 @@ import { CALM_MS, EVERY_MS, jobCluster } from "./job-cluster.ts";
 /** Rejects if a due time starts twice without a reset, or if the job does not run in the end. */
 export async function simulateWrongClocks(seed: number, variant?: Variant) {
   const counts = { runs: 0, resets: 0 };
-  /** For each due time, the number of resets that had ended when an instance asked for it. */
+  /** For each due time, the number of resets that had completed when an instance requested it. */
   const started = new Map<number, number>();
   let endedResets = 0;
   let lastRunMs = 0;

@@ -1,10 +1,12 @@
-// Three members with locks under the fake timers of vitest, which also drive the schedulers under test.
+// Three members with locks under the fake timers of vitest, which also drive the schedulers under
+// test.
 
 import { type Clock, systemClock } from "@quorate/contracts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { onTestFinished, vi } from "vitest";
 import { locks } from "../../src/index.ts";
+import { definition } from "../../src/state/definition.ts";
 
 export const start = Date.UTC(2030, 0, 1);
 export const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
@@ -46,7 +48,7 @@ export async function startCluster(seed = 1) {
     };
     const node = await startNode({
       cluster: "test",
-      state: { locks: locks.state },
+      state: { locks: definition },
       ...place,
       random,
       wallClock,

@@ -17,7 +17,10 @@ export const silent = { info() {}, warn() {}, error() {}, debug() {} };
 type Run = Pick<JobRun, "dueAt"> & Partial<JobRun>;
 export type Work = (run: Run) => unknown;
 
-/** Returns work that takes `ms`, and its record. Due times are relative to `start`. */
+/**
+ * Returns work that takes `ms`, and a record of its runs. The recorded due times are relative to
+ * `start`.
+ */
 export function recordWork(ms = 0) {
   const record = { started: [] as number[], running: 0, mostRunning: 0 };
   const work = async ({ dueAt }: Run) => {
@@ -58,12 +61,14 @@ export function startCroner(
   { pattern, job, ...options }: CronOptions & { pattern: string | Date; job?: JobOptions },
   work: Work,
 ) {
-  // Names are unique in a process, and this one stands for three.
+  // Croner requires unique names within a process, but this process plays three instances.
   scheduledJobs.length = 0;
   return new Cron(pattern, { name, ...options }, once(locks, work, job));
 }
 
-/** Returns a class whose method `report` has these decorators. The last one is applied first. */
+/**
+ * Returns a class whose method `report` has these decorators. The last decorator is applied first.
+ */
 export function decorate(locks: Locks, decorators: readonly unknown[], work: Work) {
   class Reports {
     readonly locks = locks;

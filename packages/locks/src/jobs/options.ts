@@ -1,0 +1,81 @@
+// The options of jobs and runs, and the argument that the work of a job receives.
+
+import { shape } from "@quorate/contracts/internal";
+import * as inputs from "../state/inputs.ts";
+import type { IncompleteRun, JobRules } from "../state/jobs.ts";
+
+/** The options that `every`, `runOnce` and all guards accept. */
+export type JobOptions = Pick<JobRules, "noOverlap" | "maxAttempts"> & {
+  /**
+   * How long a run keeps its lock after its instance has died, from 100 ms to 24 hours. Default
+   * 10 000.
+   */
+  readonly ttlMs?: number;
+  /**
+   * Called at least once for each incomplete run, on the instance that starts a later run. Must not
+   * throw. Default: prints a warning.
+   */
+  readonly onIncomplete?: (run: IncompleteRun & { readonly name: string }) => void;
+  /**
+   * Called with errors that no caller awaits, such as the error of a repeated run. Default: prints
+   * the error.
+   */
+  readonly onError?: (error: unknown) => void;
+};
+
+/** The options of `runOnce`. */
+export type RunOptions = JobOptions &
+  JobRules & {
+    /**
+     * The scheduled time, in ms since 1970. It identifies the run, so all instances must calculate
+     * the same value.
+     */
+    readonly dueAt: number;
+    /** The scheduled time before `dueAt`. Without it, missed due times are not reported. */
+    readonly previousDueAt?: number | undefined;
+    /**
+     * Runs the work on this instance, outside the schedule. The run uses up no due time. While it
+     * is in progress, `noOverlap` skips due times.
+     */
+    readonly isManual?: boolean;
+    /** Called if `noOverlap` skips the due time, on the first instance that requests it. */
+    readonly onOverlap?: () => void;
+    /** Called before the work, with the number of runs that `maxRuns` still allows. */
+    readonly onRunsLeft?: (runsLeft: number) => void;
+  };
+
+/** The argument of the work of a job. */
+export type JobRun = {
+  /** The fencing token of the run's lock. */
+  readonly token: number;
+  /** Aborts when the run loses its lock. */
+  readonly signal: AbortSignal;
+  /** The scheduled time, in ms since 1970. */
+  readonly dueAt: number;
+  /** 1 for the first start, and higher if `maxAttempts` repeats an interrupted run. */
+  readonly attempt: number;
+};
+
+/** The work of a job. If it returns a promise, the run lasts until that promise settles. */
+export type Work = (run: JobRun) => unknown;
+
+const { callback, exactObject, flag, optional } = shape;
+
+/** The shapes of the members of `JobOptions`. Each guard adds the shapes of its own options. */
+export const jobMembers = {
+  ttlMs: optional(inputs.ttlMs),
+  noOverlap: inputs.jobRules.noOverlap,
+  maxAttempts: inputs.jobRules.maxAttempts,
+  onIncomplete: optional(callback),
+  onError: optional(callback),
+};
+
+export const runOptions = exactObject<RunOptions>({
+  ...jobMembers,
+  ...inputs.jobRules,
+  dueAt: inputs.natural,
+  previousDueAt: optional(inputs.natural),
+  isManual: optional(flag),
+  onOverlap: optional(callback),
+  onRunsLeft: optional(callback),
+});
