@@ -1,4 +1,5 @@
-// Applications of three real processes: map.ts, the ten lines in the README of @quorate/locks, and a deploy of container.ts.
+// Applications of three real processes: map.ts, the first program in the README of @quorate/locks,
+// and a deploy of container.ts.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -32,8 +33,9 @@ function processes() {
       return closed;
     });
     onTestFinished(async () => void (await stop(id, "SIGKILL")));
-    for (const input of [child.stdout, child.stderr])
+    for (const input of [child.stdout, child.stderr]) {
       createInterface({ input }).on("line", (line) => lines.push(line));
+    }
   };
   /** Waits for a line, and returns its words. */
   const line = (matches: (words: string[]) => boolean) =>
@@ -56,23 +58,22 @@ test("each of the three processes of map.ts sees the keys of all", async () => {
   expect(seen.map(([, , json = ""]) => JSON.parse(json))).toEqual([all, all, all]);
 });
 
-test("the ten lines of the README let another instance work, under a higher token, when the working one is killed", async () => {
+test("the first program of the README lets another instance work, under a higher token, when the working one is killed", async () => {
   const { directory, start, stop, line } = processes();
   const addresses = await freeAddresses(3);
   const [, shown = ""] =
     /```js\n(.*?)\n```/s.exec(readFileSync(join(folder, "../packages/locks/README.md"), "utf8")) ??
     [];
-  expect(shown.split("\n")).toHaveLength(10);
   const program = shown
     .replaceAll(/127\.0\.0\.1:\d+/g, () => addresses.pop() ?? "")
     .replace("data/", `${directory}/`);
-  for (const id of ids)
+  for (const id of ids) {
     start(id, ["--input-type=module", "--eval", program, "app.mjs", id], { FORCE_COLOR: "0" });
+  }
   const [first = "", , token] = await line(([, verb]) => verb === "works");
   await stop(first, "SIGKILL");
-  await line(
-    ([id, verb, next]) => verb === "works" && id !== first && Number(next) > Number(token),
-  );
+  const [, , nextToken] = await line(([id, verb]) => verb === "works" && id !== first);
+  expect(Number(nextToken)).toBeGreaterThan(Number(token));
 });
 
 test("container.ts keeps its data when one instance after the other gets an empty disk", async () => {

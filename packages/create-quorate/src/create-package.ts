@@ -1,4 +1,5 @@
-// Writes a new package: the files of a template, and a manifest with the packages that these files import.
+// Writes a new package: the files of a template, and a package.json that lists the packages which
+// these files import.
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
@@ -21,7 +22,12 @@ export type NewPackage = {
 type File = { readonly path: string; readonly text: string };
 
 const ownFolder = join(import.meta.dirname, "..");
-/** Templates store these files under other names, so that npm and the compiler do not apply them to this package. */
+const PACKAGE_NAME = /^(@[a-z\d][a-z\d._-]*\/)?[a-z\d][a-z\d._-]*$/;
+const MAX_NAME_LENGTH = 214;
+/**
+ * The templates store these files under other names. Otherwise npm and the compiler would apply
+ * them to create-quorate itself.
+ */
 const renamedFiles: Readonly<Record<string, string>> = {
   dockerignore: ".dockerignore",
   gitignore: ".gitignore",
@@ -29,7 +35,10 @@ const renamedFiles: Readonly<Record<string, string>> = {
   "tsconfig.template.json": "tsconfig.json",
 };
 
-/** Throws `QUORATE_OPTIONS_INVALID`, before it writes anything, for an unknown template, an invalid name or a folder in use. */
+/**
+ * Writes the package. Throws `QUORATE_OPTIONS_INVALID` for an unknown template, an invalid name or
+ * a folder that is not empty, and writes nothing in these cases.
+ */
 export function createPackage({
   folder,
   template,
@@ -41,14 +50,11 @@ export function createPackage({
       `Choose one of ${Object.keys(templates).join(", ")}.`,
     );
   }
-  if (!/^(@[a-z\d][a-z\d._-]*\/)?[a-z\d][a-z\d._-]*$/.test(name) || name.length > 214) {
-    const hint = "Set --name to at most 214 lowercase letters, digits and hyphens.";
+  if (!PACKAGE_NAME.test(name) || name.length > MAX_NAME_LENGTH) {
+    const hint = `Set --name to at most ${MAX_NAME_LENGTH} lowercase letters, digits and hyphens.`;
     refuse(`"${name}" is not a valid package name.`, hint);
   }
-  if (
-    existsSync(folder) &&
-    (!statSync(folder).isDirectory() || readdirSync(folder).some((file) => file !== ".git"))
-  ) {
+  if (existsSync(folder) && !isEmptyFolder(folder)) {
     refuse(`${folder} exists and is not an empty folder.`, "Choose another folder.");
   }
   const files = [...filesOf("common"), ...filesOf(template)];
@@ -58,6 +64,11 @@ export function createPackage({
     mkdirSync(dirname(target), { recursive: true });
     writeFileSync(target, text.replaceAll("PACKAGE_NAME", name));
   }
+}
+
+/** Returns true for a folder that contains nothing, or only a Git repository. */
+function isEmptyFolder(path: string): boolean {
+  return statSync(path).isDirectory() && readdirSync(path).every((file) => file === ".git");
 }
 
 function filesOf(template: string): readonly File[] {
@@ -87,19 +98,24 @@ function manifestOf(template: string, files: readonly File[]): object {
       ...(isApp ? { start: "node dist/src/main.js" } : {}),
       prepublishOnly: "npm test",
     },
-    // An adapter uses the contracts that the application has installed.
+    // An adapter has peer dependencies, so that it uses the contracts that the application has
+    // installed.
     [isApp ? "dependencies" : "peerDependencies"]: rangesOf(inSources),
     devDependencies: rangesOf([...forDevelopment, "@types/node", "typescript"]),
   };
 }
 
+/** Returns the names of the packages that the files import, without the modules of Node. */
 function importsOf(files: readonly File[]): readonly string[] {
   return files.flatMap(
     ({ text }) => text.match(/(?<=from ")(@quorate\/[\w-]+|\w+(?=["/]))/g) ?? [],
   );
 }
 
-/** Returns the versions with which the templates were tested: those in the manifest of this package. */
+/**
+ * Returns the version range of each package. The ranges come from the package.json of
+ * create-quorate, because the templates are tested with these versions.
+ */
 function rangesOf(names: readonly string[]): object {
   const { dependencies, devDependencies } = JSON.parse(
     readFileSync(join(ownFolder, "package.json"), "utf8"),

@@ -17,6 +17,17 @@ Templates (default: app):
 ${templateList}`;
 
 try {
+  await main();
+} catch (error) {
+  const code = codeOf(error);
+  if (code === undefined || !(error instanceof Error)) throw error;
+  const hint = error instanceof QuorateError ? error.hint : "See --help.";
+  console.error(`${error.message} (${code})\n${hint}`);
+  const isUsageError = /^(QUORATE_OPTIONS|ERR_PARSE_ARGS)_/.test(code);
+  process.exitCode = isUsageError ? 2 : 1;
+}
+
+async function main(): Promise<void> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
@@ -31,23 +42,20 @@ try {
       'With npm, write "--" before the options.',
     );
   }
-  if (values.help === true) console.log(help);
-  else {
-    const template = values.template ?? (await ask(`${templateList}\nTemplate`, "app"));
-    const folder = positionals[0] ?? (await ask("Folder", `my-quorate-${template}`));
-    createPackage({ folder, template, name: values.name });
-    console.log(`Created ${folder}. Next:\n\n  cd ${folder}\n  npm install\n  npm test`);
+  if (values.help === true) {
+    console.log(help);
+    return;
   }
-} catch (error) {
-  const code = codeOf(error);
-  if (code === undefined || !(error instanceof Error)) throw error;
-  console.error(
-    `${error.message} (${code})\n${error instanceof QuorateError ? error.hint : "See --help."}`,
-  );
-  process.exitCode = /^(QUORATE_OPTIONS|ERR_PARSE_ARGS)_/.test(code) ? 2 : 1;
+  const template = values.template ?? (await ask(`${templateList}\nTemplate`, "app"));
+  const folder = positionals[0] ?? (await ask("Folder", `my-quorate-${template}`));
+  createPackage({ folder, template, name: values.name });
+  console.log(`Created ${folder}. Next:\n\n  cd ${folder}\n  npm install\n  npm test`);
 }
 
-/** Without a terminal, returns the default. */
+/**
+ * Asks a question in the terminal. Returns the default if the reply is empty, or if there is no
+ * terminal.
+ */
 async function ask(question: string, byDefault: string): Promise<string> {
   if (!process.stdin.isTTY) return byDefault;
   const terminal = createInterface({ input: process.stdin, output: process.stdout });

@@ -1,4 +1,5 @@
-// The application of the template as a process: its requests, its checks of input, and its stop.
+// Runs the application of the template as a process, and tests its routes, its input checks and its
+// stop.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";

@@ -1,4 +1,5 @@
-// Chooses the stores and the transport: those in the options, or files and TCP with msgpack.
+// Chooses the adapters for `start`. It takes the stores and the transport from the options, and
+// otherwise uses files, and TCP with msgpack.
 
 import { existsSync } from "node:fs";
 import { msgpackCodec } from "@quorate/codec-msgpack";
@@ -9,6 +10,7 @@ import { tcp } from "@quorate/transport-tcp";
 import type { OwnOptions } from "./options.ts";
 import type * as workerAdapters from "./worker-adapters.ts";
 
+/** Returns the options `storage` and `snapshots` for `startNode`. */
 export function storesOf(options: OwnOptions): Pick<OwnOptions, "storage" | "snapshots"> {
   const { data = "./data", snapshots, ephemeral, worker } = options;
   if (ephemeral) return { snapshots };
@@ -17,21 +19,20 @@ export function storesOf(options: OwnOptions): Pick<OwnOptions, "storage" | "sna
   return { storage: stores.storage, snapshots: { ...stores.snapshots, ...snapshots } };
 }
 
-export function transportOf({
-  transport,
-  codec,
-  secret,
-  worker,
-}: OwnOptions): OwnOptions["transport"] {
+/** Returns the option `transport` for `startNode`. */
+export function transportOf(options: OwnOptions): OwnOptions["transport"] {
+  const { transport, codec, secret, worker } = options;
   if (transport !== undefined) return transport;
   const protection = secret === undefined ? {} : { secret };
   if (worker) return inWorker("tcp", { ...protection, codec: codec ?? inWorker("msgpackCodec") });
-  // `tcp` rejects anything but a codec.
+  // The cast is safe, because `tcp` rejects any value that is not a codec.
   return tcp({ ...protection, codec: (codec as Codec | undefined) ?? msgpackCodec() });
 }
 
+/** Names an export of worker-adapters.ts, so that the worker thread can import and call it. */
 function inWorker(name: keyof typeof workerAdapters, options?: unknown): AdapterModule {
-  // A bundle for CommonJS has no URL, and one for ES modules has that of the bundle.
+  // The URL of this file is missing in a CommonJS bundle. In a bundle of ES modules, it is the URL
+  // of the bundle.
   const meta: { readonly url?: string } = import.meta;
   const url = meta.url ?? "";
   const module = url.replace(/\/adapters\.([jt]s)(\?.*)?$/, "/worker-adapters.$1");

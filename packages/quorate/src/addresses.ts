@@ -1,22 +1,25 @@
-// Reads from the options of `start` where the other instances are.
+// Derives the network addresses of a node from the options of `start`.
 
 import type { OwnOptions } from "./options.ts";
 
-/** An environment variable holds a list as one string with commas. */
+/** Splits a string at its commas, because an environment variable holds a list as one string. */
 export function splitList(value: string | readonly string[]): string | readonly string[] {
   if (typeof value !== "string") return value;
   return value.includes(",") ? value.split(",").map((each) => each.trim()) : value.trim();
 }
 
 /**
- * Returns the option `listen` for `startNode`, where a port means all interfaces. TCP without a
- * secret is not protected, so it listens only on loopback.
+ * Returns the option `listen` for `startNode`.
+ *
+ * For `startNode`, a port without a host means all interfaces. TCP without a secret is not
+ * protected, so this function restricts such a port to loopback.
  */
 export function listenOf(options: OwnOptions): string | number | undefined {
   const { listen, peers = [], secret, transport } = options;
   const isPort = /^\d+$/.test(String(listen));
   if (secret !== undefined || transport !== undefined) return isPort ? Number(listen) : listen;
   if (isPort) return `127.0.0.1:${listen}`;
+  // A single address in `peers` is the own address. Its port alone would open all interfaces.
   const [only, ...others] = [splitList(peers)].flat();
   return listen ?? (others.length === 0 ? only : undefined);
 }
@@ -28,7 +31,7 @@ export function addressesOf(options: OwnOptions): readonly string[] {
   const named = Object.values(members ?? {}).map((member) =>
     typeof member === "string" ? member : member?.peer,
   );
-  // `startNode` rejects a member without an address.
+  // A member without an address is left out here. `startNode` rejects it.
   const all = [splitList(peers ?? []), named, listenOf(options)].flat();
   return all.filter((each) => typeof each === "string");
 }

@@ -4,20 +4,20 @@ import { QuorateError } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
 import { optionNames } from "@quorate/node/internal";
 import type { OwnOptions } from "./options.ts";
-import { addressesOf, isLoopback } from "./place.ts";
+import { addressesOf, isLoopback } from "./addresses.ts";
 
 const { anyObject, flag, is, listOf, optional, text, wholeNumber } = shape;
 
 const textOrList: shape.Shape = (value, path) =>
   (Array.isArray(value) ? listOf(text) : text)(value, path);
 
-/** `startNode` checks the contents of objects. */
+/** The types of the options that `start` reads. `startNode` checks the contents of the objects. */
 const ownShapes: Readonly<Record<keyof OwnOptions, shape.Shape>> = {
   cluster: text,
   data: text,
   peers: textOrList,
   voters: wholeNumber({ from: 1 }),
-  // Its own check does not quote the value.
+  // `checkSecret` checks the secret, because the usual error would quote its value.
   secret: () => undefined,
   listen: (value, path) => (typeof value === "number" ? undefined : text(value, path)),
   address: text,
@@ -100,7 +100,10 @@ export function checkOptions(options: OwnOptions): void {
   checkSecret(options);
 }
 
-/** A misspelled option would be ignored: `peer` for `peers` would start one cluster for each. */
+/**
+ * Rejects unknown options. A misspelled option would otherwise be ignored: with `peer` for `peers`,
+ * each instance would run as a cluster of its own.
+ */
 function checkKeys(group: unknown, known: readonly string[], prefix: string): void {
   if (typeof group !== "object" || group === null) return;
   const unknown = Object.keys(group).find((key) => !known.includes(key));
@@ -109,7 +112,10 @@ function checkKeys(group: unknown, known: readonly string[], prefix: string): vo
   throw invalid(prefix + unknown, `start has no option ${prefix}${unknown}`, hint);
 }
 
-/** The environment has only strings, and a variable that is set without a value is empty. */
+/**
+ * Returns the hint for an option of the wrong type. The usual cause is an environment variable: its
+ * value is always a string, and that string may be empty.
+ */
 function hintFor(name: string, value: unknown): string {
   if (value === "") return "give its environment variable a value, or unset the variable";
   if (typeof value !== "string") return "correct this option of start";
@@ -120,6 +126,7 @@ function hintFor(name: string, value: unknown): string {
   return isFlag ? `compare the string: ${name}: value === "true"` : "pass an adapter, not its name";
 }
 
+/** Requires a secret if the default transport uses an address beyond loopback. */
 function checkSecret(options: OwnOptions): void {
   const { secret, transport } = options;
   const addresses = addressesOf(options);

@@ -1,3 +1,3 @@
-// Runs the jobs of croner on one instance.
+// The guard that lets one instance run each due time of a job of Croner.
 
 export * from "@quorate/locks/croner";

@@ -1,3 +1,3 @@
-// Runs the jobs of `setInterval` on one instance.
+// The guard that lets one instance run each period of a job with its own timer.
 
 export * from "@quorate/locks/interval";

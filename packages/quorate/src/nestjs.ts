@@ -1,3 +1,3 @@
-// Runs the jobs of `@nestjs/schedule` on one instance.
+// The guard that lets one instance run each due time of a method of `@nestjs/schedule`.
 
 export * from "@quorate/locks/nestjs";

@@ -10,33 +10,41 @@ import type {
 } from "@quorate/node";
 import type { State } from "@quorate/state";
 
-/** A log and the store that lets the node shorten it, as `files` and `sqlite` return them. */
+/** A log storage and a snapshot store, as `files` and `sqlite` return them. */
 export type Stores = {
   readonly storage: LogStorage;
   readonly snapshots: { readonly store: SnapshotStore };
 };
 
-/** The options that `start` reads. All others go to `startNode` as they are. */
+/** The options that `start` reads. It passes all other options to `startNode` unchanged. */
 export type OwnOptions = {
-  /** A label. Instances with another name are refused. Default `"quorate"`. */
+  /** A label that must be equal on all instances. Default `"quorate"`. */
   readonly cluster?: string | undefined;
   /** The directory of this instance. Default `./data`. */
   readonly data?: string | undefined;
   /**
-   * Finds the instances: a DNS name with a port, an SRV name, or addresses in an array or with
-   * commas between them. Without `peers` and `members`, the node runs alone and opens no port.
+   * The addresses of all instances: a DNS name with a port, an SRV name, or a list. A list is an
+   * array, or one string with commas. Without `peers` and `members`, the node runs alone and opens
+   * no port.
    */
   readonly peers?: string | readonly string[] | undefined;
   /** The number of instances that vote. The others follow as learners. Default with `peers`: 3. */
   readonly voters?: number | undefined;
   /**
-   * 32 random bytes as base64 or hex. It encrypts the traffic, and makes its holder a member.
-   * Required beyond loopback addresses. To rotate it, pass two: in an array, or with a comma.
+   * 32 random bytes as base64 or hex. The secret encrypts the traffic, and every instance that has
+   * it can become a member. Required beyond loopback addresses. To rotate it, pass two secrets: in
+   * an array, or in one string with a comma.
    */
   readonly secret?: string | readonly (string | undefined)[] | undefined;
-  /** `host:port` or a port. Default: the port of `peers`, or the address in `members`. */
+  /**
+   * The `host:port` or the port to listen at. Default: the port of `peers`, or the address in
+   * `members`.
+   */
   readonly listen?: string | number | undefined;
-  /** Where the others reach this instance, if its address is translated. */
+  /**
+   * The `host:port` at which the others reach this instance. Set it if the network translates the
+   * address.
+   */
   readonly address?: string | undefined;
   /**
    * Empty instances may form a cluster in the 24 hours before this time, such as
@@ -44,23 +52,35 @@ export type OwnOptions = {
    */
   readonly formUntil?: string | undefined;
   /**
-   * **A lock can have two holders, and a job can run twice**: instances that cannot find each other
-   * form two clusters. Keeps everything in memory, and starts anew after 20 s without a leader.
+   * Keeps everything in memory. After 20 s without a leader, the node drops its data and starts
+   * again.
+   *
+   * **A lock can have two holders, and a job can run twice**, because instances that cannot find
+   * each other form two clusters.
    */
   readonly ephemeral?: boolean | undefined;
   /** The name of this member in `members`. */
   readonly id?: string | undefined;
   /** Members with fixed names and addresses, instead of `peers`. */
   readonly members?: Readonly<Record<string, string | MemberAddress>> | undefined;
-  /** Runs Raft in a worker thread. Adapters of your own are then `{ module, export, options }`. */
+  /**
+   * Runs Raft in a worker thread. Pass your own adapters as `{ module, export, options }` in that
+   * case.
+   */
   readonly worker?: boolean | WorkerOptions | undefined;
-  /** Replaces the files in `data`. A log storage alone is never shortened; see `snapshots`. */
+  /**
+   * Replaces the files in `data`. If you pass only a log storage, the log grows without limit
+   * unless you set `snapshots.store`.
+   */
   readonly storage?: Stores | LogStorage | AdapterModule | undefined;
-  /** When to take snapshots, and a store that replaces that of `storage`. */
+  /** Sets when snapshots are taken. Its `store` replaces the snapshot store of `storage`. */
   readonly snapshots?:
     | (SnapshotTuning & { readonly store?: SnapshotStore | AdapterModule })
     | undefined;
-  /** Replaces TCP: a transport, or a function that makes one from the address to listen at. */
+  /**
+   * Replaces TCP. Pass a transport, or a function that receives the address to listen at and
+   * returns a transport.
+   */
   readonly transport?: Transport | ((address: string) => Transport) | AdapterModule | undefined;
   /** Replaces msgpack. All instances need the same codec. */
   readonly codec?: Codec | AdapterModule | undefined;

@@ -1,4 +1,4 @@
-// Starts a member with the usual adapters, alone or in a cluster.
+// `start`, which calls `startNode` with the default adapters, for a node alone or in a cluster.
 
 import { errorCatalogue } from "@quorate/contracts";
 import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
@@ -7,7 +7,7 @@ import type { State } from "@quorate/state";
 import { storesOf, transportOf } from "./adapters.ts";
 import { checkOptions } from "./check-options.ts";
 import type { StartOptions } from "./options.ts";
-import { listenOf, splitList } from "./place.ts";
+import { listenOf, splitList } from "./addresses.ts";
 
 /**
  * Starts a member of a cluster, by default with files in `./data`, TCP and msgpack. Without `peers`
@@ -26,29 +26,33 @@ export async function start<S extends State>(options: StartOptions<S>): Promise<
   checkOptions(options);
   const { cluster = "quorate", data: _data, secret: _secret, codec: _codec, ...others } = options;
   const isAlone = options.peers === undefined && options.members === undefined;
-  const place = isAlone ? alone : inCluster(options);
+  const place = isAlone ? ignoredWhenAlone : clusterOptionsOf(options);
   const composed = { ...others, cluster, ...place, ...storesOf(options) };
-  // The variants of its options depend on `worker` and `ephemeral`. `startNode` checks them.
+  // The type of these options depends on `worker` and `ephemeral`, which the compiler cannot follow
+  // here. `startNode` checks them.
   const node = await startNode(composed as StartNodeOptions<S>);
   if (isAlone) warnIfMeantForCluster(node, options);
   return node;
 }
 
-/** The same file runs on a laptop and in a cluster, so these options are ignored on the laptop. */
-const alone = {
+/** A node that runs alone ignores these options, so one file serves a laptop and a cluster. */
+const ignoredWhenAlone = {
   voters: undefined,
   listen: undefined,
   address: undefined,
   formUntil: undefined,
 };
 
-function inCluster<S extends State>(options: StartOptions<S>) {
+function clusterOptionsOf<S extends State>(options: StartOptions<S>) {
   const { peers, voters = 3 } = options;
   const network = { transport: transportOf(options), listen: listenOf(options) };
   return peers === undefined ? network : { ...network, peers: splitList(peers), voters };
 }
 
-/** If a deploy forgets the variable for `peers`, each instance runs every job. */
+/**
+ * Warns if a node runs alone although it has a secret. Its deploy has probably forgotten the
+ * variable for `peers`, and each instance would then run every job.
+ */
 function warnIfMeantForCluster<S extends State>(
   node: StateNode<S>,
   options: StartOptions<S>,

@@ -1,5 +1,5 @@
-// Frameworks, loggers and test runners look at every object that we hand out. That must not throw,
-// send a call, or print a secret.
+// Frameworks, loggers and test runners inspect every object that Quorate returns. Such an
+// inspection must not throw, send a call, or print a secret.
 
 import { randomBytes } from "node:crypto";
 import { inspect } from "node:util";

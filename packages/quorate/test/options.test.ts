@@ -15,7 +15,7 @@ const peers = "app.internal:7100";
 const named = { id: "a", members: { a: "10.0.0.1:7100" } };
 const nats = () => natsTransport({ servers: ["nats://127.0.0.1:1"], codec: jsonCodec() });
 const startWith = (options: object) => start({ state: { locks: locks.state }, ...options });
-/** The user of `start` has not called the functions below it. */
+/** Hints must not name these functions, because the user of `start` has not called them. */
 const innerFunctions = /startNode|RaftNode|tcpTransport|fileLogStorage/;
 
 beforeEach(() => {
@@ -104,7 +104,7 @@ test("a version of Node without Promise.withResolvers gets the required version"
   expect(readdirSync(".")).toEqual([]);
 });
 
-test("locks in the place of locks.state gets its remedy", async () => {
+test("passing locks instead of locks.state gives an error with the remedy", async () => {
   await expect(startWith({ state: { locks } })).rejects.toMatchObject({
     hint: expect.stringContaining("locks: locks.state"),
   });

@@ -15,7 +15,10 @@ export function newFolder(): string {
   return folder;
 }
 
-/** `lines` collects the output of all instances. */
+/**
+ * Creates a project with this program. The returned `lines` collects the output of all its
+ * instances.
+ */
 export function newProject(program: string) {
   const folder = newFolder();
   mkdirSync(join(folder, "node_modules"));

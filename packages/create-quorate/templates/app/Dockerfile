@@ -11,10 +11,10 @@ COPY --from=build /app/package.json ./
 COPY --from=build /app/node_modules node_modules
 COPY --from=build /app/dist/src dist/src
 RUN install -d -o node -g node -m 0700 /data
-# A number, so that Kubernetes can verify runAsNonRoot.
+# The user is a number, so that Kubernetes can verify runAsNonRoot.
 USER 1000:1000
 ENV DATA=/data HOST=0.0.0.0 PORT=8080
-# HTTP, and the other instances.
+# The ports for HTTP and for the other instances.
 EXPOSE 8080 7100
 # Node itself must receive SIGTERM, so neither npm nor a shell starts it.
 CMD ["node", "dist/src/main.js"]

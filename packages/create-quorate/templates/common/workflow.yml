@@ -1,5 +1,6 @@
 # Tests every change, and publishes each tag that `npm version` creates, with provenance.
-# To publish, set "repository" in package.json and make this workflow a trusted publisher in the package's settings at npm.
+# To publish, set "repository" in package.json and make this workflow a trusted publisher in the
+# package's settings at npm.
 name: CI
 on: [push, pull_request]
 permissions:

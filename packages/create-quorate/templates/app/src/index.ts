@@ -1,10 +1,11 @@
-// The replicated state. A command can run several times, and only one run takes effect. So it must
-// change nothing but its tables.
+// The replicated state. The cluster may run a command several times, and only one of these runs
+// takes effect. So a command must change nothing but its tables.
 
 import { checked, defineState, refusal, table } from "quorate";
 import * as v from "valibot";
 
-// Types do not protect a command from the input of other programs. `checked` does.
+// Other programs can send any input, whatever its type says. `checked` validates the input against
+// this schema.
 const booking = v.strictObject({
   seat: v.pipe(v.string(), v.regex(/^[\dA-Z]{1,8}$/, "must be 1 to 8 digits or capital letters")),
   guest: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(100)),

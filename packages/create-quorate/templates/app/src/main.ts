@@ -22,26 +22,32 @@ const node = await start({
 }).catch(exitWith);
 const server = createServer(routes(node)).listen(Number(PORT), HOST);
 
-// The handlers come before the first wait: a deploy also stops instances that are not ready.
+// Install the handlers before waiting for anything, because a deploy also stops instances that are
+// not ready.
 let isStopping = false;
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void stop());
-// A node that has failed does not recover. The platform starts the process again.
-node.signal.addEventListener("abort", () => isStopping || exitWith(node.signal.reason));
+// A node that has failed does not recover. Exit, so that the platform restarts the process.
+node.signal.addEventListener("abort", () => exitUnlessStopping(node.signal.reason));
 
 await once(server, "listening").catch(exitWith);
 console.log(`listening at http://${HOST}:${PORT}`);
-await node.ready().then(
-  () => console.log("ready"),
-  (error: unknown) => isStopping || exitWith(error),
-);
+await node.ready().then(() => console.log("ready"), exitUnlessStopping);
 
 async function stop(): Promise<void> {
   if (isStopping) return;
   isStopping = true;
-  // Requests in flight need the node, so it closes last. It then hands over leadership and vote.
+  // Close the server first, because its requests in flight need the node. Closing the node then
+  // hands over its leadership and its vote.
   setTimeout(() => server.closeAllConnections(), 3000).unref();
   await once(server.close(), "close");
   await node.close();
+}
+
+/** During a stop, the node's signal and `ready()` report the stop itself, which is no failure. */
+function exitUnlessStopping(error: unknown): void {
+  if (!isStopping) {
+    exitWith(error);
+  }
 }
 
 function exitWith(error: unknown): never {

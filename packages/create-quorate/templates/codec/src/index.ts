@@ -1,4 +1,5 @@
-// A codec that writes JSON, with bytes as base64. The adapter kit adds size limits, validation and errors; this file adds the format.
+// A codec that writes JSON, with bytes as base64. This file defines only the format. `createCodec`
+// adds size limits, validation and errors.
 
 import type { Codec, Envelope } from "@quorate/contracts";
 import { type CodecOptions, createCodec, decodeFailed } from "@quorate/contracts/adapter-kit";
@@ -15,15 +16,22 @@ function write(envelope: Envelope): Uint8Array {
   return new TextEncoder().encode(JSON.stringify([version, envelope], writeBytes));
 }
 
-/** May throw, and may return anything: the kit accepts only a well-formed envelope. */
+/**
+ * Parses the bytes. It may throw or return any value, because `createCodec` accepts only a
+ * well-formed envelope.
+ */
 function read(bytes: Uint8Array): unknown {
   const text = utf8.decode(bytes);
-  if (!text.startsWith(`[${version},`) || !text.endsWith("]"))
+  if (!text.startsWith(`[${version},`) || !text.endsWith("]")) {
     throw decodeFailed(`is not a list of version ${version}`);
+  }
   return JSON.parse(text, readBytes)[1];
 }
 
-/** Reads `this[key]`, because JSON has already converted `value` if it is a Buffer. */
+/**
+ * Replaces bytes with base64. It reads `this[key]` instead of `value`, because `JSON.stringify` has
+ * already converted a Buffer with its `toJSON`.
+ */
 function writeBytes(this: Record<string, unknown>, key: string, value: unknown): unknown {
   const original = this[key];
   return original instanceof Uint8Array

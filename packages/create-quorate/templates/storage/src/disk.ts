@@ -1,4 +1,5 @@
-// Reads and replaces whole files, so that a crash leaves the old content or the new one.
+// Reads and replaces whole files. A crash during a replacement leaves either the old or the new
+// content.
 
 import { fdatasync } from "node:fs";
 import { mkdir, open, readFile, rename } from "node:fs/promises";

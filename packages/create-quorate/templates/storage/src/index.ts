@@ -7,7 +7,10 @@ import { journalSnapshotStore } from "./snapshot-store.ts";
 
 export { journalLogStorage, journalSnapshotStore };
 
-/** Returns both stores of one server in a directory: the option `storage` of `start`. */
+/**
+ * Returns both stores of one server, in one directory. Pass the result as the option `storage` of
+ * `start`.
+ */
 export function journal(directory: string): {
   readonly storage: LogStorage;
   readonly snapshots: { readonly store: SnapshotStore };

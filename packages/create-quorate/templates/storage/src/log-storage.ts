@@ -1,6 +1,8 @@
-// A log storage that is one text file, with a line for each call. It is simple, durable, and not
-// fast. The adapter kit keeps the log in memory, and adds the order of calls, validation and
-// errors. This file adds the disk.
+// A log storage that is one text file, with one line for each call of `store`. It is simple and
+// durable, but not fast.
+//
+// This file only reads and writes the disk. `createLogStorage` keeps the log in memory, orders the
+// calls, validates them and creates the errors.
 
 import { type FileHandle, open } from "node:fs/promises";
 import { type LogStorage, QuorateError } from "@quorate/contracts";
@@ -20,15 +22,19 @@ export function journalLogStorage(path: string): LogStorage {
       return content;
     },
     async store(changes) {
-      // One line for all of them: a line that a crash cut off does not count.
-      await file?.appendFile(lineOf(changes));
-      if (file !== undefined) await sync(file.fd);
+      if (file === undefined) return;
+      // All changes share one line. If a crash cuts the line off, none of them takes effect.
+      await file.appendFile(lineOf(changes));
+      await sync(file.fd);
     },
     close: async () => file?.close(),
   });
 }
 
-/** Removes compacted entries, and a line that a crash cut off, at every start. */
+/**
+ * Rewrites the file at every start. This removes compacted entries, and a last line that a crash
+ * has cut off.
+ */
 async function rewrite(
   path: string,
   { identity, base, hardState, entries, notes }: LogContent,
@@ -39,7 +45,9 @@ async function rewrite(
   await replaceFile(path, lineOf(changes));
 }
 
-/** A checksum and the line as JSON, with bytes as text. */
+/**
+ * Returns one line of the file: a checksum, a space, and the changes as JSON with bytes as base64.
+ */
 function lineOf(changes: readonly LogChange[]): string {
   const json = JSON.stringify(changes, (_, value: unknown) =>
     value instanceof Uint8Array ? { base64: Buffer.from(value).toString("base64") } : value,
@@ -49,14 +57,15 @@ function lineOf(changes: readonly LogChange[]): string {
 
 async function readJournal(path: string): Promise<readonly LogChange[]> {
   const text = (await readIfPresent(path))?.toString() ?? "";
-  // The last line break is followed by nothing, or by a line that was never acknowledged.
-  return text.split("\n").slice(0, -1).flatMap(parse);
+  // Ignore the text after the last line break. It is empty, or part of a write that was never
+  // acknowledged.
+  return text.split("\n").slice(0, -1).flatMap(parseLine);
 }
 
-function parse(text: string, at: number): readonly LogChange[] {
-  const json = text.slice(9);
-  if (text !== `${checksumOf(json)} ${json}`) {
-    const message = `Line ${at + 1} of the journal is not what was written.`;
+function parseLine(line: string, position: number): readonly LogChange[] {
+  const json = line.slice(line.indexOf(" ") + 1);
+  if (line !== `${checksumOf(json)} ${json}`) {
+    const message = `Line ${position + 1} of the journal does not match its checksum.`;
     throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
   }
   // The checksum matched, so this is the output of `lineOf`.

@@ -1,5 +1,8 @@
 // A snapshot store that is one file: a checksum, a line of JSON, and the content. It holds whole
-// snapshots in memory. The adapter kit adds the order of calls, validation and errors.
+// snapshots in memory.
+//
+// This file only reads and writes the disk. `createSnapshotStore` orders the calls, validates them
+// and creates the errors.
 
 import { rm } from "node:fs/promises";
 import { type ChecksummedSnapshot, QuorateError } from "@quorate/contracts";
@@ -40,7 +43,10 @@ function draftOf(path: string): SnapshotDraft {
   };
 }
 
-/** The reader has its own copy, so it stays readable when a newer snapshot replaces the file. */
+/**
+ * Returns a reader with its own copy of the content, so that it keeps working when a newer snapshot
+ * replaces the file.
+ */
 function readerOf({ stored, content }: Snapshot): SnapshotReader {
   return {
     snapshot: stored,

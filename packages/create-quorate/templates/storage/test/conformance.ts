@@ -11,7 +11,7 @@ import { journal } from "../src/index.ts";
 const root = await mkdtemp(join(tmpdir(), "journal-"));
 after(() => rm(root, { recursive: true }));
 const newLocation = () => mkdtemp(join(root, "server-"));
-const cannotLock = "it is short: give each node a directory of its own";
+const cannotLock = "this example takes no lock: give each node a directory of its own";
 
 logStorageConformance(
   { describe, test },

@@ -1,5 +1,7 @@
-// A transport of one UDP packet per message. Raft tolerates lost, duplicated and reordered packets; the
-// adapter checks size and content. It does not authenticate the sender: for one machine only.
+// A transport that sends each message as one UDP packet. Raft tolerates lost, duplicated and
+// reordered packets, so the transport only checks their size and content.
+//
+// It does not authenticate the sender, so use it only within one machine.
 
 import { createSocket, type Socket } from "node:dgram";
 import type {
@@ -12,13 +14,18 @@ import type {
 } from "@quorate/contracts";
 import { laneOf } from "@quorate/contracts/adapter-kit";
 
-/** Bytes that the system has not accepted yet; more is dropped. */
+/**
+ * The limit of the bytes that the operating system has not accepted yet. Messages beyond it are
+ * dropped.
+ */
 const maxInFlightBytes = 1024 * 1024;
 
 /** A transport, and the port at which it listens once it has started. */
 export type UdpTransport = Transport & { readonly port: number | undefined };
 
-/** `portOf` returns the ports on which the other servers of this machine listen. */
+/**
+ * Creates the transport. `portOf` returns the port at which another server on this machine listens.
+ */
 export function udpTransport(
   codec: Codec,
   portOf: (nodeId: string) => number | undefined,
@@ -27,11 +34,17 @@ export function udpTransport(
 }
 
 class PacketTransport implements UdpTransport {
-  /** A packet carries 65,507 bytes. A node cuts its messages to what its transport can carry. */
+  /**
+   * A UDP packet carries at most 65,507 bytes. The node keeps its messages below this property's
+   * value.
+   */
   readonly maxMessageBytes = 60_000;
   readonly #codec: Codec;
   readonly #portOf: (nodeId: string) => number | undefined;
-  /** The system may grant less. Packets that do not fit are lost while this process is busy. */
+  /**
+   * The operating system may grant a smaller receive buffer. While this process is busy, packets
+   * that do not fit into the buffer are lost.
+   */
   readonly #socket: Socket = createSocket({ type: "udp4", recvBufferSize: maxInFlightBytes });
   #receiver: TransportReceiver | undefined;
   #peers: PeerDirectory | undefined;
@@ -48,7 +61,7 @@ class PacketTransport implements UdpTransport {
     await new Promise<void>((resolve, reject) => {
       this.#socket.once("error", reject).bind(0, "127.0.0.1", resolve);
     });
-    // Whatever happens to packets later is a loss like any other.
+    // A later error of the socket only means a lost packet, which Raft tolerates.
     this.#socket.removeAllListeners("error").on("error", () => {});
     this.#socket.on("message", (bytes) => this.#onPacket(bytes));
     this.port = this.#socket.address().port;
@@ -64,19 +77,17 @@ class PacketTransport implements UdpTransport {
     if (this.#receiver === undefined || this.#closing !== undefined || port === undefined) return;
     const { clusterName, incarnation } = this.#receiver.identity;
     const bytes = this.#codec.encode({ clusterName, groupId: 0, incarnation, message });
-    const reason = this.#excessOf(bytes.length);
+    const reason = this.#reasonToDrop(bytes.length);
     if (reason !== undefined) {
+      const peer = message.to;
       const lane = laneOf[message.type];
-      return this.#receiver.onEvent({
-        type: "messagesDropped",
-        peer: message.to,
-        lane,
-        count: 1,
-        reason,
-      });
+      this.#receiver.onEvent({ type: "messagesDropped", peer, lane, count: 1, reason });
+      return;
     }
     this.#inFlightBytes += bytes.length;
-    this.#socket.send(bytes, port, "127.0.0.1", () => (this.#inFlightBytes -= bytes.length));
+    this.#socket.send(bytes, port, "127.0.0.1", () => {
+      this.#inFlightBytes -= bytes.length;
+    });
   }
 
   close(): Promise<void> {
@@ -88,7 +99,7 @@ class PacketTransport implements UdpTransport {
     return nodeId !== this.#receiver?.identity.nodeId && (this.#peers?.has(nodeId) ?? true);
   }
 
-  #excessOf(sizeBytes: number): DropReason | undefined {
+  #reasonToDrop(sizeBytes: number): DropReason | undefined {
     if (sizeBytes > this.maxMessageBytes) return "tooLarge";
     return this.#inFlightBytes + sizeBytes > maxInFlightBytes ? "queueFull" : undefined;
   }
@@ -99,7 +110,8 @@ class PacketTransport implements UdpTransport {
     try {
       const { clusterName, incarnation, message } = this.#codec.decode(bytes);
       const { identity } = receiver;
-      // The sender need not be a peer: a server that joins is not in the address book yet.
+      // Accept senders that are not peers, because a joining server is not in the peer directory
+      // yet.
       const isOurs = clusterName === identity.clusterName && message.to === identity.nodeId;
       if (isOurs) receiver.onMessage(message, incarnation);
     } catch (error) {
