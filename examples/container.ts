@@ -1,6 +1,12 @@
-// One of three instances of an application in containers. Its directory may be empty at every start: the others send it their data.
-// Variables: ID, MEMBERS ({"id": "host:port", …}), DATA, and for other addresses than loopback TLS, a directory of certificates.
-// With volumes, set FORM_UNTIL too: after that time, empty instances form no cluster.
+// One of three instances of an application in containers. Its directory may be empty at every
+// start, because the other instances send it their data.
+//
+// Environment variables:
+// - ID: the id of this instance.
+// - MEMBERS: all instances as JSON, {"id": "host:port", …}.
+// - DATA: the data directory.
+// - TLS: a directory of certificates. Required unless all addresses are loopback addresses.
+// - FORM_UNTIL: set this if you use volumes. After that time, empty instances form no new cluster.
 
 import { rmSync, writeFileSync } from "node:fs";
 import { msgpackCodec } from "@quorate/codec-msgpack";
@@ -13,11 +19,9 @@ import { counters } from "./shop.ts";
 const { ID: id = "", MEMBERS = "{}", DATA = "data", TLS, FORM_UNTIL } = process.env;
 const members = JSON.parse(MEMBERS) as Record<string, string>; // startNode checks them
 const tls = { ca: `${TLS}/ca.pem`, cert: `${TLS}/${id}.pem`, key: `${TLS}/${id}-key.pem` };
-// The DNS name of a new container may not resolve yet, so it listens on all addresses.
-const remote = TLS !== undefined && {
-  tls,
-  listen: { host: "0.0.0.0", port: Number(members[id]?.split(":").at(-1)) },
-};
+// The DNS name of a new container may not resolve yet, so the node listens on all addresses.
+const listen = { host: "0.0.0.0", port: Number(members[id]?.split(":").at(-1)) };
+const remote = TLS === undefined ? {} : { tls, listen };
 
 rmSync(`${DATA}/ready`, { force: true });
 const place = {
@@ -29,7 +33,8 @@ const place = {
 };
 const node = await startNode({ cluster: "app", state: { counters, locks: locks.state }, ...place });
 
-// The deploy must not stop the next instance before this one votes again.
+// The file `ready` lets the deploy stop the next instance. Write it only when this instance votes
+// again, or the cluster would lose its majority.
 await node.ready();
 const starts = await node.call.counters.add({ name: "starts", by: 1 }, { timeoutMs: 60_000 });
 const stopping = new AbortController();
@@ -37,6 +42,7 @@ process.once("SIGTERM", () => stopping.abort());
 writeFileSync(`${DATA}/ready`, "");
 console.log(`${id} is ready: start ${starts}`);
 
-for await (const { token } of locks(node).lead("worker", { signal: stopping.signal }))
+for await (const { token } of locks(node).lead("worker", { signal: stopping.signal })) {
   console.log(id, "works", token);
+}
 await node.close();

@@ -2,12 +2,18 @@
 
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 
-/** Adds up. The same commands in the same order give the same state: no clock, no chance, no IO. */
+/**
+ * A counter. It uses no clock, random numbers or IO, so the same commands in the same order always
+ * give the same state.
+ */
 export class Counter implements StateMachine<"value", number, number> {
   #value = 0;
 
   apply(batch: readonly CommittedCommand[]): readonly number[] {
-    return batch.map(({ data }) => (this.#value += Number(new TextDecoder().decode(data))));
+    return batch.map(({ data }) => {
+      this.#value += decode(data);
+      return this.#value;
+    });
   }
 
   query(): number {
@@ -15,15 +21,23 @@ export class Counter implements StateMachine<"value", number, number> {
   }
 
   snapshot(): Uint8Array {
-    return add(this.#value);
+    return encode(this.#value);
   }
 
   restore(snapshot: Uint8Array): void {
-    this.#value = Number(new TextDecoder().decode(snapshot));
+    this.#value = decode(snapshot);
   }
 }
 
-/** The command that adds `amount`. */
+/** Returns the command that adds `amount`. */
 export function add(amount: number): Uint8Array {
-  return new TextEncoder().encode(String(amount));
+  return encode(amount);
+}
+
+function encode(value: number): Uint8Array {
+  return new TextEncoder().encode(String(value));
+}
+
+function decode(bytes: Uint8Array): number {
+  return Number(new TextDecoder().decode(bytes));
 }

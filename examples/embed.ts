@@ -1,5 +1,5 @@
-// Replicate a state machine of your own, here a counter on three nodes in one process. In production, each server starts one node, with
-// a durable storage and a transport over the network.
+// Replicate your own state machine, here a counter on three nodes in one process. In production,
+// each server starts one node, with a durable storage and a transport over the network.
 
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { RaftNode } from "@quorate/node";
@@ -19,6 +19,7 @@ const nodes = await Promise.all(
     }),
   ),
 );
+// Only the leader accepts proposals, so wait until a node wins the election.
 const leader = await Promise.any(
   nodes.map(async (node) => {
     for await (const { role } of node.status()) if (role === "leader") return node;

@@ -1,4 +1,4 @@
-// Addresses on this machine that nothing listens on, so that the examples run anywhere.
+// Finds free ports on this machine, so that the examples run anywhere.
 
 import { once } from "node:events";
 import { createServer } from "node:net";

@@ -1,4 +1,5 @@
-// One leader and a lock, without Redis. Here three members run in one process and in memory; container.ts has files and TCP.
+// Elect one worker and take a lock, without Redis. Here three members run in one process and in
+// memory. See container.ts for files and TCP.
 
 import { connect } from "@quorate/client";
 import { locks } from "@quorate/locks";
@@ -14,7 +15,8 @@ const network = memoryNetwork();
 const start = async (id: string) => {
   const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
   const node = await startNode({ cluster: "shop", state: shop, ...place });
-  // One member at a time gets here. A real one would work until `signal` aborts; leaving the loop passes the leadership on.
+  // Only one member at a time runs the body of this loop. A real worker would continue until
+  // `signal` aborts. Leaving the loop passes the leadership to another member.
   for await (const { token, signal } of locks(node).lead("nightly-report")) {
     if (signal.aborted) continue;
     console.log(`${id} reports under token ${token}`);

@@ -1,4 +1,5 @@
-// A map that three processes replicate, with files and TCP. Start it three times: with the argument a, b and c.
+// A map that three processes replicate, with files and TCP. Start this file three times, with the
+// argument a, b or c.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { startNode } from "@quorate/node";
@@ -14,8 +15,9 @@ const map = defineState({
   queries: { all: ({ values }) => Object.fromEntries(values.entries()) },
 });
 
-const [id = "a", a = "127.0.0.1:7101", b = "127.0.0.1:7102", c = "127.0.0.1:7103"] =
-  process.argv.slice(2);
+// Further arguments replace the addresses of the three members.
+const [id = "a", ...addresses] = process.argv.slice(2);
+const [a = "127.0.0.1:7101", b = "127.0.0.1:7102", c = "127.0.0.1:7103"] = addresses;
 const place = {
   id,
   members: { a, b, c },

@@ -1,5 +1,6 @@
-// Replicate a state to three members over TCP, each with its own directory. Here all run in one process. In production, each server
-// starts one member, and `members` contains the addresses of the servers.
+// Replicate a state to three members over TCP, each with its own directory. Here all run in one
+// process. In production, each server starts one member, and `members` contains the addresses of
+// the servers.
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -32,7 +33,7 @@ for (const node of nodes) {
   console.log(`${node.raft.currentStatus().id} made it ${hits}`);
 }
 
-// The leader stops. The others elect another one, and calls continue.
+// Stop the leader. The other members elect a new leader, and calls continue.
 const leader = nodes.find((node) => node.raft.currentStatus().role === "leader");
 await leader?.close();
 const [survivor] = nodes.filter((node) => node !== leader);

@@ -1,4 +1,5 @@
-// Serve a replicated state to other programs: three members, each with a port for clients. Prints the addresses for client.ts.
+// Serve a replicated state to other programs: three members, each with a port for clients. Prints
+// the addresses for client.ts.
 
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";

@@ -1,6 +1,6 @@
-// Operate a replicated state as a service: HTTP with routes of your own, a port for clients,
-// status, members and backups. Here three members run in one process and in memory;
-// replicated-state.ts has files and TCP.
+// Operate a replicated state as a service: HTTP with your own routes, a port for clients, status,
+// members and backups. Here three members run in one process and in memory. See replicated-state.ts
+// for files and TCP.
 
 import { connect } from "@quorate/client";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
@@ -35,7 +35,7 @@ const start = async ([id, { http }]: [string, { http: string }]) => {
 };
 const services = await Promise.all(Object.entries(members).map(start));
 
-// Any member takes requests: followers redirect them to the leader.
+// A request can go to any member, because followers redirect it to the leader.
 const post = async (path: string, body: object) => {
   const headers = { "content-type": "application/json" };
   const response = await fetch(`${members.a.http}${path}`, {

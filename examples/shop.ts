@@ -7,8 +7,9 @@ export const counters = defineState({
   commands: {
     add({ counters }, { name, by }: { name: string; by: number }) {
       const value = (counters.get(name) ?? 0) + by;
-      if (!Number.isSafeInteger(value))
+      if (!Number.isSafeInteger(value)) {
         return refusal("QUORATE_COUNTER_RANGE", { value: counters.get(name) });
+      }
       counters.set(name, value);
       return value;
     },

@@ -1,5 +1,6 @@
-// Test your state machine with the simulator in ten lines: whole clusters in virtual time, with lost messages, crashes and
-// broken disks. Each seed gives another run, and the same seed gives the same run.
+// Test your state machine with the simulator. It runs whole clusters in virtual time, with lost
+// messages, crashes and broken disks. Each seed gives a different run, which that seed repeats
+// exactly.
 
 import { simulate } from "@quorate/simulator";
 import { add, Counter } from "./counter.ts";
@@ -13,5 +14,5 @@ for (let seed = 1; seed <= 5; seed += 1) {
       random() < 0.3 ? { f: "read", query: "value" } : { f: "add", value: 1, command: add(1) },
   });
   const injected = Object.values(faults).reduce((sum, count) => sum + count);
-  console.log(`seed ${seed}: ${committed} commands, ${injected} faults, every law held`);
+  console.log(`seed ${seed}: ${committed} commands, ${injected} faults, every property held`);
 }

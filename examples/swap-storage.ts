@@ -1,4 +1,5 @@
-// Swap the storage: the same program keeps its log in files, then in SQLite. Only the line that makes the stores differs.
+// Change the storage: the same program keeps its log in files, and then in SQLite. Only the line
+// that creates the stores differs.
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -9,7 +10,9 @@ import { files } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
 import { shop } from "./shop.ts";
 
-/** The log, and the snapshots without which it would grow for ever. */
+/**
+ * Returns the stores for the log and for snapshots. Without snapshots, the log would grow forever.
+ */
 const sqlite = (directory: string) => ({
   storage: sqliteLogStorage({ directory }),
   snapshots: { store: sqliteSnapshotStore({ directory }) },

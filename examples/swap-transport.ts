@@ -1,4 +1,5 @@
-// Change the transport: the same cluster runs in memory, over TCP, and over NATS. Only the line that creates the transport differs.
+// Change the transport: the same cluster runs in memory, over TCP, and over NATS. Only the line
+// that creates the transport differs.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
@@ -10,7 +11,7 @@ import { freeAddresses } from "./free-addresses.ts";
 import { shop } from "./shop.ts";
 
 const network = memoryNetwork();
-const broker = await NatsServer.start(); // elsewhere there is one already
+const broker = await NatsServer.start(); // in production, use your existing NATS server
 const transports = {
   "in memory": (id: string) => network.transport(id),
   "over TCP": () => tcp({ codec: msgpackCodec() }),

@@ -11,7 +11,8 @@ defaults:
     shell: bash
 
 jobs:
-  # All tests, the demo, and the rehearsal of a release, which runs the packages in Bun, Deno and Chromium too.
+  # All tests, the demo, and the rehearsal of a release. The rehearsal also runs the packages in
+  # Bun, Deno and Chromium.
   everything:
     name: Debian, Node 26, Bun, Deno
     runs-on: ubuntu-latest
@@ -25,14 +26,14 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The tests install the tools that check the files for Compose and Kubernetes with it.
+      # The tests use micromamba to install the tools that check the Compose and Kubernetes files.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - run: .ci/run
 
-  # The tests of the libraries, with the Node of the matrix instead of the workspace's own. The other packages need a
-  # build or programs from Debian, so only the job above tests them.
+  # The tests of the libraries, with the Node of the matrix instead of the workspace's own Node.
+  # The other packages need a build or programs from Debian, so only the job above tests them.
   libraries:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
@@ -45,9 +46,13 @@ jobs:
         # These packages are tested with the signals, files and tools of Linux.
         include:
           - os: ubuntu-latest
-            more: connection linearizability server simulator storage-file storage-sqlite transport-tcp
+            more: >-
+              connection linearizability server simulator
+              storage-file storage-sqlite transport-tcp
     env:
-      PACKAGES: client codec-json codec-msgpack contracts core locks memory node state ${{ matrix.more }}
+      PACKAGES: >-
+        client codec-json codec-msgpack contracts core locks memory node state
+        ${{ matrix.more }}
     steps:
       - run: git config --global core.autocrlf false
       - uses: actions/checkout@v5

@@ -1,4 +1,5 @@
-# While changesets wait on main, keeps a pull request with the next versions. Merging it publishes them. See RELEASING.md.
+# While changesets wait on main, this workflow keeps a pull request open with the next versions.
+# Merging that pull request publishes them. See RELEASING.md.
 name: Release
 on:
   push:
@@ -27,7 +28,9 @@ jobs:
         with:
           fetch-depth: 0
       - id: changesets
-        run: echo "waiting=$(find .changeset -maxdepth 1 -name '*.md' ! -name README.md | wc -l)" >> "$GITHUB_OUTPUT"
+        run: |
+          waiting=$(find .changeset -maxdepth 1 -name '*.md' ! -name README.md | wc -l)
+          echo "waiting=$waiting" >> "$GITHUB_OUTPUT"
       - name: Write versions and changelogs
         if: steps.changesets.outputs.waiting != '0'
         run: |
@@ -40,12 +43,15 @@ jobs:
         run: |
           git switch -c next-release
           git add --all
-          git -c user.name='github-actions[bot]' -c user.email='github-actions[bot]@users.noreply.github.com' commit -m 'Release new versions'
+          git -c user.name='github-actions[bot]' \
+            -c user.email='github-actions[bot]@users.noreply.github.com' \
+            commit -m 'Release new versions'
           git push --force origin next-release
           if [ "$(gh pr list --head next-release --json number --jq length)" = 0 ]; then
-            gh pr create --head next-release --title 'Release new versions' --body 'Merging this publishes the packages. See RELEASING.md.'
+            gh pr create --head next-release --title 'Release new versions' \
+              --body 'Merging this publishes the packages. See RELEASING.md.'
           fi
-          # A push with the token of a workflow starts no tests by itself.
+          # A push with a workflow's token triggers no other workflow, so start the tests here.
           gh workflow run ci.yml --ref next-release
 
   publish:
@@ -67,10 +73,12 @@ jobs:
       - name: Publish
         env:
           NPM_CONFIG_PROVENANCE: "true"
-          # Only the first version of a package needs a token. Later ones use trusted publishing.
+          # Only a package's first version needs a token. After that, npm trusts this workflow.
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
         run: |
           registry=$(npm config get registry)
-          if [ -n "$NPM_TOKEN" ]; then npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"; fi
+          if [ -n "$NPM_TOKEN" ]; then
+            npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
+          fi
           npx -y pnpm@12.21.0 release
       - run: git push origin --tags

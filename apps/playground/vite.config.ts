@@ -1,7 +1,8 @@
-// Builds and serves the playground: a folder of static files that any web server can serve from any path.
+// Builds and serves the playground. The result is a folder of static files that works under any
+// path.
 import { defaultClientConditions, defineConfig } from "vite";
 
-/** Where links lead by default: `PLAYGROUND_URL` of the simulator. */
+/** The port in the simulator's `PLAYGROUND_URL`, to which its links point by default. */
 const address = { port: 7420, strictPort: true };
 
 export default defineConfig({

@@ -28,7 +28,7 @@ export async function threeMembers<S extends State>(state: S) {
       await expect.poll(() => findLeader() !== undefined).toBe(true);
       return findLeader() ?? this.leader();
     },
-    /** Ends a member, which can hand nothing over. Returns one of the others. */
+    /** Crashes a member, so that it cannot hand anything over. Returns one of the other members. */
     async crash(node: StateNode<S>): Promise<StateNode<S>> {
       const others = nodes.filter((each) => each !== node);
       faults.partition(

@@ -1,4 +1,4 @@
-// Every example is run as a reader would run it, and prints what it is there to show.
+// Runs every example as a reader would, and checks what it prints.
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
@@ -11,7 +11,10 @@ const deadlineMs = 60_000;
 /** Fails an example whose libraries change a global or handle a signal. */
 const hostGuard = new URL("../../tooling/checks/src/host-guard.ts", import.meta.url).href;
 
-/** The lines that an example prints. A program that fails rejects, with what it printed. */
+/**
+ * Runs an example and returns the lines that it prints. Rejects with the output if the example
+ * fails.
+ */
 async function linesOf(...args: readonly string[]): Promise<readonly string[]> {
   const { stdout } = await promisify(execFile)(
     process.execPath,
@@ -49,7 +52,7 @@ const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
   "swap-storage.ts": ["files: 1, and after a restart 2", "SQLite: 1, and after a restart 2"],
   "swap-transport.ts": ["in memory: 1", "over TCP: 1", "over NATS: 1"],
   "simulate.ts": [1, 2, 3, 4, 5].map(
-    (seed) => new RegExp(`^seed ${seed}: \\d+ commands, \\d+ faults, every law held$`),
+    (seed) => new RegExp(`^seed ${seed}: \\d+ commands, \\d+ faults, every property held$`),
   ),
 };
 
@@ -77,7 +80,7 @@ test(
   deadlineMs,
 );
 
-test("no example is forgotten here", () => {
+test("every example has a test", () => {
   const recipes = readdirSync(join(folder, "recipes")).map((name) => `recipes/${name}`);
   const programs = [...readdirSync(folder), ...recipes].filter(
     (name) => name.endsWith(".ts") && name !== "vitest.config.ts",

@@ -1,4 +1,5 @@
-// Replaces the compiled `bundle.ts` with its results, so that the published package needs no bundler and reads no files.
+// Replaces the compiled `bundle.ts` with the strings that it exports. The published package then
+// needs no bundler and reads no files.
 import { rm, writeFile } from "node:fs/promises";
 import * as bundle from "./src/bundle.ts";
 

@@ -1,4 +1,4 @@
-// Runs this package's tests with the settings that all packages share, and finds a browser for those that need one.
+// Runs this package's tests with the shared settings, and provides Chromium for the page tests.
 import { packageTests } from "../../tooling/checks/src/vitest-config.ts";
 
 export default packageTests({

@@ -1,121 +1,130 @@
-// The actions that are possible at this moment. The page shows them as buttons, and the terminal has keys for some of them.
+// The faults and repairs that a user can trigger at this moment. The page shows them as buttons,
+// and the terminal has keys for some of them.
 
-import { type Action, listOf } from "@quorate/dashboard";
+import { type Action, formatList } from "@quorate/dashboard/internal";
 import { type Direction, faultOf, linkSettings, type LinkSettings } from "./network.ts";
 import { leaderOf } from "./observer.ts";
 import type { Session } from "./session.ts";
 
-export const keysHelp =
-  "k kill leader   p partition (cut the leader off)   h heal   s sleep/wake   r restart   q quit and prove";
+export const keysHelp: string = [
+  "k kill leader",
+  "p cut leader off",
+  "h heal",
+  "s pause/resume",
+  "r restart",
+  "q quit and prove",
+].join("   ");
 
-/** `run` resolves when the action has taken effect, without waiting for the reaction of the cluster. */
-type Offer = Omit<Action, "id"> & { readonly run: () => Promise<void> | void };
+/** An action that has no id yet. */
+type Offer = Omit<Action, "id"> & {
+  /** Resolves when the action has taken effect. It does not wait for the cluster to react. */
+  readonly run: () => Promise<void> | void;
+};
 
+/** Returns the actions that are possible now. There are none once the run is ending. */
 export function actionsOf(session: Session): readonly (Action & Offer)[] {
   if (session.ending.signal.aborted) return [];
-  const ids = session.cluster.ids;
-  const offers = [
-    ...ids.flatMap((id) => repairsOf(session, id)),
-    ...ids.flatMap((id) => faultsOf(session, id)),
-    ...ids.flatMap((from, at) =>
-      ids.slice(at + 1).flatMap((to) => changesOfLink(session, { from, to })),
-    ),
-    ...changesOfNetwork(session, ids),
+  const { ids } = session.cluster;
+  const pairs = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
+  const offers: Offer[] = [
+    ...ids.flatMap((id) => nodeRepairs(session, id)),
+    ...ids.flatMap((id) => nodeFaults(session, id)),
+    ...pairs.flatMap((pair) => linkChanges(session, pair)),
+    ...networkChanges(session),
     { label: "Stop and check all writes", key: "q", run: () => session.ending.abort() },
-  ].filter((offer): offer is Offer => offer !== false);
-  return offers.map((offer) => ({
-    ...offer,
-    id: `${offer.label} ${offer.target ?? ""}`.trim(),
-    // A key belongs to the first action that has it.
-    key: offers.find(({ key }) => key === offer.key) === offer ? offer.key : undefined,
-  }));
-}
-
-function repairsOf(session: Session, id: string): readonly (Offer | false)[] {
-  const condition = session.conditionOf(id);
-  const restart = (): void =>
-    void session.restart(id).catch((error: unknown) => session.story.tell(String(error)));
-  return [
-    condition === "down" && { label: `Restart ${id}`, key: "r", isRepair: true, run: restart },
-    condition === "paused" && {
-      label: `Resume ${id}`,
-      key: "s",
-      isRepair: true,
-      run: () => session.resume(id),
-    },
   ];
+  return offers.map((offer) => {
+    const id = `${offer.label} ${offer.target ?? ""}`.trim();
+    // If several actions have the same key, only the first action keeps it.
+    const ownsKey = offers.find(({ key }) => key === offer.key) === offer;
+    return { ...offer, id, key: ownsKey ? offer.key : undefined };
+  });
 }
 
-function faultsOf(session: Session, target: string): readonly (Offer | false)[] {
+function nodeRepairs(session: Session, id: string): readonly Offer[] {
+  const condition = session.conditionOf(id);
+  if (condition === "down") {
+    // A restart also waits until the node has caught up, so it continues in the background.
+    const run = (): void => {
+      session.restart(id).catch((error: unknown) => session.log.write(String(error)));
+    };
+    return [{ label: `Restart ${id}`, key: "r", isRepair: true, run }];
+  }
+  if (condition === "paused") {
+    return [{ label: `Resume ${id}`, key: "s", isRepair: true, run: () => session.resume(id) }];
+  }
+  return [];
+}
+
+function nodeFaults(session: Session, target: string): readonly Offer[] {
   const condition = session.conditionOf(target);
   if (condition === "down") return [];
-  const [kill, pause, cut] =
-    leaderOf(session.recorder.statuses)?.id === target ? ["k", "s", "p"] : [];
-  const hasLinks = session.network.companionsOf(target).length > 1;
-  return [
-    { label: "Kill", target, key: kill, run: () => session.kill(target) },
-    condition !== "paused" && {
-      label: "Pause",
-      target,
-      key: pause,
-      run: () => session.pause(target),
-    },
-    hasLinks && { label: "Cut off", target, key: cut, run: () => session.cutOff(target) },
+  // The keys always act on the leader.
+  const isLeader = leaderOf(session.recorder.statuses)?.id === target;
+  const keys = isLeader ? { kill: "k", pause: "s", cutOff: "p" } : {};
+  const offers: Offer[] = [
+    { label: "Kill", target, key: keys.kill, run: () => session.kill(target) },
   ];
+  if (condition !== "paused") {
+    offers.push({ label: "Pause", target, key: keys.pause, run: () => session.pause(target) });
+  }
+  if (session.network.connectedGroupOf(target).length > 1) {
+    offers.push({ label: "Cut off", target, key: keys.cutOff, run: () => session.cutOff(target) });
+  }
+  return offers;
 }
 
-function changesOfLink(session: Session, { from, to }: Direction): readonly (Offer | false)[] {
+/** Returns the changes of the link between two nodes, except for those that are in force. */
+function linkChanges(session: Session, { from, to }: Direction): readonly Offer[] {
   const target = `${from}–${to}`;
-  const both = session.network.links.filter((link) =>
-    [link.from, link.to].every((id) => id === from || id === to),
-  );
-  const offer = (
-    label: string,
-    settings: LinkSettings,
-    links = both,
-    name = target,
-  ): Offer | false => {
+  const isEnd = (id: string): boolean => id === from || id === to;
+  const bothDirections = session.network.links.filter((link) => isEnd(link.from) && isEnd(link.to));
+  const offers: Offer[] = [];
+  const offer = (label: string, settings: LinkSettings, links = bothDirections, name = target) => {
     const fault = faultOf(settings);
+    if (links.every((link) => faultOf(link) === fault)) return;
     const run = () => {
       session.network.set(links, settings);
       return session.changeNetwork(`${name} ${fault ?? "repaired"}`, fault !== undefined);
     };
-    return links.some((link) => faultOf(link) !== fault) && { label, target, run };
+    offers.push({ label, target, run });
   };
-  return [
-    offer("Cut", linkSettings.cut),
-    ...both.map((link) =>
-      offer(`Cut ${link.from}→${link.to}`, linkSettings.cut, [link], `${link.from}→${link.to}`),
-    ),
-    offer("Lossy", linkSettings.bad),
-    offer("Slow", linkSettings.slow),
-    offer("Repair", linkSettings.good),
-  ];
+  offer("Cut", linkSettings.cut);
+  for (const link of bothDirections) {
+    const name = `${link.from}→${link.to}`;
+    offer(`Cut ${name}`, linkSettings.cut, [link], name);
+  }
+  offer("Lossy", linkSettings.bad);
+  offer("Slow", linkSettings.slow);
+  offer("Repair", linkSettings.good);
+  return offers;
 }
 
-function changesOfNetwork(session: Session, ids: readonly string[]): readonly (Offer | false)[] {
-  const { network } = session;
-  const isGood = network.links.every(({ faults }) => faults.delayMs[1] === 0);
-  const leader = leaderOf(session.recorder.statuses)?.id;
-  // The largest group without a majority, with the leader in it.
-  const minority = ids
-    .toSorted((a, b) => Number(b === leader) - Number(a === leader))
-    .slice(0, Math.floor((ids.length - 1) / 2));
-  const split = () => {
-    network.partition(minority);
-    return session.changeNetwork(`${listOf(minority)} split off`, true);
-  };
-  return [
-    minority.length > 0 && !network.hasCuts && { label: "Split off a minority", run: split },
-    ids.length > 1 && {
-      label: isGood ? "Bad network" : "Good network",
-      run: () => session.setQuality(isGood ? "bad" : "good"),
-    },
-    network.hasCuts && {
-      label: "Heal all cuts",
-      key: "h",
-      isRepair: true,
-      run: () => session.heal(),
-    },
-  ];
+function networkChanges(session: Session): readonly Offer[] {
+  const { network, cluster } = session;
+  const offers: Offer[] = [];
+  const minority = minorityWithLeader(session);
+  if (minority.length > 0 && !network.hasCuts) {
+    const run = () => {
+      network.partition(minority);
+      return session.changeNetwork(`${formatList(minority)} split off`, true);
+    };
+    offers.push({ label: "Split off a minority", run });
+  }
+  if (cluster.ids.length > 1) {
+    const isGood = network.links.every(({ faults }) => faults.delayMs[1] === 0);
+    const run = () => session.setQuality(isGood ? "bad" : "good");
+    offers.push({ label: isGood ? "Bad network" : "Good network", run });
+  }
+  if (network.hasCuts) {
+    offers.push({ label: "Heal all cuts", key: "h", isRepair: true, run: () => session.heal() });
+  }
+  return offers;
+}
+
+/** Returns the largest group that includes the leader and leaves a majority to the other nodes. */
+function minorityWithLeader({ cluster: { ids }, recorder }: Session): readonly string[] {
+  const leaderId = leaderOf(recorder.statuses)?.id;
+  const leaderFirst = ids.toSorted((a, b) => Number(b === leaderId) - Number(a === leaderId));
+  return leaderFirst.slice(0, Math.floor((ids.length - 1) / 2));
 }

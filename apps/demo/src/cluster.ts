@@ -1,4 +1,6 @@
-// The cluster's processes: configuration files, data directories, start, kill, pause, restart, and the end of everything.
+// A cluster of server processes on this machine. It writes their configuration files, starts, kills
+// and pauses them, and removes their data at the end. The demo and the tests with real processes
+// both use it.
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -18,11 +20,11 @@ export type ClusterOptions = {
   readonly storage: string;
   /** More keys of the configuration file, such as `raft`. */
   readonly config?: Readonly<Record<string, unknown>>;
-  /** Called when a process ends by itself. */
+  /** Called when a process exits without a call of `kill`. */
   readonly onFailure?: (message: string) => void;
 };
 
-/** One member: where it is and which process it is at the moment. */
+/** The addresses and files of a member. They stay the same across restarts. */
 export type ClusterMember = {
   readonly id: string;
   /** Base address of its HTTP interface. */
@@ -37,13 +39,16 @@ export type ClusterMember = {
 type Addresses = Record<string, Readonly<Record<"peer" | "http" | "client", string>>>;
 
 const clusterName = "demo";
-/** Time for a process to print its `ready` line; a busy machine needs seconds to load the program. */
+/**
+ * The time that a process gets to print its `ready` line. A busy machine needs seconds just to load
+ * the program.
+ */
 const readyWithinMs = 60_000;
 
 /** Server processes on loopback ports with data in a temporary directory. */
 export class Cluster {
   readonly members: readonly ClusterMember[];
-  /** The nats-server of the transport `nats`. */
+  /** The NATS server, if the transport is `nats`. */
   readonly broker: NatsServer | undefined;
   readonly #directory = mkdtempSync(join(tmpdir(), "quorate-demo-"));
   readonly #options: ClusterOptions;
@@ -75,7 +80,10 @@ export class Cluster {
     process.once("exit", this.#removeDirectory);
   }
 
-  /** Writes the configuration of a new cluster; starts no node, only a broker if the transport needs one. */
+  /**
+   * Writes the configuration of a new cluster, and starts a broker if the transport needs one.
+   * Starts no node.
+   */
   static async create(options: ClusterOptions): Promise<Cluster> {
     const free = (await findFreePorts(options.nodes * 3)).map((port) => `127.0.0.1:${port}`);
     const members: Addresses = {};
@@ -85,19 +93,13 @@ export class Cluster {
     }
     const broker = options.transport === "nats" ? await NatsServer.start() : undefined;
     const cluster = new Cluster(options, members, broker);
-    const tls = {
-      directory: join(cluster.#directory, "tls"),
-      cluster: clusterName,
-      validDays: 1,
-      renew: false,
-    };
-    const made =
-      options.transport === "tcp+tls" ? await initTls({ ...tls, nodes: cluster.ids }) : undefined;
+    const certificates =
+      options.transport === "tcp+tls" ? await cluster.#createCertificates() : undefined;
     for (const { id, configFile, data } of cluster.members) {
       mkdirSync(data, { recursive: true });
-      const own = made?.nodes.find((node) => node.id === id);
+      const own = certificates?.nodes.find((node) => node.id === id);
       const transport = own
-        ? { type: "tcp", tls: { ca: made?.ca, cert: own.cert, key: own.key } }
+        ? { type: "tcp", tls: { ca: certificates?.ca, cert: own.cert, key: own.key } }
         : { type: options.transport, servers: broker && [broker.url] };
       const config = {
         cluster: clusterName,
@@ -112,6 +114,12 @@ export class Cluster {
     return cluster;
   }
 
+  #createCertificates() {
+    const directory = join(this.#directory, "tls");
+    const nodes = this.ids;
+    return initTls({ directory, cluster: clusterName, nodes, validDays: 1, renew: false });
+  }
+
   get ids(): readonly string[] {
     return this.members.map(({ id }) => id);
   }
@@ -121,12 +129,12 @@ export class Cluster {
   }
 
   member(id: string): ClusterMember {
-    const member = this.members.find((one) => one.id === id);
+    const member = this.members.find((each) => each.id === id);
     if (member === undefined) throw new Error(`the cluster has no member ${id}`);
     return member;
   }
 
-  /** The latest process of a member; undefined before its first start. */
+  /** Returns the latest process of a member, or undefined before its first start. */
   process(id: string): NodeProcess | undefined {
     return this.#processes.findLast((node) => node.id === id);
   }
@@ -144,7 +152,7 @@ export class Cluster {
     return this.isRunning(id) && !this.isPaused(id);
   }
 
-  /** Changes keys of a member's configuration; they count from its next start. */
+  /** Changes keys in a member's configuration file. The changes take effect at its next start. */
   configure(id: string, changes: Readonly<Record<string, unknown>>): void {
     const { configFile } = this.member(id);
     const config: object = JSON.parse(readFileSync(configFile, "utf8"));
@@ -156,20 +164,23 @@ export class Cluster {
     await Promise.all(this.ids.map((id) => this.start(id)));
   }
 
-  /** Starts a member that is not running; resolves when it is ready. */
+  /** Starts a member that is not running, and resolves when it is ready. */
   async start(id: string): Promise<NodeProcess> {
     const node = this.launch(id);
-    const late = Promise.withResolvers<never>();
-    const onLate = () =>
-      late.reject(
-        new Error(`${id} printed no ready line.\n${node.output}\nwaited ${readyWithinMs} ms`),
-      );
-    const timer = setTimeout(onLate, readyWithinMs);
-    await Promise.race([node.ready, late.promise]).finally(() => clearTimeout(timer));
+    const timeout = Promise.withResolvers<never>();
+    const timer = setTimeout(() => {
+      const message = `${id} printed no ready line within ${readyWithinMs} ms.\n${node.output}`;
+      timeout.reject(new Error(message));
+    }, readyWithinMs);
+    try {
+      await Promise.race([node.ready, timeout.promise]);
+    } finally {
+      clearTimeout(timer);
+    }
     return node;
   }
 
-  /** Starts a member without waiting for anything. */
+  /** Starts a member, and returns without waiting until it is ready. */
   launch(id: string): NodeProcess {
     const node = new NodeProcess(id, this.#options.command, this.member(id).configFile);
     this.#processes.push(node);
@@ -182,11 +193,11 @@ export class Cluster {
     const status = await node.exited;
     if (this.#expectedExits.has(node)) return;
     this.#options.onFailure?.(
-      `${node.id} ended by itself: ${describeExit(status)}\n${node.output}`,
+      `${node.id} exited unexpectedly: ${describeExit(status)}\n${node.output}`,
     );
   }
 
-  /** Ends a member's process with SIGKILL, or as given, and resolves when it has ended. */
+  /** Sends a signal to a member's process, and resolves when the process has exited. */
   async kill(id: string, signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
     const node = this.process(id);
     if (node === undefined) return;
@@ -195,7 +206,7 @@ export class Cluster {
     await node.exited;
   }
 
-  /** Stops a member's process in the middle of whatever it does (SIGSTOP). */
+  /** Freezes a member's process with SIGSTOP. */
   pause(id: string): void {
     this.process(id)?.pause();
   }
@@ -205,18 +216,21 @@ export class Cluster {
   }
 
   /**
-   * Applies the faults of `order` to the network, also for nodes that start later. Only for nodes of `demoNodeCommand`.
-   * Resolves when all running nodes have applied them; then `countOf` is up to date.
+   * Sets the faults of the network, including for nodes that start later. Only nodes that run
+   * `demoNodeCommand` support this.
+   *
+   * Resolves when every running node that is not paused has applied the faults. At that point,
+   * `countOf` is up to date.
    */
   async setNetwork(order: NetworkOrder): Promise<void> {
     this.#network = order;
     const running = this.#processes.filter((node) => node.running);
     // A paused node applies the order when it resumes.
-    for (const node of running) if (node.paused) void node.tell(order);
-    await Promise.all(running.filter((node) => !node.paused).map((node) => node.tell(order)));
+    for (const node of running.filter(({ paused }) => paused)) void node.tell(order);
+    await Promise.all(running.filter(({ paused }) => !paused).map((node) => node.tell(order)));
   }
 
-  /** Returns how often a fault has happened in all processes, including ended ones. */
+  /** Returns how often a fault was injected, summed over running and exited processes. */
   countOf(fault: keyof FaultCounts): number {
     return this.#processes.reduce((sum, node) => sum + (node.faultCounts?.[fault] ?? 0), 0);
   }

@@ -9,11 +9,11 @@ import type { Session } from "./session.ts";
 
 const redrawEveryMs = 200;
 
-/** Runs until `q` is pressed or the page ends the run, then proves. */
+/** Runs until `q` is pressed or the page ends the run. Then checks the replicas. */
 export async function runInteractive(options: {
   readonly session: Session;
   readonly demo: DemoOptions;
-  /** The latest lines of the story. */
+  /** The latest event lines. The caller keeps this array up to date. */
   readonly events: readonly string[];
   /** The address of the page. */
   readonly page: string;
@@ -26,23 +26,24 @@ export async function runInteractive(options: {
   };
   process.stdin.setRawMode(true).on("data", onKeys).resume();
   session.startLoad();
-  for (
-    let drawnLines = 0;
-    !signal.aborted && !session.ending.signal.aborted;
-    await delay(redrawEveryMs)
-  ) {
+  const title =
+    `quorate demo  ${demo.nodes} nodes, ${demo.transport}, ` +
+    `${demo.storage} storage in a temporary directory, ${demo.network} network`;
+  let drawnLines = 0;
+  while (!signal.aborted && !session.ending.signal.aborted) {
     const picture = {
-      title: `quorate demo  ${demo.nodes} nodes, ${demo.transport}, ${demo.storage} storage in a temporary directory, ${demo.network} network`,
+      title,
       rows: cluster.members.map(({ id, url }) => ({ id, url, condition: session.conditionOf(id) })),
       statuses: recorder.statuses,
       acknowledged: ledger.acknowledged,
       perSecond: ledger.acknowledgedSince(performance.now() - 1000),
-      underWay: ledger.open.length,
+      inFlight: ledger.open.length,
       events,
       keys: keysHelp,
       page,
     };
     drawnLines = draw(process.stdout, picture, drawnLines);
+    await delay(redrawEveryMs);
   }
   process.stdin.off("data", onKeys).setRawMode(false).pause();
   signal.throwIfAborted();
@@ -57,5 +58,5 @@ function press(session: Session, key: string): void {
   // In raw mode, Ctrl-C arrives as a key.
   if (key === "\u0003") process.emit("SIGINT");
   else if (action !== undefined) void action.run();
-  else if ("kphsr".includes(key)) session.story.tell(`the key ${key} has no effect now`);
+  else if ("kphsr".includes(key)) session.log.write(`the key ${key} has no effect now`);
 }

@@ -1,16 +1,17 @@
-// The record of the load: every acknowledged write with its answer, and every write with an unknown outcome.
+// The clients' record of the load: every acknowledged write with its result, and every write with
+// an unknown outcome. `proof.ts` compares this record with the replicas.
 
 import type { JsonValue } from "@quorate/counter";
 
 /** A position in the replicated log. */
 export type LogPosition = { readonly index: number; readonly term: number };
 
-/** A write that was sent and has no answer that settles it. */
+/** A write that was sent, and whose outcome is not known yet. */
 export type OpenWrite =
   | { readonly kind: "addition"; readonly counter: string }
   | { readonly kind: "set"; readonly key: string };
 
-/** An addition of 1, with the value that the cluster answered. */
+/** An acknowledged addition of 1. `value` is the value of the counter after the addition. */
 type Addition = { readonly counter: string; readonly value: number };
 type RegisterSet = { readonly key: string; readonly value: JsonValue; readonly revision: number };
 
@@ -20,16 +21,28 @@ export type LedgerFacts = {
   readonly sets: readonly RegisterSet[];
   /** Writes that may or may not have taken effect. */
   readonly open: readonly OpenWrite[];
-  /** Writes that the cluster refused although there was no reason to. */
+  /**
+   * The error of each write that the cluster refused. Every write of the load is valid, so a
+   * refusal fails the proof.
+   */
   readonly refusals: readonly string[];
 };
 
 type Period = { readonly fromMs: number; readonly toMs: number };
 
-/** A time without acknowledgements, in milliseconds since 1970. */
+/** A period without acknowledgements, in milliseconds since 1970. */
 type Pause = { readonly fromMs: number; readonly untilMs: number };
 
-/** Collects what the workers report. */
+type CounterProgress = {
+  /** The highest value that an addition has returned. */
+  readonly highest: number;
+  /** The values below `highest` that no addition has returned. */
+  readonly missing: Set<number>;
+  /** The time of the latest acknowledgement, in milliseconds since 1970. */
+  readonly atMs: number;
+};
+
+/** Collects the writes that the workers report, and counts lost and duplicated additions. */
 export class Ledger implements LedgerFacts {
   readonly additions: Addition[] = [];
   readonly sets: RegisterSet[] = [];
@@ -37,11 +50,13 @@ export class Ledger implements LedgerFacts {
   /** When acknowledgements arrived, ascending, in monotonic milliseconds. */
   readonly acknowledgedAtMs: number[] = [];
   readonly #open = new Set<OpenWrite>();
-  /** For each counter: its highest answer, the lower values that no answer had, and the time of its latest answer. */
-  readonly #counters = new Map<string, { highest: number; missing: Set<number>; atMs: number }>();
-  /** Additions whose answer was given a second time, so the counter must have gone back. See `proof.ts`. */
+  readonly #counters = new Map<string, CounterProgress>();
+  /**
+   * The number of lost additions. If a counter returns the same value twice, it went back in
+   * between, so an earlier addition was lost.
+   */
   lost = 0;
-  /** In milliseconds since 1970. */
+  /** The time of the latest acknowledgement, in milliseconds since 1970. */
   lastWriteAtMs: number | undefined;
   /** The highest log index of an acknowledged write. */
   lastIndex = 0;
@@ -56,17 +71,24 @@ export class Ledger implements LedgerFacts {
     return [...this.#open];
   }
 
-  /** Values of counters that neither an acknowledged nor an open addition explains. */
+  /**
+   * The number of duplicated additions: counter values that neither an acknowledged addition nor an
+   * open addition can have produced.
+   */
   get duplicated(): number {
     let sum = 0;
-    for (const [name, { missing }] of this.#counters)
+    for (const [name, { missing }] of this.#counters) {
       sum += Math.max(0, missing.size - openAdditions(this, name));
+    }
     return sum;
   }
 
   /**
-   * Returns the longest pause around an election, whose period is in milliseconds since 1970; null if the load began later.
-   * Undefined until every counter was written again: only then does `lost` cover the change of the leader.
+   * Returns the longest pause in the acknowledgements around an election. Both periods are in
+   * milliseconds since 1970.
+   *
+   * Returns null if the load began after the election. Returns undefined until every counter has
+   * been written again, because only then does `lost` include the losses of this election.
    */
   pauseAround({ fromMs, toMs }: Period): Pause | null | undefined {
     const offsetMs = Date.now() - performance.now();
@@ -78,13 +100,10 @@ export class Ledger implements LedgerFacts {
     return { fromMs: gap.fromMs + offsetMs, untilMs: gap.toMs + offsetMs };
   }
 
-  /** Acknowledgements since a moment. */
+  /** Returns the number of acknowledgements since `sinceMs`, a value of `performance.now()`. */
   acknowledgedSince(sinceMs: number): number {
-    return (
-      this.acknowledgedAtMs.length -
-      1 -
-      this.acknowledgedAtMs.findLastIndex((atMs) => atMs < sinceMs)
-    );
+    const earlier = this.acknowledgedAtMs.findLastIndex((atMs) => atMs < sinceMs) + 1;
+    return this.acknowledgedAtMs.length - earlier;
   }
 
   sent(write: OpenWrite): void {
@@ -95,7 +114,8 @@ export class Ledger implements LedgerFacts {
     this.additions.push(addition);
     const { counter, value } = addition;
     const { highest = 0, missing = new Set<number>() } = this.#counters.get(counter) ?? {};
-    if (value <= highest && !missing.delete(value)) this.lost += 1;
+    const fillsGap = missing.delete(value);
+    if (value <= highest && !fillsGap) this.lost += 1;
     for (let skipped = highest + 1; skipped < value; skipped += 1) missing.add(skipped);
     this.#counters.set(counter, { highest: Math.max(highest, value), missing, atMs: Date.now() });
     this.#acknowledge(write, position);
@@ -125,13 +145,16 @@ export function openAdditions({ open }: LedgerFacts, counter: string): number {
   return open.filter((write) => write.kind === "addition" && write.counter === counter).length;
 }
 
-/** The length of `largestGap`, in ms. */
+/** Returns the length of the longest gap between acknowledgements that touches the window. */
 export function largestGapMs(acknowledgedAtMs: readonly number[], window: Period): number {
   const { fromMs, toMs } = largestGap(acknowledgedAtMs, window);
   return toMs - fromMs;
 }
 
-/** The largest gap between consecutive acknowledgements that touches the window. Without a later one, it ends with the window. */
+/**
+ * Returns the longest gap between consecutive acknowledgements that touches the window. If no
+ * acknowledgement follows the window, the last gap ends where the window ends.
+ */
 function largestGap(acknowledgedAtMs: readonly number[], window: Period): Period {
   const before = acknowledgedAtMs.findLast((atMs) => atMs <= window.fromMs) ?? window.fromMs;
   const after = acknowledgedAtMs.find((atMs) => atMs >= window.toMs) ?? window.toMs;

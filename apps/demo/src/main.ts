@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// The entry point of the demo: options, signals, exit code, and the promise that no process outlives it.
+// The entry point of the demo. It reads the options, runs the interactive or the unattended demo,
+// handles signals, and sets the exit code.
 
 import { once } from "node:events";
 import { constants } from "node:os";
@@ -17,7 +18,7 @@ const usageExitCode = 2;
 const stopped = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   process.on(signal, () => {
-    // A second signal means now; the processes are killed on exit.
+    // A second signal exits at once. An exit handler still kills the child processes.
     if (stopped.signal.aborted) process.exit(128 + constants.signals[signal]);
     process.exitCode = 128 + constants.signals[signal];
     stopped.abort(new Error(`stopped by ${signal}`));
@@ -37,26 +38,31 @@ async function main(): Promise<number> {
     }
     return await run(demo);
   } catch (error) {
-    console.error(
-      `demo: ${messageOf(error)}${error instanceof QuorateError ? ` ${error.hint}` : ""}`,
-    );
+    const hint = error instanceof QuorateError ? ` ${error.hint}` : "";
+    console.error(`demo: ${messageOf(error)}${hint}`);
     return codeOf(error) === "QUORATE_USAGE" ? usageExitCode : 1;
   }
 }
 
-/** An unattended run prints its story to stderr, and only the report to stdout. */
+/**
+ * Runs the demo and returns its exit code. An unattended run prints its events to stderr, so that
+ * stdout contains only the JSON report.
+ */
 async function run(demo: DemoOptions): Promise<number> {
   const { signal } = stopped;
   const print = demo.once ? console.error : console.log;
   const events: string[] = [];
   const keep = (line: string): void => {
-    if (events.push(line) > shownEvents) events.shift();
+    events.push(line);
+    if (events.length > shownEvents) events.shift();
   };
-  const story = { tell: (line: string) => (demo.once ? print : keep)(withTime(line)) };
-  const title = `${demo.nodes} ${demo.nodes === 1 ? "node" : "nodes"}, ${demo.transport}, ${demo.storage} storage`;
+  const show = demo.once ? print : keep;
+  const log = { write: (line: string) => show(withTime(line)) };
+  const nodes = `${demo.nodes} ${demo.nodes === 1 ? "node" : "nodes"}`;
+  const title = `${nodes}, ${demo.transport}, ${demo.storage} storage`;
   print(withTime(`starting ${title} in a temporary directory`));
   const onFailure = (message: string): void => stopped.abort(new Error(message));
-  const session = await orStopped(Session.start({ demo, story, signal, onFailure }));
+  const session = await orStopped(Session.start({ demo, log, signal, onFailure }));
   let page: OpenPage | undefined;
   try {
     if (demo.page) page = await openPage(session, title);
@@ -75,13 +81,14 @@ async function run(demo: DemoOptions): Promise<number> {
   }
 }
 
-/** Rejects as soon as the demo is stopped, whatever `work` waits for. */
+/** Returns the result of `work`, but rejects as soon as the demo is stopped. */
 async function orStopped<Result>(work: Promise<Result>): Promise<Result> {
   const { signal } = stopped;
   const stopping = signal.aborted ? Promise.resolve() : once(signal, "abort");
   return Promise.race([work, stopping.then(() => Promise.reject(signal.reason))]);
 }
 
+/** Prefixes a line with the local time, such as `12:34:56.789`. */
 function withTime(line: string): string {
   const now = new Date();
   return `${now.toTimeString().slice(0, 8)}${now.toISOString().slice(19, 23)}  ${line}`;

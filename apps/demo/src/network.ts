@@ -1,10 +1,11 @@
-// The intended faults of the network by direction. Keys, page and unattended runs change this plan. The demo sends it to each of its
-// nodes, also to one that starts later, over the channel between parent and child process.
+// The faults that the network should have, for each direction between two nodes. The keys, the page
+// and the unattended run change this plan. The demo sends the plan to each node over the IPC
+// channel, and the node applies it with `applyOrder`.
 
 import type { FaultCounts, FaultyNetwork, LinkFaults } from "@quorate/memory";
 import * as v from "valibot";
 
-/** `bad` loses, doubles, delays and reorders messages. */
+/** A `bad` network loses, duplicates, delays and reorders messages. */
 export const networkQualities = ["good", "bad"] as const;
 export type NetworkQuality = (typeof networkQualities)[number];
 
@@ -13,7 +14,10 @@ export type Direction = { readonly from: string; readonly to: string };
 export type LinkSettings = { readonly cut: boolean; readonly faults: Required<LinkFaults> };
 type Link = Direction & LinkSettings;
 
-/** The faults of the network from now on; a missing direction has none. */
+/**
+ * The message that replaces all faults in a node's network. A direction that is not listed has no
+ * faults.
+ */
 export type NetworkOrder = { readonly type: "network"; readonly links: readonly Link[] };
 
 const none = { drop: 0, duplicate: 0, reorder: 0, delayMs: [0, 0] } as const;
@@ -21,19 +25,20 @@ const none = { drop: 0, duplicate: 0, reorder: 0, delayMs: [0, 0] } as const;
 /** The settings that the page offers for a link. */
 export const linkSettings: Readonly<Record<NetworkQuality | "slow" | "cut", LinkSettings>> = {
   good: { cut: false, faults: none },
-  // Bad enough that every kind of fault happens many times a second, good enough that a leader can stay one.
+  // Every kind of fault happens many times a second, but a leader can still keep its majority.
   bad: { cut: false, faults: { drop: 0.1, duplicate: 0.1, reorder: 0.1, delayMs: [0, 10] } },
   slow: { cut: false, faults: { ...none, delayMs: [40, 60] } },
   cut: { cut: true, faults: none },
 };
 
-/** Returns the fault of a direction in one word; undefined if it has none. */
+/** Returns the fault of a direction as one word, or undefined if it has no fault. */
 export function faultOf({ cut, faults }: LinkSettings): string | undefined {
   if (cut) return "cut";
   if (faults.drop > 0) return "lossy";
   return faults.delayMs[1] > 0 ? "slow" : undefined;
 }
 
+/** The intended faults of all links. A change takes effect only when `order()` is sent. */
 export class NetworkPlan {
   /** Every direction between two nodes. */
   links: readonly Link[];
@@ -48,25 +53,25 @@ export class NetworkPlan {
     );
   }
 
-  /** Changes the directions that are named. */
+  /** Gives these directions the same settings. */
   set(directions: readonly Direction[], settings: LinkSettings): void {
     this.#change((link) =>
       directions.some(({ from, to }) => from === link.from && to === link.to) ? settings : {},
     );
   }
 
-  /** Makes all directions good or bad; cuts remain. */
+  /** Makes all directions good or bad. Cuts remain. */
   setQuality(quality: NetworkQuality): void {
     this.#base = linkSettings[quality];
     this.#change(() => ({ faults: this.#base.faults }));
   }
 
-  /** Cuts a group off from the others; within the group and among the others nothing is cut. */
+  /** Cuts a group off from the other nodes, and heals all other cuts. */
   partition(group: readonly string[]): void {
     this.#change(({ from, to }) => ({ cut: group.includes(from) !== group.includes(to) }));
   }
 
-  /** Cuts all links of a node; other cuts remain. */
+  /** Cuts all links of a node. Other cuts remain. */
   isolate(id: string): void {
     this.#change(({ cut, from, to }) => ({ cut: cut || from === id || to === id }));
   }
@@ -85,8 +90,8 @@ export class NetworkPlan {
     return this.links.some(({ cut }) => cut);
   }
 
-  /** The nodes that are connected to this one in both directions, including itself. */
-  companionsOf(id: string): readonly string[] {
+  /** Returns a node together with the nodes that are connected to it in both directions. */
+  connectedGroupOf(id: string): readonly string[] {
     const isCut = (from: string, to: string) =>
       this.links.some(
         (link) => link.from === from && link.to === to && (link.cut || link.faults.drop === 1),
@@ -96,9 +101,10 @@ export class NetworkPlan {
 
   /** Whether a node has no connection to any other node. */
   isCutOff(id: string): boolean {
-    return this.#nodes.length > 1 && this.companionsOf(id).length === 1;
+    return this.#nodes.length > 1 && this.connectedGroupOf(id).length === 1;
   }
 
+  /** Returns the message that applies this plan to a node. */
   order(): NetworkOrder {
     return {
       type: "network",
@@ -127,8 +133,11 @@ const linkSchema = v.strictObject({
 });
 const orderSchema = v.strictObject({ type: v.literal("network"), links: v.array(linkSchema) });
 
-/** In a node: applies an order to its network, and returns the answer. Throws if `message` is no order. */
-export function obey(network: FaultyNetwork, message: unknown): FaultCounts {
+/**
+ * Runs in a node. Applies a `NetworkOrder` to its network, and returns how many faults the network
+ * has injected so far. Throws if `message` is malformed.
+ */
+export function applyOrder(network: FaultyNetwork, message: unknown): FaultCounts {
   const { links } = v.parse(orderSchema, message);
   network.heal();
   for (const { from, to, cut, faults } of links) {

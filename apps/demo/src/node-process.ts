@@ -1,4 +1,5 @@
-// One server process: started from a configuration file, watched for its `ready` line, signalled, and never left behind.
+// One server process. It starts from a configuration file, counts as ready when it logs `ready`,
+// and is killed when this process ends.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
@@ -7,7 +8,7 @@ import type { FaultCounts } from "@quorate/memory";
 import { killWithParent } from "@quorate/transport-nats/test-server";
 import type { NetworkOrder } from "./network.ts";
 
-/** How to start a server: program and arguments before `start --config FILE`. */
+/** The program and the arguments that start a server. `start --config FILE` is appended. */
 export type ServerCommand = readonly [program: string, ...args: readonly string[]];
 
 type ExitStatus = { readonly code: number | null; readonly signal: NodeJS.Signals | null };
@@ -18,33 +19,37 @@ const keptLines = 30;
 /** A running or ended server process. */
 export class NodeProcess {
   readonly id: string;
-  /** Resolves when the node answers requests; rejects if it ends before. */
+  /** Resolves when the node accepts requests. Rejects if the process exits first. */
   readonly ready: Promise<void>;
   readonly exited: Promise<ExitStatus>;
-  /** The faults of its network, as it reported them last. */
+  /** The number of injected network faults, as of the node's latest response to `tell`. */
   faultCounts: FaultCounts | undefined;
   running = true;
   paused = false;
   readonly #child: ChildProcess;
   readonly #lines: string[] = [];
-  /** Answers come in the order of what was asked. */
+  /**
+   * The callbacks of the `tell` calls in flight. The node responds in the order of the requests.
+   */
   readonly #awaiting: ((counts: FaultCounts) => void)[] = [];
 
   constructor(id: string, [program, ...args]: ServerCommand, configFile: string) {
     const child = spawn(program, [...args, "start", "--config", configFile], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
-      // Variables for a real node, such as QUORATE_DATA, would override the file of the demo.
+      // Variables meant for a real node, such as QUORATE_DATA, would override the demo's
+      // configuration file.
       env: Object.fromEntries(
         Object.entries(process.env).filter(([key]) => !key.startsWith("QUORATE_")),
       ),
     });
     killWithParent(child);
-    const [ready, exited] = [Promise.withResolvers<void>(), Promise.withResolvers<ExitStatus>()];
+    const ready = Promise.withResolvers<void>();
+    const exited = Promise.withResolvers<ExitStatus>();
     this.id = id;
     this.#child = child;
     this.ready = ready.promise;
     this.exited = exited.promise;
-    // Without a caller that awaits it, the rejection must not end this process.
+    // Not every caller awaits `ready`, and an unhandled rejection would end this process.
     this.ready.catch(() => {});
     const onEnd = (status: ExitStatus, cause?: Error): void => {
       this.running = false;
@@ -57,7 +62,8 @@ export class NodeProcess {
       exited.resolve(status);
     };
     const onLine = (line: string): void => {
-      if (this.#lines.push(line) > keptLines) this.#lines.shift();
+      this.#lines.push(line);
+      if (this.#lines.length > keptLines) this.#lines.shift();
       if (isReadyLine(line)) ready.resolve();
     };
     child.once("error", (error) => onEnd({ code: null, signal: null }, error));
@@ -66,8 +72,9 @@ export class NodeProcess {
       this.faultCounts = counts;
       this.#awaiting.shift()?.(counts);
     });
-    for (const input of [child.stdout, child.stderr])
+    for (const input of [child.stdout, child.stderr]) {
       if (input !== null) createInterface({ input }).on("line", onLine);
+    }
   }
 
   get pid(): number | undefined {
@@ -93,17 +100,21 @@ export class NodeProcess {
     this.paused = false;
   }
 
-  /** Sends a request to a node of the demo. Resolves with its fault counts, or undefined if it ended. */
+  /**
+   * Sends network faults to a node of the demo. Resolves with its fault counts, or with undefined
+   * if the process exits first.
+   */
   tell(request: NetworkOrder): Promise<FaultCounts | undefined> {
     const { promise, resolve } = Promise.withResolvers<FaultCounts | undefined>();
     this.#awaiting.push(resolve);
-    // An ending process has no channel; its exit is reported soon.
+    // The send fails if the process is exiting. The error is ignored, because `exited` resolves
+    // soon.
     if (this.running) this.#child.send(request, () => {});
     return Promise.race([promise, this.exited.then(() => undefined)]);
   }
 }
 
-/** How a process ended, in words. */
+/** Returns the signal or the exit code that ended a process. */
 export function describeExit({ code, signal }: ExitStatus): string {
   return signal === null ? `exit code ${code ?? "unknown"}` : signal;
 }

@@ -1,13 +1,13 @@
-// Reads the status of each node.
+// Reads the status of each node over HTTP, and waits for conditions such as a new leader.
 
 import type { NodeStatus } from "@quorate/counter";
 import type { Cluster } from "./cluster.ts";
 import { until } from "./wait.ts";
 
-/** The status of each node that answers. */
+/** The status of each node that responded, by id. */
 export type Statuses = ReadonlyMap<string, NodeStatus>;
 
-/** A node that takes longer counts as one that does not answer. */
+/** A node that takes longer is treated as not responding. */
 const answerWithinMs = 1000;
 
 /** Asks the running nodes of a cluster for their status. */
@@ -18,12 +18,18 @@ export class Observer {
     this.#cluster = cluster;
   }
 
+  /** Returns the statuses of the nodes that run, are not paused, and respond in time. */
   async statuses(): Promise<Statuses> {
-    const asked = this.#cluster.members.filter(({ id }) => this.#cluster.isAwake(id));
-    const answers = await Promise.all(asked.map(({ url }) => statusOf(url).catch(() => undefined)));
-    return new Map(
-      asked.flatMap(({ id }, at) => (answers[at] === undefined ? [] : [[id, answers[at]]])),
+    const awake = this.#cluster.members.filter(({ id }) => this.#cluster.isAwake(id));
+    const responses = await Promise.all(
+      awake.map(({ url }) => statusOf(url).catch(() => undefined)),
     );
+    const statuses = new Map<string, NodeStatus>();
+    for (const [position, { id }] of awake.entries()) {
+      const status = responses[position];
+      if (status !== undefined) statuses.set(id, status);
+    }
+    return statuses;
   }
 
   /** Waits for a leader of a later term than `afterTerm`. */
@@ -43,7 +49,10 @@ export class Observer {
     });
   }
 
-  /** Waits until all members, or those with these ids, answer and have applied the same index, `index` or later. */
+  /**
+   * Waits until the members `ids` have all applied the same index, which is at least `index`.
+   * Returns their statuses.
+   */
   async settled(
     index: number,
     signal?: AbortSignal,
@@ -63,10 +72,14 @@ export class Observer {
 
 async function statusOf(url: string): Promise<NodeStatus> {
   const response = await fetch(`${url}/v1/status`, { signal: AbortSignal.timeout(answerWithinMs) });
-  return (await response.json()) as NodeStatus; // the published interface of the service
+  // The shape is part of the published interface of the service.
+  return (await response.json()) as NodeStatus;
 }
 
-/** The leader of the highest term, if that is later than `afterTerm`: one that was deposed may not know it yet. */
+/**
+ * Returns the leader with the highest term, if that term is later than `afterTerm`. Several nodes
+ * can report the role, because a deposed leader keeps it until it sees the new term.
+ */
 export function leaderOf(statuses: Statuses, afterTerm = 0): NodeStatus | undefined {
   return [...statuses.values()]
     .filter(({ role, term }) => role === "leader" && term > afterTerm)

@@ -5,9 +5,9 @@ import { messageOf, QuorateError } from "@quorate/contracts";
 import { networkQualities, type NetworkQuality } from "./network.ts";
 
 export type DemoOptions = {
-  /** Runs by itself and exits with a verdict, instead of waiting for keys. */
+  /** True to run unattended and exit with a verdict, instead of waiting for keys. */
   readonly once: boolean;
-  /** Serves a page that shows the run and can hurt the cluster. */
+  /** True to serve the cluster page, which shows the run and can inject faults. */
   readonly page: boolean;
   readonly nodes: number;
   readonly transport: string;
@@ -15,7 +15,7 @@ export type DemoOptions = {
   readonly network: NetworkQuality;
   /** How many times the leader is cut off from the others. */
   readonly partitions: number;
-  /** How long the load runs at least. */
+  /** The minimum duration of the load. */
   readonly seconds: number;
   /** How many times the leader is killed. */
   readonly kills: number;
@@ -23,18 +23,23 @@ export type DemoOptions = {
 
 /** The text of `--help`. */
 export const usage: string = `Usage: demo [options]
-Starts a cluster, writes to it, kills the leader, and proves that nothing was lost or done twice.
+Starts a cluster, writes to it, kills the leader, and proves that no acknowledged write
+was lost or applied twice.
 
-  --once             run unattended, print a verdict, exit 0 only if the proof held (default without a terminal)
-  --page             unattended: serve the page that shows the run and can hurt the cluster, as the demo with keys does
+  --once             run unattended, and exit with 0 only if the proof held
+                     (default without a terminal)
   --nodes N          number of server processes, 1 to 9 (default 3)
-  --transport NAME   tcp (default), tcp+tls with certificates made for this run, or nats with a nats-server of its own
+  --transport NAME   tcp (default), tcp+tls, or nats (needs the program nats-server)
   --storage NAME     file (default) or sqlite
-  --network NAME     good (default), or bad: messages between the nodes are lost, doubled, late and out of order
-  --partitions P     unattended: how many times the leader is cut off from the others, 0 to 100 (default 0)
-  --seconds S        unattended: how long the load runs at least, above 0 (default 5)
-  --kills K          unattended: how many times the leader is killed, 0 to 100 (default 1)
-  --help             print this text`;
+  --network NAME     good (default), or bad: messages between the nodes are lost,
+                     duplicated, delayed and reordered
+  --help             print this text
+
+Only for an unattended run:
+  --page             serve the cluster page, which shows the run and can inject faults
+  --partitions P     how many times the leader is cut off, 0 to 100 (default 0)
+  --kills K          how many times the leader is killed, 0 to 100 (default 1)
+  --seconds S        minimum duration of the load, above 0 (default 5)`;
 
 const flags = {
   once: { type: "boolean", default: false },
@@ -49,7 +54,7 @@ const flags = {
   help: { type: "boolean", default: false },
 } as const;
 
-/** Parses the command line; undefined if it asks for help. Throws `QUORATE_USAGE`. */
+/** Parses the command line. Returns undefined for `--help`. Throws `QUORATE_USAGE`. */
 export function parseOptions(
   args: readonly string[],
   isTerminal: boolean,
@@ -72,7 +77,7 @@ export function parseOptions(
 
 function parse(args: readonly string[]) {
   try {
-    // pnpm passes its own separator on.
+    // pnpm passes the separator "--" on to the script.
     return parseArgs({ args: args.filter((arg) => arg !== "--"), options: flags }).values;
   } catch (error) {
     throw usageError(messageOf(error));
@@ -81,8 +86,9 @@ function parse(args: readonly string[]) {
 
 function integer(name: string, text: string, least: number, most: number): number {
   const value = Number(text);
-  if (text.trim() !== "" && Number.isInteger(value) && value >= least && value <= most)
+  if (text.trim() !== "" && Number.isInteger(value) && value >= least && value <= most) {
     return value;
+  }
   throw usageError(`${name} must be an integer from ${least} to ${most}, not "${text}"`);
 }
 
@@ -93,7 +99,7 @@ function seconds(text: string): number {
 }
 
 function choice<Name extends string>(name: string, text: string, available: readonly Name[]): Name {
-  const chosen = available.find((one) => one === text);
+  const chosen = available.find((each) => each === text);
   if (chosen !== undefined) return chosen;
   throw usageError(`${name} must be one of ${available.join(", ")}, not "${text}"`);
 }

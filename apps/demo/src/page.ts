@@ -1,17 +1,18 @@
-// Serves the cluster page with faults allowed, on loopback. The page itself has no data; picture
-// and actions require the token of this run, in a header that pages of other sites cannot send.
+// Serves the demo's cluster page on loopback. The HTML contains no data. The picture and the
+// actions require the token of this run in a header, which pages from other sites cannot send.
 
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
+import { demoPageResponse, type Picture } from "@quorate/dashboard/internal";
 import { listenHttp } from "@quorate/server";
-import { pageResponse, type Picture } from "@quorate/dashboard";
 import { Hono } from "hono";
 import { bearerAuth } from "hono/bearer-auth";
 import { actionsOf } from "./actions.ts";
 import type { Session } from "./session.ts";
 
 /**
- * Time for open pages to fetch the verdict. Browsers run the timers of hidden tabs once a second.
+ * How long the server stays open after the run, so that open pages can fetch the verdict. Browsers
+ * run the timers of hidden tabs only once a second.
  */
 const graceMs = 1500;
 
@@ -26,13 +27,12 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
   let wasRead = false;
   const app = new Hono();
   app.use(async (context, next) => {
-    // Another name is a sign of DNS rebinding.
-    if (/^(?:127\.0\.0\.1|localhost)(?::\d{1,5})?$/i.test(context.req.header("host") ?? "")) {
-      return next();
-    }
+    // Any other host name could come from a foreign site that uses DNS rebinding.
+    const host = context.req.header("host") ?? "";
+    if (/^(?:127\.0\.0\.1|localhost)(?::\d{1,5})?$/i.test(host)) return next();
     return context.json({ detail: "Open this page as 127.0.0.1 or localhost." }, 403);
   });
-  app.get("/", () => pageResponse("demo"));
+  app.get("/", () => demoPageResponse());
   app.use("/api/*", bearerAuth({ token }));
   app.get("/api/picture", (context) => {
     wasRead = true;
@@ -46,7 +46,7 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
     await action.run();
     return context.body(null, 204);
   });
-  // A malformed token gets the same answer as a wrong one, so that the page asks again.
+  // A malformed token gets the same 401 as a wrong token, so that the page asks for it again.
   app.onError((error, context) =>
     "status" in error
       ? context.json({ detail: "Use the address that the demo printed." }, 401)
@@ -55,7 +55,7 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
   const listener = await listenHttp({
     listen: { host: "127.0.0.1", port: 0 },
     handler: (request) => app.fetch(request),
-    onDefect: (error) => session.story.tell(`the page failed: ${String(error)}`),
+    onDefect: (error) => session.log.write(`the page failed: ${String(error)}`),
     limits: { maxConnections: 64, probeConnections: 0 },
   });
   return {

@@ -4,16 +4,22 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:net";
 
 /**
- * Below the range from which systems take the local ports of outgoing connections: a node that is down for a moment must
- * find its port free when it comes back.
+ * The ports lie below the range that operating systems use for outgoing connections. Otherwise a
+ * connection could take the port of a node while that node restarts.
  */
 const lowestPort = 15_000;
 const highestPort = 31_999;
-/** The latest results, oldest first. Such a port may be free only because its server has not started yet. */
+/**
+ * The ports that were returned recently, oldest first. They are not returned again, because such a
+ * port may be free only until its server has started.
+ */
 let recentPorts: readonly number[] = [];
 const maxRecentPorts = 2000;
 
-/** Distinct free ports of 127.0.0.1. They are held while the others are looked for and free when this resolves. */
+/**
+ * Returns distinct free ports of 127.0.0.1. The search listens on each port, and releases them all
+ * before it resolves.
+ */
 export async function findFreePorts(count: number): Promise<readonly number[]> {
   const held = new Map<number, Server>();
   try {
@@ -22,7 +28,8 @@ export async function findFreePorts(count: number): Promise<readonly number[]> {
       const port = lowestPort + Math.floor(Math.random() * (highestPort - lowestPort + 1));
       if (recentPorts.includes(port)) continue;
       const server = createServer().listen({ port, host: "127.0.0.1", exclusive: true });
-      if (await once(server, "listening").catch(() => false)) held.set(port, server);
+      const isFree = await once(server, "listening").catch(() => false);
+      if (isFree) held.set(port, server);
     }
     recentPorts = [...recentPorts, ...held.keys()].slice(-maxRecentPorts);
     return [...held.keys()];

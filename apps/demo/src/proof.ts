@@ -1,8 +1,12 @@
-// The proof: compares the acknowledged writes with the content of each replica, and finds lost and repeated ones.
+// The proof: compares the acknowledged writes with the contents of each replica, and finds the
+// writes that were lost or applied twice.
 //
-// Every addition adds 1 and its answer is the value after it. If each took effect exactly once, the answers of one
-// counter are 1, 2, 3 … without a gap or a repetition, and every replica stands at the last of them. Every set has a key
-// of its own and an answer with a revision: each replica must hold that value at that revision.
+// Each addition adds 1 and returns the new value. If every addition took effect exactly once, the
+// results for one counter are 1, 2, 3 … without a gap or a repetition, and every replica holds the
+// last of these values.
+//
+// Each register is set only once, and the write returns a revision. Every replica must hold that
+// value at that revision. A different revision means that the write was applied again.
 
 import { isDeepStrictEqual } from "node:util";
 import type { JsonValue } from "@quorate/counter";
@@ -13,9 +17,9 @@ export type ReplicaContents = {
   readonly id: string;
   readonly lastApplied: number;
   readonly stateHash: string;
-  /** A counter that was never incremented there is missing. */
+  /** The value of each counter that exists on this replica. */
   readonly counters: ReadonlyMap<string, number>;
-  /** A register without value is missing. */
+  /** The value and revision of each register that exists on this replica. */
   readonly registers: ReadonlyMap<string, { readonly value: JsonValue; readonly revision: number }>;
 };
 
@@ -28,7 +32,7 @@ export type Verdict = {
   readonly lost: number;
   /** Writes that took effect more than once on some replica. */
   readonly duplicated: number;
-  /** Of all replicas, if they agree. */
+  /** The state hash that all replicas share. Undefined if they differ. */
   readonly stateHash: string | undefined;
   /** Descriptions of all problems; empty if the proof holds. */
   readonly problems: readonly string[];
@@ -51,19 +55,15 @@ export function prove(facts: LedgerFacts, replicas: readonly ReplicaContents[]):
   const hashes = new Set(
     replicas.map(({ lastApplied, stateHash }) => `${stateHash} at index ${lastApplied}`),
   );
-  const problems = [
-    ...(acknowledged === 0 ? ["no write was acknowledged, so there is nothing to prove"] : []),
-    ...(replicas.length === 0 ? ["no replica was read"] : []),
-    ...describe("lost", lost),
-    ...describe("applied more than once", duplicated),
-    ...(facts.open.length === 0
-      ? []
-      : [`${facts.open.length} writes never got an answer that settles them`]),
-    ...(facts.refusals.length === 0
-      ? []
-      : [`${facts.refusals.length} writes were refused: ${facts.refusals[0]}`]),
-    ...(hashes.size <= 1 ? [] : [`the replicas differ: ${[...hashes].join("; ")}`]),
-  ];
+  const { open, refusals } = facts;
+  const problems: string[] = [];
+  if (acknowledged === 0) problems.push("no write was acknowledged, so there is nothing to prove");
+  if (replicas.length === 0) problems.push("no replica was read");
+  if (lost.size > 0) problems.push(describeWrites("lost", lost));
+  if (duplicated.size > 0) problems.push(describeWrites("applied more than once", duplicated));
+  if (open.length > 0) problems.push(`the outcome of ${open.length} writes is still unknown`);
+  if (refusals.length > 0) problems.push(`${refusals.length} writes were refused: ${refusals[0]}`);
+  if (hashes.size > 1) problems.push(`the replicas differ: ${[...hashes].join("; ")}`);
   return {
     holds: problems.length === 0,
     acknowledged,
@@ -74,11 +74,12 @@ export function prove(facts: LedgerFacts, replicas: readonly ReplicaContents[]):
   };
 }
 
-/** The verdict for people. */
+/** Returns the verdict as lines for the terminal. */
 export function describeVerdict(verdict: Verdict, nodes: number): readonly string[] {
   if (!verdict.holds) return ["PROOF FAILED", ...verdict.problems.map((problem) => `  ${problem}`)];
   return [
-    `PROOF HELD  ${verdict.acknowledged} acknowledged writes, each exactly once on each of ${nodes} replicas`,
+    `PROOF HELD  ${verdict.acknowledged} acknowledged writes, ` +
+      `each exactly once on each of ${nodes} replicas`,
     `            0 lost, 0 duplicated, state ${verdict.stateHash?.slice(0, 16)} on all`,
   ];
 }
@@ -93,26 +94,30 @@ function checkCounters(
   for (const [counter, additions] of Map.groupBy(facts.additions, (addition) => addition.counter)) {
     const answers = new Set<number>();
     for (const [each, { value }] of additions.entries()) {
-      // Two additions with the same answer: the state went back in between, so the first of them is gone.
-      if (answers.has(value))
+      // If two additions return the same value, the counter went back between them, and the first
+      // addition is lost.
+      if (answers.has(value)) {
         lost.add(`${counter} = ${value} (answered again, acknowledgement ${each})`);
+      }
       answers.add(value);
     }
     for (const { counters } of replicas) {
       const held = counters.get(counter) ?? 0;
       for (const value of answers) if (value > held) lost.add(`${counter} = ${value}`);
       const unexplained: number[] = [];
-      for (let value = 1; value <= held; value += 1)
+      for (let value = 1; value <= held; value += 1) {
         if (!answers.has(value)) unexplained.push(value);
-      // Each open addition may have produced one of these values. The others come from additions that took effect twice.
-      for (const value of unexplained.slice(openAdditions(facts, counter)))
+      }
+      // Each open addition may have produced one of these values. The remaining values come from
+      // additions that took effect twice.
+      for (const value of unexplained.slice(openAdditions(facts, counter))) {
         duplicated.add(`${counter} = ${value}`);
+      }
     }
   }
 }
 
-function describe(what: string, writes: ReadonlySet<string>): readonly string[] {
-  if (writes.size === 0) return [];
+function describeWrites(what: string, writes: ReadonlySet<string>): string {
   const shown = [...writes].slice(0, 3).join(", ");
-  return [`${writes.size} writes ${what}: ${shown}${writes.size > 3 ? ", …" : ""}`];
+  return `${writes.size} writes ${what}: ${shown}${writes.size > 3 ? ", …" : ""}`;
 }

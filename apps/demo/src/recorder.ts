@@ -1,58 +1,69 @@
-// Combines the statuses of all nodes, the injected faults and the ledger into the picture of the page, and explains elections.
+// Records what happens during a run. It combines the statuses of all nodes, the injected faults and
+// the ledger into the `Picture` for the page, and logs an explanation of each election.
 
-import { History, nodeOf, whyLine } from "@quorate/dashboard";
-import type { Election, Incident, Link, Member, Picture } from "@quorate/dashboard";
+import { describeElection, History, memberFromStatus } from "@quorate/dashboard/internal";
+import type { Election, Incident, Link, Member, Picture } from "@quorate/dashboard/internal";
 import type { Ledger } from "./ledger.ts";
 import { faultOf, type NetworkPlan } from "./network.ts";
 import { leaderOf, type Statuses } from "./observer.ts";
 
-/** Receives each event of the demo as one line. */
-export type Story = { tell(line: string): void };
+/** Receives each event of the demo as one line, for the terminal. */
+export type EventLog = { write(line: string): void };
 
 /** The condition of a node's process and of its connections. */
 export type Condition = "running" | "cut off" | "paused" | "down";
 
 const keptIncidents = 20;
-/** Answers that were under way arrive after a fault, so the pause of writes begins a little later than its cause. */
+/**
+ * A fault up to this long before a pause in the writes counts as its cause. The pause begins later
+ * than the fault, because responses that were in flight still arrive.
+ */
 const causeWithinMs = 500;
-/** Under load, a healthy follower is always a few entries behind. */
+/**
+ * Under load, even a healthy follower is a few entries behind. The page shows only a larger lag.
+ */
 const entriesInFlight = 64;
 
 export class Recorder {
   /** The latest statuses. */
   statuses: Statuses = new Map();
-  /** The latest term whose election was reported to the story. */
-  toldTerm = 0;
+  /** The term of the latest election that was logged. */
+  loggedTerm = 0;
   readonly #history = new History();
   readonly #lastIndexes = new Map<string, number>();
   readonly #ledger: Ledger;
-  readonly #story: Story;
+  readonly #log: EventLog;
   #incidents: readonly Incident[] = [];
   #members: readonly Member[] = [];
 
-  constructor(ledger: Ledger, story: Story) {
+  constructor(ledger: Ledger, log: EventLog) {
     this.#ledger = ledger;
-    this.#story = story;
+    this.#log = log;
   }
 
-  /** Reports a fault or a repair. Call it before the action: the cluster reacts within milliseconds. */
+  /**
+   * Records and logs a fault or a repair. Call this before the action: the cluster reacts within
+   * milliseconds, and its election must not appear earlier than the cause.
+   */
   incident(text: string, isFault: boolean, detail: string = ""): void {
-    this.#incidents = [...this.#incidents, { atMs: Date.now(), text, isFault }].slice(
-      -keptIncidents,
-    );
-    this.#story.tell(text + detail);
+    const incident = { atMs: Date.now(), text, isFault };
+    this.#incidents = [...this.#incidents, incident].slice(-keptIncidents);
+    this.#log.write(text + detail);
   }
 
+  /** Records the current state of all nodes, and logs the elections that can now be explained. */
   sample(statuses: Statuses, conditions: ReadonlyMap<string, Condition>): void {
     this.statuses = statuses;
     for (const { id, lastIndex, lastElection } of statuses.values()) {
       this.#lastIndexes.set(id, lastIndex);
       const isNew = this.#history.elections.every(({ term }) => term !== lastElection?.term);
-      if (lastElection !== undefined && isNew)
+      if (lastElection !== undefined && isNew) {
         this.#history.addElection({ ...lastElection, writes: null });
+      }
     }
-    for (const election of this.#history.elections)
-      if (election.term > this.toldTerm) this.#explain(election);
+    for (const election of this.#history.elections) {
+      if (election.term > this.loggedTerm) this.#explain(election);
+    }
     this.#members = [...conditions].map(([id, condition]) => this.#memberOf(id, condition));
     this.#history.sample(Date.now(), this.#members, this.#ledger.acknowledged);
   }
@@ -61,10 +72,10 @@ export class Recorder {
     const { elections, lanes, bars } = this.#history;
     const links = network.links.flatMap(({ from, to, ...settings }): Link[] => {
       const fault = faultOf(settings);
+      if (fault === undefined) return [];
       const isBothWays = network.links.some(
         (back) => back.from === to && back.to === from && faultOf(back) === fault,
       );
-      if (fault === undefined) return [];
       return [
         { from, to, isCut: settings.cut, label: isBothWays ? fault : `${from}→${to} ${fault}` },
       ];
@@ -85,19 +96,25 @@ export class Recorder {
   #memberOf(id: string, condition: Condition): Member {
     const status = this.statuses.get(id);
     const leader = leaderOf(this.statuses);
-    const lacks = leader && leader.commitIndex - (this.#lastIndexes.get(id) ?? 0);
-    if (status === undefined)
+    const lag = leader && leader.commitIndex - (this.#lastIndexes.get(id) ?? 0);
+    const trouble = condition === "running" ? undefined : condition;
+    if (status === undefined) {
       return {
         id,
         role: "away",
         term: 0,
-        lacks,
-        trouble: condition === "running" ? "not responding" : condition,
+        missingEntries: lag,
+        trouble: trouble ?? "not responding",
       };
-    const trouble = condition === "running" ? undefined : condition;
-    return { ...nodeOf(status), trouble, lacks: lacks && (lacks > entriesInFlight ? lacks : 0) };
+    }
+    const isUpToDate = lag !== undefined && lag <= entriesInFlight;
+    return { ...memberFromStatus(status), trouble, missingEntries: isUpToDate ? 0 : lag };
   }
 
+  /**
+   * Adds the preceding faults and the clients' pause to an election. Logs the election as soon as
+   * the ledger can measure that pause. Until then, each sample calls this method again.
+   */
   #explain(election: Election): void {
     const { term, leaderId, wonAtMs, committedAtMs, pauseMs } = election;
     const pause = this.#ledger.pauseAround({
@@ -115,8 +132,8 @@ export class Recorder {
     };
     this.#history.addElection(explained);
     if (pause === undefined) return;
-    this.toldTerm = term;
-    this.#story.tell(`${leaderId} LEADER term ${term}`);
-    this.#story.tell(`why: ${whyLine(explained)}`);
+    this.loggedTerm = term;
+    this.#log.write(`${leaderId} LEADER term ${term}`);
+    this.#log.write(`why: ${describeElection(explained)}`);
   }
 }

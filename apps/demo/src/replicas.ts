@@ -1,5 +1,5 @@
-// Reads everything that the load has written from one replica, and from that one alone: stale reads are answered by the
-// node that is asked, out of its own state.
+// Reads everything that the load has written from each replica, for the proof. It uses stale reads,
+// because a node answers these from its own state instead of asking the leader.
 
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
@@ -8,10 +8,13 @@ import type { Ledger } from "./ledger.ts";
 import { Observer } from "./observer.ts";
 import { prove, type ReplicaContents, type Verdict } from "./proof.ts";
 
-/** Requests to one node at a time. */
+/** The number of requests in flight to each node. */
 const concurrency = 16;
 
-/** Compares the ledger with all replicas, or with those that `ids` names, once they have applied the same index. */
+/**
+ * Waits until the replicas have applied the same index, and compares them with the ledger. `ids`
+ * selects the replicas. The default is all members.
+ */
 export async function proveReplicas(
   cluster: Cluster,
   ledger: Ledger,
@@ -31,7 +34,8 @@ export async function proveReplicas(
     const registers = await readAll(keys, (key) => client.read.registers.get(key, stale));
     return { id, lastApplied, stateHash, counters, registers };
   };
-  return prove(ledger, await Promise.all(ids.map(readReplica)));
+  const replicas = await Promise.all(ids.map(readReplica));
+  return prove(ledger, replicas);
 }
 
 /** Returns the values that exist, by key. */

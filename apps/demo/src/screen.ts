@@ -1,4 +1,5 @@
-// The interactive display: nodes, load, latest events and keys. Each update overwrites the previous one.
+// The display of the interactive demo in the terminal: nodes, load, keys and latest events. Each
+// update overwrites the previous update.
 
 import { styleText } from "node:util";
 import type { NodeStatus } from "@quorate/counter";
@@ -11,14 +12,14 @@ type Statuses = ReadonlyMap<
 
 type NodeRow = { readonly id: string; readonly url: string; readonly condition: Condition };
 
-/** Everything that a picture shows. */
+/** Everything that the terminal shows at one moment. */
 export type Picture = {
   readonly title: string;
   readonly rows: readonly NodeRow[];
   readonly statuses: Statuses;
   readonly acknowledged: number;
   readonly perSecond: number;
-  readonly underWay: number;
+  readonly inFlight: number;
   readonly events: readonly string[];
   readonly keys: string;
   /** The address of the page. */
@@ -28,8 +29,12 @@ export type Picture = {
 /** Event lines in the picture. */
 export const shownEvents = 8;
 
-/** The lines of a picture; equally many each time, so that it can be drawn over the last one. */
+/**
+ * Returns the lines of a picture. Their number is constant, so that a picture covers the previous
+ * picture exactly.
+ */
 export function linesOf(picture: Picture, width: number = Infinity): readonly string[] {
+  const { acknowledged, perSecond, inFlight } = picture;
   const events = picture.events.flatMap((line) => wrap(line, width)).slice(-shownEvents);
   return [
     picture.title,
@@ -37,7 +42,7 @@ export function linesOf(picture: Picture, width: number = Infinity): readonly st
     styleText("bold", columns("NODE", "ROLE", "TERM", "COMMIT", "APPLIED", "ADDRESS")),
     ...picture.rows.map((row) => nodeLine(row, picture.statuses)),
     "",
-    `writes acknowledged = ${picture.acknowledged} (${picture.perSecond}/s), under way = ${picture.underWay}`,
+    `writes acknowledged = ${acknowledged} (${perSecond}/s), in flight = ${inFlight}`,
     `keys  ${picture.keys}`,
     `Dashboard  ${picture.page}`,
     "",
@@ -46,12 +51,15 @@ export function linesOf(picture: Picture, width: number = Infinity): readonly st
   ];
 }
 
-/** Draws a picture over the previous one, which had `drawnLines` lines, and returns the number of its own. */
+/**
+ * Draws a picture over the last `drawnLines` lines, and returns the number of lines that it drew.
+ */
 export function draw(output: NodeJS.WriteStream, picture: Picture, drawnLines: number): number {
   const lines = linesOf(picture, output.columns);
   const up = drawnLines === 0 ? "" : `\u001b[${drawnLines}A`;
-  // Each line is cut to the terminal's width: a wrapped line would break the count of lines to go up.
-  output.write(`${up}\r${lines.map((line) => `${cut(line, output.columns)}\u001b[K\n`).join("")}`);
+  // If the terminal wrapped a long line, the next update would move up too few lines.
+  const text = lines.map((line) => `${cut(line, output.columns)}\u001b[K\n`).join("");
+  output.write(`${up}\r${text}`);
   return lines.length;
 }
 
@@ -76,10 +84,11 @@ function nodeLine({ id, url, condition }: NodeRow, statuses: Statuses): string {
 
 function columns(...cells: readonly (string | number)[]): string {
   const [id = "", role = "", term = "", commit = "", applied = "", address] = cells.map(String);
-  return `  ${id.padEnd(5)} ${role.padEnd(12)} ${term.padStart(5)} ${commit.padStart(8)} ${applied.padStart(8)}   ${address}`;
+  const numbers = `${term.padStart(5)} ${commit.padStart(8)} ${applied.padStart(8)}`;
+  return `  ${id.padEnd(5)} ${role.padEnd(12)} ${numbers}   ${address}`;
 }
 
-/** Breaks a long event after its semicolons, and aligns the rest behind the time. */
+/** Breaks a long event after a semicolon, and indents the rest past the timestamp. */
 function wrap(line: string, width: number): readonly string[] {
   const end = line.length < width ? 0 : line.lastIndexOf("; ", width - 2) + 1;
   return end === 0
@@ -87,7 +96,10 @@ function wrap(line: string, width: number): readonly string[] {
     : [line.slice(0, end), ...wrap(" ".repeat(18) + line.slice(end), width)];
 }
 
-/** Cuts plain text; styled lines are made of short cells and left alone. */
+/**
+ * Truncates a line to the width. A line with escape codes is left alone: only the short rows of the
+ * table have them.
+ */
 function cut(line: string, width: number): string {
   return line.includes("\u001b") || line.length < width
     ? line

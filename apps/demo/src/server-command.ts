@@ -1,4 +1,5 @@
-// The programs that nodes run, built or as source like the demo itself.
+// The commands that start a node. They run the built files if the demo is built, and the sources if
+// it runs from its sources.
 
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -8,8 +9,10 @@ import type { ServerCommand } from "./node-process.ts";
 const isSource = import.meta.url.endsWith(".ts");
 
 /**
- * The command `quorate` of the installed service. Its bundle starts in half the time of its sources, so tests run the bundle too
- * if the test command of the workspace has just built it.
+ * Returns the command `quorate` of the installed service.
+ *
+ * Tests run from the sources, but use the service's bundle if the workspace's test command has just
+ * built it. The bundle starts in half the time.
  */
 export function serverCommand(): ServerCommand {
   const isBuilt = !isSource || process.env["QUORATE_BUILT"] === "true";
@@ -17,7 +20,7 @@ export function serverCommand(): ServerCommand {
   return commandFor(join(service, isBuilt ? "dist/bin.js" : "src/bin.ts"));
 }
 
-/** The same server over a network that the demo controls, see `Cluster.setNetwork`. */
+/** Returns the command of a server whose network `Cluster.setNetwork` controls. */
 export function demoNodeCommand(): ServerCommand {
   return commandFor(fileURLToPath(new URL(isSource ? "node.ts" : "node.js", import.meta.url)));
 }

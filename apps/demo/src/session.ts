@@ -1,4 +1,5 @@
-// One run of the demo: the cluster, its load, and the actions on both.
+// One run of the demo. A session owns the cluster and its load, injects faults, and ends with the
+// proof. The interactive demo, the unattended demo and the page all act through it.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { Cluster } from "./cluster.ts";
@@ -7,17 +8,20 @@ import { NetworkPlan, type NetworkQuality } from "./network.ts";
 import { Observer } from "./observer.ts";
 import type { DemoOptions } from "./options.ts";
 import type { Verdict } from "./proof.ts";
-import { type Condition, Recorder, type Story } from "./recorder.ts";
+import { type Condition, Recorder, type EventLog } from "./recorder.ts";
 import { proveReplicas } from "./replicas.ts";
 import { demoNodeCommand } from "./server-command.ts";
 import { until } from "./wait.ts";
 import { Workload } from "./workload.ts";
 
-/** Modest enough that three servers and their clients leave a small machine time for heartbeats. */
+/**
+ * The load is light, so that the servers can still send their heartbeats on time on a small
+ * machine.
+ */
 const workers = 8;
 const writesPerSecond = 400;
 
-/** Time for writes that are under way to be settled when the load ends. */
+/** When the load ends, the writes in flight get this long to complete. */
 const settleWithinMs = 30_000;
 
 /** The interval between requests for the status of each node. */
@@ -25,52 +29,53 @@ const sampleEveryMs = 100;
 
 type SessionOptions = {
   readonly demo: DemoOptions;
-  readonly story: Story;
+  readonly log: EventLog;
   readonly signal: AbortSignal;
-  /** Called if a process ends by itself. */
+  /** Called if a node's process exits unexpectedly. */
   readonly onFailure: (message: string) => void;
 };
 
 /** A cluster under load. */
 export class Session {
   readonly cluster: Cluster;
-  /** The network as it should be; `changeNetwork` makes it so. */
+  /** The intended faults of the network. `changeNetwork` sends them to the nodes. */
   readonly network: NetworkPlan;
   readonly observer: Observer;
   readonly ledger: Ledger = new Ledger();
-  /** Write gaps around the kills so far, in ms. */
+  /** The longest pause in the acknowledgements around each `killLeader`, in ms. */
   readonly failoversMs: number[] = [];
-  readonly story: Story;
+  readonly log: EventLog;
   readonly recorder: Recorder;
-  /** Aborted when the run is to end with its proof. */
+  /** Abort this to end the run and start the proof. */
   readonly ending: AbortController = new AbortController();
   verdict: Verdict | undefined;
   readonly #signal: AbortSignal;
   #workload: Workload | undefined;
   #isClosed = false;
 
-  private constructor({ demo, story, signal }: SessionOptions, cluster: Cluster) {
+  private constructor({ demo, log, signal }: SessionOptions, cluster: Cluster) {
     this.cluster = cluster;
     this.observer = new Observer(cluster);
     this.network = new NetworkPlan(cluster.ids, demo.network);
-    this.story = story;
-    this.recorder = new Recorder(this.ledger, story);
+    this.log = log;
+    this.recorder = new Recorder(this.ledger, log);
     this.#signal = signal;
   }
 
   /** Starts the processes, and resolves when they have formed the cluster. */
   static async start(options: SessionOptions): Promise<Session> {
-    const { demo, story, signal, onFailure } = options;
+    const { demo, log, signal, onFailure } = options;
     const cluster = await Cluster.create({ ...demo, command: demoNodeCommand(), onFailure });
-    if (cluster.broker !== undefined) story.tell(`broker  nats-server at ${cluster.broker.url}`);
+    if (cluster.broker !== undefined) log.write(`broker  nats-server at ${cluster.broker.url}`);
     const session = new Session(options, cluster);
     try {
       if (demo.network === "bad") await session.setQuality("bad");
       await cluster.startAll();
       await session.observer.leader(0, signal);
-      // All initial members form the cluster together, so wait until each has the first entry before any fault.
+      // The cluster has formed only when every member has the first entry. A fault before that
+      // could keep it from forming.
       await session.observer.applied(1, cluster.ids, signal);
-      for (const { id, url } of cluster.members) story.tell(`${id}  ${url}`);
+      for (const { id, url } of cluster.members) log.write(`${id}  ${url}`);
       await session.#sample();
       void session.#keepSampling();
       return session;
@@ -89,7 +94,7 @@ export class Session {
     });
   }
 
-  /** Returns the condition of a node, independent of its own status. */
+  /** Returns the condition of a node according to the injected faults, without asking the node. */
   conditionOf(id: string): Condition {
     if (!this.cluster.isRunning(id)) return "down";
     if (this.cluster.isPaused(id)) return "paused";
@@ -125,7 +130,7 @@ export class Session {
     this.network.setQuality(quality);
     const detail =
       quality === "bad"
-        ? ": messages between the nodes are lost, doubled, late and out of order"
+        ? ": messages between the nodes are lost, duplicated, delayed and reordered"
         : "";
     return this.changeNetwork(`network is ${quality}`, quality === "bad", detail);
   }
@@ -136,7 +141,10 @@ export class Session {
     return this.#applyNetwork();
   }
 
-  /** Kills the leader, waits until another one acknowledges writes, and returns the dead node's id. */
+  /**
+   * Kills the leader, waits until a new leader acknowledges writes, and returns the id of the
+   * killed node. If no majority would be left, it restarts that node at once.
+   */
   async killLeader(): Promise<string> {
     const { id, term } = await this.observer.leader(0, this.#signal);
     const fromMs = performance.now();
@@ -145,28 +153,30 @@ export class Session {
       this.recorder.incident(`${id} restarted`, false, " at once: no majority is left");
       await this.cluster.start(id);
     }
-    await this.#successor(term);
-    this.failoversMs.push(
-      largestGapMs(this.ledger.acknowledgedAtMs, { fromMs, toMs: performance.now() }),
-    );
+    await this.#waitForNewLeader(term);
+    const failover = { fromMs, toMs: performance.now() };
+    this.failoversMs.push(largestGapMs(this.ledger.acknowledgedAtMs, failover));
     return id;
   }
 
-  /** Cuts the leader off from the others, waits until another one acknowledges writes, and returns the old leader's id. */
+  /**
+   * Cuts the leader off from the other nodes, and returns its id. If a majority is left, it first
+   * waits until a new leader acknowledges writes.
+   */
   async cutOffLeader(): Promise<string> {
     const { id, term } = await this.observer.leader(0, this.#signal);
     await this.cutOff(id);
-    if (this.spareNodes < 0) this.story.tell("no majority is left: writes wait");
-    else await this.#successor(term);
+    if (this.spareNodes < 0) this.log.write("no majority is left: writes wait");
+    else await this.#waitForNewLeader(term);
     return id;
   }
 
-  /** Starts a dead node and waits until it has applied everything that was acknowledged when it came back. */
+  /** Starts a node that is down. If the node can reach a majority, waits until it has caught up. */
   async restart(id: string): Promise<void> {
     const startedMs = performance.now();
     this.recorder.incident(`${id} restarted`, false);
     if (!this.cluster.isRunning(id)) await this.cluster.start(id);
-    if (this.network.isCutOff(id)) this.story.tell(`${id} is back, and still cut off`);
+    if (this.network.isCutOff(id)) this.log.write(`${id} is back, and still cut off`);
     else if (this.spareNodes >= 0) await this.catchUp(id, startedMs);
   }
 
@@ -175,10 +185,10 @@ export class Session {
     const { lastIndex } = this.ledger;
     await this.observer.applied(lastIndex, [id], this.#signal);
     const tookMs = Math.round(performance.now() - sinceMs);
-    this.story.tell(`${id} is back and has applied index ${lastIndex}, after ${tookMs} ms`);
+    this.log.write(`${id} is back and has applied index ${lastIndex}, after ${tookMs} ms`);
   }
 
-  /** Ends the load, starts missing nodes, reads all replicas and compares them. */
+  /** Repairs all faults, ends the load, and compares every replica with the ledger. */
   async prove(): Promise<Verdict> {
     this.ending.abort();
     if (this.network.hasCuts) await this.heal();
@@ -186,12 +196,11 @@ export class Session {
     await this.#applyNetwork();
     const { cluster, ledger } = this;
     for (const id of cluster.ids) if (cluster.isPaused(id)) this.resume(id);
-    await Promise.all(
-      cluster.ids.filter((id) => !cluster.isRunning(id)).map((id) => this.restart(id)),
-    );
+    const downIds = cluster.ids.filter((id) => !cluster.isRunning(id));
+    await Promise.all(downIds.map((id) => this.restart(id)));
     await this.#workload?.stop(settleWithinMs);
     await this.#endFaults();
-    this.story.tell(
+    this.log.write(
       `load ended, reading ${ledger.acknowledged} acknowledged writes from each replica`,
     );
     const verdict = await proveReplicas(cluster, ledger, { signal: this.#signal });
@@ -208,41 +217,42 @@ export class Session {
   }
 
   /**
-   * How many more nodes may fail before no majority is left that can work together; -1 if there is none already. A node
-   * that is down, paused or cut off has failed.
+   * How many more nodes may fail before no connected majority is left, or -1 if there is no such
+   * majority now. A node counts as failed if it is down, paused or cut off.
    */
   get spareNodes(): number {
     const isAwake = (id: string): boolean => this.cluster.isAwake(id);
     const groups = this.cluster.ids
       .filter(isAwake)
-      .map((id) => this.network.companionsOf(id).filter(isAwake).length);
+      .map((id) => this.network.connectedGroupOf(id).filter(isAwake).length);
     const majority = Math.floor(this.cluster.ids.length / 2) + 1;
     return Math.max(-1, Math.max(0, ...groups) - majority);
   }
 
   async #keepSampling(): Promise<void> {
-    while (!this.#isClosed) await delay(sampleEveryMs).then(() => this.#sample());
+    while (!this.#isClosed) {
+      await delay(sampleEveryMs);
+      await this.#sample();
+    }
   }
 
   async #sample(): Promise<void> {
     const statuses = await this.observer.statuses();
-    this.recorder.sample(
-      statuses,
-      new Map(this.cluster.ids.map((id) => [id, this.conditionOf(id)])),
-    );
+    const conditions = new Map(this.cluster.ids.map((id) => [id, this.conditionOf(id)]));
+    this.recorder.sample(statuses, conditions);
   }
 
-  /** Waits until a leader of a later term has acknowledged a write, and the story has reported it. */
-  async #successor(term: number): Promise<void> {
+  /** Waits until a leader of a later term has acknowledged a write, and its election was logged. */
+  async #waitForNewLeader(term: number): Promise<void> {
     const wait = {
       what: "a write acknowledged by a new leader",
       withinMs: 2 * settleWithinMs,
       signal: this.#signal,
     };
-    await until(
-      wait,
-      () => Math.min(this.ledger.lastTerm, this.recorder.toldTerm) > term || undefined,
-    );
+    await until(wait, () => {
+      const isDone = this.ledger.lastTerm > term && this.recorder.loggedTerm > term;
+      return isDone ? true : undefined;
+    });
   }
 
   #applyNetwork(): Promise<void> {
@@ -256,13 +266,14 @@ export class Session {
     const { cluster } = this;
     const counts = {
       "messages lost": cluster.countOf("dropped") + cluster.countOf("overflowed"),
-      doubled: cluster.countOf("duplicated"),
+      duplicated: cluster.countOf("duplicated"),
       delayed: cluster.countOf("delayed"),
-      overtaken: cluster.countOf("reordered"),
-      "kept away by cuts": cluster.countOf("cut"),
+      reordered: cluster.countOf("reordered"),
+      "blocked by cuts": cluster.countOf("cut"),
     };
     const texts = Object.entries(counts).map(([what, count]) => `${count} ${what}`);
-    if (Object.values(counts).some((count) => count > 0))
-      this.story.tell(`network: ${texts.join(", ")}`);
+    if (Object.values(counts).some((count) => count > 0)) {
+      this.log.write(`network: ${texts.join(", ")}`);
+    }
   }
 }

@@ -1,4 +1,5 @@
-// The unattended demo: applies load, injects faults into the leader at regular intervals, and checks the replicas.
+// The unattended demo: applies load, injects faults into the leader at regular intervals, and
+// checks the replicas.
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { DemoOptions } from "./options.ts";
@@ -6,10 +7,16 @@ import type { Verdict } from "./proof.ts";
 import type { Session } from "./session.ts";
 import { delayUnless } from "./wait.ts";
 
-/** How long a node stays down or cut off after the others have recovered, so that it has something to catch up. */
+/**
+ * How long a node stays down or cut off after the others have recovered. It misses writes during
+ * this time, and must then catch up.
+ */
 const downMs = 500;
 
-/** Runs the load for the asked time with the asked number of faults, or until the page ends it, then proves. */
+/**
+ * Runs the load and spreads the faults evenly over it. The page can end the run early. Then checks
+ * the replicas.
+ */
 export async function runUnattended(session: Session, demo: DemoOptions): Promise<Verdict> {
   const ended = session.ending.signal;
   const startedMs = performance.now();
@@ -17,14 +24,16 @@ export async function runUnattended(session: Session, demo: DemoOptions): Promis
   session.startLoad();
   const progress = setInterval(() => {
     const { acknowledged, open } = session.ledger;
-    session.story.tell(`${acknowledged} writes acknowledged, ${open.length} under way`);
+    session.log.write(`${acknowledged} writes acknowledged, ${open.length} in flight`);
   }, 1000);
   try {
     const faults = demo.partitions + demo.kills;
     for (let fault = 1; fault <= faults; fault += 1) {
-      await delayUnless(ended, (demo.seconds * 1000 * fault) / (faults + 1) - elapsedMs());
+      const dueMs = (demo.seconds * 1000 * fault) / (faults + 1);
+      await delayUnless(ended, dueMs - elapsedMs());
       if (ended.aborted) break;
-      await (fault <= demo.partitions ? cutOffAndHeal(session) : killAndRestart(session));
+      if (fault <= demo.partitions) await cutOffAndHeal(session);
+      else await killAndRestart(session);
     }
     await delayUnless(ended, demo.seconds * 1000 - elapsedMs());
   } finally {
@@ -34,10 +43,10 @@ export async function runUnattended(session: Session, demo: DemoOptions): Promis
 }
 
 async function cutOffAndHeal(session: Session): Promise<void> {
-  const lonely = await session.cutOffLeader();
+  const oldLeaderId = await session.cutOffLeader();
   await delay(downMs);
   await session.heal();
-  await session.catchUp(lonely);
+  await session.catchUp(oldLeaderId);
 }
 
 async function killAndRestart(session: Session): Promise<void> {
@@ -47,7 +56,7 @@ async function killAndRestart(session: Session): Promise<void> {
   await session.restart(dead);
 }
 
-/** Returns the JSON object that ends an unattended run; its shape is part of the published interface. */
+/** Returns the JSON object that an unattended run prints last. Scripts rely on its shape. */
 export function reportOf(
   demo: DemoOptions,
   verdict: Verdict,
@@ -62,14 +71,18 @@ export function reportOf(
     acknowledged: verdict.acknowledged,
     lost: verdict.lost,
     duplicated: verdict.duplicated,
-    // The longest pause between acknowledged writes around a kill, the median over all kills; null without a kill.
+    // Each kill causes a pause between acknowledged writes. This is the median of these pauses, or
+    // null if there was no kill.
     failover_ms: failoverMs === undefined ? null : Math.round(failoverMs),
     // Null if the replicas differ or could not be read.
     state_hash: verdict.stateHash ?? null,
   };
 }
 
-/** The middle value; of an even count the mean of the two in the middle. Undefined for none. */
+/**
+ * Returns the middle value, or the mean of the two middle values. Returns undefined for an empty
+ * list.
+ */
 export function median(values: readonly number[]): number | undefined {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = Math.floor(sorted.length / 2);

@@ -1,5 +1,5 @@
-// The load: workers that add to shared counters and set registers of their own, each write with a key of its own, and each
-// repeated with that key until the cluster has settled it.
+// The load of the demo. Workers add to shared counters and set their own registers. Each write has
+// an idempotency key, and is repeated with that key until its outcome is known.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { type ClientCallOptions, connect, type StateClient } from "@quorate/client";
@@ -12,12 +12,12 @@ export type WorkloadOptions = {
   readonly endpoints: readonly string[];
   readonly ledger: Ledger;
   readonly workers: number;
-  /** Writes per second of all workers together, at most. */
+  /** The maximum rate of all workers together. */
   readonly writesPerSecond: number;
 };
 
 const counterCount = 3;
-/** Every so many writes of a worker, one sets a register; the others add to a counter. */
+/** Every eighth write of a worker sets a register. The other writes add to a counter. */
 const setEvery = 8;
 
 /** A load that runs until it is stopped. */
@@ -37,7 +37,10 @@ export class Workload {
     );
   }
 
-  /** Starts no more writes and resolves when all that were sent are settled. After `withinMs`, the others stay unsettled. */
+  /**
+   * Starts no more writes, and resolves when the writes in flight have completed. Writes that take
+   * longer than `withinMs` are abandoned and stay open in the ledger.
+   */
   async stop(withinMs: number): Promise<void> {
     this.#stopping = true;
     const timer = setTimeout(() => this.#giveUp.abort(), withinMs);
@@ -51,7 +54,7 @@ export class Workload {
     for (let sequence = 1; !this.#stopping; sequence += 1) {
       const aheadMs = nextMs - performance.now();
       if (aheadMs > 0) await delay(aheadMs);
-      // A worker that was held up does not try to catch up.
+      // After a delay, a worker does not send a burst to catch up.
       nextMs = Math.max(nextMs, performance.now()) + intervalMs;
       if (sequence % setEvery === 0) await this.#set(worker, sequence);
       else await this.#add(`demo-${(worker + sequence) % counterCount}`);
@@ -76,12 +79,15 @@ export class Workload {
     });
   }
 
-  /** The latest position of the log in any answer: that of a write, or of a later one. */
+  /**
+   * The latest log position that any response has reported. It is at or after every acknowledged
+   * write.
+   */
   get #position(): LogPosition {
     return { index: this.#client.lastIndex, term: this.#client.lastTerm };
   }
 
-  /** Sends a write, with the same key as often as it takes, until its outcome is known. */
+  /** Repeats a write with the same idempotency key until its outcome is known. */
   async #settle(
     write: OpenWrite,
     send: (options: ClientCallOptions) => Promise<void>,
@@ -91,12 +97,16 @@ export class Workload {
     this.#ledger.sent(write);
     while (!signal.aborted) {
       try {
-        return await send({ idempotencyKey, signal });
+        await send({ idempotencyKey, signal });
+        return;
       } catch (error) {
         if (signal.aborted) return;
         if (!(error instanceof QuorateError)) throw error;
         const isRefused = !error.retryable && error.outcome === "none";
-        if (isRefused) return this.#ledger.refused(write, `${error.code}: ${error.message}`);
+        if (isRefused) {
+          this.#ledger.refused(write, `${error.code}: ${error.message}`);
+          return;
+        }
       }
     }
   }

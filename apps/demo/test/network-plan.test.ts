@@ -1,8 +1,9 @@
-// The desired network: what changes what, and that nodes always get all of it.
+// The plan of the network's faults: how each change affects the links, and how a node applies the
+// plan.
 import { faultyNetwork } from "@quorate/memory";
 import { systemClock } from "@quorate/contracts";
 import { describe, expect, test } from "vitest";
-import { type LinkSettings, NetworkPlan, obey } from "../src/network.ts";
+import { type LinkSettings, NetworkPlan, applyOrder } from "../src/network.ts";
 
 const nodes = ["n1", "n2", "n3", "n4", "n5"];
 const lossy: LinkSettings = {
@@ -14,7 +15,7 @@ const cutsIn = (plan: NetworkPlan) =>
   plan.links.filter(({ cut }) => cut).map(({ from, to }) => `${from}>${to}`);
 
 describe("the plan of the network", () => {
-  test("knows both directions between any two nodes, and orders nothing where all are whole", () => {
+  test("has both directions between any two nodes, and sends no link that is without faults", () => {
     const plan = new NetworkPlan(nodes, "good");
     expect(plan.links).toHaveLength(20);
     expect(plan.order()).toEqual({ type: "network", links: [] });
@@ -49,17 +50,17 @@ describe("the plan of the network", () => {
     ]);
     expect(plan.isCutOff("n3")).toBe(true);
     expect(plan.isCutOff("n1")).toBe(false);
-    expect(plan.companionsOf("n1")).toEqual(["n1", "n2", "n4", "n5"]);
+    expect(plan.connectedGroupOf("n1")).toEqual(["n1", "n2", "n4", "n5"]);
   });
 
-  test("counts as companions only those that hear and are heard", () => {
+  test("counts two nodes as connected only if both directions work", () => {
     const plan = new NetworkPlan(["n1", "n2"], "good");
     plan.set([{ from: "n1", to: "n2" }], { ...lossy, cut: true });
-    expect(plan.companionsOf("n1")).toEqual(["n1"]);
+    expect(plan.connectedGroupOf("n1")).toEqual(["n1"]);
     expect(plan.isCutOff("n2")).toBe(true);
   });
 
-  test("counts no node as a companion that loses every message", () => {
+  test("does not count a link that loses every message as connected", () => {
     const plan = new NetworkPlan(["n1", "n2"], "good");
     plan.set([{ from: "n1", to: "n2" }], { cut: false, faults: { ...lossy.faults, drop: 1 } });
     expect(plan.isCutOff("n1")).toBe(true);
@@ -81,7 +82,7 @@ describe("the plan of the network", () => {
     expect(plan.order().links).toEqual([]);
   });
 
-  test("goes back to what the network was told to be, whatever was done to single links", () => {
+  test("resets every link to the quality that was set last", () => {
     const plan = new NetworkPlan(nodes, "bad");
     const before = plan.order();
     plan.set([{ from: "n1", to: "n2" }], { ...lossy, cut: true });
@@ -90,10 +91,10 @@ describe("the plan of the network", () => {
   });
 });
 
-describe("a node that is told", () => {
+describe("a node that receives the plan", () => {
   const makeNetwork = () => faultyNetwork({ clock: systemClock });
 
-  test("has only the latest network, not what was in force before", () => {
+  test("replaces all earlier faults", () => {
     const calls: string[] = [];
     const network = makeNetwork();
     const noted = {
@@ -107,14 +108,14 @@ describe("a node that is told", () => {
     const plan = new NetworkPlan(["n1", "n2"], "good");
     plan.set([{ from: "n1", to: "n2" }], { ...lossy, cut: true });
     plan.set([{ from: "n2", to: "n1" }], lossy);
-    obey(noted, plan.order());
+    applyOrder(noted, plan.order());
     expect(calls).toEqual(["heal", "set n1>n2", "cut n1>n2", "set n2>n1"]);
   });
 
-  test("answers with what its faults have done", () => {
+  test("responds with its fault counts", () => {
     const network = makeNetwork();
     const none = { dropped: 0, duplicated: 0, delayed: 0, reordered: 0, cut: 0, overflowed: 0 };
-    expect(obey(network, { type: "network", links: [] })).toEqual(none);
+    expect(applyOrder(network, { type: "network", links: [] })).toEqual(none);
   });
 
   test.each([
@@ -125,7 +126,7 @@ describe("a node that is told", () => {
     ["a negative delay", { type: "network", links: [linkWith({ delayMs: [-1, 2] })] }],
     ["a link without an end", { type: "network", links: [{ ...linkWith({}), to: undefined }] }],
   ])("refuses %s", (_what, message) => {
-    expect(() => obey(makeNetwork(), message)).toThrow("Invalid");
+    expect(() => applyOrder(makeNetwork(), message)).toThrow("Invalid");
   });
 });
 

@@ -1,4 +1,5 @@
-// The demo's network, between real processes: keys cut the leader off and heal, and only the demo's nodes can be told to.
+// The demo's network between real processes. Keys cut the leader off and heal the cut. An ordinary
+// node ignores such requests.
 import { describe, expect, onTestFinished, test } from "vitest";
 import { actionsOf } from "../src/actions.ts";
 import { Cluster } from "../src/cluster.ts";
@@ -7,18 +8,18 @@ import { serverCommand } from "../src/server-command.ts";
 import { Session } from "../src/session.ts";
 import { until } from "../src/wait.ts";
 
-/** A session as the interactive demo has it, with what it tells. */
+/** Starts a session as the interactive demo does, and collects its event lines. */
 async function startSession(...args: readonly string[]) {
   const demo = parseOptions(args, true);
   if (demo === undefined) throw new Error("the options ask for help");
-  const told: string[] = [];
-  const story = { tell: (line: string) => void told.push(line) };
+  const lines: string[] = [];
+  const log = { write: (line: string) => void lines.push(line) };
   const { signal } = new AbortController();
   const session = await Session.start({
     demo,
-    story,
+    log,
     signal,
-    onFailure: (message) => told.push(message),
+    onFailure: (message) => lines.push(message),
   });
   onTestFinished(() => session.close());
   /** Runs the action of a key as soon as it is possible, and returns its target. */
@@ -29,17 +30,17 @@ async function startSession(...args: readonly string[]) {
     await action.run();
     return action.target ?? "";
   };
-  return { session, told, press };
+  return { session, lines, press };
 }
 
 describe("the keys", () => {
   test("p cuts the leader off, so that another one leads, and h lets it come back", async () => {
-    const { session, told, press } = await startSession();
+    const { session, lines, press } = await startSession();
     session.startLoad();
     const first = await press("p");
     expect(session.network.isCutOff(first)).toBe(true);
     await expect
-      .poll(() => told.findLast((line) => line.includes("LEADER")) ?? first)
+      .poll(() => lines.findLast((line) => line.includes("LEADER")) ?? first)
       .not.toContain(first);
     await until({ what: "a lonely leader that steps down", withinMs: 20_000 }, async () => {
       const lonely = (await session.observer.statuses()).get(first);
@@ -49,12 +50,12 @@ describe("the keys", () => {
     expect(session.network.hasCuts).toBe(false);
     await session.catchUp(first);
     expect((await session.prove()).problems).toEqual([]);
-    expect(told.join("\n")).toMatch(
+    expect(lines.join("\n")).toMatch(
       new RegExp(`${first} cut off from the others[^]*all cuts healed[^]*kept away`),
     );
   });
 
-  test("a session begins when every node knows that the cluster is formed, so that any of them can be taken away", async () => {
+  test("a session begins when every node has the first entry, so that any node may fail", async () => {
     const { session } = await startSession("--network", "bad");
     const statuses = await session.observer.statuses();
     expect([...statuses.values()].map(({ lastApplied }) => lastApplied > 0)).toEqual([
@@ -65,12 +66,12 @@ describe("the keys", () => {
   });
 
   test("a node that is killed while it is cut off is still cut off when it is back", async () => {
-    const { session, told, press } = await startSession("--network", "bad");
+    const { session, lines, press } = await startSession("--network", "bad");
     session.startLoad();
     const lonely = await session.cutOffLeader();
     await session.cluster.kill(lonely);
     await press("r");
-    await expect.poll(() => told).toContain(`${lonely} is back, and still cut off`);
+    await expect.poll(() => lines).toContain(`${lonely} is back, and still cut off`);
     const { term } = await session.observer.leader();
     const statuses = await session.observer.statuses();
     expect(statuses.get(lonely)).toMatchObject({ leader: null });
@@ -79,7 +80,7 @@ describe("the keys", () => {
   });
 });
 
-test("a node of `quorate start` does not listen to the demo", async () => {
+test("a node of `quorate start` ignores the demo's network faults", async () => {
   const options = { command: serverCommand(), nodes: 1, transport: "tcp", storage: "file" };
   const cluster = await Cluster.create(options);
   onTestFinished(() => cluster.close());

@@ -1,4 +1,4 @@
-// The demo's command line: defaults, limits, and refusals that say what is available.
+// The demo's command line: defaults, limits, and errors that list the valid values.
 import { describe, expect, test } from "vitest";
 import { parseOptions } from "../src/options.ts";
 import { reportOf } from "../src/unattended.ts";
@@ -53,7 +53,7 @@ describe("options", () => {
     expect(parseOptions(["--once", "--page"], true)).toMatchObject({ once: true, page: true });
   });
 
-  test("help wins", () => {
+  test("--help takes precedence", () => {
     expect(parseOptions(["--help"], true)).toBeUndefined();
   });
 
@@ -87,7 +87,7 @@ test("the report has exactly the published members", () => {
     problems: [],
   };
   expect(JSON.stringify(reportOf(defaults, verdict, [300.4, 311.6, 900]))).toBe(
-    '{"ok":true,"nodes":3,"transport":"tcp","storage":"file","acknowledged":12,"lost":0,"duplicated":0,' +
-      '"failover_ms":312,"state_hash":"abc"}',
+    '{"ok":true,"nodes":3,"transport":"tcp","storage":"file",' +
+      '"acknowledged":12,"lost":0,"duplicated":0,"failover_ms":312,"state_hash":"abc"}',
   );
 });

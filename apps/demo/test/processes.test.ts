@@ -1,4 +1,4 @@
-// Server processes from the demo's side, tried on small stand-in programs.
+// How the demo starts, watches and ends processes. Small programs stand in for the servers.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -34,9 +34,10 @@ function withProgram(source: string, use: (node: NodeProcess) => Promise<void>):
   });
 }
 
-const readyLine = `console.log(JSON.stringify({ level: 30, msg: "ready", args: process.argv.slice(2) }));`;
+const readyLine =
+  'console.log(JSON.stringify({ level: 30, msg: "ready", args: process.argv.slice(2) }));';
 
-test("a process is ready when it says so in its log, and is started with its configuration", async () => {
+test("a process is ready when it logs `ready`, and is started with its configuration", async () => {
   await withProgram(`${readyLine} setInterval(() => {}, 1000);`, async (node) => {
     await node.ready;
     expect(node.running).toBe(true);
@@ -94,7 +95,7 @@ test.each(["running", "paused"])(
   },
 );
 
-/** Whether somebody listens there; a process that is stopped does too. */
+/** Whether a process listens on the port. A paused process counts too. */
 async function isListening(port: number): Promise<boolean> {
   const socket = connect({ host: "127.0.0.1", port });
   try {
@@ -130,7 +131,7 @@ test("free ports are distinct and can be listened on", async () => {
   await new Promise((resolve) => server.close(resolve));
 });
 
-test("waiting in vain ends at the deadline and says what was waited for", async () => {
+test("a wait times out at its deadline, and the error names the condition", async () => {
   const waiting = until({ what: "the impossible", withinMs: 5, everyMs: 1 }, () => undefined);
   await expect(waiting).rejects.toMatchObject({
     code: "QUORATE_DEMO_TIMEOUT",

@@ -1,4 +1,4 @@
-// The proof must fail for histories that are wrong; each kind of wrong is tried here.
+// The proof must fail for every kind of incorrect history.
 import { describe, expect, test } from "vitest";
 import type { LedgerFacts } from "../src/ledger.ts";
 import { prove, type ReplicaContents } from "../src/proof.ts";
@@ -73,7 +73,8 @@ describe("the proof fails", () => {
   });
 
   test("when a loss and a duplication cancel out in the sum", () => {
-    // Four acknowledgements and a final value of 4, yet 2 was acknowledged twice and nobody was told 3.
+    // There are four acknowledgements and the final value is 4. But 2 was returned twice, and 3
+    // never.
     const verdict = prove(facts({ additions: additions(1, 2, 2, 4) }), replicas({}));
     expect(verdict).toMatchObject({ holds: false, lost: 1, duplicated: 1 });
   });

@@ -1,6 +1,6 @@
 // The running count of lost and doubled writes, and the line that explains an election.
 import type { NodeStatus } from "@quorate/counter";
-import type { Election } from "@quorate/dashboard";
+import type { Election } from "@quorate/dashboard/internal";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Ledger, type OpenWrite } from "../src/ledger.ts";
 import { Recorder } from "../src/recorder.ts";
@@ -35,10 +35,11 @@ function ledgerOf(answers: readonly Answer[]): Ledger {
   return ledger;
 }
 
-function storyOf(...answers: readonly Answer[]): readonly string[] {
+function logOf(...answers: readonly Answer[]): readonly string[] {
   const lines: string[] = [];
-  const recorder = new Recorder(ledgerOf(answers), { tell: (line) => void lines.push(line) });
-  const statuses = new Map([["n3", { id: "n3", lastElection } as NodeStatus]]); // the recorder reads no more here
+  const recorder = new Recorder(ledgerOf(answers), { write: (line) => void lines.push(line) });
+  // The recorder reads no other field in this test.
+  const statuses = new Map([["n3", { id: "n3", lastElection } as NodeStatus]]);
   recorder.sample(statuses, new Map());
   recorder.sample(statuses, new Map());
   return lines;
@@ -61,25 +62,25 @@ test("an open addition explains one missing value of its own counter", () => {
   expect(ledger.duplicated).toBe(1);
 });
 
-test("the story explains an election once, with the pause that clients measured", () => {
-  expect(storyOf({ value: 1, atMs: 0 }, { value: 2 }, { value: 3, atMs: 5900 })).toEqual([
+test("the log explains an election once, with the pause that clients measured", () => {
+  expect(logOf({ value: 1, atMs: 0 }, { value: 2 }, { value: 3, atMs: 5900 })).toEqual([
     "n3 LEADER term 2",
     `${why}; writes paused for 900 ms, none was lost`,
   ]);
 });
 
-test("the story reports a write that the new leader lost", () => {
-  expect(storyOf({ value: 1 }, { value: 1, atMs: 5900 }).at(-1)).toContain("1 was lost");
+test("the log reports a write that the new leader lost", () => {
+  expect(logOf({ value: 1 }, { value: 1, atMs: 5900 }).at(-1)).toContain("1 was lost");
 });
 
-test("the story waits until every counter was written under the new leader", () => {
-  expect(storyOf({ value: 1 }, { value: 1, counter: "b" }, { value: 2, atMs: 5900 })).toEqual([]);
+test("the log waits until every counter was written under the new leader", () => {
+  expect(logOf({ value: 1 }, { value: 1, counter: "b" }, { value: 2, atMs: 5900 })).toEqual([]);
 });
 
 test("the time before the load began is no pause", () => {
-  expect(storyOf().at(-1)).toBe(why);
-  expect(storyOf({ value: 1, atMs: 9000 }).at(-1)).toBe(why);
-  expect(storyOf({ value: 1, atMs: 5200 }, { value: 2, atMs: 5250 }).at(-1)).toContain(
+  expect(logOf().at(-1)).toBe(why);
+  expect(logOf({ value: 1, atMs: 9000 }).at(-1)).toBe(why);
+  expect(logOf({ value: 1, atMs: 5200 }, { value: 2, atMs: 5250 }).at(-1)).toContain(
     "paused for 50 ms",
   );
 });

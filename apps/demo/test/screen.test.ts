@@ -1,4 +1,5 @@
-// The interactive picture: always the same number of lines, so that it can be drawn over itself.
+// The display in the terminal. Its height must be constant, so that each update covers the previous
+// update.
 import { stripVTControlCharacters } from "node:util";
 import { expect, test } from "vitest";
 import { linesOf, type Picture } from "../src/screen.ts";
@@ -14,7 +15,7 @@ const picture: Picture = {
   statuses: new Map([["n1", status]]),
   acknowledged: 12,
   perSecond: 6,
-  underWay: 2,
+  inFlight: 2,
   events: ["first", "second"],
   keys: "q quit",
   page: "http://127.0.0.1:4711/?token=abc",
@@ -26,7 +27,7 @@ test("shows each node with its role, term and indexes, and a dead one as down", 
   expect(lines[4]).toMatch(/n2 +down +- +- +- /);
 });
 
-test("says where the page is", () => {
+test("shows the address of the page", () => {
   expect(linesOf(picture)).toContain("Dashboard  http://127.0.0.1:4711/?token=abc");
 });
 

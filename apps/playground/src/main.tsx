@@ -1,4 +1,4 @@
-// The page's entry: the playground with its worker.
+// The entry point of the page. It opens the playground with the standard worker.
 
 import { openPlayground } from "./open-playground.tsx";
 

@@ -1,4 +1,5 @@
-// Puts the playground into the page: its views from top to bottom, the keys, and the link that the page was opened with.
+// Mounts the playground in the page. It renders the views, handles the keys, and keeps the address
+// and the displayed run in sync.
 
 import { effect } from "@preact/signals";
 import { type JSX, render } from "preact";
@@ -13,19 +14,25 @@ import { ScenarioForm, ScenarioView } from "./view/scenario.tsx";
 /** Opens the page. `startWorker` starts a worker that serves one run. */
 export function openPlayground(startWorker: () => Worker): void {
   const playground = new Playground(startWorker);
-  const place = document.getElementById("playground");
-  if (place === null) throw new Error("the page has no place for the playground");
-  place.replaceChildren();
-  render(<PlaygroundView playground={playground} />, place);
+  const container = document.getElementById("playground");
+  if (container === null) throw new Error('the page has no element with the id "playground"');
+  container.replaceChildren();
+  render(<PlaygroundView playground={playground} />, container);
   document.addEventListener("keydown", (event) => onKey(playground, event));
-  // A button that kept the focus after a click with the mouse would take the next Space, and run again.
+  // Remove the focus from a button after a mouse click. Otherwise Space would press that button
+  // again instead of playing the run.
   document.addEventListener("click", ({ detail, target }) => {
     if (detail > 0 && target instanceof Element) target.closest("button")?.blur();
   });
   globalThis.addEventListener("hashchange", () => void playground.open(location.hash));
   void playground.open(location.hash);
-  // The address always leads to the run that is shown.
-  effect(() => void playground.link().then((link) => link && history.replaceState(null, "", link)));
+  // `link` reads the signal `run`, so this effect repeats for each new run.
+  effect(() => void showLinkInAddressBar(playground));
+}
+
+async function showLinkInAddressBar(playground: Playground): Promise<void> {
+  const link = await playground.link();
+  if (link !== undefined) history.replaceState(null, "", link);
 }
 
 function PlaygroundView({ playground }: PageProps): JSX.Element {
@@ -61,7 +68,7 @@ function PlaygroundView({ playground }: PageProps): JSX.Element {
   );
 }
 
-/** The keys walk through a run wherever the focus is, unless the focused element has a use of its own for them. */
+/** Moves through the run on a key press, unless the focused element needs that key itself. */
 function onKey(playground: Playground, event: KeyboardEvent): void {
   const { key, shiftKey, target } = event;
   const actions: Readonly<Record<string, () => void>> = {
@@ -71,17 +78,12 @@ function onKey(playground: Playground, event: KeyboardEvent): void {
     End: () => playground.seek(Infinity),
     " ": () => playground.togglePlay(),
   };
-  const act = actions[key];
-  if (
-    act === undefined ||
-    playground.run.value === undefined ||
-    event.ctrlKey ||
-    event.metaKey ||
-    event.altKey
-  )
-    return;
-  const busy = `input:not([type=range]), select, textarea${key === " " ? ", button, a, summary" : ""}`;
-  if (target instanceof Element && target.matches(busy)) return;
+  const action = actions[key];
+  if (action === undefined || playground.run.value === undefined) return;
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  const fields = "input:not([type=range]), select, textarea";
+  const elementsWithKey = key === " " ? `${fields}, button, a, summary` : fields;
+  if (target instanceof Element && target.matches(elementsWithKey)) return;
   event.preventDefault();
-  act();
+  action();
 }

@@ -1,27 +1,28 @@
-// The state of the page: which run it shows and where in it the reader is. Views read its signals and call its methods.
+// The state of the page: the current run, and the position in that run. The views read its signals
+// and call its methods.
 
 import { computed, effect, signal } from "@preact/signals";
 import { playgroundLink, readPlaygroundLink } from "@quorate/simulator";
-import { isLandmark, isRoutine } from "./run/narrate.ts";
+import { isLandmark, isHeartbeatOnly } from "./run/narrate.ts";
 import type { FinishedRun, RunOptions, ShownStep, WorkerReport } from "./run/report.ts";
 
-/** The properties of a view of the page, and of a view of a finished run. */
 export type PageProps = { readonly playground: Playground };
+/** The properties of a view that needs a finished run. */
 export type RunProps = PageProps & { readonly run: FinishedRun };
 
-/** A run in progress, its end, or nothing. */
+/** The latest report of the worker, or `idle` if there is no run. */
 type Phase = WorkerReport | { readonly type: "idle" };
 
 /** Time between two steps while the run is played, in ms. */
 const PLAY_MS = 120;
 
-/** The playground behind the page. */
+/** Starts runs in a worker, and steps through the finished run. */
 export class Playground {
   readonly phase = signal<Phase>({ type: "idle" });
-  /** Which step is shown. */
+  /** The index of the displayed step in `run.steps`. */
   readonly position = signal(0);
   /** Whether stepping stops at heartbeats too. */
-  readonly showsRoutine = signal(false);
+  readonly showsHeartbeats = signal(false);
   readonly isPlaying = signal(false);
   readonly run = computed(() =>
     this.phase.value.type === "finished" ? this.phase.value.run : undefined,
@@ -38,11 +39,12 @@ export class Playground {
     });
   }
 
-  /** Runs the scenario in the fragment of a link; an empty fragment changes nothing. */
+  /** Runs the scenario in the fragment of a link. An empty fragment changes nothing. */
   async open(fragment: string): Promise<void> {
     if (fragment === "" || fragment === "#") return;
     try {
-      this.start(await readPlaygroundLink(fragment));
+      const options = await readPlaygroundLink(fragment);
+      this.start(options);
     } catch (error) {
       this.#end({
         type: "refused",
@@ -51,7 +53,7 @@ export class Playground {
     }
   }
 
-  /** Runs a cluster in a worker of its own; a run that is still going on ends. */
+  /** Runs a simulation in a new worker. Any run in progress is stopped. */
   start(options: RunOptions): void {
     this.#end({ type: "running", atMs: 0 });
     const worker = this.#startWorker();
@@ -61,17 +63,19 @@ export class Playground {
     );
     worker.addEventListener("error", (event) => {
       event.preventDefault();
-      this.#end({ type: "refused", message: `the run could not be carried out: ${event.message}` });
+      this.#end({ type: "refused", message: `the worker failed: ${event.message}` });
     });
     worker.postMessage(options, []);
   }
 
-  /** Gives up a run that takes too long. */
+  /** Stops the run in progress. */
   stop(): void {
     this.#end({ type: "idle" });
   }
 
-  /** A link that opens this run on this page. */
+  /**
+   * Returns a link that opens the finished run on this page, or undefined if there is no such run.
+   */
   async link(): Promise<string | undefined> {
     const run = this.run.value;
     if (run === undefined) return undefined;
@@ -81,27 +85,29 @@ export class Playground {
     );
   }
 
-  /** Shows a step; beyond the ends, the first or the last. */
+  /** Shows the step at `position`, or the nearest step if the position is out of range. */
   seek(position: number): void {
     this.position.value = Math.max(0, Math.min(position, this.#steps.length - 1));
   }
 
-  /** Shows the latest step at a moment, in ms of virtual time. */
+  /** Shows the latest step at or before `atMs` of virtual time. */
   seekTime(atMs: number): void {
     this.seek(this.#steps.findLastIndex((step) => step.atMs <= atMs));
   }
 
-  /** Goes to the next (1) or the previous (-1) step that is worth a stop. */
+  /**
+   * Goes to the next (1) or previous (-1) step. Skips heartbeats unless `showsHeartbeats` is set.
+   */
   walk(direction: 1 | -1): void {
-    this.#walk(direction, (step) => this.showsRoutine.value || !isRoutine(step));
+    this.#walk(direction, (step) => this.showsHeartbeats.value || !isHeartbeatOnly(step));
   }
 
-  /** Goes to the next or the previous fault, or change of a role. */
+  /** Goes to the next (1) or previous (-1) fault or change of role. */
   leap(direction: 1 | -1): void {
     this.#walk(direction, isLandmark);
   }
 
-  /** Begins to walk by itself, or stops. */
+  /** Starts or stops stepping automatically. */
   togglePlay(): void {
     this.isPlaying.value = !this.isPlaying.value;
   }
@@ -118,18 +124,22 @@ export class Playground {
   #walk(direction: 1 | -1, isStop: (step: ShownStep) => boolean): void {
     const steps = this.#steps;
     let position = this.position.value + direction;
-    for (let step = steps[position]; step !== undefined && !isStop(step); step = steps[position])
+    for (;;) {
+      const step = steps[position];
+      if (step === undefined || isStop(step)) break;
       position += direction;
+    }
     this.seek(position);
   }
 
   #onReport(report: WorkerReport): void {
     if (report.type === "running") this.phase.value = report;
     else this.#end(report);
-    // A broken run is read from its end, another from its beginning.
+    // A failed run opens at its end, where the violation is.
     if (this.run.value?.outcome.type === "broken") this.seek(Infinity);
   }
 
+  /** Terminates the worker, resets the position, and enters `phase`. */
   #end(phase: Phase): void {
     this.isPlaying.value = false;
     this.#worker?.terminate();

@@ -1,4 +1,5 @@
-// The worker behind the page. It always simulates registers; the link or the form sets the rest.
+// The entry point of the worker. It always simulates registers. The link or the form sets all other
+// options.
 
 import { registers } from "@quorate/simulator";
 import { serveRuns } from "./run/serve-runs.ts";

@@ -1,4 +1,5 @@
-// The playground for everybody: rules of accessibility, small screens, readers who want nothing to move, and the log as text.
+// The accessibility of the playground: automatic rules, small screens, reduced motion, and the log
+// as a text file.
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect } from "vitest";
 import { browserTest, violationsIn } from "@quorate/programs/browser";
@@ -10,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => stage[Symbol.asyncDispose]());
 
-/** The page with a run in which something happens, at a moment in which links are cut. */
+/** Opens an example run at a moment when links are cut. */
 async function openExample(options: Parameters<Stage["page"]>[1] = {}) {
   const { page } = await stage.page("", options);
   await page.getByRole("button", { name: "An old leader returns" }).click();
@@ -33,7 +34,7 @@ browserTest("fits a screen of 360 pixels", async () => {
   const page = await openExample({ viewport: { width: 360, height: 740 } });
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   const latest = page.getByRole("columnheader").last();
-  // The exact index depends on the timing of the run, which changes with the node.
+  // The exact index depends on the timing of the run, which changes with the node's code.
   expect(Number(await latest.textContent())).toBeGreaterThanOrEqual(7);
   expect((await latest.boundingBox())?.x).toBeLessThan(340);
   await page.getByRole("button", { name: "Next event" }).click();

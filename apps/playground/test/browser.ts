@@ -9,7 +9,7 @@ import { build } from "vite";
 
 const root = join(import.meta.dirname, "..");
 
-/** The page's files, built into a folder of their own. `pages` are HTML files of this package. */
+/** Builds the playground into a new folder. `pages` names HTML files of this package. */
 export async function buildPages(
   pages: readonly string[] = ["index.html"],
 ): Promise<{ folder: string } & AsyncDisposable> {
@@ -40,7 +40,7 @@ export class Stage implements AsyncDisposable {
     return new Stage(address, stack.move());
   }
 
-  /** A new page at a path of the server, such as `#v1.…`. */
+  /** Opens a new page at a path of the server, such as `#v1.…`. */
   page(path = "", options: PageOptions = {}): Promise<{ page: Page; complaints: string[] }> {
     return visit(`${this.address}${path}`, options);
   }

@@ -1,4 +1,4 @@
-// A run as a story: what happened and what came of it, in words that somebody can follow.
+// The text of the event log: events, their effects on the nodes, and faults.
 import { describe, expect, test } from "vitest";
 import {
   type Action,
@@ -9,12 +9,12 @@ import {
   type SimulationOptions,
 } from "@quorate/simulator";
 import { cutsOf, describeAction } from "../src/run/describe-action.ts";
-import { isLandmark, isRoutine, narrate } from "../src/run/narrate.ts";
+import { isLandmark, isHeartbeatOnly, narrate } from "../src/run/narrate.ts";
 import type { ShownStep } from "../src/run/report.ts";
 import { lanesOf } from "../src/view/cluster-view.tsx";
 import { ambientFaults, faultGroups } from "../src/view/fault-words.ts";
 
-async function storyOf(
+async function stepsOf(
   options: Partial<SimulationOptions<never, unknown, unknown>>,
 ): Promise<readonly ShownStep[]> {
   const steps: ShownStep[] = [];
@@ -32,9 +32,9 @@ async function storyOf(
 const textOf = (steps: readonly ShownStep[]): string =>
   steps.flatMap(({ lines }) => lines.map(({ text }) => text)).join("\n");
 
-describe("a story", () => {
-  test("tells an election: who asks, who votes, who leads, who follows", async () => {
-    const text = textOf(await storyOf({ raft: {} }));
+describe("the event log", () => {
+  test("describes an election: requests, votes, the leader and its followers", async () => {
+    const text = textOf(await stepsOf({ raft: {} }));
     const [, leader = ""] = /(n\d) becomes leader in term 1/.exec(text) ?? [];
     expect(text).toContain(`${leader} becomes pre-candidate in term 0`);
     expect(text).toContain(`${leader} becomes candidate in term 1`);
@@ -44,28 +44,28 @@ describe("a story", () => {
     expect(text).toMatch(new RegExp(`n\\d follows ${leader}`));
   });
 
-  test("tells how an entry is replicated and committed", async () => {
-    const text = textOf(await storyOf({}));
+  test("describes how an entry is replicated and committed", async () => {
+    const text = textOf(await stepsOf({}));
+    const append = "appendRequest in term 1: entry 2 after 1 of term 1";
     expect(text).toMatch(
-      /A client asks n\d: write k\d[^]*has entries up to 2[^]*appendRequest in term 1: entry 2 after 1 of term 1/,
+      new RegExp(`A client asks n\\d: write k\\d[^]*has entries up to 2[^]*${append}`),
     );
     expect(text).toMatch(
-      /appendResponse in term 1: has everything up to 2[^]*knows entries up to 2 to be committed/,
+      /appendResponse in term 1: has everything up to 2[^]*advances its commit index to 2/,
     );
-    expect(text).toMatch(/client \d is answered, state at index 2/);
+    expect(text).toMatch(/client \d gets its result, state at index 2/);
   });
 
-  test("tells a fault before what it does, and the way back", async () => {
+  test("lists a fault before its effects, and then the recovery", async () => {
     const script = [{ fault: "crash", node: "n3", downMs: 300, atMs: 1000 }] as const;
-    const text = textOf(await storyOf({ script }));
-    expect(text).toMatch(
-      /Fault: n3 crashes and is away for up to 300 ms\nn3 goes down\n[^]*n3 starts\n[^]*n3 serves/,
-    );
+    const text = textOf(await stepsOf({ script }));
+    const fault = "Fault: n3 crashes and is down for up to 300 ms";
+    expect(text).toMatch(new RegExp(`${fault}\nn3 goes down\n[^]*n3 starts\n[^]*n3 is running`));
   });
 
   test("reports a node that is paused, and snapshots", async () => {
     const text = textOf(
-      await storyOf({
+      await stepsOf({
         seed: 8,
         nodes: 5,
         faults: "all",
@@ -73,25 +73,25 @@ describe("a story", () => {
         snapshots: { everyEntries: 5, retainEntries: 0 },
       }),
     );
-    expect(text).toMatch(/n\d is paused[^]*n\d goes on/);
+    expect(text).toMatch(/n\d is paused[^]*n\d resumes/);
     expect(text).toMatch(/keeps a snapshot instead of entries up to \d+/);
   });
 
-  test("has a line for every step, and says which are heartbeats only and which are worth a stop", async () => {
-    const steps = await storyOf({ raft: {} });
+  test("has a line for every step, and marks heartbeats and landmarks", async () => {
+    const steps = await stepsOf({ raft: {} });
     expect(steps.filter(({ lines }) => lines.length === 0)).toEqual([]);
     const kinds = (each: readonly ShownStep[]) =>
       new Set(each.flatMap(({ lines }) => lines.map(({ kind }) => kind)));
-    expect(kinds(steps.filter(isRoutine))).toEqual(new Set(["heartbeat"]));
+    expect(kinds(steps.filter(isHeartbeatOnly))).toEqual(new Set(["heartbeat"]));
     expect(textOf(steps.filter(isLandmark))).toContain("becomes leader");
     expect(textOf(steps.filter(isLandmark))).not.toContain("appendRequest");
   });
 });
 
 describe("lanes", () => {
-  test("say when each node followed, campaigned, led and was away, without gaps", async () => {
+  test("show when each node followed, campaigned, led and was away, without gaps", async () => {
     const script = [{ fault: "crash", node: "n3", downMs: 300, atMs: 1000 }] as const;
-    const steps = await storyOf({ script, raft: {} });
+    const steps = await stepsOf({ script, raft: {} });
     const lane = lanesOf(steps)[2];
     expect(lane?.changes.map(({ role }) => role).slice(0, 5)).toEqual([
       "away",
@@ -112,7 +112,7 @@ describe("a fault in words", () => {
     },
     {
       action: { fault: "oneWay", links: ["n1>n2"], forMs: 1.234 },
-      words: "for 1.2 ms nothing goes over n1→n2",
+      words: "all messages over n1→n2 are lost for 1.2 ms",
     },
     {
       action: { fault: "flap", links: ["n1>n2"], periodsMs: [1, 2, 3] },
@@ -144,17 +144,17 @@ describe("a fault in words", () => {
     expect(describeAction(action)).toBe(words);
   });
 
-  test("is a choice of the form for every kind that one version of the code can meet", () => {
+  test("is offered in the form for every kind except upgrades", () => {
     const offered = Object.values(faultGroups).flatMap((kinds) => Object.keys(kinds));
     expect(offered.toSorted()).toEqual(faultKinds.filter((kind) => kind !== "upgrade").toSorted());
   });
 
-  test("names what goes wrong all along", () => {
+  test("lists the random faults of a whole run", () => {
     expect(ambientFaults({ ...allFaults, loss: 0.125 })).toContain("13 % of messages lost");
     expect(ambientFaults(allFaults)).toHaveLength(10);
   });
 
-  test("cuts links only if it says so", () => {
+  test("cuts links only if the fault names them", () => {
     expect(cutsOf({ fault: "isolate", links: ["n1>n2"], forMs: 5 })?.links).toEqual(["n1>n2"]);
     expect(cutsOf({ fault: "crash", node: "n1", downMs: 5 })).toBeUndefined();
   });

@@ -1,4 +1,4 @@
-// The playground in a real browser, as it is built: what a link opens, how it ends, and how one walks through it.
+// The built playground in a real browser: links, results, the keyboard and the form.
 import { browserTest, type Page } from "@quorate/programs/browser";
 import {
   noFaults,
@@ -17,7 +17,10 @@ beforeAll(async () => {
 });
 afterAll(() => stage[Symbol.asyncDispose]());
 
-/** A leader that dies shortly before the end, and a cluster that must have recovered at once. */
+/**
+ * A run that must fail: the leader crashes shortly before the end, and the cluster gets almost no
+ * time to recover.
+ */
 const impatient: Settings = {
   seed: 34,
   nodes: 3,
@@ -85,7 +88,7 @@ describe("a link", () => {
       );
       expect(await thisStep(page)).toContain("liveness does not hold");
       expect(await page.getByLabel("Scenario").innerText()).toContain(
-        "n3 crashes and is away for up to 200 ms",
+        "n3 crashes and is down for up to 200 ms",
       );
       expect(complaints).toEqual([]);
     },
@@ -138,7 +141,7 @@ describe("a link", () => {
         script: [],
       });
       expect(await place(page)).toContain("event 1 of 20000");
-      expect(await thisStep(page)).toMatch(/^\d{4,} earlier steps were too many to keep/);
+      expect(await thisStep(page)).toMatch(/^\d{4,} earlier steps were dropped/);
     },
   );
 
@@ -172,9 +175,8 @@ describe("the keyboard", () => {
       await page.keyboard.press("Shift+ArrowRight");
       told.push(await thisStep(page));
     }
-    expect(told.join("\n")).toMatch(
-      /becomes candidate in term 1[^]*becomes leader in term 1[^]*Fault: n3 crashes[^]*n3 goes down/,
-    );
+    const election = "becomes candidate in term 1[^]*becomes leader in term 1";
+    expect(told.join("\n")).toMatch(new RegExp(`${election}[^]*Fault: n3 crashes[^]*n3 goes down`));
     await page.keyboard.press("Shift+ArrowLeft");
     expect(await thisStep(page)).toBe(told.at(-2));
   });

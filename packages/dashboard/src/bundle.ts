@@ -1,4 +1,5 @@
-// Script and styles of the page. Programs that run from the sources bundle them on first use; `build.ts` stores the results.
+// Bundles the script and the styles of the page. This file runs only when the package is used from
+// its sources. For the published package, `build.ts` replaces it with the two resulting strings.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,5 +14,7 @@ const { output } = await build({
   output: { minify: true },
 });
 
-export const script: string = `/* Includes Preact. ${read("node_modules/preact/LICENSE")} */${output[0].code}`;
+const license = `/* Includes Preact. ${read("node_modules/preact/LICENSE")} */`;
+
+export const script: string = license + output[0].code;
 export const style: string = read("src/views/views.css") + read("src/page/page.css");

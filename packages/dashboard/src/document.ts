@@ -1,18 +1,40 @@
-// The page as one HTML document. It contains no data and loads no other file, so it can be the body of a 401 response.
+// The page as one HTML document. The document contains no data and loads no other file, so a server
+// can send it to a caller without a token, even as the body of a 401 response.
 
 import { createHash } from "node:crypto";
 
-const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32"><path d="M16 1 29 8.5v15L16 31 3 23.5v-15z" fill="#14897f"/></svg>`;
+const icon =
+  '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32">' +
+  '<path d="M16 1 29 8.5v15L16 31 3 23.5v-15z" fill="#14897f"/></svg>';
 
 /**
- * Returns the page with its security headers. With the source `node`, the page reads `v1/status` and `v1/events` relative to its
- * own address. With `demo`, it reads a `Picture` from `api/picture` and posts to `api/actions/{id}`.
+ * Returns the cluster page of a node, with its security headers. The page requests `v1/status` and
+ * `v1/events` relative to its own address.
  */
-export async function pageResponse(source: "node" | "demo" = "node"): Promise<Response> {
+export function pageResponse(): Promise<Response> {
+  return createResponse("node");
+}
+
+/**
+ * Returns the cluster page of the demo, with its security headers. The page reads a `Picture` from
+ * `api/picture` and posts to `api/actions/{id}`.
+ */
+export function demoPageResponse(): Promise<Response> {
+  return createResponse("demo");
+}
+
+async function createResponse(source: "node" | "demo"): Promise<Response> {
   const { script, style } = await import("./bundle.ts");
-  const hashOf = (text: string): string =>
-    `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
-  const allowed = `script-src ${hashOf(script)}; style-src ${hashOf(style)}; img-src data:; connect-src 'self'`;
+  const policy = [
+    "default-src 'none'",
+    `script-src ${hashSource(script)}`,
+    `style-src ${hashSource(style)}`,
+    "img-src data:",
+    "connect-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+  ];
   const html = `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -27,11 +49,16 @@ export async function pageResponse(source: "node" | "demo" = "node"): Promise<Re
   return new Response(html, {
     headers: {
       "content-type": "text/html; charset=utf-8",
-      "content-security-policy": `default-src 'none'; ${allowed}; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`,
+      "content-security-policy": policy.join("; "),
       "x-content-type-options": "nosniff",
       "referrer-policy": "no-referrer",
       "cross-origin-opener-policy": "same-origin",
       "cache-control": "no-store",
     },
   });
+}
+
+/** Returns the source expression with which a content security policy allows this inline text. */
+function hashSource(text: string): string {
+  return `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 }

@@ -1,15 +1,17 @@
-// Puts a picture into words: the headline, and each election as a chain of steps.
+// Turns a `Picture` into text: the headline of the page, and each election as a list of steps.
 
 import type { Election, Member, Period, Picture } from "./picture.ts";
-import { countOf, durationOf, listOf } from "./words.ts";
+import { formatCount, formatDuration, formatList } from "./format.ts";
 
 export type Headline = {
   readonly title: string;
+  /** Continues the title in a lighter colour. */
   readonly rest?: string;
   readonly detail: string;
   readonly tone: "good" | "warning" | "bad";
 };
 
+// One line in the explanation of an election.
 export type Step = {
   readonly atMs?: number;
   readonly text: string;
@@ -17,18 +19,23 @@ export type Step = {
   readonly kind?: "bad" | "won";
 };
 
-/** Returns the leader of the highest term: a leader that is cut off keeps its role for a moment. */
+/**
+ * Returns the leader with the highest term. There can be several, because a leader that is cut off
+ * keeps its role for a moment.
+ */
 export function leaderOf({ members }: Picture): Member | undefined {
   return members.filter(({ role }) => role === "leader").toSorted((a, b) => b.term - a.term)[0];
 }
 
+/** Returns the most important fact about the cluster, such as who leads or why writes wait. */
 export function headlineOf(picture: Picture): Headline {
   const { members, tolerates, demo, problems, viewer } = picture;
   if (demo?.verdict?.holds === false) {
     return { title: "The proof failed", detail: demo.verdict.problems.join("; "), tone: "bad" };
   }
   if (demo?.verdict !== undefined) {
-    const detail = `Every acknowledged write took effect exactly once on ${countOf(members.length, "node")}.`;
+    const nodes = formatCount(members.length, "node");
+    const detail = `Every acknowledged write took effect exactly once on ${nodes}.`;
     return { title: "The proof held", detail, tone: "good" };
   }
   if (demo?.actions.length === 0) {
@@ -40,7 +47,7 @@ export function headlineOf(picture: Picture): Headline {
   }
   const leader = leaderOf(picture);
   const troubles = troublesOf(picture);
-  // The other nodes may have a leader that this one cannot reach.
+  // The other nodes may have a leader that the viewer cannot reach.
   const noLeader = viewer === undefined ? "No leader" : `${viewer} has no leader`;
   const detailWith = (last: string): string => [...troubles, last].join(" ");
   if (leader === undefined && members.some(({ isForeign }) => isForeign)) {
@@ -64,31 +71,40 @@ export function headlineOf(picture: Picture): Headline {
     };
   }
   const tone = troubles.length + problems.length > 0 || tolerates === 0 ? "warning" : "good";
-  const detail = detailWith(reserveOf(picture, troubles.length > 0));
+  const detail = detailWith(describeTolerance(picture, troubles.length > 0));
   return { title: `${leader.id} leads`, rest: `in term ${leader.term}`, detail, tone };
 }
 
+/** Returns one sentence for each kind of trouble, such as "n1 and n2 are down." */
 function troublesOf({ members, links }: Picture): readonly string[] {
   const troubled = members.filter(({ trouble }) => trouble !== undefined);
-  const troubles = [...Map.groupBy(troubled, ({ trouble }) => trouble)].map(
-    ([trouble, group]) =>
-      `${listOf(group.map(({ id }) => id))} ${group.length > 1 ? "are" : "is"} ${trouble}.`,
-  );
-  return troubles.length === 0 && links.length > 0 ? ["The network has faults."] : troubles;
+  if (troubled.length === 0) return links.length > 0 ? ["The network has faults."] : [];
+  const groups = Map.groupBy(troubled, ({ trouble }) => trouble);
+  return [...groups].map(([trouble, group]) => {
+    const names = formatList(group.map(({ id }) => id));
+    return `${names} ${group.length > 1 ? "are" : "is"} ${trouble}.`;
+  });
 }
 
-function reserveOf({ tolerates, viewer, members, problems }: Picture, hasTrouble: boolean): string {
+/** Returns a sentence on how many more nodes may fail, or on why the viewer refuses writes. */
+function describeTolerance(picture: Picture, hasTrouble: boolean): string {
+  const { tolerates, viewer, members, problems } = picture;
   const refusal = problems.find(({ refusesWrites }) => refusesWrites);
   if (refusal !== undefined) return `${viewer} refuses writes: ${refusal.detail}.`;
   const more = hasTrouble ? "more " : "";
   if (tolerates === 0) return `If one ${more}node fails, writes wait.`;
-  if (tolerates !== undefined)
-    return `Writes continue if ${countOf(tolerates, `${more}node fails`, `${more}nodes fail`)}.`;
+  if (tolerates !== undefined) {
+    const failures = formatCount(tolerates, `${more}node fails`, `${more}nodes fail`);
+    return `Writes continue if ${failures}.`;
+  }
+  // The viewer is a follower, so it can only estimate which voters are reachable.
   const voters = members.filter(({ isLearner }) => !isLearner);
-  const isTight = voters.filter(({ role }) => role !== "away").length - 1 <= voters.length / 2;
-  return isTight ? `If one ${more}node fails, writes may wait.` : `${viewer} follows it.`;
+  const reachable = voters.filter(({ role }) => role !== "away").length;
+  const canSpareOne = reachable - 1 > voters.length / 2;
+  return canSpareOne ? `${viewer} follows it.` : `If one ${more}node fails, writes may wait.`;
 }
 
+/** Returns how many votes a leader needs, such as "2 of 3". */
 function majorityOf({ members, viewer }: Picture): string {
   const voters = members.filter(({ isLearner }) => !isLearner).length;
   // The first election of a cluster needs every vote.
@@ -99,10 +115,11 @@ function majorityOf({ members, viewer }: Picture): string {
 /** Returns the reasons why there is no leader now. */
 export function stepsWithoutLeader(picture: Picture): readonly Step[] {
   const waiting = picture.members.flatMap(({ id, role }): Step[] => {
-    if (role === "candidate")
+    if (role === "candidate") {
       return [
         { text: `${id} asks for votes`, note: "It tries again after each election timeout." },
       ];
+    }
     return role === "follower" ? [{ text: `${id} waits for a leader` }] : [];
   });
   const troubles = troublesOf(picture).map(
@@ -132,49 +149,42 @@ const refusalWords: Readonly<Record<string, string>> = {
 
 /** Returns the steps from the loss of the old leader to the first write of the new one. */
 export function stepsOf(election: Election): readonly Step[] {
-  const {
-    leaderId,
-    previousLeaderId,
-    term,
-    reason,
-    asked,
-    votes,
-    rounds,
-    startedAtMs,
-    wonAtMs,
-    writes,
-  } = election;
-  const { incidents = [] } = election;
-  const steps = incidents.map(
-    ({ atMs, text, isFault }): Step => ({ atMs, text, ...(isFault && { kind: "bad" }) }),
-  );
+  const { leaderId, previousLeaderId, term, reason, startedAtMs, wonAtMs } = election;
+  const steps: Step[] = [];
+  for (const { atMs, text, isFault } of election.incidents ?? []) {
+    steps.push(isFault ? { atMs, text, kind: "bad" } : { atMs, text });
+  }
   if (reason === "leaderSilent" || reason === "leaderDisconnected") {
     const text = `The last message of ${previousLeaderId} arrived`;
     steps.push({ atMs: startedAtMs - election.silentMs, text });
   }
   steps.push({ atMs: startedAtMs, text: causeOf(election), note: causeNotes[reason] });
-  if (asked.length > 0) {
-    const text = `${leaderId} asked ${listOf(asked)} for votes`;
-    steps.push({
-      atMs: startedAtMs,
-      text,
-      ...(rounds > 1 && { note: `It needed ${rounds} attempts.` }),
-    });
-    const others = asked.filter((id) => !votes.includes(id)).map((id) => whyNoVote(id, election));
-    const majority = `With its own vote, ${leaderId} had ${votes.length} of ${asked.length + 1}: a majority.`;
-    const log = "Its log was at least as new as each voter's.";
-    steps.push({
-      atMs: wonAtMs,
-      text: votesOf(election),
-      note: [majority, log, ...others].join(" "),
-    });
-  }
+  if (election.asked.length > 0) steps.push(requestStep(election), votesStep(election));
   steps.push({ atMs: wonAtMs, text: `${leaderId} became leader of term ${term}`, kind: "won" });
-  const last =
-    writes && writes.untilMs >= wonAtMs
-      ? { atMs: writes.untilMs, text: "First write acknowledged" }
-      : { atMs: election.committedAtMs, text: "First entry committed" };
-  return [...steps.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)), last];
+  steps.sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
+  return [...steps, firstWriteStep(election)];
+}
+
+function requestStep({ leaderId, asked, rounds, startedAtMs }: Election): Step {
+  const step = { atMs: startedAtMs, text: `${leaderId} asked ${formatList(asked)} for votes` };
+  return rounds > 1 ? { ...step, note: `It needed ${rounds} attempts.` } : step;
+}
+
+function votesStep(election: Election): Step {
+  const { leaderId, asked, votes, wonAtMs } = election;
+  const notes = [
+    `With its own vote, ${leaderId} had ${votes.length} of ${asked.length + 1}: a majority.`,
+    "Its log was at least as new as each voter's.",
+    ...asked.filter((id) => !votes.includes(id)).map((id) => whyNoVote(id, election)),
+  ];
+  return { atMs: wonAtMs, text: votesOf(election), note: notes.join(" ") };
+}
+
+function firstWriteStep({ writes, wonAtMs, committedAtMs }: Election): Step {
+  if (writes && writes.untilMs >= wonAtMs) {
+    return { atMs: writes.untilMs, text: "First write acknowledged" };
+  }
+  return { atMs: committedAtMs, text: "First entry committed" };
 }
 
 function whyNoVote(id: string, { refusals }: Election): string {
@@ -183,18 +193,15 @@ function whyNoVote(id: string, { refusals }: Election): string {
   return `${id} refused: ${refusalWords[refusal.reason ?? ""] ?? "no reason given"}.`;
 }
 
-export function causeOf({
-  reason,
-  leaderId,
-  previousLeaderId = "the old leader",
-  silentMs,
-}: Election): string {
+/** Returns why the winner of an election started it. */
+export function causeOf(election: Election): string {
+  const { reason, leaderId, previousLeaderId = "the old leader", silentMs } = election;
   switch (reason) {
     case "start":
       return `${leaderId} started and found no leader`;
     case "leaderSilent":
     case "leaderDisconnected":
-      return `${leaderId} missed ${previousLeaderId}'s heartbeats for ${durationOf(silentMs)}`;
+      return `${leaderId} missed ${previousLeaderId}'s heartbeats for ${formatDuration(silentMs)}`;
     case "steppedDown":
       return `${previousLeaderId} had stepped down`;
     case "transfer":
@@ -206,10 +213,13 @@ function votesOf({ leaderId, votes }: Election): string {
   const others = votes.filter((id) => id !== leaderId);
   return others.length === 0
     ? `${leaderId} is the only voter`
-    : `${listOf(others)} voted for ${leaderId}`;
+    : `${formatList(others)} voted for ${leaderId}`;
 }
 
-/** Returns the time without writes; undefined if there were none before the election. */
+/**
+ * Returns the period in which an election interrupted writes. Returns undefined if writes had not
+ * begun before the election.
+ */
 export function pauseOf({ writes, reason, committedAtMs, pauseMs }: Election): Period | undefined {
   if (writes !== undefined) return writes ?? undefined;
   return reason === "start"
@@ -217,24 +227,26 @@ export function pauseOf({ writes, reason, committedAtMs, pauseMs }: Election): P
     : { fromMs: committedAtMs - pauseMs, untilMs: committedAtMs };
 }
 
-/** Only clients can count lost writes, so the page of a node reports the pause alone. */
+/**
+ * Returns how long writes paused and, in the demo, how many were lost. Only clients can count lost
+ * writes, so the page of a node reports only the pause.
+ */
 export function outcomeOf(election: Election): string | undefined {
   const pause = pauseOf(election);
   if (pause === undefined) return undefined;
-  const paused = `writes paused for ${durationOf(pause.untilMs - pause.fromMs)}`;
+  const paused = `writes paused for ${formatDuration(pause.untilMs - pause.fromMs)}`;
   const lost = election.writes?.lost;
-  return lost === undefined
-    ? paused
-    : `${paused}, ${lost === 0 ? "none was" : countOf(lost, "was", "were")} lost`;
+  if (lost === undefined) return paused;
+  return `${paused}, ${lost === 0 ? "none was" : formatCount(lost, "was", "were")} lost`;
 }
 
-/** Returns an election in one line: its cause, the votes, and the pause of writes. */
-export function whyLine(election: Election): string {
-  const asked =
-    election.asked.length === 0
-      ? undefined
-      : `${election.leaderId} asked ${listOf(election.asked)}`;
-  return [causeOf(election), asked, votesOf(election), outcomeOf(election)]
-    .filter(Boolean)
-    .join("; ");
+/** Describes an election in one line for a terminal: its cause, the votes, and the pause. */
+export function describeElection(election: Election): string {
+  const { leaderId, asked } = election;
+  const parts = [causeOf(election)];
+  if (asked.length > 0) parts.push(`${leaderId} asked ${formatList(asked)}`);
+  parts.push(votesOf(election));
+  const outcome = outcomeOf(election);
+  if (outcome !== undefined) parts.push(outcome);
+  return parts.join("; ");
 }

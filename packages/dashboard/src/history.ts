@@ -1,10 +1,11 @@
-// Records the last minute of a cluster from repeated samples, and its latest elections.
+// Records the past of a cluster from repeated samples: the roles and the rate of writes in the last
+// minute, and the latest elections.
 
-import type { Election, Member, Picture } from "./picture.ts";
+import type { Election, Lane, Member, Picture } from "./picture.ts";
 
 export const WINDOW_MS = 60_000;
 const KEPT_ELECTIONS = 20;
-/** After a longer time without a sample, the roles in between count as unknown. */
+/** If two samples are further apart than this, the roles between them count as unknown. */
 const MAX_SAMPLE_GAP_MS = 3000;
 
 /** The parts of a `Picture` that describe the past. */
@@ -12,13 +13,17 @@ export class History {
   lanes: Picture["lanes"] = [];
   bars: Picture["bars"] = [];
   elections: Picture["elections"] = [];
-  /** The cluster that the node belonged to before its present one, if the page has shown both. */
+  /** The id of the node's previous cluster, if the id changed while the page was open. */
   formerClusterId: string | undefined;
   #clusterId: string | undefined;
   #sampledAtMs = 0;
-  #bar: { readonly atMs: number; readonly total: number } | undefined;
+  /** The sample with which the unfinished bar begins. */
+  #barStart: { readonly atMs: number; readonly total: number } | undefined;
 
-  /** Discards the past if it is that of another cluster, whose terms would hide the new ones. */
+  /**
+   * Discards the history if the cluster id has changed. Elections are sorted by term, so the high
+   * terms of the old cluster would hide the elections of the new cluster.
+   */
   enterCluster(clusterId: string | null): void {
     if (clusterId === null || clusterId === this.#clusterId) return;
     this.formerClusterId = this.#clusterId;
@@ -27,42 +32,54 @@ export class History {
     this.lanes = [];
     this.bars = [];
     this.elections = [];
-    this.#bar = undefined;
+    this.#barStart = undefined;
   }
 
-  /** Adds the members and the number of writes at a moment, and drops samples that are older than a minute. */
+  /**
+   * Records the roles of the members and the total number of writes at `atMs`. Drops data that is
+   * older than a minute.
+   */
   sample(atMs: number, members: readonly Member[], total: number): void {
     const wasInterrupted = atMs - this.#sampledAtMs > MAX_SAMPLE_GAP_MS;
-    this.lanes = members.map(({ id, role, term }) => {
-      const changes = [...(this.lanes.find((lane) => lane.id === id)?.changes ?? [])];
-      if (wasInterrupted && changes.length > 0)
-        changes.push({ atMs: this.#sampledAtMs, role: "unknown", term });
-      const last = changes.at(-1);
-      if (last?.role !== role || (role === "leader" && last.term !== term))
-        changes.push({ atMs, role, term });
-      return {
-        id,
-        changes: changes.filter((_, at) => (changes[at + 1]?.atMs ?? atMs) > atMs - WINDOW_MS),
-      };
-    });
+    this.lanes = members.map((member) => this.#extendLane(member, atMs, wasInterrupted));
     this.#sampledAtMs = atMs;
-    if (wasInterrupted || this.#bar === undefined || total < this.#bar.total)
-      this.#bar = { atMs, total };
-    const second = Math.floor(atMs / 1000) * 1000;
-    if (second <= this.#bar.atMs) return;
-    const count = Math.round(((total - this.#bar.total) * 1000) / (atMs - this.#bar.atMs));
-    this.bars = [
-      ...this.bars.filter((bar) => bar.atMs > atMs - WINDOW_MS),
-      { atMs: second - 1000, count },
-    ];
-    this.#bar = { atMs, total };
+    if (wasInterrupted) this.#barStart = undefined;
+    this.#extendBars(atMs, total);
   }
 
-  /** Adds an election, or replaces the one of its term. Keeps the latest 20. */
+  /** Adds an election, replacing any election of the same term. Keeps the latest 20. */
   addElection(election: Election): void {
     const others = this.elections.filter(({ term }) => term !== election.term);
     this.elections = [...others, election]
       .toSorted((a, b) => a.term - b.term)
       .slice(-KEPT_ELECTIONS);
+  }
+
+  #extendLane({ id, role, term }: Member, atMs: number, wasInterrupted: boolean): Lane {
+    const lane = this.lanes.find((each) => each.id === id);
+    const changes = [...(lane?.changes ?? [])];
+    if (wasInterrupted && changes.length > 0) {
+      changes.push({ atMs: this.#sampledAtMs, role: "unknown", term });
+    }
+    const last = changes.at(-1);
+    const hasChanged = last?.role !== role || (role === "leader" && last.term !== term);
+    if (hasChanged) changes.push({ atMs, role, term });
+    // A role stays in the lane until its end leaves the window.
+    const endOf = (position: number): number => changes[position + 1]?.atMs ?? atMs;
+    return { id, changes: changes.filter((_, position) => endOf(position) > atMs - WINDOW_MS) };
+  }
+
+  /** Adds a bar if a full second has ended since the previous bar. */
+  #extendBars(atMs: number, total: number): void {
+    if (this.#barStart === undefined || total < this.#barStart.total) {
+      this.#barStart = { atMs, total };
+    }
+    const start = this.#barStart;
+    const secondEndMs = Math.floor(atMs / 1000) * 1000;
+    if (secondEndMs <= start.atMs) return;
+    const count = Math.round(((total - start.total) * 1000) / (atMs - start.atMs));
+    const recentBars = this.bars.filter((bar) => bar.atMs > atMs - WINDOW_MS);
+    this.bars = [...recentBars, { atMs: secondEndMs - 1000, count }];
+    this.#barStart = { atMs, total };
   }
 }

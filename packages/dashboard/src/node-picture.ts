@@ -1,10 +1,11 @@
-// The picture from the status of one node. A leader has contact with every member, a follower only with its leader.
+// Builds a `Picture` from the status of a single node. The picture is complete only on a leader,
+// because a follower has contact with no member but its leader.
 
 import type { History } from "./history.ts";
 import type { Member, NodeStatus, Picture } from "./picture.ts";
-import { countOf } from "./words.ts";
+import { formatCount } from "./format.ts";
 
-/** Adds a status to the history, and returns that node's view. */
+/** Adds a status to the history, and returns the cluster as that node sees it. */
 export function pictureOf(status: NodeStatus, history: History): Picture {
   const { id, timeMs, commitIndex, lastElection } = status;
   const members = status.members
@@ -16,14 +17,15 @@ export function pictureOf(status: NodeStatus, history: History): Picture {
   const silent = members.filter(({ role }) => role === "away");
   const voters = members.filter(({ isLearner }) => !isLearner);
   const hasMajority = voters.filter(({ role }) => role !== "away").length > voters.length / 2;
+  const isWithoutMajority = !hasMajority && status.leader === null;
   return {
     timeMs,
     title: titleOf(status),
     viewer: id,
     members,
     links: silent.map((member) => ({ from: id, to: member.id, isCut: true, label: "no response" })),
-    tolerates: status.tolerates ?? (hasMajority || status.leader !== null ? undefined : -1),
-    problems: [...changeOf(status, history), ...status.problems, ...diagnosisOf(status)],
+    tolerates: status.tolerates ?? (isWithoutMajority ? -1 : undefined),
+    problems: [...clusterChangeOf(status, history), ...status.problems, ...diagnosisOf(status)],
     elections: history.elections,
     lanes: history.lanes,
     bars: history.bars,
@@ -31,15 +33,9 @@ export function pictureOf(status: NodeStatus, history: History): Picture {
   };
 }
 
-/** Returns a node as its own status describes it. */
-export function nodeOf({
-  id,
-  role,
-  term,
-  leader,
-  leaderContactMs,
-  electionTimeoutMs,
-}: NodeStatus): Member {
+/** Returns the member that a node's own status describes. */
+export function memberFromStatus(status: NodeStatus): Member {
+  const { id, role, term, leader, leaderContactMs, electionTimeoutMs } = status;
   if (role === "leader") return { id, role, term };
   const timer =
     leaderContactMs === undefined
@@ -49,41 +45,60 @@ export function nodeOf({
 }
 
 function titleOf({ cluster, clusterId, members }: NodeStatus): string {
-  const title = `${cluster} · ${countOf(members.length, "node")}`;
+  const title = `${cluster} · ${formatCount(members.length, "node")}`;
   return clusterId === null ? title : `${title} · id ${clusterId}`;
 }
 
-/** Returns the part of the diagnosis that no problem repeats. */
+/** Returns the lines of the diagnosis that do not already appear among the problems. */
 function diagnosisOf({ diagnosis, problems }: NodeStatus): Picture["problems"] {
   const isRepeated = (line: string) => problems.some(({ detail }) => `${detail}.`.includes(line));
   const lines = diagnosis?.split("\n").filter((line) => !isRepeated(line)) ?? [];
   return lines.length === 0 ? [] : [{ detail: lines.join("\n") }];
 }
 
-function changeOf({ id }: NodeStatus, { formerClusterId }: History): Picture["problems"] {
+/** Returns a warning if the node has moved to another cluster while the page was open. */
+function clusterChangeOf({ id }: NodeStatus, { formerClusterId }: History): Picture["problems"] {
   if (formerClusterId === undefined) return [];
   const detail =
     `${id} belonged to the cluster ${formerClusterId} before: it was restored or replaced. ` +
-    "Its clients must connect anew. Reload the page to remove this note";
+    "Its clients must reconnect. Reload the page to remove this note";
   return [{ detail }];
 }
 
+/** Returns one entry of `status.members` as the picture shows it. */
 function memberOf(member: NodeStatus["members"][number], status: NodeStatus): Member {
-  const { id, voter, http, state, matchIndex, roundTripMs, lastContactMs = 0 } = member;
-  if (id === status.id) return { ...nodeOf(status), isLearner: !voter };
-  const lacks = state === "ok" ? 0 : matchIndex ? status.commitIndex - matchIndex : undefined;
+  const { id, voter, http, state, roundTripMs, lastContactMs = 0 } = member;
+  if (id === status.id) return { ...memberFromStatus(status), isLearner: !voter };
+  const missingEntries = countMissingEntries(member, status);
   const known = { id, term: status.term, isLearner: !voter, url: http ?? undefined };
   const isForeign = status.problems.some(
     ({ code, peer }) => code === "QUORATE_CLUSTER_MISMATCH" && peer === id,
   );
-  // A namesake at another address does not affect a member that responds.
+  // If the member responds, the mismatch comes from another node that uses the same id.
   if (isForeign && (state === "silent" || state === "unknown")) {
     return { ...known, role: "away", trouble: "in another cluster", isForeign };
   }
-  if (state === "silent") return { ...known, role: "away", trouble: "unreachable", lacks };
+  if (state === "silent") return { ...known, role: "away", trouble: "unreachable", missingEntries };
   if (id === status.leader?.id) return { ...known, role: "leader" };
   if (status.role !== "leader" || state === "unknown") return { ...known, role: "unknown" };
   const trouble = { ok: undefined, behind: "catching up", replaced: "being rebuilt" }[state];
   const timer = { elapsedMs: lastContactMs, timeoutMs: status.electionTimeoutMs[1] };
-  return { ...known, role: "follower", follows: status.id, lacks, timer, roundTripMs, trouble };
+  return {
+    ...known,
+    role: "follower",
+    follows: status.id,
+    missingEntries,
+    timer,
+    roundTripMs,
+    trouble,
+  };
+}
+
+/** Returns how many committed entries a member has not stored, or undefined if that is unknown. */
+function countMissingEntries(
+  { state, matchIndex }: NodeStatus["members"][number],
+  { commitIndex }: NodeStatus,
+): number | undefined {
+  if (state === "ok") return 0;
+  return matchIndex ? commitIndex - matchIndex : undefined;
 }

@@ -1,4 +1,4 @@
-// Everything that the page shows, as plain data. All moments are milliseconds since 1970.
+// Everything that the page shows, as plain data. All points in time are milliseconds since 1970.
 
 /** The cluster at one moment. */
 export type Picture = {
@@ -9,7 +9,10 @@ export type Picture = {
   readonly members: readonly Member[];
   /** The directions between members that have a fault. */
   readonly links: readonly Link[];
-  /** How many more voters may fail; negative without a majority. A follower cannot count them. */
+  /**
+   * How many more voters may fail. Negative if there is no majority. Undefined if the viewer is a
+   * follower that cannot count them.
+   */
   readonly tolerates: number | undefined;
   readonly problems: NodeStatus["problems"];
   /** Oldest first. */
@@ -35,17 +38,18 @@ export type Member = {
   readonly role: Role;
   readonly term: number;
   readonly isLearner?: boolean;
-  /** Completes "n1 is …", such as "down". */
+  /** The member's problem, as the end of the sentence "n1 is …". An example is "down". */
   readonly trouble?: string | undefined;
-  /** True if its cluster id differs from that of the viewer. */
+  /** True if the member's cluster id differs from the viewer's cluster id. */
   readonly isForeign?: boolean;
+  /** The id of the member's leader. */
   readonly follows?: string | undefined;
-  /** Committed entries that it has not stored. */
-  readonly lacks?: number | undefined;
+  /** The number of committed entries that the member has not stored. */
+  readonly missingEntries?: number | undefined;
   readonly roundTripMs?: number | undefined;
-  /** The time since its last contact with the leader, and the longest election timeout. */
+  /** The time since the member's last contact with the leader, and the longest election timeout. */
   readonly timer?: { readonly elapsedMs: number; readonly timeoutMs: number } | undefined;
-  /** The address of its own page. */
+  /** The address of the member's own cluster page. */
   readonly url?: string | undefined;
 };
 
@@ -61,7 +65,7 @@ export type Link = {
   readonly label: string;
 };
 
-/** The roles of a member, oldest first. Each lasts until the next one. */
+/** The roles of a member over time, oldest first. Each role lasts until the next change. */
 export type Lane = {
   readonly id: string;
   readonly changes: readonly {
@@ -74,7 +78,10 @@ export type Lane = {
 /** A fault that the demo injected, or its repair. */
 export type Incident = { readonly atMs: number; readonly text: string; readonly isFault: boolean };
 
-/** A button. It belongs to the cluster, or to its `target`: a member ("n1") or a link ("n1–n2"). */
+/**
+ * A button of the demo. It acts on its `target`, which is a member ("n1") or a link ("n1–n2").
+ * Without a target, it acts on the whole cluster.
+ */
 export type Action = {
   readonly id: string;
   readonly label: string;
@@ -100,7 +107,7 @@ export type Election = {
   readonly committedAtMs: number;
   readonly pauseMs: number;
   readonly incidents?: readonly Incident[];
-  /** The pause as the clients measured it; null if they had not begun to write. */
+  /** The pause in the writes, as the clients measured it. Null if they had not begun to write. */
   readonly writes?: (Period & { readonly lost: number }) | null;
 };
 

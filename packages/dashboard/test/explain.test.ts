@@ -1,6 +1,6 @@
-// The words of the page, and its record of the last minute.
+// The text of the page, and its history of the last minute.
 import { expect, test } from "vitest";
-import { headlineOf, stepsOf, whyLine } from "../src/explain.ts";
+import { headlineOf, stepsOf, describeElection } from "../src/explain.ts";
 import { History } from "../src/history.ts";
 import { pictureOf } from "../src/node-picture.ts";
 import { nodesOf } from "../src/page/ring-content.ts";
@@ -60,10 +60,10 @@ test("a refused vote has its reason", () => {
 });
 
 test("a node reports no pause before its first leader, and makes no claim about lost writes", () => {
-  expect(whyLine({ ...election, reason: "start", asked: [], votes: ["n3"] })).toBe(
+  expect(describeElection({ ...election, reason: "start", asked: [], votes: ["n3"] })).toBe(
     "n3 started and found no leader; n3 is the only voter",
   );
-  expect(whyLine(election)).toMatch(/; writes paused for 900 ms$/);
+  expect(describeElection(election)).toMatch(/; writes paused for 900 ms$/);
 });
 
 test("the history keeps one minute and 20 elections", () => {
@@ -79,8 +79,9 @@ test("the history keeps one minute and 20 elections", () => {
 
 test("a time without samples stays empty", () => {
   const history = new History();
-  for (const atMs of [1000, 30_000])
+  for (const atMs of [1000, 30_000]) {
     history.sample(atMs, [{ id: "n1", role: "leader", term: 1 }], atMs);
+  }
   expect(history.lanes[0]?.changes.map(({ role }) => role)).toEqual([
     "leader",
     "unknown",

@@ -5,20 +5,25 @@ import { expect, test } from "vitest";
 import { pageResponse } from "../src/index.ts";
 import { alone, calm, electing, election, following } from "./statuses.ts";
 
-/** Opens the page behind a path prefix, as a proxy would serve it. Tests change `node`. */
+/**
+ * Opens the page behind a path prefix, as a proxy would serve it. A test changes `node` to script
+ * the responses.
+ */
 async function open(options: PageOptions = {}, token?: string) {
   const node = { status: calm, isUp: true, token };
   const { page, complaints } = await visit("about:blank", options);
   const response = await pageResponse();
   const html = { headers: Object.fromEntries(response.headers), body: await response.text() };
-  const events = `data: ${JSON.stringify({ ...election, type: "electionCompleted", term: 3, reason: "start", leaderId: "n2" })}\n\n`;
+  const firstElection = { ...election, term: 3, reason: "start", leaderId: "n2" };
+  const events = `data: ${JSON.stringify({ ...firstElection, type: "electionCompleted" })}\n\n`;
   await page.route("**/shop/", (route) =>
     route.fulfill({ ...html, status: token === undefined ? 200 : 401 }),
   );
   await page.route("**/shop/v1/*", (route, request) => {
     if (!node.isUp) return route.abort();
-    if (node.token && request.headers()["authorization"] !== `Bearer ${node.token}`)
+    if (node.token && request.headers()["authorization"] !== `Bearer ${node.token}`) {
       return route.fulfill({ status: 401 });
+    }
     return route.fulfill(
       request.url().endsWith("status") ? { json: node.status } : { body: events },
     );
@@ -36,7 +41,9 @@ test("the page is one document of at most 25 kB, compressed, and may load nothin
   );
 });
 
-/** With CI=true every width in both colour schemes, otherwise in one of them. */
+/**
+ * With CI=true, every width is tested in both colour schemes. Otherwise each width gets one scheme.
+ */
 const screens = [1440, 1024, 360].flatMap((width, at) =>
   (["light", "dark"] as const)
     .filter((_, scheme) => process.env["CI"] === "true" || scheme === at % 2)

@@ -17,11 +17,6 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
     names: ["contracts/adapter-kit visitFields"],
   },
   {
-    reason:
-      "Parts of the cluster page, which the server and the demo call. The page is bundled without other packages.",
-    names: ["dashboard listOf", "dashboard nodeOf", "dashboard whyLine"],
-  },
-  {
     reason: "They start or end a process, so a test cannot call them.",
     names: [
       "counter/main main",

@@ -1,4 +1,5 @@
-// The binary protocol against real processes: what was acknowledged survives the leader's end, each write once.
+// The binary protocol against real processes. Each acknowledged write must survive the death of the
+// leader, and take effect exactly once.
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
 import { expect, onTestFinished, test } from "vitest";

@@ -1,10 +1,10 @@
-// A follower that was down for a long time catches up: 10,000 writes, with CI=true 100,000.
+// A follower catches up after it has missed 10,000 writes, or 100,000 with CI=true.
 import { Agent, request } from "node:http";
 import { expect, test } from "vitest";
 import { inParallel, others, startCluster, transports } from "./harness.ts";
 
 const writes = process.env["CI"] === "true" ? 100_000 : 10_000;
-/** As many requests wait for one round of replication; more only wait in line. */
+/** This many requests fill one round of replication. More requests would only queue. */
 const concurrency = 256;
 
 test.each(transports("nats"))(
@@ -17,7 +17,7 @@ test.each(transports("nats"))(
 
     const add = adder(`${cluster.member(leader.id).url}/v1/counters/bulk/increments`);
     await inParallel(writes, concurrency, async () => {
-      // Should this node lose its leadership on a busy machine, the client finds the next one.
+      // On a busy machine, this node may lose its leadership. The client then finds the new leader.
       if (!(await add.send())) await client.call.counters.add({ name: "bulk", by: 1 });
     });
     add.close();
@@ -31,7 +31,10 @@ test.each(transports("nats"))(
   },
 );
 
-/** Plain requests over kept connections to one node, several times faster than fetch. `send` says whether it was taken. */
+/**
+ * Sends additions to one node over keep-alive connections, which is several times faster than
+ * `fetch`. `send` returns whether the node accepted the addition.
+ */
 function adder(url: string): { send(): Promise<boolean>; close(): void } {
   const agent = new Agent({ keepAlive: true, maxSockets: concurrency });
   const headers = { "content-type": "application/json", "content-length": 2 };

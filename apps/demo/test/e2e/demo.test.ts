@@ -1,4 +1,4 @@
-// The demo as users run it: its exit codes, its last line, and that it leaves nothing behind.
+// Runs the demo as users do. Checks its exit codes and its last line, and that no process is left.
 import { spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -41,7 +41,7 @@ async function answers(url: string): Promise<boolean> {
 const urlsIn = (text: string): readonly string[] => text.match(/http:\/\/127\.0\.0\.1:\d+/g) ?? [];
 
 describe("the demo", () => {
-  test("run once proves that a killed leader costs nothing, and says so in its last line", async () => {
+  test("with --once proves that a killed leader loses no write, and reports that in its last line", async () => {
     const { said, ended } = startDemo("--once", "--seconds", "2", "--kills", "1");
     expect({ code: await ended, said }).toMatchObject({ code: 0 });
     expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toEqual({
@@ -113,13 +113,14 @@ describe("the demo", () => {
       const some = "[1-9]\\d*";
       expect(said.stderr).toMatch(
         new RegExp(
-          `network: ${some} messages lost, ${some} doubled, ${some} delayed, ${some} overtaken, ${some} kept away`,
+          `network: ${some} messages lost, ${some} duplicated, ${some} delayed, ` +
+            `${some} reordered, ${some} blocked`,
         ),
       );
     },
   );
 
-  test("proves the same on SQLite, and says where its page is", async () => {
+  test("proves the same on SQLite, and prints the address of its page", async () => {
     const { said, ended } = startDemo(
       "--once",
       "--page",
@@ -140,7 +141,7 @@ describe("the demo", () => {
     expect(said.stderr).toMatch(/^Dashboard {2}http:\/\/127\.0\.0\.1:\d+\/\?token=\S{22}$/m);
   });
 
-  test("says how to get a broker where none is found", async () => {
+  test("explains how to install a broker if none is found", async () => {
     const { said, ended } = startDemoIn(
       { ...process.env, NATS_SERVER: "/nowhere" },
       "--transport",
@@ -150,7 +151,7 @@ describe("the demo", () => {
     expect(said.stderr).toMatch(/The program \/nowhere cannot be started: .+ Install nats-server/);
   });
 
-  test("takes its nodes with it when it is interrupted", async () => {
+  test("ends its nodes when it is interrupted", async () => {
     const { child, said, ended } = startDemo("--once", "--seconds", "60");
     await until({ what: "the load", withinMs: 30_000 }, () =>
       said.stderr.includes("acknowledged") ? true : undefined,
@@ -162,7 +163,7 @@ describe("the demo", () => {
     expect(await Promise.all(urls.map(answers))).toEqual([false, false, false]);
   });
 
-  test("does not even leave its nodes behind when it is killed", async () => {
+  test("ends its nodes even when it is killed", async () => {
     const { child, said, ended } = startDemo("--once", "--seconds", "60");
     await until({ what: "the nodes", withinMs: 30_000 }, () =>
       urlsIn(said.stderr).length === 3 ? true : undefined,
@@ -176,7 +177,7 @@ describe("the demo", () => {
     ).resolves.toBe(true);
   });
 
-  test("does not even leave its nodes behind when it is interrupted twice", async () => {
+  test("ends its nodes even when it is interrupted twice", async () => {
     const { child, said, ended } = startDemo("--once", "--seconds", "60");
     await until({ what: "the nodes", withinMs: 30_000 }, () =>
       urlsIn(said.stderr).length === 3 ? true : undefined,

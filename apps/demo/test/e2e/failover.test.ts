@@ -1,4 +1,5 @@
-// The leader dies, or sleeps, under a cluster of real processes: what was acknowledged stays, and happened once.
+// The leader of a cluster of real processes is killed or paused. Every acknowledged write must
+// remain, and take effect exactly once.
 import { describe, expect, test } from "vitest";
 import { Ledger } from "../../src/ledger.ts";
 import { proveReplicas } from "../../src/replicas.ts";
@@ -104,7 +105,8 @@ describe.each(transports("tcp"))(
       const next = await observer.leader(asleep.term);
       expect(next.id).not.toBe(asleep.id);
       await client.call.registers.set({ key: "x", value: "new" });
-      // These wait in the sleeper's sockets and are the first that it sees when it wakes, before any message of its peers.
+      // These requests wait in the sockets of the paused node. When it resumes, it reads them
+      // before any message from its peers.
       const { url } = cluster.member(asleep.id);
       const reads = Array.from({ length: 20 }, () => ask(url, "/v1/registers/x"));
       await until({ what: "a sleep of 2 s", withinMs: 10_000 }, async () => {

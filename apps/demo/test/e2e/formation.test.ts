@@ -1,4 +1,5 @@
-// A cluster of real processes forms, answers at every node, and ends as supervisors expect.
+// A cluster of real processes forms, accepts requests at every node, and exits as a supervisor
+// expects.
 import { describe, expect, test } from "vitest";
 import { ask, others, startCluster, transports } from "./harness.ts";
 

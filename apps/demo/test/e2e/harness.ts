@@ -1,4 +1,5 @@
-// Real clusters for tests: server processes, requests straight at one node, and no process left behind.
+// Helpers for tests with real server processes. They start clusters, send requests to a single
+// node, and end every process with its test.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text as readText } from "node:stream/consumers";
@@ -18,20 +19,26 @@ export type TestCluster = {
 
 export type TransportName = "tcp" | "tcp+tls" | "nats";
 
-/** The bundle that users run, if the test command of the workspace has just built it. Otherwise the sources. */
+/**
+ * The bundle that users run, if the test command of the workspace has just built it. Otherwise the
+ * sources.
+ */
 export const testedCommand = serverCommand();
 
-/** The variants of a test: all with CI=true, otherwise the first. */
+/** Returns the variants of a test to run: all with CI=true, otherwise only the first. */
 export function variants<const T>(all: readonly T[]): readonly T[] {
   return process.env["CI"] === "true" ? all : all.slice(0, 1);
 }
 
-/** The transports as variants. Tests begin with different ones, so that a short run uses all of them too. */
+/**
+ * Returns the transports to test. Each test names a different `first`, so that a run without
+ * CI=true still covers all transports.
+ */
 export function transports(first: TransportName): readonly TransportName[] {
   return variants([...new Set([first, "tcp", "tcp+tls", "nats"] as const)]);
 }
 
-/** A cluster whose configuration exists and whose processes do not run yet. */
+/** Writes the configuration of a cluster, but starts no process. */
 export async function prepareCluster(
   nodes = 3,
   transport: TransportName = "tcp",
@@ -51,24 +58,29 @@ export async function prepareCluster(
   return { cluster, observer, client };
 }
 
-/** A running cluster with a leader. */
+/** Starts a cluster and waits for a leader. */
 export async function startCluster(
   nodes = 3,
   transport: TransportName = "tcp",
 ): Promise<TestCluster> {
   const prepared = await prepareCluster(nodes, transport);
   await prepared.cluster.startAll();
-  // Until all have the first entry, whoever is killed may be the only one that knows that the cluster was formed.
+  // Wait until every node has the first entry. Otherwise a test could kill the only node that has
+  // stored the formation of the cluster.
   await prepared.observer.settled(1);
   return prepared;
 }
 
-/** Waits until every node counts this one as a voter, and it has applied what was committed before the call. */
+/**
+ * Waits until every node lists `id` as a voter, and `id` has applied everything that was committed
+ * before the call.
+ */
 export async function toBeVoter(
   { cluster, observer }: Omit<TestCluster, "client">,
   id: string,
 ): Promise<void> {
-  // As long as its new store is not noted it still counts as the voter that it was; what it applies comes after that.
+  // Until the node's new store is recorded in the log, the node is still listed as a voter with its
+  // old store. It applies entries only after that record, so wait for those first.
   await observer.applied((await observer.leader()).commitIndex, [id]);
   await until(
     { what: `${id} to be a voter that has caught up`, withinMs: 30_000, everyMs: 50 },
@@ -83,7 +95,7 @@ export async function toBeVoter(
   );
 }
 
-/** Runs a command of `quorate` as a process of its own, to its end. */
+/** Runs a command of `quorate` in a child process, and waits until it exits. */
 export async function quorate(
   args: readonly string[],
 ): Promise<{ readonly exitCode: number | null; readonly stdout: string; readonly stderr: string }> {
@@ -98,7 +110,7 @@ export async function quorate(
   return { exitCode, stdout, stderr };
 }
 
-/** One request to one node, without following redirects. */
+/** Sends one request to one node, without following redirects. */
 export async function ask(
   url: string,
   path: string,
@@ -121,7 +133,7 @@ export async function ask(
     signal: AbortSignal.timeout(15_000),
   });
   const text = await response.text();
-  // Every answer of the service with a body is a JSON object.
+  // Every response body of the service is a JSON object.
   return {
     status: response.status,
     headers: response.headers,

@@ -1,4 +1,4 @@
-// The membership of real processes changes under load: what was acknowledged stays, whoever comes and goes.
+// Real processes join and leave a cluster under load. Every acknowledged write must remain.
 import { readFileSync, rmSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../src/cluster.ts";
@@ -19,7 +19,7 @@ const timeout = 120_000;
 const passed = "2000-01-01T00:00Z";
 const path = "/v1/cluster/members";
 
-/** Three founders that run, and nodes that can be started and added. */
+/** Starts three initial members, and prepares spare nodes that a test can start and add. */
 async function withSpares(spares: number, transport: TransportName = "tcp"): Promise<TestCluster> {
   const prepared = await prepareCluster(3 + spares, transport);
   const { cluster, observer } = prepared;
@@ -27,7 +27,8 @@ async function withSpares(spares: number, transport: TransportName = "tcp"): Pro
   const founders = Object.fromEntries(Object.entries(all).slice(0, 3));
   for (const { id } of cluster.members) {
     const isSpare = founders[id] === undefined;
-    // Elections must not come from the machine being busy with ten other processes.
+    // With these long timeouts, a machine that is busy with ten other processes causes no
+    // elections.
     const raft = { electionTimeoutMs: [400, 800], heartbeatMs: 100 };
     cluster.configure(id, {
       members: { ...founders, [id]: all[id] },
@@ -36,7 +37,8 @@ async function withSpares(spares: number, transport: TransportName = "tcp"): Pro
     });
   }
   await Promise.all(Object.keys(founders).map((id) => cluster.start(id)));
-  // Until all have the first entry, whoever is killed may be the only one that knows that the cluster was formed.
+  // Wait until every node has the first entry. Otherwise a test could kill the only node that has
+  // stored the formation of the cluster.
   await observer.settled(1, undefined, Object.keys(founders));
   return prepared;
 }
@@ -47,7 +49,10 @@ function entriesOf(cluster: Cluster, id: string): Readonly<Record<string, Entry>
   return JSON.parse(readFileSync(cluster.member(id).configFile, "utf8")).members;
 }
 
-/** Asks whoever leads until it is done, also if that was an earlier attempt whose answer was lost. */
+/**
+ * Sends a membership change to the current leader until it has taken effect. An earlier attempt
+ * whose response was lost counts too.
+ */
 async function change(
   observer: Observer,
   method: string,
@@ -97,7 +102,7 @@ async function remove({ observer }: TestCluster, id: string): Promise<void> {
   await voters(observer, (ids) => !ids.includes(id));
 }
 
-/** Waits until the leader's voters are as they should be. */
+/** Waits until the leader lists the expected voters. */
 async function voters(
   observer: Observer,
   areRight: (ids: readonly string[]) => boolean,
@@ -112,7 +117,7 @@ async function voters(
   );
 }
 
-/** What a node says is wrong. */
+/** Waits until the diagnosis of a node contains `text`, and returns the diagnosis. */
 async function diagnosis(cluster: Cluster, id: string, text: string): Promise<string> {
   return until({ what: `${id} to say "${text}"`, withinMs: 30_000, everyMs: 100 }, async () => {
     const { body } = await ask(cluster.member(id).url, "/v1/status");
@@ -144,14 +149,15 @@ test.each(transports("tcp+tls"))(
       "n4",
       "n5",
     ]);
-    // The founders list three of six voters, which is no majority.
+    // The initial members are only three of six voters, which is no majority.
     for (const id of ["n1", "n2", "n3"]) {
       await cluster.kill(id, "SIGTERM");
       cluster.configure(id, { formUntil: passed });
       await cluster.start(id);
     }
     await add(running, "n6");
-    // The second one only follows when it is removed, so nobody has to tell it but those that it asks.
+    // n2 is a follower when it is removed. It learns of its removal from the nodes that it
+    // contacts.
     for (const [next, leader] of [
       ["n1", "n1"],
       ["n2", "n3"],
@@ -211,7 +217,7 @@ test.each(transports("nats"))(
   },
 );
 
-test("two of three founders form no cluster and say whom they wait for", { timeout }, async () => {
+test("two of three founders form no cluster and name the missing node", { timeout }, async () => {
   const { cluster, observer } = await prepareCluster(3);
   await Promise.all(["n1", "n2"].map((id) => cluster.start(id)));
   await diagnosis(cluster, "n1", "forming a cluster requires all 3 voters");

@@ -1,4 +1,5 @@
-// Three processes that reach each other only through a broker: the leader dies, then the broker, and nothing is lost.
+// Three processes communicate only through a NATS broker. The leader or the broker fails, and no
+// acknowledged write may be lost.
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
 import { assert, expect, onTestFinished, test } from "vitest";
@@ -12,7 +13,7 @@ import { Workload } from "../../src/workload.ts";
 
 const withinMs = 30_000;
 
-/** A cluster over a broker of its own; no process of it runs yet. */
+/** Prepares a cluster with its own broker, but starts no node. */
 async function prepareNatsCluster() {
   const cluster = await Cluster.create({
     command: testedCommand,
@@ -61,7 +62,7 @@ test("over NATS, a killed leader and a killed broker cost no acknowledged write"
   expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
 });
 
-test("over NATS, a broker that sleeps and wakes under load costs no acknowledged write", async () => {
+test("over NATS, a broker that is paused and resumed under load costs no acknowledged write", async () => {
   const { broker, cluster, observer } = await prepareNatsCluster();
   await cluster.startAll();
   await observer.leader();

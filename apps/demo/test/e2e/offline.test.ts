@@ -1,4 +1,5 @@
-// No majority is left: one node's directory, or a saved snapshot, becomes a new cluster that real processes run.
+// Recovery after the loss of a majority, with real processes. The directory of one node, or a saved
+// snapshot, becomes a new cluster.
 import { createHash } from "node:crypto";
 import {
   existsSync,
@@ -17,7 +18,7 @@ import { until } from "../../src/wait.ts";
 import { ask, prepareCluster, quorate, variants } from "./harness.ts";
 
 const timeout = 120_000;
-/** A token counts microseconds. Only the raise of a restore can add this much during a test. */
+/** A token counts microseconds. During a test, only a restore can raise a token by this much. */
 const YEAR_OF_TOKENS = 365 * 86_400e6;
 const increments = "/v1/counters/hits/increments";
 
@@ -28,8 +29,9 @@ function temporary(): string {
 }
 
 /**
- * Every file with a hash of its content. Locks are sockets and come and go; SQLite moves what is in its write-ahead file
- * into the database whenever that is opened.
+ * Returns every file with a hash of its contents. Two kinds of files change without a write: locks
+ * are sockets that come and go, and SQLite moves its write-ahead log into the database whenever the
+ * database is opened.
  */
 function contentOf(directory: string): readonly string[] {
   const names = readdirSync(directory).filter((name) => !/lock|sqlite/.test(name));
@@ -45,7 +47,7 @@ function entriesOf(cluster: Cluster, id: string): Readonly<Record<string, object
   return JSON.parse(readFileSync(cluster.member(id).configFile, "utf8")).members;
 }
 
-/** Writes with a key until it is acknowledged. */
+/** Repeats an addition with the same idempotency key until it is acknowledged. */
 async function add(url: string, key: string): Promise<Readonly<Record<string, unknown>>> {
   return until({ what: "a write to be acknowledged", withinMs: 20_000 }, async () => {
     const headers = { "idempotency-key": key };

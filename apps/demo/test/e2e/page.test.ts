@@ -15,7 +15,7 @@ beforeAll(async () => {
   const { signal } = new AbortController();
   session = await Session.start({
     demo,
-    story: { tell: () => {} },
+    log: { write: () => {} },
     signal,
     onFailure: console.error,
   });
@@ -101,7 +101,7 @@ browserTest(
     await button(page, "n1–n2").click();
     await button(page, "Cut").press("Enter");
     await button(page, "Heal all cuts").waitFor();
-    expect(session.network.companionsOf("n1")).toEqual(["n1", "n3"]);
+    expect(session.network.connectedGroupOf("n1")).toEqual(["n1", "n3"]);
     await page.keyboard.press("q");
     await expectText(page, /Proving/);
     expect((await session.prove()).problems).toEqual([]);

@@ -1,4 +1,5 @@
-// A node under programs that manage processes: a log collector that hangs, and the workers of node:cluster.
+// Runs a node under programs that manage processes: a log collector that hangs, and the primary of
+// `node:cluster`.
 
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -41,7 +42,8 @@ test("a worker of node:cluster that cannot start ends with an error", async () =
     execArgv: nodeArgs.slice(0, -1),
     args: ["start", "--config", "missing.json"],
   };
-  const primary = `const cluster = require("node:cluster"); cluster.setupPrimary(${JSON.stringify(settings)});
+  const primary = `const cluster = require("node:cluster");
+    cluster.setupPrimary(${JSON.stringify(settings)});
     cluster.fork().on("exit", (code) => process.exit(code === 0 ? 99 : code));`;
   const child = spawn(node, ["--eval", primary], { stdio: ["ignore", "ignore", "pipe"] });
   onTestFinished(() => void child.kill("SIGKILL"));
@@ -54,6 +56,6 @@ function fill(descriptor: number): void {
   try {
     for (;;) writeSync(descriptor, "x".repeat(512));
   } catch {
-    // Full.
+    // The pipe is full.
   }
 }

@@ -1,5 +1,5 @@
-// A node whose files are damaged or have lost what it had acknowledged stops, is rebuilt from the others when it is told to,
-// and nothing is lost.
+// A node must stop if its files are damaged or lack entries that it has acknowledged. On request,
+// it is rebuilt from the other nodes, and no write is lost.
 
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -39,7 +39,7 @@ describe.each(transports("tcp"))("over %s, a node with a flipped bit in its log"
     await acknowledge(ledger, 50);
     await toBeVoter({ cluster, observer }, victim);
 
-    // Its vote counts: with it, either of the others can be spared.
+    // The rebuilt node votes again, so the cluster survives the loss of either other node.
     const other = cluster.members.find(({ id }) => id !== victim)?.id ?? "";
     await cluster.kill(other);
     await acknowledge(ledger, 50);
@@ -50,10 +50,11 @@ describe.each(transports("tcp"))("over %s, a node with a flipped bit in its log"
 });
 
 describe("flipped bits on two nodes of three", () => {
-  test("stop both with a text that says what is left to do, the third serves what it has, and nothing is lost", async () => {
+  test("stop both with a hint on what to do, the third serves stale reads, and nothing is lost", async () => {
     const { cluster, observer, client } = await startCluster();
-    for (let count = 1; count <= 30; count += 1)
+    for (let count = 1; count <= 30; count += 1) {
       await client.call.counters.add({ name: "hits", by: 1 });
+    }
     const [first = "", second = "", third = ""] = cluster.members.map(({ id }) => id);
     await observer.applied((await observer.leader()).commitIndex, [third]);
     const files = [first, second].map((id) =>
@@ -64,11 +65,13 @@ describe("flipped bits on two nodes of three", () => {
     files.forEach(flipBit);
     const damaged = files.map((file) => readFileSync(file));
 
-    for (const id of [first, second])
+    for (const id of [first, second]) {
       changeStorage(cluster.member(id).configFile, { onCorruption: "rebuild" });
+    }
     const refused = [first, second].map((id) => cluster.launch(id));
-    for (const { exited } of refused)
+    for (const { exited } of refused) {
       await expect(exited).resolves.toEqual({ code: 1, signal: null });
+    }
     for (const { output } of refused) {
       expect(output).toContain("QUORATE_REBUILD_IMPOSSIBLE");
       expect(output).toContain("requires 2 of 3 nodes with intact files");
@@ -79,7 +82,8 @@ describe("flipped bits on two nodes of three", () => {
     }
     expect(files.map((file) => readFileSync(file))).toEqual(damaged);
 
-    // The third makes no quorum of itself: it leads nobody, takes nothing, and serves what may be old.
+    // The third node alone is no quorum. It does not lead, accepts no writes, and serves only stale
+    // reads.
     const { url } = cluster.member(third);
     expect((await ask(url, "/v1/status")).body).toMatchObject({ leader: null });
     const write = await ask(url, "/v1/counters/hits/increments", {
@@ -93,7 +97,7 @@ describe("flipped bits on two nodes of three", () => {
     const stale = await ask(url, "/v1/counters/hits?consistency=stale");
     expect(stale.body).toMatchObject({ value: 30 });
 
-    // With one of the two intact after all, there is a majority, and it takes the other one back.
+    // Repair one of the two nodes. That restores a majority, which readmits the other node.
     writeFileSync(files[0] ?? "", intact[0] ?? "");
     await cluster.start(first);
     const rebuilt = await cluster.start(second);
@@ -121,10 +125,12 @@ describe("a node whose directory was replaced by an older copy of itself", () =>
     await cluster.start("n2");
     await observer.settled((await observer.leader()).commitIndex);
 
-    // Acknowledged by n1 and n2 alone, which n2 then forgets. With n3 it would make a majority that has none of it.
+    // Only n1 and n2 store these writes, and n2 then loses them. Together, n2 and n3 would be a
+    // majority without the writes.
     await cluster.kill("n3");
-    for (let count = 1; count <= 20; count += 1)
+    for (let count = 1; count <= 20; count += 1) {
       await client.call.counters.add({ name: "hits", by: 1 });
+    }
     await Promise.all([cluster.kill("n1"), cluster.kill("n2")]);
     const putBack = (): void => {
       rmSync(data, { recursive: true });
@@ -171,7 +177,7 @@ async function acknowledge(ledger: Ledger, count: number): Promise<void> {
   );
 }
 
-/** In the middle of what was written. */
+/** Flips a bit in the middle of the written part of a file. */
 function flipBit(file: string): void {
   const bytes = readFileSync(file);
   let end = bytes.length;

@@ -1,4 +1,4 @@
-// Starts that must not succeed: they end at once, with a code and a text that says what to do.
+// Starts that must fail. Each exits at once, with an error code and a hint on what to do.
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -18,7 +18,7 @@ function launchChanged(
 ): NodeProcess {
   const { configFile } = cluster.member(id);
   const changedFile = `${configFile}.changed.json`;
-  // Written by the cluster as one JSON object.
+  // `Cluster` wrote this file, so it contains one JSON object.
   writeFileSync(
     changedFile,
     JSON.stringify(change(JSON.parse(readFileSync(configFile, "utf8")) as Config)),
@@ -96,7 +96,7 @@ describe("a start is refused", () => {
   });
 });
 
-test("a node of another cluster at a member's address is kept out and disturbs nobody", async () => {
+test("a node of another cluster at a member's address is rejected and does not disturb the cluster", async () => {
   const { cluster, client, observer } = await startCluster(3);
   await observer.leader();
   await cluster.kill("n3");

@@ -1,4 +1,5 @@
-// A cluster moves from one transport to another and back, node by node, under load, and loses nothing.
+// A cluster moves from one transport to another and back, node by node, under load, and loses
+// nothing.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,7 +14,7 @@ import { others, startCluster, variants } from "./harness.ts";
 
 const withinMs = 30_000;
 
-/** What the configuration of each node says about its transport. */
+/** Returns the key `transport` of a node's configuration. */
 type TransportOf = (id: string) => object;
 
 const plain: TransportOf = () => ({ type: "tcp" });

@@ -1,4 +1,4 @@
-// Messages between nodes in one line each, with the names that the core gives them.
+// Describes each message between nodes in one line, under the type name that the core uses.
 
 import type { Message } from "@quorate/contracts";
 import type { Line } from "./report.ts";
@@ -9,65 +9,76 @@ export function describeMessage(message: Message): Line {
     message.type === "heartbeatRequest" || message.type === "heartbeatResponse"
       ? "heartbeat"
       : "message";
-  return { kind, text: `${message.from} → ${message.to}: ${whatItSays(message)}` };
+  return { kind, text: `${message.from} → ${message.to}: ${describeContents(message)}` };
 }
 
-function whatItSays(message: Message): string {
-  const { term } = message;
+function describeContents(message: Message): string {
+  const heading = `${message.type} in term ${message.term}`;
   switch (message.type) {
     case "preVoteRequest":
-      return `preVoteRequest for term ${message.campaignTerm}, log ends at ${place(message.lastLogIndex, message.lastLogTerm)}`;
+      return `preVoteRequest for term ${message.campaignTerm}, ${describeLogEnd(message)}`;
     case "preVoteResponse":
-      return `preVoteResponse for term ${message.campaignTerm}: ${verdict(message)}`;
+      return `preVoteResponse for term ${message.campaignTerm}: ${describeVote(message)}`;
     case "voteRequest":
-      return `voteRequest in term ${term}, log ends at ${place(message.lastLogIndex, message.lastLogTerm)}`;
+      return `${heading}, ${describeLogEnd(message)}`;
     case "voteResponse":
-      return `voteResponse in term ${term}: ${verdict(message)}`;
-    case "appendRequest":
-      return `appendRequest in term ${term}: ${entriesOf(message)} after ${place(message.prevLogIndex, message.prevLogTerm)}, committed ${message.leaderCommit}`;
-    case "appendResponse":
-      return message.accepted
-        ? `appendResponse in term ${term}: has everything up to ${message.matchIndex}`
-        : `appendResponse in term ${term}: does not have ${message.prevLogIndex}, try ${place(message.hintIndex, message.hintTerm)}`;
+      return `${heading}: ${describeVote(message)}`;
+    case "appendRequest": {
+      const entries = describeEntries(message);
+      const previous = describePosition(message.prevLogIndex, message.prevLogTerm);
+      return `${heading}: ${entries} after ${previous}, committed ${message.leaderCommit}`;
+    }
+    case "appendResponse": {
+      if (message.accepted) return `${heading}: has everything up to ${message.matchIndex}`;
+      const hint = describePosition(message.hintIndex, message.hintTerm);
+      return `${heading}: does not have ${message.prevLogIndex}, try ${hint}`;
+    }
     case "heartbeatRequest":
-      return `heartbeatRequest in term ${term}, committed ${message.commitIndex}`;
+      return `${heading}, committed ${message.commitIndex}`;
     case "heartbeatResponse":
-      return `heartbeatResponse in term ${term}`;
+      return heading;
     case "timeoutNow":
-      return `timeoutNow in term ${term}: start an election at once`;
-    case "snapshotRequest":
-      return `snapshotRequest in term ${term}: up to ${place(message.lastIncludedIndex, message.lastIncludedTerm)}, ${message.data.byteLength} bytes from ${message.offsetBytes} of ${message.sizeBytes}`;
-    case "snapshotResponse":
-      return `snapshotResponse in term ${term}: ${message.receivedBytes} bytes of the one up to ${message.lastIncludedIndex}`;
+      return `${heading}: start an election at once`;
+    case "snapshotRequest": {
+      const { data, offsetBytes, sizeBytes } = message;
+      const last = describePosition(message.lastIncludedIndex, message.lastIncludedTerm);
+      const chunk = `${data.byteLength} bytes from ${offsetBytes} of ${sizeBytes}`;
+      return `${heading}: up to ${last}, ${chunk}`;
+    }
+    case "snapshotResponse": {
+      const { receivedBytes, lastIncludedIndex } = message;
+      return `${heading}: has ${receivedBytes} bytes of the snapshot up to ${lastIncludedIndex}`;
+    }
     case "readIndexRequest":
-      return `readIndexRequest ${message.requestId} in term ${term}`;
-    case "readIndexResponse":
-      return `readIndexResponse ${message.requestId} in term ${term}: ${message.index === undefined ? "no index" : `index ${message.index}`}`;
+      return `readIndexRequest ${message.requestId} in term ${message.term}`;
+    case "readIndexResponse": {
+      const index = message.index === undefined ? "no index" : `index ${message.index}`;
+      return `readIndexResponse ${message.requestId} in term ${message.term}: ${index}`;
+    }
     case "callRequest":
     case "callResponse":
       return `${message.type} ${message.requestId}: ${message.data.byteLength} bytes`;
     case "hello":
-      return "hello: my cluster id, my store and my address";
+      return "hello with the sender's cluster id, store and address";
   }
 }
 
-/** A position in the log as index and term. */
-function place(index: number, term: number): string {
+function describePosition(index: number, term: number): string {
   return index === 0 ? "the beginning" : `${index} of term ${term}`;
 }
 
-function verdict({
-  granted,
-  reason,
-}: {
-  readonly granted: boolean;
-  readonly reason?: string;
-}): string {
-  return granted ? "yes" : `no${reason === undefined ? "" : ` (${reason})`}`;
+function describeLogEnd(log: { lastLogIndex: number; lastLogTerm: number }): string {
+  return `log ends at ${describePosition(log.lastLogIndex, log.lastLogTerm)}`;
 }
 
-function entriesOf({ entries }: Extract<Message, { readonly type: "appendRequest" }>): string {
-  const [first, last] = [entries[0], entries.at(-1)];
-  if (first === undefined || last === undefined) return "nothing";
+function describeVote({ granted, reason }: { granted: boolean; reason?: string }): string {
+  if (granted) return "yes";
+  return reason === undefined ? "no" : `no (${reason})`;
+}
+
+function describeEntries({ entries }: Extract<Message, { type: "appendRequest" }>): string {
+  const first = entries[0];
+  const last = entries.at(-1);
+  if (first === undefined || last === undefined) return "no entries";
   return first === last ? `entry ${first.index}` : `entries ${first.index} to ${last.index}`;
 }

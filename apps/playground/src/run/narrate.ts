@@ -1,11 +1,14 @@
-// Turns a step of the simulator into readable lines: the event, and the changes that it caused in the nodes.
+// Turns a step of the simulator into readable lines: the event, and the changes that it caused in
+// the nodes.
 
 import type { NodeView, SimulationStep, StepEvent } from "@quorate/simulator";
 import { describeAction } from "./describe-action.ts";
 import { describeMessage } from "./describe-message.ts";
 import type { Line, ShownStep } from "./report.ts";
 
-/** Returns the step with its lines of text. `before`: the nodes after the previous step. */
+/**
+ * Describes a step in lines of text. `before` is the state of the nodes after the previous step.
+ */
 export function narrate(
   { atMs, events, nodes }: SimulationStep,
   before: readonly NodeView[],
@@ -14,22 +17,24 @@ export function narrate(
     const previous = before[position];
     return previous === undefined || previous === node ? [] : changesOf(previous, node);
   });
-  // The simulator records a fault after its immediate effects; as the cause, it comes first here.
-  const told = events.toSorted((a, b) => Number(b.type === "fault") - Number(a.type === "fault"));
+  // The simulator records a fault after its immediate effects. A reader expects the cause first.
+  const faults = events.filter((event) => event.type === "fault");
+  const others = events.filter((event) => event.type !== "fault");
+  const eventLines = [...faults, ...others].map(lineOf);
   const messages = events.filter((event) => event.type === "message");
   const arrows = messages.map(({ message: { from, to } }) => ({ from, to }));
-  return { atMs, lines: [...told.map(lineOf), ...changes], arrows, nodes };
+  return { atMs, lines: [...eventLines, ...changes], arrows, nodes };
 }
 
-/** Whether a reader who skips ahead stops at this step: a fault, or a change of role. */
+/** Whether a step has a fault, a violation, or a change in the role or condition of a node. */
 export function isLandmark({ lines }: ShownStep): boolean {
   return lines.some(
     ({ kind }) => kind === "fault" || kind === "role" || kind === "node" || kind === "broken",
   );
 }
 
-/** Whether nothing happens but what happens all the time. */
-export function isRoutine({ lines }: ShownStep): boolean {
+/** Whether a step consists only of heartbeats. */
+export function isHeartbeatOnly({ lines }: ShownStep): boolean {
   return lines.every(({ kind }) => kind === "heartbeat");
 }
 
@@ -54,9 +59,12 @@ function lineOf(event: StepEvent): Line {
         text: `A client asks ${event.nodeId}: ${event.call} (operation ${event.operation})`,
       };
     case "ok":
-      return { kind: "client", text: `${event.client} is answered${at}` };
+      return { kind: "client", text: `${event.client} gets its result${at}` };
     case "fail":
-      return { kind: "client", text: `${event.client} is answered: the comparison failed${at}` };
+      return {
+        kind: "client",
+        text: `${event.client} gets its result: the comparison failed${at}`,
+      };
     case "info":
       return {
         kind: "client",
@@ -67,19 +75,22 @@ function lineOf(event: StepEvent): Line {
   }
 }
 
+/** Describes how a node changed in one step. */
 function changesOf(before: NodeView, now: NodeView): readonly Line[] {
   const { id, condition, term, votedFor, status, log } = now;
   const lines: Line[] = [];
-  const add = (kind: Line["kind"], text: string): void =>
-    void lines.push({ kind, text: `${id} ${text}` });
-  // There are events for the other conditions.
-  const conditions: Partial<Record<NodeView["condition"], string>> = {
-    paused: "is paused",
-    running: before.condition === "paused" ? "goes on" : "serves",
-    failed: "gives up: its disk has failed",
-    lost: "cannot come back as it is",
+  const add = (kind: Line["kind"], text: string): void => {
+    lines.push({ kind, text: `${id} ${text}` });
   };
-  if (condition !== before.condition && conditions[condition]) add("node", conditions[condition]);
+  // The other conditions have their own events, which `lineOf` describes.
+  const conditionTexts: Partial<Record<NodeView["condition"], string>> = {
+    paused: "is paused",
+    running: before.condition === "paused" ? "resumes" : "is running",
+    failed: "stops: its disk has failed",
+    lost: "cannot restart from its disk",
+  };
+  const conditionText = conditionTexts[condition];
+  if (condition !== before.condition && conditionText !== undefined) add("node", conditionText);
 
   const hasNewRole =
     status !== undefined && before.status !== undefined && status.role !== before.status.role;
@@ -91,21 +102,25 @@ function changesOf(before: NodeView, now: NodeView): readonly Line[] {
   const leaderId = status?.leaderId ?? id;
   if (leaderId !== id && leaderId !== before.status?.leaderId) add("log", `follows ${leaderId}`);
 
-  if (log.lastIndex < before.log.lastIndex)
+  if (log.lastIndex < before.log.lastIndex) {
     add("log", `removes entries from ${log.lastIndex + 1} on`);
+  }
   if (log.lastIndex > before.log.lastIndex) add("log", `has entries up to ${log.lastIndex}`);
-  if (log.base.index > before.log.base.index)
+  if (log.base.index > before.log.base.index) {
     add("log", `keeps a snapshot instead of entries up to ${log.base.index}`);
+  }
   if (status === undefined || before.status === undefined) return lines;
   const { commitIndex, lastApplied } = status;
-  if (commitIndex > before.status.commitIndex)
-    add("log", `knows entries up to ${commitIndex} to be committed`);
-  if (lastApplied > before.status.lastApplied)
+  if (commitIndex > before.status.commitIndex) {
+    add("log", `advances its commit index to ${commitIndex}`);
+  }
+  if (lastApplied > before.status.lastApplied) {
     add("log", `has applied entries up to ${lastApplied}`);
+  }
   return lines;
 }
 
-/** The role of a node in words, or its condition if it does not run. */
+/** Returns the role of a node, or its condition if the node is not running. */
 export function titleOf({ status, condition }: NodeView): string {
   return status === undefined || condition === "paused" ? condition : titleOfRole(status.role);
 }

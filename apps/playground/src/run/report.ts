@@ -1,4 +1,4 @@
-// Requests of the page to its worker, and the answers: plain data, because it crosses threads.
+// The messages between the page and its worker. They are plain data, because they cross threads.
 
 import type {
   NodeView,
@@ -8,15 +8,24 @@ import type {
   TimedAction,
 } from "@quorate/simulator";
 
-/** The options that a link or the form can set. State machine and workload are fixed in the worker. */
+/**
+ * The options that a link or the form can set. State machine and workload are fixed in the worker.
+ */
 export type RunOptions = Omit<
   SimulationOptions<never, unknown, unknown>,
   "stateMachine" | "workload" | "onStep"
 >;
 
-/** One line of the story. */
+/** One line of the event log. */
 export type Line = {
-  /** `heartbeat`: a routine message; `role`: a change of role or term; `log`: a change of log, commit index or state. */
+  /**
+   * Selects the symbol of the line, and whether stepping stops at it.
+   *
+   * - `node`: a node starts, stops or pauses.
+   * - `role`: a node changes its role.
+   * - `log`: any other change in a node, such as its term, vote, log or commit index.
+   * - `broken`: a property is violated.
+   */
   readonly kind: "message" | "heartbeat" | "client" | "fault" | "node" | "role" | "log" | "broken";
   readonly text: string;
 };
@@ -26,14 +35,14 @@ export type ShownStep = {
   /** Virtual time in ms. */
   readonly atMs: number;
   readonly lines: readonly Line[];
-  /** The messages that arrive. */
+  /** The messages that arrive in this step. */
   readonly arrows: readonly { readonly from: string; readonly to: string }[];
   readonly nodes: readonly NodeView[];
 };
 
 type Figures = "simulatedMs" | "recoveryMs" | "traceHash" | "committed" | "operations";
 
-/** How a run ended: every property held, or one is broken. */
+/** The result of a run: either every property held, or a property was violated. */
 export type Outcome =
   | ({ readonly type: "held" } & Pick<SimulationResult, Figures>)
   | {
@@ -43,20 +52,20 @@ export type Outcome =
       readonly atMs: number;
     };
 
-/** A run that was played to its end. */
+/** A simulation that has run to its end. */
 export type FinishedRun = {
   readonly outcome: Outcome;
-  /** Everything that decided it. */
+  /** The complete settings of the run, including those that the seed chose. */
   readonly settings: Settings;
   /** The injected faults with their times. */
   readonly script: readonly TimedAction[];
   readonly steps: readonly ShownStep[];
-  /** Steps before the first of `steps`, which were too many to keep. */
+  /** The number of steps that were dropped before the first of `steps`, to limit the memory. */
   readonly forgotten: number;
 };
 
 export type WorkerReport =
   | { readonly type: "running"; readonly atMs: number }
   | { readonly type: "finished"; readonly run: FinishedRun }
-  /** A link, or what was chosen, cannot be run. */
+  /** The link or the options are invalid, or the worker failed. */
   | { readonly type: "refused"; readonly message: string };

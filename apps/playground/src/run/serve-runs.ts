@@ -1,4 +1,5 @@
-// The worker's side: runs what the page asks for, keeps the story of it, and reports how it ended.
+// The code of the worker. It runs the simulation that the page requests, describes each step, and
+// reports the result.
 
 import {
   simulate,
@@ -14,13 +15,13 @@ const MAX_STEPS = 20_000;
 /** Interval of progress reports, in steps. */
 const PROGRESS_STEPS = 2_000;
 
-/** Code that a link can never bring along. */
+/** The options that are code, which a link cannot contain. */
 type Cluster<Query, Answer, Result> = Pick<
   SimulationOptions<Query, Answer, Result>,
   "stateMachine" | "workload"
 >;
 
-/** Waits for the one run that this worker is for. */
+/** Waits for the page to request a run. The page starts a new worker for each run. */
 export function serveRuns<Query, Answer, Result>(cluster: Cluster<Query, Answer, Result>): void {
   addEventListener(
     "message",
@@ -33,7 +34,10 @@ async function run<Query, Answer, Result>(
 ): Promise<void> {
   const steps: ShownStep[] = [];
   let forgotten = 0;
-  const forget = () => (forgotten += steps.splice(0, steps.length - MAX_STEPS).length);
+  const forget = (): void => {
+    const dropped = steps.splice(0, steps.length - MAX_STEPS);
+    forgotten += dropped.length;
+  };
   const latestNodes = () => steps.at(-1)?.nodes ?? [];
   const onStep = (step: SimulationStep): void => {
     steps.push(narrate(step, latestNodes()));
@@ -52,8 +56,10 @@ async function run<Query, Answer, Result>(
     const { simulatedMs, recoveryMs, traceHash, committed, operations } = result;
     finish({ type: "held", simulatedMs, recoveryMs, traceHash, committed, operations }, result);
   } catch (error) {
-    if (!(error instanceof SimulationFailure))
-      return send({ type: "refused", message: String(error) });
+    if (!(error instanceof SimulationFailure)) {
+      send({ type: "refused", message: String(error) });
+      return;
+    }
     const { property, finding, atMs } = error;
     const line = { kind: "broken", text: `${property} does not hold: ${finding}` } as const;
     steps.push({ atMs, lines: [line], arrows: [], nodes: latestNodes() });

@@ -1,4 +1,5 @@
-// The cluster in pictures: a ring for the step that is shown, and lanes for the roles over time. The logs have the same in words.
+// The two drawings of the cluster: a ring for the displayed step, and lanes for the roles over
+// time. The logs show the same facts as text.
 
 import { Lanes, Ring, type RingLink, type RingNode } from "@quorate/dashboard/views";
 import type { NodeView } from "@quorate/simulator";
@@ -30,14 +31,14 @@ function roleOf({ condition, status }: NodeView): RingNode["role"] {
   return status.role === "preCandidate" ? "candidate" : status.role;
 }
 
-/** The links that an action of the script has cut; all are whole again when the faults end. */
+/** Returns the links that the script has cut at `atMs`. All cuts heal when the faults end. */
 function cutAt({ script, settings }: FinishedRun, atMs: number): readonly RingLink[] {
   if (atMs >= settings.durationMs) return [];
   const names = script.flatMap((action) => {
     const cut = cutsOf(action);
-    return cut !== undefined && action.atMs <= atMs && atMs < action.atMs + cut.forMs
-      ? cut.links
-      : [];
+    if (cut === undefined) return [];
+    const isInForce = action.atMs <= atMs && atMs < action.atMs + cut.forMs;
+    return isInForce ? cut.links : [];
   });
   const cuts = endsOf([...new Set(names)]);
   return cuts.map(({ from, to, isBothWays }) => ({
@@ -48,7 +49,10 @@ function cutAt({ script, settings }: FinishedRun, atMs: number): readonly RingLi
   }));
 }
 
-/** The lanes of a run. For the keyboard there is the slider below; the log has the same in words. */
+/**
+ * The roles of the nodes during a run. A click goes to that time. Keyboard users have the slider
+ * for this.
+ */
 export function RunLanes({ playground, run }: RunProps): JSX.Element {
   const lanes = useMemo(() => lanesOf(run.steps), [run]);
   const fromMs = run.steps[0]?.atMs ?? 0;
@@ -73,6 +77,7 @@ export function RunLanes({ playground, run }: RunProps): JSX.Element {
   );
 }
 
+/** Returns each node's changes of role and term. */
 export function lanesOf(steps: readonly ShownStep[]) {
   return (steps[0]?.nodes ?? []).map(({ id }, position) => {
     const all = steps.flatMap(({ atMs, nodes }) => {

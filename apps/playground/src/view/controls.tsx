@@ -1,5 +1,4 @@
-// Controls to move through a run: by event, by important event, by time, or automatically. The slider shows the roles of the
-// nodes.
+// The controls that move through a run: buttons to step and to play, and a slider for the time.
 
 import type { JSX } from "preact";
 import type { RunProps } from "../playground.ts";
@@ -7,8 +6,8 @@ import { RunLanes } from "./cluster-view.tsx";
 import { exactMilliseconds } from "./milliseconds.ts";
 
 export function Controls({ playground, run }: RunProps): JSX.Element {
-  const { isPlaying, showsRoutine } = playground;
-  // Nothing moves by itself where the reader has asked for less motion.
+  const { isPlaying, showsHeartbeats } = playground;
+  // There is no play button if the system requests reduced motion.
   const mayPlay = !matchMedia("(prefers-reduced-motion: reduce)").matches;
   return (
     <div class="controls">
@@ -35,8 +34,8 @@ export function Controls({ playground, run }: RunProps): JSX.Element {
         <label class="routine">
           <input
             type="checkbox"
-            checked={showsRoutine}
-            onChange={() => (showsRoutine.value = !showsRoutine.value)}
+            checked={showsHeartbeats}
+            onChange={() => (showsHeartbeats.value = !showsHeartbeats.value)}
           />{" "}
           stop at heartbeats too
         </label>
@@ -44,8 +43,8 @@ export function Controls({ playground, run }: RunProps): JSX.Element {
       <RunLanes playground={playground} run={run} />
       <Slider playground={playground} run={run} />
       <p class="keys">
-        Keys: <kbd>←</kbd> <kbd>→</kbd> event, <kbd>Shift</kbd> with them fault or change of role,{" "}
-        <kbd>Home</kbd> <kbd>End</kbd>, <kbd>Space</kbd> play
+        Keys: <kbd>←</kbd> <kbd>→</kbd> step, with <kbd>Shift</kbd> to the next fault or change of
+        role, <kbd>Home</kbd> <kbd>End</kbd>, <kbd>Space</kbd> play
       </p>
     </div>
   );
@@ -91,7 +90,7 @@ function Slider({ playground, run }: RunProps): JSX.Element {
         value={atMs}
         onInput={(event) => playground.seekTime(event.currentTarget.valueAsNumber)}
       />
-      {/* The slider has said it. */}
+      {/* A screen reader already gets this text from the slider. */}
       <p aria-hidden="true">
         <b>{exactMilliseconds(atMs)}</b> <span>{place}</span>
       </p>

@@ -1,14 +1,14 @@
-// Every event as text: the step that is shown, those around it, and all of them as a file.
+// The events as text: the displayed step, a list of the steps around it, and a file with all steps.
 
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { RunProps } from "../playground.ts";
-import { isRoutine } from "../run/narrate.ts";
+import { isHeartbeatOnly } from "../run/narrate.ts";
 import type { FinishedRun, Line, ShownStep } from "../run/report.ts";
 import { exactMilliseconds } from "./milliseconds.ts";
 import { Sign } from "./outcome-view.tsx";
 
-/** How many steps are listed before and after the one that is shown. */
+/** How many steps are listed on each side of the displayed step. */
 const AROUND = 40;
 
 const signs: Readonly<Record<Line["kind"], string>> = {
@@ -22,7 +22,7 @@ const signs: Readonly<Record<Line["kind"], string>> = {
   broken: "✗",
 };
 
-/** The step that is shown: the same for the eye and for a screen reader. */
+/** The lines of the displayed step. A screen reader announces them, except during playback. */
 export function StepView({ playground, run }: RunProps): JSX.Element {
   const isFirst = playground.position.value === 0;
   return (
@@ -32,7 +32,7 @@ export function StepView({ playground, run }: RunProps): JSX.Element {
       aria-live={playground.isPlaying.value ? "off" : "polite"}
       aria-label="This step"
     >
-      {isFirst && run.forgotten > 0 && <p>{run.forgotten} earlier steps were too many to keep.</p>}
+      {isFirst && run.forgotten > 0 && <p>{run.forgotten} earlier steps were dropped.</p>}
       <ul>
         {playground.step.value?.lines.map(({ kind, text }, position) => (
           <li key={position} class={kind}>
@@ -47,9 +47,9 @@ export function StepView({ playground, run }: RunProps): JSX.Element {
 export function EventLog({ playground, run }: RunProps): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
   const position = playground.position.value;
-  const showsRoutine = playground.showsRoutine.value;
+  const showsHeartbeats = playground.showsHeartbeats.value;
   const isListed = (step: ShownStep, place: number) =>
-    place === position || showsRoutine || !isRoutine(step);
+    place === position || showsHeartbeats || !isHeartbeatOnly(step);
   const all = run.steps
     .map((step, place) => ({ step, place }))
     .filter(({ step, place }) => isListed(step, place));
@@ -57,13 +57,14 @@ export function EventLog({ playground, run }: RunProps): JSX.Element {
   const listed = all.slice(Math.max(0, middle - AROUND), middle + AROUND + 1);
   useEffect(() => {
     const current = list.current?.querySelector<HTMLElement>("[aria-current]");
-    if (list.current && current)
+    if (list.current && current) {
       list.current.scrollTop = current.offsetTop - list.current.clientHeight / 2;
-  }, [position, showsRoutine]);
+    }
+  }, [position, showsHeartbeats]);
   return (
     <section class="log" aria-label="Log">
       <h3>Log</h3>
-      {/* It scrolls, so it takes the focus. */}
+      {/* The list can take the focus, so that the keyboard can scroll it. */}
       <ol ref={list} tabIndex={0} aria-label="Events around this step">
         {listed.map(({ step, place }) => (
           <li key={place} aria-current={place === position ? "step" : undefined}>
@@ -90,9 +91,9 @@ function save({ steps, settings }: FinishedRun): void {
     each.map(({ text }) => `${exactMilliseconds(atMs).padStart(14)}  ${text}`),
   );
   const url = URL.createObjectURL(new Blob([`${lines.join("\n")}\n`], { type: "text/plain" }));
-  Object.assign(document.createElement("a"), {
-    href: url,
-    download: `quorate-seed-${settings.seed}.txt`,
-  }).click();
+  const link = document.createElement("a");
+  link.href = url;
+  link.download = `quorate-seed-${settings.seed}.txt`;
+  link.click();
   URL.revokeObjectURL(url);
 }

@@ -2,13 +2,16 @@
 
 import type { FaultKind, FaultOptions } from "@quorate/simulator";
 
-/** All kinds by what they hit, with a name for each; without `upgrade`, because the page has one version of the code. */
+/**
+ * The label of each kind of fault, grouped by what the fault affects. `upgrade` is missing, because
+ * the page has only one version of the code.
+ */
 export const faultGroups: Readonly<Record<string, Partial<Readonly<Record<FaultKind, string>>>>> = {
   Messages: {
     loss: "lost",
-    duplicate: "doubled",
-    replay: "old ones again",
-    delay: "late",
+    duplicate: "duplicated",
+    replay: "replayed",
+    delay: "delayed",
     hold: "held until the receiver changes",
   },
   Links: {
@@ -23,7 +26,7 @@ export const faultGroups: Readonly<Record<string, Partial<Readonly<Record<FaultK
     crash: "crash",
     crashMidTurn: "crash in the middle of a step",
     crashAll: "all crash at once",
-    pause: "stand still",
+    pause: "pause",
     suspend: "machine suspended",
     applyError: "state machine throws",
     wrongCluster: "wrong cluster name",
@@ -48,21 +51,23 @@ export const faultGroups: Readonly<Record<string, Partial<Readonly<Record<FaultK
     oldCopy: "older copy",
     foreignStore: "of another cluster",
     clonedStore: "of another member",
-    revert: "set back with memory",
+    revert: "reverted with memory",
     wipeFounders: "all founders lost",
     recover: "recovered as a new cluster",
   },
 };
 
-/** Describes the faults that are injected at random during the whole run; they are in no script. */
+/**
+ * Describes the faults that are injected at random throughout a run. The script does not list them.
+ */
 export function ambientFaults(faults: FaultOptions): readonly string[] {
   const { loss, duplicate, replay, delay, clockDrift, slowLoop, slowFlush, lateReport } = faults;
   const { slowApply, slowInstall } = faults;
-  const said: readonly (readonly [number, string])[] = [
+  const descriptions: readonly (readonly [strength: number, text: string])[] = [
     [loss, `${percent(loss)} of messages lost`],
-    [duplicate, `${percent(duplicate)} doubled`],
-    [replay, `${percent(replay)} with an old one again`],
-    [delay, `${percent(delay)} late`],
+    [duplicate, `${percent(duplicate)} duplicated`],
+    [replay, `${percent(replay)} replayed`],
+    [delay, `${percent(delay)} delayed`],
     [clockDrift, `clocks up to ${percent(clockDrift)} off`],
     [slowLoop, `event loops up to ${slowLoop} ms late`],
     [slowApply, `${percent(slowApply)} of batches are applied slowly`],
@@ -70,7 +75,7 @@ export function ambientFaults(faults: FaultOptions): readonly string[] {
     [slowFlush, `${percent(slowFlush)} of disk flushes slow`],
     [lateReport, `${percent(lateReport)} reported late`],
   ];
-  return said.filter(([strength]) => strength > 0).map(([, words]) => words);
+  return descriptions.filter(([strength]) => strength > 0).map(([, text]) => text);
 }
 
 function percent(share: number): string {

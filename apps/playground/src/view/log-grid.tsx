@@ -1,5 +1,6 @@
-// All logs side by side: rows are nodes, columns are indexes, a cell shows its entry's term by number and colour; it is filled
-// once its node knows it to be committed, and has a dot once it is applied.
+// The logs of all nodes as a table, with a row for each node and a column for each index. A cell
+// shows the term of its entry as a number and a colour. The cell is filled once the node's commit
+// index covers the entry, and gets a dot once the entry is applied.
 
 import type { NodeView } from "@quorate/simulator";
 import type { JSX } from "preact";
@@ -7,7 +8,7 @@ import { useEffect, useRef } from "preact/hooks";
 import type { PageProps } from "../playground.ts";
 import { titleOf } from "../run/narrate.ts";
 
-/** How many indexes are shown: the latest. */
+/** How many of the latest indexes are shown. */
 const COLUMNS = 24;
 
 /** The logs of all nodes in the step that is shown. */
@@ -20,7 +21,7 @@ export function LogGrid({ playground }: PageProps): JSX.Element {
     (_, offset) => firstIndex + offset,
   );
   const table = useRef<HTMLDivElement>(null);
-  // Where not all fit, the latest are seen first.
+  // If the table is too wide, scroll to the latest entries.
   useEffect(() => table.current?.scrollTo({ left: table.current.scrollWidth }), [lastIndex]);
   return (
     <section class="grid" aria-label="Nodes and logs">
@@ -58,9 +59,9 @@ export function LogGrid({ playground }: PageProps): JSX.Element {
         </table>
       </div>
       <p class="legend">
-        <Sample kind="committed" /> committed entry of term 2, as this node knows <Sample kind="" />{" "}
-        not known to be committed <Sample kind="committed applied" /> with a dot: applied{" "}
-        <Sample kind="snapshot" /> in a snapshot
+        <Sample kind="committed" /> entry of term 2 that is committed on this node{" "}
+        <Sample kind="" /> not known to be committed <Sample kind="committed applied" /> with a dot:
+        applied <Sample kind="snapshot" /> in a snapshot
       </p>
     </section>
   );
@@ -86,9 +87,10 @@ function entryAt({ log, status }: NodeView, index: number): JSX.Element | undefi
   if (index > log.lastIndex || term === undefined) return undefined;
   const isCommitted = index <= (status?.commitIndex ?? 0);
   const isApplied = index <= (status?.lastApplied ?? 0);
-  const state = `${isCommitted ? "committed" : "not known to be committed"}${isApplied ? ", applied" : ""}`;
+  const commitState = isCommitted ? "committed" : "not known to be committed";
+  const state = isApplied ? `${commitState}, applied` : commitState;
   const kind = `entry${isCommitted ? " committed" : ""}${isApplied ? " applied" : ""}`;
-  // Neighbouring terms get distant hues.
+  // Each term turns the hue by the golden angle, so that consecutive terms get distinct colours.
   const hue = (200 + term * 137.5) % 360;
   const colour = `light-dark(oklch(0.82 0.09 ${hue}), oklch(0.45 0.08 ${hue}))`;
   return (

@@ -1,4 +1,5 @@
-// The outcome of the run: running, refused, held or broken; in words and with a sign, never by colour alone.
+// Shows whether the run is in progress, was refused, passed or failed. Text and a symbol carry the
+// result, so that it does not depend on colour.
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
@@ -10,7 +11,8 @@ import { milliseconds } from "./milliseconds.ts";
 export function OutcomeView({ playground }: PageProps): JSX.Element {
   const place = useRef<HTMLDivElement>(null);
   const phase = playground.phase.value;
-  // A run can be started from the end of the page: move view and focus to its outcome, where Space plays it.
+  // The form that starts a run is at the end of the page. Move the view and the focus up to the
+  // result, where Space plays the run.
   useLayoutEffect(() => {
     if (phase.type !== "idle") place.current?.focus();
   }, [phase.type]);
@@ -34,9 +36,9 @@ export function OutcomeView({ playground }: PageProps): JSX.Element {
         <div class={`outcome ${phase.run.outcome.type}`}>
           {verdictOf(phase.run.outcome)}
           <p class="note">
-            Seed {phase.run.settings.seed}, with the state machine of this page, which is{" "}
-            <code>registers()</code>. A failure that comes from another state machine needs that
-            one: run the test that printed the link.
+            Seed {phase.run.settings.seed}. This page always runs the state machine{" "}
+            <code>registers()</code>. To reproduce a failure of another state machine, run the test
+            that printed the link.
           </p>
           <CopyLink playground={playground} />
         </div>
@@ -53,8 +55,9 @@ function verdictOf(outcome: Outcome): JSX.Element {
   const { committed, simulatedMs, recoveryMs, operations, traceHash } = outcome;
   const text = [
     `${committed} entries committed in ${milliseconds(simulatedMs)}; `,
-    `${operations.ok} of ${operations.invoked} operations answered, ${operations.unknown} with unknown outcome; `,
-    `served again ${milliseconds(recoveryMs)} after the last fault. Trace `,
+    `${operations.ok} of ${operations.invoked} operations answered, `,
+    `${operations.unknown} with unknown outcome; `,
+    `recovered ${milliseconds(recoveryMs)} after the last fault. Trace `,
     <code key="trace">{traceHash}</code>,
   ];
   return <Verdict sign="✓" title="Every property held" text={text} />;

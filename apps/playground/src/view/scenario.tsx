@@ -1,4 +1,5 @@
-// The inputs of a run: seed, cluster and faults. A view shows those of the current run, and a form chooses the next.
+// The inputs of a run: seed, cluster and faults. `ScenarioView` shows the inputs of the current
+// run, and `ScenarioForm` starts the next run.
 
 import { useSignal } from "@preact/signals";
 import {
@@ -15,7 +16,10 @@ import type { FinishedRun, RunOptions } from "../run/report.ts";
 import { ambientFaults, faultGroups } from "./fault-words.ts";
 import { milliseconds } from "./milliseconds.ts";
 
-/** With seed 34, n3 leads the three nodes; the faults begin after its election. */
+/**
+ * The settings that all examples share. With seed 34, n3 wins the first election before any fault
+ * begins.
+ */
 const calm = {
   seed: 34,
   nodes: 3,
@@ -28,7 +32,7 @@ const calm = {
 const crash = { fault: "crash", node: "n3" } as const;
 const isolation = { fault: "isolate", links: ["n1>n3", "n3>n1", "n2>n3", "n3>n2"] } as const;
 
-/** Small runs to begin with, each about one thing. */
+/** Short runs for a first visit. Each shows one behaviour. */
 const examples: Readonly<Record<string, Partial<RunOptions>>> = {
   "A first election": { durationMs: 1000 },
   "The leader crashes": { durationMs: 3000, script: [{ ...crash, downMs: 1000, atMs: 1000 }] },
@@ -62,8 +66,8 @@ export function ScenarioForm({ playground }: PageProps): JSX.Element {
     <section class="choose" aria-label="Run a cluster">
       <h2>{playground.phase.value.type === "finished" ? "Run another" : "Run a cluster"}</h2>
       <p class="note">
-        An example, or a seed of your own. A link that a failed simulation has printed opens here
-        too.
+        Choose an example, or enter your own seed. You can also open the link that a failed
+        simulation prints.
       </p>
       <p class="examples">
         {Object.entries(examples).map(([title, options]) => (
@@ -161,10 +165,10 @@ export function ScenarioView({ run }: { readonly run: FinishedRun }): JSX.Elemen
 }
 
 function Script({ script }: { readonly script: readonly TimedAction[] }): JSX.Element {
-  if (script.length === 0) return <p>Nothing goes wrong at a certain time.</p>;
+  if (script.length === 0) return <p>No fault is scheduled.</p>;
   return (
     <details open={script.length <= 12}>
-      <summary>What goes wrong, and when ({script.length})</summary>
+      <summary>Scheduled faults ({script.length})</summary>
       <ol class="script">
         {script.map((action, position) => (
           <li key={position}>
@@ -197,7 +201,7 @@ function factsOf(settings: Settings): Readonly<Record<string, string>> {
     Nodes: `${nodes}${spares > 0 ? ` and ${spares} spare` : ""}`,
     Clients: `${clients}, each pausing up to ${milliseconds(thinkMs)}`,
     Time: `${milliseconds(durationMs)} with faults, then ${milliseconds(recoveryMs)} to recover`,
-    "All along": ambientFaults(faults).join("; ") || "nothing else goes wrong",
+    "Random faults": ambientFaults(faults).join("; ") || "none",
     Protocol: protocol.join(", "),
     Snapshots: snapshots
       ? `every ${snapshots.everyEntries} entries, ${snapshots.retainEntries} kept`

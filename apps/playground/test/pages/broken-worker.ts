@@ -1,4 +1,4 @@
-// A worker whose registers do not take over what a snapshot says.
+// A worker with a defect: its registers ignore a snapshot instead of restoring it.
 import { Registers, registers } from "@quorate/simulator";
 import { serveRuns } from "../../src/run/serve-runs.ts";
 

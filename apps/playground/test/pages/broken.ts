@@ -1,4 +1,4 @@
-// The playground as it is, with another worker.
+// The unchanged playground, with the defective worker.
 import { openPlayground } from "../../src/open-playground.tsx";
 
 openPlayground(

@@ -1,18 +1,22 @@
-// The page from top to bottom: whose view it is, the headline, the ring beside the reasons, and the last minute.
+// The layout of the page, from top to bottom: the header, the headline, the ring beside the
+// explanation of the election, and the last minute.
 
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { type Headline, headlineOf, leaderOf } from "../explain.ts";
 import type { Action, Picture } from "../picture.ts";
 import { Ring } from "../views/ring.tsx";
-import { countOf, numberOf } from "../words.ts";
+import { formatCount, formatNumber } from "../format.ts";
 import { LastMinute } from "./last-minute.tsx";
-import { act } from "./requests.ts";
+import { postAction } from "./requests.ts";
 import { linksOf, nodesOf } from "./ring-content.ts";
 import { timeOfDay, Why } from "./why.tsx";
 
-/** `failure` is the reason why the picture is outdated. */
-type Props = { readonly picture: Picture; readonly failure: string | undefined };
+type Props = {
+  readonly picture: Picture;
+  /** Why the latest request failed. If this is set, the picture is outdated. */
+  readonly failure: string | undefined;
+};
 
 export function ClusterPage({ picture, failure }: Props): JSX.Element {
   const [selected, select] = useState<string>();
@@ -22,7 +26,7 @@ export function ClusterPage({ picture, failure }: Props): JSX.Element {
   const run = ({ id }: Action): void => {
     setRefusal("");
     select(undefined);
-    act(id).catch((error: Error) => setRefusal(error.message));
+    postAction(id).catch((error: Error) => setRefusal(error.message));
   };
   useKeys(actions, run);
   const buttons = (isShown: (action: Action) => unknown) =>
@@ -81,12 +85,13 @@ export function ClusterPage({ picture, failure }: Props): JSX.Element {
   );
 }
 
+/** Runs an action when its key is pressed. */
 function useKeys(actions: readonly Action[], run: (action: Action) => void): void {
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
+      if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
       const action = actions.find(({ key }) => key === event.key);
-      if (action !== undefined && !(event.ctrlKey || event.metaKey || event.altKey || event.repeat))
-        run(action);
+      if (action !== undefined) run(action);
     };
     addEventListener("keydown", onKey);
     return () => removeEventListener("keydown", onKey);
@@ -132,13 +137,13 @@ function Summary({ picture, failure }: Props) {
       </div>
       {demo === undefined ? (
         <p class="soft">
-          <strong>{countOf(total, "entry", "entries")}</strong> committed to the log
+          <strong>{formatCount(total, "entry", "entries")}</strong> committed to the log
         </p>
       ) : (
         <p class="soft">
-          <strong>{countOf(total, "write")}</strong> acknowledged ·{" "}
+          <strong>{formatCount(total, "write")}</strong> acknowledged ·{" "}
           <b class={demo.lost + demo.doubled === 0 ? "good" : "bad"}>
-            {numberOf(demo.lost)} lost · {numberOf(demo.doubled)} doubled
+            {formatNumber(demo.lost)} lost · {formatNumber(demo.doubled)} doubled
           </b>
           {demo.verdict === undefined && " so far"}
         </p>
@@ -147,6 +152,7 @@ function Summary({ picture, failure }: Props) {
   );
 }
 
+/** Links to the pages of the other reachable nodes. */
 function OtherViews({ picture: { viewer, members } }: Pick<Props, "picture">) {
   if (viewer === undefined) return null;
   const others = members.filter(({ url = "", role }) => /^https?:/.test(url) && role !== "away");

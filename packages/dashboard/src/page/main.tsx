@@ -1,9 +1,10 @@
-// The entry of the page: polls its server, asks for a token if the server requires one, and renders each picture.
+// The entry point of the page in the browser. It polls the server, asks for a token if the server
+// requires a token, and renders each picture.
 
 import { render } from "preact";
 import type { Picture } from "../picture.ts";
 import { ClusterPage } from "./cluster-page.tsx";
-import { readDemo, readNode, Refusal, token } from "./requests.ts";
+import { readDemo, readNode, ResponseError, token } from "./requests.ts";
 
 const isDemo = document.body.dataset["source"] === "demo";
 const POLL_MS = isDemo ? 100 : 250;
@@ -16,15 +17,19 @@ async function poll(): Promise<void> {
   try {
     picture = await (isDemo ? readDemo() : readNode());
   } catch (error) {
-    if (error instanceof Refusal && error.status === 401)
-      return render(<TokenForm />, document.body);
-    failure = error instanceof Refusal ? error.message : "The server does not respond.";
+    if (error instanceof ResponseError && error.status === 401) {
+      render(<TokenForm />, document.body);
+      return;
+    }
+    failure = error instanceof ResponseError ? error.message : "The server does not respond.";
   }
-  if (picture === undefined)
+  if (picture === undefined) {
     render(<main class="entrance">{failure} Trying again …</main>, document.body);
-  else render(<ClusterPage picture={picture} failure={failure} />, document.body);
-  if (picture?.demo?.verdict === undefined)
-    setTimeout(() => void poll(), failure === undefined ? POLL_MS : RETRY_MS);
+  } else {
+    render(<ClusterPage picture={picture} failure={failure} />, document.body);
+  }
+  const hasEnded = picture?.demo?.verdict !== undefined;
+  if (!hasEnded) setTimeout(() => void poll(), failure === undefined ? POLL_MS : RETRY_MS);
 }
 
 function TokenForm() {
@@ -41,8 +46,8 @@ function TokenForm() {
         <h1>Enter a token</h1>
         <p class="soft">
           {isDemo
-            ? "It is part of the address that the demo printed."
-            : "This cluster requires one. The role read is enough."}{" "}
+            ? "The token is part of the address that the demo printed."
+            : "This cluster requires a token. The role read is enough."}{" "}
           The token is stored until you close this tab.
         </p>
         <input
@@ -63,7 +68,8 @@ function TokenForm() {
   );
 }
 
-// The demo prints an address with the token of its run. Tokens of real clusters do not belong in addresses.
+// Only the demo's token is read from the address. The token of a real cluster would end up in the
+// browser's history and in the logs of proxies.
 const printed = isDemo ? new URLSearchParams(location.search).get("token") : null;
 if (printed !== null) token.set(encodeURIComponent(printed));
 void poll();

@@ -1,4 +1,5 @@
-// The requests of the page. They go only to the server that sent it, which comes from the same build.
+// The requests of the page. They go only to the server that sent the page. Both come from the same
+// build, so the responses are not validated.
 
 import { History } from "../history.ts";
 import { pictureOf } from "../node-picture.ts";
@@ -12,8 +13,8 @@ export const token = {
   set: (value: string): void => sessionStorage.setItem("quorate-token", value),
 };
 
-/** An error response. The message is its detail. */
-export class Refusal extends Error {
+/** An error response from the server. The message is the field `detail` of its body. */
+export class ResponseError extends Error {
   status = 0;
 }
 
@@ -22,25 +23,29 @@ async function request(path: string, method = "GET"): Promise<Response> {
   const response = await fetch(path, { method, headers, signal: AbortSignal.timeout(TIMEOUT_MS) });
   if (response.ok) return response;
   const { status } = response;
-  const { detail = `The server responded with status ${status}.` } = await response
-    .json()
-    .catch(() => ({}));
-  throw Object.assign(new Refusal(detail), { status });
+  const body = await response.json().catch(() => ({}));
+  const error = new ResponseError(body.detail ?? `The server responded with status ${status}.`);
+  error.status = status;
+  throw error;
 }
 
+/** Reads the status of the node that served the page, and its elections if there is a new one. */
 export async function readNode(): Promise<Picture> {
-  const status: NodeStatus = await (await request("v1/status")).json();
+  const response = await request("v1/status");
+  const status: NodeStatus = await response.json();
   history.enterCluster(status.clusterId);
   const isNew =
     status.lastElection !== undefined &&
     status.lastElection.term > (history.elections.at(-1)?.term ?? 0);
-  // The status has the latest election, so the page is still useful if the earlier ones cannot be read.
+  // A failure is ignored: the status contains the latest election, and only earlier elections would
+  // be missing.
   if (isNew) await readElections().catch(() => {});
   return pictureOf(status, history);
 }
 
 async function readElections(): Promise<void> {
-  const events = await (await request("v1/events?follow=false")).text();
+  const response = await request("v1/events?follow=false");
+  const events = await response.text();
   for (const line of events.split("\n").filter((each) => each.startsWith("data:"))) {
     const event = JSON.parse(line.slice("data:".length));
     if (event.type === "electionCompleted") history.addElection(event);
@@ -48,9 +53,10 @@ async function readElections(): Promise<void> {
 }
 
 export async function readDemo(): Promise<Picture> {
-  return (await request("api/picture")).json();
+  const response = await request("api/picture");
+  return response.json();
 }
 
-export async function act(id: string): Promise<void> {
+export async function postAction(id: string): Promise<void> {
   await request(`api/actions/${encodeURIComponent(id)}`, "POST");
 }

@@ -1,80 +1,100 @@
-// Chooses the words beside each node of the ring, and the line between each two nodes.
+// Turns a `Picture` into the input of the `Ring` view: the text beside each node, and the line
+// between each pair of nodes.
 
 import type { Member, Picture } from "../picture.ts";
 import type { RingLink, RingNode } from "../views/ring.tsx";
-import { countOf, durationOf } from "../words.ts";
+import { formatCount, formatDuration } from "../format.ts";
 
 export function nodesOf({ members, viewer }: Picture): readonly RingNode[] {
-  return members.map(({ id, role, term, trouble, lacks, timer, follows, isLearner }) => {
-    const log =
-      lacks === undefined
-        ? []
-        : [lacks > 0 ? `lacks ${countOf(lacks, "entry", "entries")}` : "log up to date"];
-    // Without a leader, the timer may count from the start of the node.
-    const contact =
-      timer === undefined || follows === undefined
-        ? []
-        : [`contact ${durationOf(timer.elapsedMs)} ago`];
-    const notes = {
-      leader: [`term ${term}`],
-      candidate: ["asks for votes"],
-      follower: [...log, ...contact],
-      away: lacks ? log : [],
-      unknown: [`not tracked by ${viewer}`],
-    }[role];
-    const title = trouble ?? (isLearner ? "learner" : role === "unknown" ? "voter" : role);
-    const remaining =
-      timer && role === "follower" && !isLearner
-        ? Math.max(0, 1 - timer.elapsedMs / timer.timeoutMs)
-        : undefined;
+  return members.map((member) => {
+    const notes = notesOf(member, viewer);
     return {
-      id,
-      role,
-      title,
+      id: member.id,
+      role: member.role,
+      title: titleOf(member),
+      // With many nodes, there is room for only one note.
       notes: members.length > 4 ? notes.slice(0, 1) : notes,
-      timer: remaining,
+      timer: remainingShareOf(member),
     };
   });
 }
 
 export function linksOf(picture: Picture): readonly RingLink[] {
   const { members } = picture;
-  return members.flatMap((one, at) =>
-    members.slice(at + 1).map((other) => {
-      const link = linkOf([one, other], picture);
+  return members.flatMap((first, position) =>
+    members.slice(position + 1).map((second) => {
+      const link = linkOf([first, second], picture);
       // With many nodes, labels would cover each other.
-      return {
-        ...link,
-        id: `${one.id}–${other.id}`,
-        label: members.length > 5 ? undefined : link.label,
-      };
+      const label = members.length > 5 ? undefined : link.label;
+      return { ...link, id: `${first.id}–${second.id}`, label };
     }),
   );
 }
 
+function titleOf({ trouble, isLearner, role }: Member): string {
+  if (trouble !== undefined) return trouble;
+  if (isLearner) return "learner";
+  return role === "unknown" ? "voter" : role;
+}
+
+function notesOf(member: Member, viewer: string | undefined): readonly string[] {
+  switch (member.role) {
+    case "leader":
+      return [`term ${member.term}`];
+    case "candidate":
+      return ["asks for votes"];
+    case "follower":
+      return [...logNote(member), ...contactNote(member)];
+    case "away":
+      return member.missingEntries ? logNote(member) : [];
+    case "unknown":
+      return [`not tracked by ${viewer}`];
+  }
+}
+
+function logNote(member: Member): readonly string[] {
+  const count = member.missingEntries;
+  if (count === undefined) return [];
+  return [count > 0 ? `lacks ${formatCount(count, "entry", "entries")}` : "log up to date"];
+}
+
+function contactNote({ timer, follows }: Member): readonly string[] {
+  // Without a leader, the timer may count from the start of the node instead of a contact.
+  if (timer === undefined || follows === undefined) return [];
+  return [`contact ${formatDuration(timer.elapsedMs)} ago`];
+}
+
+/** Returns the remaining share of the election timeout. Only a voting follower has such a share. */
+function remainingShareOf({ timer, role, isLearner }: Member): number | undefined {
+  if (timer === undefined || role !== "follower" || isLearner) return undefined;
+  return Math.max(0, 1 - timer.elapsedMs / timer.timeoutMs);
+}
+
 function linkOf(
-  [one, other]: readonly [Member, Member],
+  [first, second]: readonly [Member, Member],
   { links, members, viewer }: Picture,
 ): RingLink {
+  // Arrows start at a leader, or else at a candidate. All other roles have the rank -1.
   const rank = ({ role }: Member): number => ["candidate", "leader"].indexOf(role);
-  const [sender, receiver] = rank(other) > rank(one) ? [other, one] : [one, other];
+  const [sender, receiver] = rank(second) > rank(first) ? [second, first] : [first, second];
   const ends = { from: sender.id, to: receiver.id };
-  const faults = links.filter(({ from, to }) =>
-    [from, to].every((id) => id === one.id || id === other.id),
-  );
+  const isEnd = (id: string): boolean => id === first.id || id === second.id;
+  const faults = links.filter(({ from, to }) => isEnd(from) && isEnd(to));
   const fault = faults.find(({ isCut }) => isCut) ?? faults[0];
-  const labelOr = (text: string | undefined) =>
-    fault?.label ?? (members.length > 3 ? undefined : text);
+  // With more than three nodes, only faults get a label.
+  const labelOr = (text: string) => fault?.label ?? (members.length > 3 ? undefined : text);
+
   if (fault?.isCut) return { ...ends, kind: "cut", label: fault.label };
-  if (viewer === undefined && rank(sender) >= 0 && receiver.role === "away")
+  if (viewer === undefined && rank(sender) >= 0 && receiver.role === "away") {
     return { ...ends, kind: "cut", label: labelOr("no response") };
-  if (sender.role === "candidate")
+  }
+  if (sender.role === "candidate") {
     return { ...ends, kind: "votes", label: labelOr("vote for me?") };
-  if (sender.role !== "leader" || receiver.follows !== sender.id)
+  }
+  if (sender.role !== "leader" || receiver.follows !== sender.id) {
     return { ...ends, kind: "idle", label: fault?.label };
-  const label =
-    receiver.roundTripMs === undefined
-      ? "replicates"
-      : `ping ${receiver.roundTripMs.toFixed(1)} ms`;
+  }
+  const { roundTripMs } = receiver;
+  const label = roundTripMs === undefined ? "replicates" : `ping ${roundTripMs.toFixed(1)} ms`;
   return { ...ends, kind: "messages", label: labelOr(label) };
 }

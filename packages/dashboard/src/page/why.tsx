@@ -1,4 +1,5 @@
-// Explains why the leader leads, or why there is none. Earlier elections open on a click.
+// The section "Why" of the page. It explains how the leader was elected, or why there is no leader.
+// A click on an earlier election shows that election instead.
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
@@ -11,14 +12,15 @@ import {
   stepsWithoutLeader,
 } from "../explain.ts";
 import type { Picture } from "../picture.ts";
-import { durationOf } from "../words.ts";
+import { formatDuration } from "../format.ts";
 
 export const timeOfDay = (atMs: number): string => new Date(atMs).toTimeString().slice(0, 8);
 
 export function Why({ picture }: { readonly picture: Picture }): JSX.Element {
   const { elections, problems } = picture;
   const leader = leaderOf(picture);
-  // A change of the leader ends the choice: the present is more important.
+  // `during` is the leader's term at the time of the click. The choice ends with that term, so that
+  // an old election does not hide a current one.
   const [choice, choose] = useState<{ term: number; during: number | undefined }>();
   const term = choice !== undefined && choice.during === leader?.term ? choice.term : leader?.term;
   const election = elections.find((each) => each.term === term);
@@ -30,7 +32,7 @@ export function Why({ picture }: { readonly picture: Picture }): JSX.Element {
   const outcome = election && outcomeOf(election);
   const present = leader === undefined ? "Why there is no leader" : `Why ${leader.id} leads`;
   const timeOf = (atMs: number) =>
-    election === undefined ? "" : durationOf(Math.max(0, atMs - (steps[0]?.atMs ?? atMs)));
+    election === undefined ? "" : formatDuration(Math.max(0, atMs - (steps[0]?.atMs ?? atMs)));
   return (
     <section class="why" aria-label="Why" tabIndex={0}>
       <h2>

@@ -1,11 +1,12 @@
-// One lane for each node: a bar while it leads, a line while it follows, strokes while it campaigns, dots while it is away.
+// The roles of the nodes over time, with one lane for each node. A bar means leader, a line
+// follower, strokes candidate, and dots a node that is away.
 
 import type { ComponentChildren, JSX } from "preact";
 import type { Lane, Period } from "../picture.ts";
 
 type Props = Period & {
   readonly lanes: readonly Lane[];
-  /** Draws more on the same time axis; `place` returns the style of a period. */
+  /** Draws more content on the same time axis. `place` returns the CSS position of a period. */
   readonly children: (
     place: (period: Period) => { left: string; width: string },
   ) => ComponentChildren;

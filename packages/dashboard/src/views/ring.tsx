@@ -1,11 +1,12 @@
-// Nodes on a ring: roles as shapes, election timers as arcs, messages as dots that move along arrows.
-// It is drawn in pixels of its container, so that texts keep their size on every screen.
+// Draws the nodes on a ring. Roles are shapes, election timers are arcs, and messages are dots that
+// move along arrows. The drawing uses the pixels of its container instead of being scaled, so that
+// text has the same size on every screen.
 
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Role } from "../picture.ts";
 
-/** A node and the words beside it. */
+/** A node and the text beside it. */
 export type RingNode = {
   readonly id: string;
   readonly role: Role;
@@ -21,7 +22,7 @@ export type RingLink = {
   readonly to: string;
   readonly kind: "idle" | "messages" | "votes" | "cut";
   readonly label?: string | undefined;
-  /** The name by which it is selected. */
+  /** The value that `onSelect` receives for this link. A link without an id cannot be selected. */
   readonly id?: string;
 };
 
@@ -42,6 +43,8 @@ type Place = {
 };
 
 const LINE_HEIGHT = 19;
+/** All other roles are drawn as circles. */
+const CORNERS: Partial<Record<Role, number>> = { leader: 6, candidate: 4 };
 
 /** Draws a cluster. With `onSelect`, nodes and links are buttons. */
 export function Ring({ nodes, links, ...selection }: Props): JSX.Element {
@@ -79,7 +82,9 @@ export function Ring({ nodes, links, ...selection }: Props): JSX.Element {
   );
 }
 
-/** The first node is at the top, the others follow clockwise. Words stand outside the ring. */
+/**
+ * Returns the position of each node. The first node is at the top, and the others follow clockwise.
+ */
 function placesOf(
   count: number,
   { width, height }: { width: number; height: number },
@@ -95,15 +100,23 @@ function placesOf(
     x: width / 2 + (x / right) * reachX,
     y: height / 2 + (count === 1 ? 0 : ((y + 1) / (bottom + 1) - 0.5) * spanY),
     radius,
-    side: isWide ? (x < -0.01 ? "left" : "right") : y < -0.01 ? "above" : "below",
+    side: textSideOf({ x, y }, isWide),
   }));
 }
 
+/** Returns the side of a node that faces away from the ring. `x` and `y` are between -1 and 1. */
+function textSideOf({ x, y }: { x: number; y: number }, isWide: boolean): Side {
+  if (isWide) return x < -0.01 ? "left" : "right";
+  return y < -0.01 ? "above" : "below";
+}
+
+/** Returns the corners of a regular polygon around the origin, clockwise from the top. */
 function cornersOf(count: number, radius: number): readonly (readonly [x: number, y: number])[] {
   const angles = Array.from({ length: count }, (_, at) => (2 * Math.PI * at) / count);
   return angles.map((angle) => [radius * Math.sin(angle), -radius * Math.cos(angle)]);
 }
 
+/** Returns the attributes that turn an SVG group into a button, if the ring allows a selection. */
 function buttonFor(id: string | undefined, { selected, onSelect }: Selection): object {
   if (id === undefined || onSelect === undefined) return {};
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -136,7 +149,7 @@ function Mark({
     above: [0, -radius - 18 - notes.length * LINE_HEIGHT],
     below: [0, radius + 30],
   }[side];
-  const corners = role === "leader" ? 6 : role === "candidate" ? 4 : undefined;
+  const corners = CORNERS[role];
   const name = id.length > 12 ? `…${id.slice(-11)}` : id;
   return (
     <g class={`node ${role}`} transform={`translate(${place.x} ${place.y})`}>
@@ -170,18 +183,21 @@ type LineProps = Selection & {
   readonly link: RingLink;
   readonly from: Place | undefined;
   readonly to: Place | undefined;
-  /** The middle of a ring that has room for labels beside its lines. */
+  /** The x of the ring's centre. Undefined if the ring has no room for labels beside its lines. */
   readonly centreX: number | undefined;
 };
 
 function Line({ link, from, to, centreX, ...selection }: LineProps) {
   if (from === undefined || to === undefined || from === to) return null;
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const margin = from.radius + 16;
   const length = Math.max(1, Math.hypot(dx, dy) - 2 * margin);
-  const transform = `translate(${from.x} ${from.y}) rotate(${(Math.atan2(dy, dx) * 180) / Math.PI}) translate(${margin})`;
-  const [x, isLevel] = [from.x + dx / 2, Math.abs(dy) < 1];
-  const outwards = isLevel || centreX === undefined ? 0 : x < centreX ? -1 : 1;
+  const degrees = (Math.atan2(dy, dx) * 180) / Math.PI;
+  const transform = `translate(${from.x} ${from.y}) rotate(${degrees}) translate(${margin})`;
+  const x = from.x + dx / 2;
+  const isLevel = Math.abs(dy) < 1;
+  const label = labelPlaceOf(x, isLevel ? undefined : centreX);
   return (
     <g class={`link ${link.kind}`} style={{ "--length": `${length - 10}px` }}>
       <g transform={transform} {...buttonFor(link.id, selection)}>
@@ -195,13 +211,15 @@ function Line({ link, from, to, centreX, ...selection }: LineProps) {
           </>
         )}
       </g>
-      <text
-        x={x + 16 * outwards}
-        y={from.y + dy / 2 - (isLevel ? 14 : -4)}
-        text-anchor={outwards < 0 ? "end" : outwards > 0 ? "start" : "middle"}
-      >
+      <text x={label.x} y={from.y + dy / 2 - (isLevel ? 14 : -4)} text-anchor={label.anchor}>
         {link.label}
       </text>
     </g>
   );
+}
+
+/** Moves the label of a line away from the ring's centre. Without a centre, it stays at `x`. */
+function labelPlaceOf(x: number, centreX: number | undefined) {
+  if (centreX === undefined) return { x, anchor: "middle" };
+  return x < centreX ? { x: x - 16, anchor: "end" } : { x: x + 16, anchor: "start" };
 }

@@ -1,0 +1,25 @@
+// Formats numbers, durations and lists as English text.
+
+/** Rounds a number and groups its digits, as in "12,345". */
+export function formatNumber(value: number): string {
+  return Math.round(value).toLocaleString("en");
+}
+
+/** Returns a number with its noun, such as "1 node" or "3 nodes". */
+export function formatCount(
+  value: number,
+  singular: string,
+  plural: string = `${singular}s`,
+): string {
+  return `${formatNumber(value)} ${value === 1 ? singular : plural}`;
+}
+
+export function formatDuration(ms: number): string {
+  if (ms < 2000) return `${Math.round(ms)} ms`;
+  return ms < 120_000 ? `${(ms / 1000).toFixed(1)} s` : `${formatNumber(ms / 60_000)} min`;
+}
+
+/** Joins names as in "n1, n2 and n3". */
+export function formatList(names: readonly string[]): string {
+  return new Intl.ListFormat("en-GB").format(names);
+}
