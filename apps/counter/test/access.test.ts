@@ -122,6 +122,15 @@ function writeHttpsConfig(): string {
   return file;
 }
 
+/** One command of each kind that sends requests. */
+const protectedCommands = [
+  "locks show x",
+  "counter add hits",
+  "status",
+  "members wait",
+  "snapshot save ~/backup",
+];
+
 test("tokens are created, used over HTTPS and replaced without a restart, and appear in no log", {
   timeout: 120_000,
 }, async () => {
@@ -151,13 +160,7 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   expect(await quorate("locks release x --token-file ~/first", env)).toBe("free\nexit 0");
   expect(await quorate("jobs reset x --token-file ~/app", env)).toContain("QUORATE_FORBIDDEN");
   expect(await quorate("jobs reset x --token-file ~/first", env)).toBe("not blocked\nexit 0");
-  for (const command of [
-    "locks show x",
-    "counter add hits",
-    "status",
-    "members wait",
-    "snapshot save ~/backup",
-  ]) {
+  for (const command of protectedCommands) {
     expect(await quorate(command, env)).toMatch(/QUORATE_UNAUTHENTICATED.*QUORATE_TOKEN.*exit 1$/s);
     expect(await quorate(`${command} --token-file ~/missing`, env)).toMatch(
       /token file cannot be read.*exit 2$/s,

@@ -3,6 +3,8 @@
 export { runCli } from "./run-cli.ts";
 export type { CliOptions } from "./cli-options.ts";
 export type { CommandContext, ReadingClient, WriteResult } from "./program/command-context.ts";
+export { addReadOptions, parseJsonOrString, type ReadFlags } from "./program/arguments.ts";
+export { checkName } from "@quorate/server/internal";
 export { UsageError } from "./program/cli.ts";
 export { wholeNumber } from "./program/options.ts";
 export { quoteName } from "./program/terminal.ts";

@@ -2,8 +2,8 @@
 // buffers only the latest answer.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import type { Data } from "@quorate/state";
-import { answerOf, type Call, decodeResult, encodeCall, isSameData } from "@quorate/state/internal";
+import { type Data, isSameData } from "@quorate/state";
+import { answerOf, type Call, decodeResult, encodeCall } from "@quorate/state/internal";
 import type { ClientCalls } from "./calls.ts";
 import { lost, type Receiver, type Sent } from "./links/link.ts";
 import type { ClientWatchOptions, WatchStatus } from "./options.ts";

@@ -21,7 +21,7 @@ export type {
   Watches,
   WatchOptions,
 } from "./callers/caller-types.ts";
-export type { Data } from "./data/plain-data.ts";
+export { type Data, isSameData } from "./data/plain-data.ts";
 export { checked, type StandardSchema } from "./definition/checked.ts";
 export {
   type Context,

@@ -13,7 +13,7 @@ export { isReservedName } from "./definition/reserved-names.ts";
 // Plain data, requests and results as bytes.
 export { DataReader } from "./data/reader.ts";
 export { bytesOf, DataWriter } from "./data/writer.ts";
-export { heapBytesOf, isSameData } from "./data/plain-data.ts";
+export { heapBytesOf } from "./data/plain-data.ts";
 export { bundleSize, decodeBundle } from "./protocol/bundle.ts";
 export { type Call, copyCall, emptyQuery, encodeBody } from "./protocol/call.ts";
 export {

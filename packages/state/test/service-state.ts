@@ -29,7 +29,7 @@ export type Register = { readonly value: Data; readonly revision: number };
 /** `"absent"`: there must be no register; a number: it must have this revision. */
 export type Precondition = number | "absent" | undefined;
 
-export const registers = defineState({
+const registers = defineState({
   tables: { registers: table<Register>("registers") },
   commands: {
     put(

@@ -26,7 +26,7 @@ type Settings = Omit<Partial<NatsTransportOptions & NatsOwnConnection>, "connect
 };
 
 /** Fast enough for tests, slow enough for a busy machine. */
-export const quick: Settings = { timeouts: { pingMs: 200 }, reconnect: { minMs: 10, maxMs: 30 } };
+const quick: Settings = { timeouts: { pingMs: 200 }, reconnect: { minMs: 10, maxMs: 30 } };
 
 /** A broker and its servers; `await using` ends them all. */
 export class Stage {
@@ -117,7 +117,7 @@ export function append(from: string, to: string, dataBytes: number): Message {
 }
 
 /** Rounds of the heartbeats that arrived, in order of arrival. */
-export function roundsOf(actor: Actor): readonly number[] {
+function roundsOf(actor: Actor): readonly number[] {
   return actor.messages.flatMap((message) =>
     message.type === "heartbeatRequest" ? [message.round] : [],
   );

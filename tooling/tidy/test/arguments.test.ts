@@ -50,6 +50,7 @@ const acceptingAnything = [
   "contracts rootCauseOf",
   "contracts messageOf",
   "state isRefusal",
+  "state isSameData",
   "state refusalOf",
 ];
 

@@ -68,6 +68,12 @@ test("a body on its own line needs braces", () => {
   expect(reported("packages/node/src/N.ts", bodies)).toEqual([withoutBraces]);
 });
 
+test("code that people copy may not import an internal entry point", () => {
+  const internal = ['import { a } from "@quorate/state/internal";'];
+  expect(reported("apps/counter/src/N.ts", internal)).toEqual(internal);
+  expect(reported("packages/node/src/N.ts", internal)).toEqual([]);
+});
+
 test("a configuration file may have a default export", () => {
   expect(reported("packages/core/N.config.ts", ["export default 1;"])).toEqual([]);
 });

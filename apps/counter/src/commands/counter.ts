@@ -1,9 +1,10 @@
 // quorate counter get|add|delete|list|watch
 
+import { addReadOptions, checkName, type ReadFlags } from "@quorate/cli";
 import { QuorateError } from "@quorate/contracts";
-import { checkName, type Context, parseInteger } from "./arguments.ts";
+import { type Context, parseInteger } from "./arguments.ts";
 import { addListCommands } from "./lists.ts";
-import { addReadOptions, read, type ReadFlags } from "./reads.ts";
+import { read } from "./reads.ts";
 
 export function addCounterCommands(cli: Context): void {
   const counter = cli.program.command("counter").description("read and change counters");

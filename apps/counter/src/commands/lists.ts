@@ -1,14 +1,13 @@
 // The commands `list` and `watch`, which are the same for counters and registers.
 
-import { quoteName, wholeNumber } from "@quorate/cli";
+import { addReadOptions, quoteName, wholeNumber, type ReadFlags } from "@quorate/cli";
 import type { ClientReadOptions, ClientWatchOptions } from "@quorate/client";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { maxPageEntries, type Page, type PageRequest } from "@quorate/state";
-import { isSameData } from "@quorate/state/internal";
+import { isSameData, maxPageEntries, type Page, type PageRequest } from "@quorate/state";
 import type { Command } from "commander";
 import type { Register } from "../state/registers.ts";
 import type { Context } from "./arguments.ts";
-import { addReadOptions, checkReadFlags, type Client, type ReadFlags } from "./reads.ts";
+import type { Client } from "./reads.ts";
 
 /** How the commands read and print one table. */
 type Table<Value> = {
@@ -48,7 +47,6 @@ export function addListCommands<Value extends number | Register>(
     .option("--after <key>", "begin after this key")
     .option("--limit <lines>", "end after this many lines", wholeNumber(1))
     .action(async (prefix = "", { after, limit = Infinity, ...readFlags }: ListFlags) => {
-      checkReadFlags(readFlags);
       await using client = cli.connect();
       const request = { prefix, limit: Math.min(limit, maxPageEntries) };
       const readPage = (key = after ?? "") =>

@@ -1,15 +1,22 @@
 // quorate register get|ttl|set|cas|delete|list|watch|changes
 
-import { UsageError, wholeNumber, type WriteResult } from "@quorate/cli";
+import {
+  addReadOptions,
+  checkName,
+  UsageError,
+  wholeNumber,
+  type WriteResult,
+  type ReadFlags,
+} from "@quorate/cli";
 import { QuorateError } from "@quorate/contracts";
 import type { JsonValue } from "@quorate/server/http";
 import { type Command, Option } from "commander";
 import { maxTtlMs, ttlRule } from "../state/inputs.ts";
 import type { ExpectedRevision, Register, Written } from "../state/registers.ts";
-import { checkName, type Context, parseInteger, parseValue } from "./arguments.ts";
+import { type Context, parseInteger, parseValue } from "./arguments.ts";
 import { addChangesCommand } from "./changes.ts";
 import { addListCommands } from "./lists.ts";
-import { addReadOptions, read, type ReadFlags } from "./reads.ts";
+import { read } from "./reads.ts";
 
 type WriteFlags = {
   readonly ifMatch?: number;

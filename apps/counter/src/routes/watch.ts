@@ -1,6 +1,7 @@
 // `GET /v1/watch`: watches a counter, a register, or a page of counters or registers with a prefix.
 
 import {
+  checkName,
   operation,
   optional,
   pageQuery,
@@ -8,7 +9,6 @@ import {
   streamWatch,
   validateQuery,
 } from "@quorate/server/http";
-import { checkName } from "@quorate/server/internal";
 import type { Page } from "@quorate/state";
 import { Hono } from "hono";
 import * as v from "valibot";

@@ -2,13 +2,13 @@
 
 import {
   defineState,
+  isSameData,
   type PageRequest,
   type ReadableTable,
   refusal,
   table,
   type WritableTable,
 } from "@quorate/state";
-import { isSameData } from "@quorate/state/internal";
 import type { JsonValue } from "@quorate/server/http";
 import { isJson, isName, isTtl, nameRule, ttlRule } from "./inputs.ts";
 

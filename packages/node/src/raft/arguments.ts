@@ -71,7 +71,7 @@ export const changesShape: shape.Shape = listOf(
 export const leavingShape: shape.Shape = oneOf("duties", "cluster");
 
 /** The options that every call has. */
-export const callFields: Readonly<Record<keyof CallOptions, shape.Shape>> = {
+const callFields: Readonly<Record<keyof CallOptions, shape.Shape>> = {
   timeoutMs: optional(duration),
   signal: optional(shape.signal),
 };

@@ -14,7 +14,7 @@ export type { Fields, Responses } from "./route-list.ts";
 export { readJson, storableJson } from "./requests/body.ts";
 export { conditionsOf } from "./requests/conditions.ts";
 export type { Conditions, Tags } from "./requests/conditions.ts";
-export { nameParam } from "./requests/names.ts";
+export { checkName, nameParam } from "./requests/names.ts";
 export { changesQuery, pageQuery } from "./requests/parameters.ts";
 export { decimal, optional } from "./requests/schemas.ts";
 export { validateHeaders, validateJson, validateQuery } from "./requests/validators.ts";

@@ -23,7 +23,7 @@ import { NodeAnswers } from "../../src/client-port/node-answers.ts";
 import { WatchStreams } from "../../src/http/streams/watch-streams.ts";
 import { type End, pipe } from "./pipe.ts";
 
-export const counters = defineState({
+const counters = defineState({
   tables: { counters: table<number>("counters") },
   commands: {
     add({ counters: own }, { name, by }: { name: string; by: number }) {

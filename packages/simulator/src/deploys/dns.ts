@@ -6,7 +6,7 @@ import { QuorateError } from "@quorate/contracts";
 import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
 
-export const MAX_STALE_MS = 5000;
+const MAX_STALE_MS = 5000;
 
 type AddressRecord = { readonly address: string; readonly addedMs: number; removedMs: number };
 

@@ -54,7 +54,7 @@ type Result = { readonly sizeBytes: number } & (
  * The least time between two runs of a query that scans a table or reads the time. Without it, a
  * scan would run after most writes, and a query that reads the time would run continuously.
  */
-export const rerunIntervalMs = 100;
+const rerunIntervalMs = 100;
 
 /** Runs a query whenever its answer may have changed, and delivers the answers. */
 export class SharedWatch implements Job {

@@ -11,9 +11,9 @@ export type Job = {
 };
 
 /** A queue starts no further step in a turn of the event loop after this cost. */
-export const turnBudgetMs = 4;
+const turnBudgetMs = 4;
 /** The share of the time that a queue may use in the long run. */
-export const timeShare = 0.25;
+const timeShare = 0.25;
 /**
  * Limits the pause after an expensive step. If the process is suspended during a step, the measured
  * cost is far too high.
