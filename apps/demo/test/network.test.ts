@@ -51,7 +51,7 @@ describe("the keys", () => {
     await session.catchUp(first);
     expect((await session.prove()).problems).toEqual([]);
     expect(lines.join("\n")).toMatch(
-      new RegExp(`${first} cut off from the others[^]*all cuts healed[^]*kept away`),
+      new RegExp(`${first} cut off from the others[^]*all cuts healed[^]*blocked by cuts`),
     );
   });
 

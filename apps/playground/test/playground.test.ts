@@ -109,7 +109,7 @@ describe("a link", () => {
 
   for (const { fragment, words } of [
     { fragment: "#rain", words: "not a playground link" },
-    { fragment: "#v1.rain", words: "damaged playground link" },
+    { fragment: "#v1.rain", words: "the playground link is damaged" },
     { fragment: "#v7.q1YqS8wpTVWyUqpVqgUA", words: "a playground link of version 7: expected 1" },
   ]) {
     browserTest(`that cannot be read says what is wrong with it: ${fragment}`, async () => {
