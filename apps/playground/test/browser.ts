@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { extname, join, normalize } from "node:path";
 import { type Page, type PageOptions, visit } from "@quorate/programs/browser";
 import { build } from "vite";
+import { vi } from "vitest";
 
 const root = join(import.meta.dirname, "..");
 
@@ -15,6 +16,8 @@ export async function buildPages(
 ): Promise<{ folder: string } & AsyncDisposable> {
   const folder = await mkdtemp(join(tmpdir(), "quorate-playground-"));
   const input = pages.map((page) => join(root, page));
+  // Under Vitest's NODE_ENV, Vite would make a development build, which users never get.
+  vi.stubEnv("NODE_ENV", "production");
   await build({
     root,
     logLevel: "warn",

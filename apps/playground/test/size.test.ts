@@ -13,6 +13,8 @@ test("the scripts of page and worker are at most 120 kB, compressed, and no file
       .filter((file) => ending.test(file))
       .map((file) => readFileSync(join(pages.folder, file), "utf8"));
   expect(read(/worker.*\.js$/)).toHaveLength(1);
+  // Only a development build contains the paths of the sources.
+  expect(read(/\.js$/).some((script) => script.includes("src/views/ring.tsx"))).toBe(false);
   expect(read(/\.js$/).reduce((sum, script) => sum + gzipSync(script).byteLength, 0)).toBeLessThan(
     120_000,
   );
