@@ -1,7 +1,13 @@
-// The configuration of a node as one valibot schema. To add a key, add its entry here. Its type,
-// flag, variable, help text, JSON schema and row in KEYS.md all derive from that entry.
+// The configuration of a node as one valibot schema. This file checks each value alone. check.ts
+// applies the rules that involve several keys.
 //
-// This file checks each value alone. check.ts applies the rules that involve several keys.
+// To add a key:
+//
+// 1. Add its entry here. Its type, flag, variable, help text and JSON schema derive from the entry.
+// 2. check.ts and types.ts treat the keys of `http` and `client` as limits, unless they name them.
+//    Name the key in both files if it is in such a section and is not a limit.
+// 3. Pass the value on, usually in ../service/server.ts. An unused key is no compiler error.
+// 4. Run `vitest run documents -u` in this package, which updates KEYS.md.
 
 import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/node";
 import { optionRules } from "@quorate/node/internal";

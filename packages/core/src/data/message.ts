@@ -67,7 +67,10 @@ export type VoteRefusal =
   | "olderTerm"
   /** The candidate's log is less up-to-date than the voter's. Thesis 3.6.1. */
   | "logBehind"
-  /** The voter has voted for another candidate in this term. Thesis 3.4. */
+  /**
+   * The voter has voted for another candidate in this term. Thesis 3.4. A pre-vote is also refused
+   * with this reason while the voter has no leader and is still storing a vote.
+   */
   | "alreadyVoted"
   /** The voter had contact with a leader within the minimum election timeout. Thesis 4.2.3. */
   | "hearsLeader";

@@ -187,7 +187,8 @@ export function becomeLeader(server: Server): void {
 //
 // S1 leads, and only the link between S1 and S2 is cut. S2 times out, and its later term would
 // depose S1 although S1 and S3 work well. So S3 refuses to vote, and keeps its term, for the
-// minimum election timeout after each message of S1.
+// minimum election timeout after each message of S1. Lease reads (state/lease.ts) rely on such a
+// refusal, but are a separate option.
 
 /**
  * A transfer is exempt. The leader of the preceding term has given up its lease, and all earlier
@@ -261,6 +262,7 @@ function preVoteRefusal(server: Server, message: PreVoteRequest): VoteRefusal | 
   if (campaignTerm < server.term) return "olderTerm";
   if (hasActiveLeader(server)) return "hearsLeader";
   if (campaignTerm === server.term && hasVotedForOther(server, from)) return "alreadyVoted";
+  // This server is still storing its vote, so the election of its current term has not failed yet.
   if (server.disk.delaysElection(server)) return "alreadyVoted";
   return logRefusal(server, message);
 }

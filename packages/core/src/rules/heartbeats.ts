@@ -53,9 +53,11 @@ export function onHeartbeatRequest(
 ): IgnoredReason | undefined {
   const refusal = recognizeLeader(server, message);
   // The response carries this server's term, so the old leader steps down. It must not echo the
-  // round: the sender may lead again in this term, and count its rounds from 1.
+  // round: the sender may have won this later term meanwhile, and would count the response for a
+  // new round with the same number.
   if (refusal === "olderTerm") sendHeartbeatResponse(server, message.from, 0);
   if (refusal !== undefined) return refusal;
+  // Round 0 requests no response.
   if (message.round !== 0) sendHeartbeatResponse(server, message.from, message.round);
   repeatReadRequest(server);
   if (hasLostEntries(server, message)) return "lostEntries";

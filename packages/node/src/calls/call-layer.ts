@@ -4,7 +4,7 @@
 // The path of a write:
 //
 // 1. Submit. `submit` below passes the request to the leader's queue (leader/leader.ts).
-// 2. Run. In its next turn, the leader runs all queued requests in an engine (leader/pipeline.ts).
+// 2. Run. In its next turn, the leader runs the queued requests in an engine (leader/pipeline.ts).
 //    Their writes are "pending": later calls see them, but queries do not.
 // 3. Seal. The effects and answers of that turn form a batch, which names its predecessor. The
 //    leader proposes the batch, and the callers wait (leader/sealed-batches.ts).

@@ -1,8 +1,8 @@
-// Prepares a follower to lead. A follower has never run a call, so V8 would compile that code
-// during the first calls of its term. That delays those calls by 10 to 20 ms.
+// Prepares a follower to lead. Only a leader runs calls, so V8 would compile the code that
+// runs them during a new leader's first calls. That delays those calls by 10 to 20 ms.
 //
-// A follower is idle between the loss of its leader and the election. In that time, it runs a few
-// calls on a scratch state that is then discarded. No code of the user runs.
+// When the connection to its leader closes, a follower is idle until the election. In that time, it
+// runs a few calls on a scratch state that is then discarded. No code of the user runs.
 
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { defineState, table } from "@quorate/state";

@@ -1,5 +1,6 @@
 // The layer for calls during one term of leadership. In each turn, the leader runs the queued
-// requests, seals their effects as one batch, and proposes that batch. Start at `#turn`.
+// requests, seals their effects as one batch, and proposes that batch. Start at `#turn`. These
+// turns have their own timer, and are separate from the turns of the driver.
 //
 //   pipeline.ts         runs requests, and holds the pending batches
 //   deduplicator.ts     finds the first answer to a repeated call
@@ -27,7 +28,8 @@ export type LeaderDependencies = PipelineDependencies & {
 };
 
 /**
- * A leader begins with a barrier, and needs another barrier after each undo.
+ * A leader begins with a barrier, a log entry without writes. It needs another barrier after each
+ * undo.
  *
  * At those moments, earlier batches may still commit. Calls would run on a state that lacks the
  * writes of those batches, and their own batches would be skipped. When the barrier is applied,

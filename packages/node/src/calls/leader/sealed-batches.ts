@@ -1,5 +1,6 @@
-// The way of a batch from its seal to its commit. `BatchProposer` proposes the fragments of sealed
-// batches in order. `WaitingCallers` holds their answers back until the batch is applied.
+// A batch is sealed when it takes no further calls. `BatchProposer` splits sealed batches into
+// fragments, one for each log entry, and proposes them in order. `WaitingCallers` holds the answers
+// back until their batch is applied.
 
 import { QuorateError } from "@quorate/contracts";
 import type { Place } from "@quorate/state/internal";
@@ -121,8 +122,8 @@ export class WaitingCallers {
   resolve(name: BatchName, place: Place): void {
     for (const { submission, outcome, first } of this.#take(name)) {
       const { index, term } = first ?? place;
-      // After an undo, the cache has a decoded copy of the first answer, and this object never gets
-      // its index. The caller's next attempt finds that copy.
+      // Index 0 means that `first` was pending during an undo. The cache then holds a decoded copy
+      // of that answer, and only the copy has the index. The caller's next attempt finds the copy.
       if (index === 0) {
         submission.onFailure(outcomeUnknown("the leader changed before it repeated the answer"));
         continue;

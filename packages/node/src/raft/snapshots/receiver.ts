@@ -29,7 +29,8 @@ type Draft = {
 /** Receives one snapshot at a time. */
 export class SnapshotReceiver {
   /**
-   * The snapshot whose chunks arrived last. It may already be installed, or overtaken by the log.
+   * The progress of the most recent transfer, for the status. It stays set when the transfer is
+   * complete, and when the log has meanwhile committed the entries that the snapshot covers.
    */
   latest: IncomingSnapshot | undefined;
   readonly #loop: Loop;

@@ -1,4 +1,6 @@
-// The outermost middleware. It applies the rules that hold for every response, including errors.
+// The outermost middleware. It applies the rules that hold for every response of the Hono app,
+// including errors. The responses that the listener sends itself, such as to invalid HTTP, do not
+// pass here: see ../responses/early-problems.ts.
 
 import type { MiddlewareHandler } from "hono";
 import { replaceResponse } from "../responses/answers.ts";
