@@ -4,6 +4,9 @@
 // The identity is a sequence number in the client's session (Thesis 6.3). A client with only HTTP
 // endpoints uses a random idempotency key instead: a page may close at any time, and would leave
 // its session behind.
+//
+// A batch is a list of calls that the user submits together. A bundle joins independent calls to
+// save requests, and is invisible to the user: see `Bundler`.
 
 import {
   answerOf,

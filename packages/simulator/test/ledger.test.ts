@@ -1,4 +1,4 @@
-// The real layer for calls under all faults, with three releases: see `ledger/audit.ts` for the
+// The real call layer under all faults, with three releases: see `ledger/audit.ts` for the
 // checks. `pnpm --filter @quorate/simulator ledger 17 1` repeats the seed 17.
 import { expect, test } from "vitest";
 import { simulateLedger } from "./ledger/simulate-ledger.ts";

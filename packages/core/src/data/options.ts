@@ -1,5 +1,6 @@
 // The options of the core. Each group has a type, and below it a table with the default and the
 // bounds of each option. To add an option, add a field and a row: the compiler requires both.
+// Nodes and `start` then accept it without a change. A service needs a key in its schema.ts.
 
 import { isConfiguration, MAX_ADDRESS_LENGTH } from "./configuration.ts";
 import { invalid, RaftOptionsError } from "./errors.ts";

@@ -158,7 +158,11 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
   return undefined;
 }
 
-/** A candidate that has lost still waits for its random timeout, to avoid further split votes. */
+/**
+ * Makes the candidate the leader if a majority has voted for it, or all voters in the first
+ * election of a cluster. A candidate that has lost still waits for its random timeout, to avoid
+ * further split votes.
+ */
 function countVotes(server: Server, { votes }: Candidate): void {
   if (server.forming.tally(server, votes) !== "won") return;
   const voters = [...votes].filter(([, granted]) => granted).map(([voter]) => voter);

@@ -125,6 +125,9 @@ export class Server {
   /**
    * True for a voter of any configuration that may still be in use. A server whose removal is not
    * committed may be the only server that can win an election. Thesis 4.2.2.
+   *
+   * False even for a voter if it has lost its store, or if its log is empty and the driver forbids
+   * the first election.
    */
   get mayCampaign(): boolean {
     if (hasLostStore(this) || this.forming.forbidsCampaign(this)) return false;

@@ -1,4 +1,4 @@
-// The layer for calls: only the leader runs a call, and the log carries its effects. This file is
+// The call layer: only the leader runs a call, and the log carries its effects. This file is
 // the state machine that Raft drives on every member. Start reading here.
 //
 // The path of a write:

@@ -1,4 +1,4 @@
-// The part of a Raft node that the layer for calls needs.
+// The part of a Raft node that the call layer needs.
 
 import type { QuorateError } from "@quorate/contracts";
 

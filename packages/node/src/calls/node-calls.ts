@@ -1,4 +1,4 @@
-// Connects the layer for calls to a Raft node. Requests enter in three ways:
+// Connects the call layer to a Raft node. Requests enter in three ways:
 //
 //   call      a call of this member, repeated until it is answered   callers/member-calls.ts
 //   runHere   a request of a client, tried once                      callers/client-requests.ts
@@ -109,7 +109,8 @@ export class NodeCalls {
         notLeading: () => this.#notLeading(),
       });
     } catch {
-      // The message is malformed. The sender cannot read an empty response, and repeats its calls.
+      // The message is malformed. An empty response fails to decode, so the sender repeats its
+      // calls.
       return new Uint8Array(0);
     }
   }

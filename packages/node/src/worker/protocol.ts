@@ -1,10 +1,10 @@
 // Raft in a worker thread: what the two threads offer each other. Start reading here.
 //
 //   application's thread                       worker
-//   layer for calls, engines, user code        RaftNode, storage, snapshot store, transport
+//   call layer, engines, user code             RaftNode, storage, snapshot store, transport
 //   RemoteRaft (remote-raft.ts)      <------>  RaftHost (raft-host.ts)
 //
-// The layer for calls relies on the order of role events, applied entries and the ends of
+// The call layer relies on the order of role events, applied entries and the ends of
 // proposals. All of them use one channel (channel.ts), which keeps that order.
 
 import type { CommittedCommand, SnapshotPosition, StoredSnapshot } from "@quorate/contracts";

@@ -1,4 +1,4 @@
-// The layer for calls uses engines only through their port. Several engines share one log, and are
+// The call layer uses engines only through their port. Several engines share one log, and are
 // undone and saved together.
 import type { Engine, EngineRun } from "@quorate/contracts";
 import { encodeOutcome } from "@quorate/state/internal";

@@ -1,4 +1,4 @@
-// The layer for calls on a log that a test controls: each proposal waits until the test commits or
+// The call layer on a log that a test controls: each proposal waits until the test commits or
 // rejects it.
 
 import { type Engine, QuorateError } from "@quorate/contracts";

@@ -1,5 +1,6 @@
-// Passes the decoded requests of `@quorate/client` to the node, and encodes the results. Both ports
-// use it. Every request gets exactly one answer, except that a watch gets any number.
+// Passes the decoded requests of `@quorate/client` to the node, and encodes the results. The client
+// port and the HTTP port both use it. Every request gets exactly one answer, except that a watch
+// gets any number.
 
 import type { ClientRequest } from "@quorate/client/internal";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";

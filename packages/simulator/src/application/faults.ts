@@ -1,5 +1,5 @@
 // The faults that only `simulateApplication` injects: jumps of wall clocks, and failures between a
-// node's layer for calls and Raft.
+// node's call layer and Raft.
 
 import type { FaultChoice, FaultOptions } from "../faults/fault-options.ts";
 import { checkOption } from "../options/invalid-option.ts";

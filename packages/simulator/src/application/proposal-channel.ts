@@ -1,4 +1,4 @@
-// Carries the leader's entries from the layer for calls to Raft, and injects faults there. The
+// Carries the leader's entries from the call layer to Raft, and injects faults there. The
 // channel may stall, reject an entry or report a timeout, but it never reorders entries.
 
 import { QuorateError } from "@quorate/contracts";

@@ -1,4 +1,4 @@
-// One run of the ledger: the real layer for calls with three releases, under faults.
+// One run of the ledger: the real call layer with three releases, under faults.
 import assert from "node:assert/strict";
 import { type ApplicationFaultChoice, simulateApplication } from "../../src/index.ts";
 import { audit } from "./audit.ts";

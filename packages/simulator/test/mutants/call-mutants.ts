@@ -1,4 +1,4 @@
-// Mistakes in the layer for calls and in its engine for tables: at least one for each rule.
+// Mistakes in the call layer and in its engine for tables: at least one for each rule.
 import type { DirectedMutant, Edit, Mutant } from "./mutant.ts";
 
 function inLayer(file: string, find: string, replace: string): Edit {

@@ -1,4 +1,4 @@
-// The entries that the layer for calls appends to the log, and their bytes.
+// The entries that the call layer appends to the log, and their bytes.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { DataReader, DataWriter } from "@quorate/state/internal";

@@ -1,4 +1,4 @@
-// The layer for calls during one term of leadership. In each turn, the leader runs the queued
+// The call layer during one term of leadership. In each turn, the leader runs the queued
 // requests, seals their effects as one batch, and proposes that batch. Start at `#turn`. These
 // turns have their own timer, and are separate from the turns of the driver.
 //

@@ -66,7 +66,7 @@ export class Identity {
   /** True if the cluster id came from another node, and false if this node has drawn it. */
   #hasAdopted = false;
   #snapshotChunkAtMs = Number.NEGATIVE_INFINITY;
-  #mayCampaign = false;
+  #isFormingAllowed = false;
   #isLeftOut = false;
   #nextGenerationMs: number;
 
@@ -227,7 +227,7 @@ export class Identity {
     this.#stage = isForming ? "forming" : "waiting";
     this.#noteObstacle(node, adopted === undefined ? obstacle : undefined);
     if (isForming && node.instances !== undefined) this.#passFoundersToCore();
-    this.#allowCampaign(isForming && obstacle === undefined, nowMs);
+    this.#allowForming(isForming && obstacle === undefined, nowMs);
   }
 
   /**
@@ -302,10 +302,10 @@ export class Identity {
     this.#obstacles.note(obstacle, warning, node.nowMs);
   }
 
-  #allowCampaign(isAllowed: boolean, nowMs: number): void {
+  #allowForming(isAllowed: boolean, nowMs: number): void {
     const { raft } = this.#dependencies.loop;
-    const wasAllowed = this.#mayCampaign;
-    this.#mayCampaign = isAllowed;
+    const wasAllowed = this.#isFormingAllowed;
+    this.#isFormingAllowed = isAllowed;
     raft.allowForming(isAllowed);
     // A new cluster has no leader to wait for, so one founder starts its first election at once.
     const isFirstFounder = this.listed.toSorted()[0] === raft.options.id;

@@ -16,7 +16,7 @@ export type ServiceEvent = (RecordedEvent | EventsDropped) & {
   readonly node: string;
 };
 
-/** The last event that a reader has received. */
+/** The sequence number of the last event sent to a reader. Undefined before its first event. */
 type Position = { sequence: number | undefined };
 type Parts = {
   readonly node: { readonly id: string };
