@@ -33,7 +33,12 @@ import { Prerequisite } from "./prerequisite.ts";
 import type { ClientRequest } from "./protocol/requests.ts";
 import { randomKey } from "./random-key.ts";
 
-/** An encoded call, batch or bundle, with the caller's idempotency key if there is one. */
+/**
+ * An encoded call, batch or bundle, with the caller's idempotency key if there is one.
+ *
+ * A batch holds the calls of one `client.batch`. A bundle holds independent calls, which the client
+ * joins by itself to save requests.
+ */
 type Command = Pick<CallRequest, "body" | "key" | "isBundle" | "isRetry">;
 
 type Session = {

@@ -5,7 +5,7 @@
 // at most once in a term, and any two majorities share a server. So a term has at most one leader.
 //
 // The file follows an election from the timeout to the new leader. Two refinements come after that:
-// the leader lease (4.2.3) and pre-votes (9.6).
+// the leader lease (4.2.3) and pre-votes (9.6). Both are on by default.
 
 import { withBackoff } from "../additions/election-backoff.ts";
 import { isFromOtherStore } from "../additions/incarnations.ts";
@@ -195,6 +195,8 @@ export function becomeLeader(server: Server): void {
 // refusal, but are a separate option.
 
 /**
+ * Returns true if this server must refuse the vote because it has an active leader.
+ *
  * A transfer is exempt. The leader of the preceding term has given up its lease, and all earlier
  * leases had expired when that leader was elected.
  */

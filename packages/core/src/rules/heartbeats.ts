@@ -130,7 +130,8 @@ function sendDueHeartbeats(server: Server, leader: Leader): void {
     sendHeartbeats(server, leader);
     return;
   }
-  // The leader is idle, and its last round has carried the commit index.
+  // The leader is idle, and its last round has carried the commit index. Round 0 requests no
+  // response.
   for (const to of leader.peers.keys()) {
     const header = server.headerTo(to);
     server.send({ type: "heartbeatRequest", ...header, commitIndex: 0, round: 0, nextWithinMs });

@@ -65,7 +65,7 @@ type PendingRequest = {
   readonly requestId: number;
   readonly readIds: readonly number[];
   readonly askedAt: number;
-  /** When the request was last sent. Each heartbeat repeats it, in case a message was lost. */
+  /** When the request was last sent. See `repeatReadRequest` in rules/reads.ts. */
   sentAt: number;
 };
 

@@ -194,8 +194,9 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#proposals.perform(ready, now);
     this.#changes.perform(ready);
 
-    // If this turn has started IO, the next turn applies the entries. The write and the messages
-    // leave first, so that the disk and the peers work while the state machine runs.
+    // If this turn has started IO, `#run` applies the entries before the next input or turn. The
+    // write and the messages leave first, so that the disk and the peers work while the state
+    // machine runs.
     this.#replica.enqueue(ready.committed);
     const hasStartedIo = ready.write !== undefined || ready.messages.length > 0;
     if (!hasStartedIo) {
@@ -210,7 +211,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#statuses.onAwaitingVoters(this.#members.isAwaitingVoters);
   }
 
-  /** Tells the core that a batch is applied, so that it hands over the next batch. */
+  /** Reports applied entries to the core, so that it hands over the next committed entries. */
   #onApplied(entries: readonly Entry[]): void {
     this.#raft.applied(this.#replica.last.index);
     this.#snapshots?.afterApply(entries);

@@ -8,8 +8,8 @@ import { clockOriginMs, type WorkerData } from "./thread.ts";
 const { parentPort, workerData } = process.getBuiltinModule("node:worker_threads");
 const { adapters, originMs }: WorkerData = workerData;
 
-// The worker's clock gets the origin of the application's thread, which compares the times in
-// reports with its own clock.
+// The application's thread compares the times in this worker's reports with its own clock. The two
+// clocks may count from different origins, so the worker shifts its clock by the difference.
 const shiftMs = clockOriginMs() - originMs;
 const clock: Clock = {
   ...systemClock,

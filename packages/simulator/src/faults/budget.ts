@@ -42,8 +42,10 @@ export function mayLose(cluster: Cluster, ...ids: readonly NodeId[]): boolean {
 }
 
 /**
- * Returns true if a server may restart on this older copy of its disk. A peer must be able to
- * detect the copy.
+ * Returns true if the simulator may restart a server on this older copy of its disk.
+ *
+ * The copy may lack votes and entries. So the peers must be able to detect that it is outdated, and
+ * must keep a quorum without this server.
  */
 export function mayPutBack(cluster: Cluster, machine: Machine, copy: LogImage): boolean {
   if (copy.identity === undefined || decidesAlone(machine, copy)) return false;

@@ -45,8 +45,8 @@ type CallEffect = {
 };
 
 /**
- * One batch is written to the disk while the next one waits. A higher limit would only make the
- * batches smaller.
+ * The most sealed batches that wait for their commit. One batch is written to the disk while the
+ * next one waits. A higher limit would only make the batches smaller.
  */
 const MAX_IN_FLIGHT = 2;
 /** An open batch of this size takes no further calls. */

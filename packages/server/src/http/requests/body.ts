@@ -35,6 +35,7 @@ export const storableJson: v.GenericSchema<JsonValue> = v.pipe(
  * or `QUORATE_REQUEST_INVALID`.
  */
 export async function readJson(c: Context): Promise<JsonValue | undefined> {
+  // Throws if `c` is not the context of an authenticated request.
   scopeOf(c);
   const value = await readBody(c, { mayBeEmpty: true });
   if (value !== undefined) checkStorable(value, "The body");

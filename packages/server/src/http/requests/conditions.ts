@@ -33,6 +33,7 @@ export const conditionHeaders: Record<ConditionHeader, v.GenericSchema<string | 
 
 /** Returns the conditions of a request. Throws `QUORATE_REQUEST_INVALID` if they are malformed. */
 export function conditionsOf(c: Context): Conditions {
+  // Throws if `c` is not the context of an authenticated request.
   scopeOf(c);
   if (!hasConditions(c)) return {};
   const headers = checkHeaders(c, conditionHeaders);

@@ -13,6 +13,7 @@ export const maxNameBytes = 256;
  * bytes of correctly encoded UTF-8.
  */
 export function nameParam(c: Context, parameter: string): string {
+  // Throws if `c` is not the context of an authenticated request.
   scopeOf(c);
   const name = c.req.param(parameter);
   if (name === undefined) {
