@@ -9,8 +9,12 @@ import {
   type Credentials,
 } from "@quorate/connection/certificates";
 import { identitiesOf, PeerTrust } from "@quorate/connection/certificates/internal";
-import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
-import type { TransportEvent, TransportIdentity } from "@quorate/contracts";
+import {
+  type LoadedCertificate,
+  QuorateError,
+  type TransportEvent,
+  type TransportIdentity,
+} from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { DialTarget } from "./address.ts";
 import { codes, type Failure } from "./handshake.ts";

@@ -3,8 +3,14 @@
 
 import { createSnapshotStore, type SnapshotDraft } from "../../src/adapter-kit/index.ts";
 import { concatBytes } from "../../src/internal/index.ts";
-import type { CommittedCommand, DurableStateMachine, SnapshotPosition } from "../../src/index.ts";
-import type { SnapshotReader, SnapshotStore, StoredSnapshot } from "../../src/index.ts";
+import type {
+  CommittedCommand,
+  DurableStateMachine,
+  SnapshotPosition,
+  SnapshotReader,
+  SnapshotStore,
+  StoredSnapshot,
+} from "../../src/index.ts";
 
 export type Mistake =
   | "none"

@@ -3,9 +3,8 @@
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
-import type { RaftSetup } from "../../src/state/state-raft.ts";
+import type { CommonSetup, RaftSetup } from "../../src/state/state-raft.ts";
 import type { StartNodeOptions } from "../../src/index.ts";
-import type { CommonSetup } from "../../src/state/state-raft.ts";
 import type { Message } from "../../src/worker/channel.ts";
 import { RaftHost } from "../../src/worker/raft-host.ts";
 import { RemoteRaft, type Thread } from "../../src/worker/remote-raft.ts";

@@ -420,8 +420,9 @@ export class Machine implements ObservedNode {
     if (boot.clusterName !== CLUSTER_NAME) {
       report("identity", `${this.id} started under the name of another cluster`);
     }
-    if (hasClonedStore(this))
+    if (hasClonedStore(this)) {
       report("identity", `${this.id} started on the store of another member`);
+    }
     if (this.disk.isDamaged) report("no damaged log", `${this.id} started on a damaged disk`);
   }
 

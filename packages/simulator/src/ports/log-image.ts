@@ -1,8 +1,15 @@
 // The content of a disk as plain data: the log, the latest snapshot and the notes. A disk has two
 // images: the visible content, and the content that would survive a power loss.
 
-import type { Configuration, Entry, EntryId, HardState, LogWrite } from "@quorate/contracts";
-import type { ChecksummedSnapshot, StoreIdentity } from "@quorate/contracts";
+import type {
+  ChecksummedSnapshot,
+  Configuration,
+  Entry,
+  EntryId,
+  HardState,
+  LogWrite,
+  StoreIdentity,
+} from "@quorate/contracts";
 import type { LogContent } from "@quorate/contracts/adapter-kit";
 import { configurationOf } from "../checkers/configurations.ts";
 

@@ -1,12 +1,14 @@
 // The log storage and the snapshot store of one process, on a simulated disk. A snapshot replaces
 // the previous snapshot in one flush, so a crash never leaves a partial snapshot.
 
-import { type LogStorage, QuorateError, type ChecksummedSnapshot } from "@quorate/contracts";
-import type {
-  SnapshotPosition,
-  SnapshotReader,
-  SnapshotStore,
-  SnapshotWriter,
+import {
+  type ChecksummedSnapshot,
+  type LogStorage,
+  QuorateError,
+  type SnapshotPosition,
+  type SnapshotReader,
+  type SnapshotStore,
+  type SnapshotWriter,
 } from "@quorate/contracts";
 import {
   alreadyInitialised,

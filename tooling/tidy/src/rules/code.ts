@@ -52,8 +52,7 @@ export function* functionSize({ sources }: Repository): Findings {
         nameOf(node) ??
         nameOf(nodes.find((each) => childrenOf(each).includes(node))) ??
         "a function";
-      const message =
-        `${subject} has ${lines} lines, ` + `more than ${maximumFunctionLines}: name its steps`;
+      const message = `${subject} has ${lines} lines, more than ${maximumFunctionLines}: split it`;
       yield { path, line: lineAt(text, node.start), message, subject };
     }
   }
@@ -193,8 +192,7 @@ export function* documented({ published, sources }: Repository): Findings {
       ) {
         continue;
       }
-      const message =
-        `${subject} is public: ` + `write a doc comment with its purpose, units, bounds and errors`;
+      const message = `${subject} is public: document its purpose, units, bounds and errors`;
       yield { path, line: lineAt(text, start), message, subject };
     }
   }

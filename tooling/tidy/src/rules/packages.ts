@@ -13,8 +13,17 @@ const scope = "@quorate/";
 const unscoped = ["quorate", "create-quorate"];
 const nodeRange = ">=22.12";
 /** Every package may use these in its tests: tools, and other implementations to compare with. */
-const testTools =
-  /^(vitest|msgpackr|@vitest\/.+|fast-check|node-forge|typescript|valibot|croner|node-cron|@nestjs\/.+|@types\/.+)$/;
+const testTools = new Set([
+  "vitest",
+  "typescript",
+  "fast-check",
+  "node-forge",
+  "msgpackr",
+  "valibot",
+  "croner",
+  "node-cron",
+]);
+const testToolScopes = /^@(vitest|nestjs|types)\//;
 
 /**
  * Manifests declare only the dependencies that the design allows; development dependencies count.
@@ -56,7 +65,8 @@ export function* manifestArrows({ packages }: Repository): Findings {
     }
     if (outsideLibraries > 1) continue;
     for (const name of usedByTests) {
-      if (!isOwn(name) && !testTools.test(name) && ![...outside, ...bundles].includes(name)) {
+      const isTestTool = testTools.has(name) || testToolScopes.test(name);
+      if (!isOwn(name) && !isTestTool && ![...outside, ...bundles].includes(name)) {
         yield about(name, `the tests of ${folder} need only the test tools: remove ${name}`);
       }
     }

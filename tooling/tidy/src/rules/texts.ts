@@ -74,8 +74,7 @@ export function* firstScreen({ published, files }: Repository): Findings {
 /** A translation ends with the hash of its English source, so a change of the source is found. */
 export function* translations(repository: Repository): Findings {
   for (const { path, sourcePath, translation, source } of translationsIn(repository)) {
-    const message =
-      `${sourcePath} has changed: update this translation, ` + `then run "pnpm stamp-translations"`;
+    const message = `${sourcePath} has changed: update this file, and run "pnpm stamp-translations"`;
     if (!translation.includes(stampOf(source))) yield { path, message };
   }
 }

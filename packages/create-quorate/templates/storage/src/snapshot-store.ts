@@ -5,8 +5,12 @@
 // and creates the errors.
 
 import { rm } from "node:fs/promises";
-import { type ChecksummedSnapshot, QuorateError } from "@quorate/contracts";
-import type { SnapshotReader, SnapshotStore } from "@quorate/contracts";
+import {
+  type ChecksummedSnapshot,
+  QuorateError,
+  type SnapshotReader,
+  type SnapshotStore,
+} from "@quorate/contracts";
 import { createSnapshotStore, type SnapshotDraft } from "@quorate/contracts/adapter-kit";
 import { checksumOf, readIfPresent, replaceFile } from "./disk.ts";
 

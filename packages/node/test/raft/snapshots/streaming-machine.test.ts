@@ -1,7 +1,11 @@
 // `withSnapshots` keeps the contract of a durable state machine, and never needs a whole snapshot.
 
-import { QuorateError, type SnapshotStore, type StoredSnapshot } from "@quorate/contracts";
-import { systemClock } from "@quorate/contracts";
+import {
+  QuorateError,
+  type SnapshotStore,
+  type StoredSnapshot,
+  systemClock,
+} from "@quorate/contracts";
 import { durableStateMachineConformance } from "@quorate/contracts/conformance";
 import { type MemoryDisk, memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { describe, expect, test } from "vitest";
