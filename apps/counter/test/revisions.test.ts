@@ -13,9 +13,9 @@ const NOW = Date.parse("2027-01-15T12:00Z");
 async function revisionAfter(restores: readonly number[]): Promise<number> {
   const state = new InstantState(serviceState);
   const set = encodeCall({ path: "registers.set", input: { key: "k", value: 1 } });
-  await state.propose(set);
+  await state.runRequest(set);
   for (const restoredAt of restores) await state.restore(restoredAt);
-  return (answerOf(await state.propose(set)) as Written).revision;
+  return (answerOf(await state.runRequest(set)) as Written).revision;
 }
 
 test.each([NOW, 0])(

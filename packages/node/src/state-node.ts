@@ -246,7 +246,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * Resolves when the result is committed; `answerOf` decodes it. The bytes must not change until
    * then. Rejects like `RaftNode.propose`, or with `QUORATE_BYTES_MALFORMED`.
    */
-  propose(data: Uint8Array, options?: CallOptions): Promise<Proposed<CallResult>> {
+  runRequest(data: Uint8Array, options?: CallOptions): Promise<Proposed<CallResult>> {
     // Not `async`: its frame would stay in memory until the call is committed.
     try {
       checkCommand(data);

@@ -36,13 +36,13 @@ test("every member takes calls and answers queries, whichever one leads", async 
 test("only the leader accepts an encoded request, and returns its position", async () => {
   const { leader } = await started();
   const entry = encodeCall({ path: "counters.add", input: hit });
-  const { index, term, result } = await cluster.settle(cluster.node(leader).propose(entry));
+  const { index, term, result } = await cluster.settle(cluster.node(leader).runRequest(entry));
   expect(result).toEqual({ type: "answered", index, term, replayed: false, answer: 1 });
   expect(term).toBe(cluster.node(leader).raft.currentStatus().term);
   const follower = cluster.node(members.find((id) => id !== leader) ?? "none");
   const refused = { code: "QUORATE_NOT_LEADER", details: { leaderId: leader } };
-  expect(await cluster.settle(rejectionOf(follower.propose(entry)))).toMatchObject(refused);
-  const unknown = cluster.node(leader).propose(encodeCall({ path: "counters.subtract" }));
+  expect(await cluster.settle(rejectionOf(follower.runRequest(entry)))).toMatchObject(refused);
+  const unknown = cluster.node(leader).runRequest(encodeCall({ path: "counters.subtract" }));
   expect(await cluster.settle(unknown)).toMatchObject({
     result: { type: "refused", code: "QUORATE_COMMAND_UNKNOWN" },
   });

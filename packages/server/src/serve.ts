@@ -66,7 +66,7 @@ export type RunningService = AsyncDisposable & {
   close(): Promise<void>;
 };
 
-const aNode = shape.port("a node", "propose", "openSnapshot");
+const aNode = shape.port("a node", "runRequest", "openSnapshot");
 
 /** How long `close` waits for the requests in flight. */
 const GRACE_MS = 3000;

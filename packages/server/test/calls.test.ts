@@ -223,7 +223,7 @@ test("of many calls to a suspended leader, only a few search for the next one", 
   const { leader } = cluster;
   const client = cluster.connect("tcp", [leader, ...cluster.followers]);
   await cluster.settle(client.call.counters.add(hit));
-  const searches = cluster.followers.map((id) => vi.spyOn(cluster.member(id).node, "propose"));
+  const searches = cluster.followers.map((id) => vi.spyOn(cluster.member(id).node, "runRequest"));
   cluster.suspend(leader);
   const answers = await cluster.settle(
     Promise.all(Array.from({ length: 1000 }, () => client.call.counters.add(hit))),
@@ -249,7 +249,7 @@ test("a leader that has too much to do is asked again after a pause, and others 
     retryable: true,
   });
   const proposals = vi
-    .spyOn(cluster.member(cluster.leader).node, "propose")
+    .spyOn(cluster.member(cluster.leader).node, "runRequest")
     .mockRejectedValueOnce(busy);
   expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
   expect(proposals).toHaveBeenCalledTimes(2);

@@ -56,10 +56,10 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     async (options) => {
       const cluster = await start();
       const { node } = cluster.member(cluster.leader);
-      const propose = node.propose.bind(node);
+      const runRequest = node.runRequest.bind(node);
       const received = Promise.withResolvers<void>();
-      vi.spyOn(node, "propose").mockImplementation((entry) => {
-        if (!Buffer.from(entry).includes("counters.add")) return propose(entry);
+      vi.spyOn(node, "runRequest").mockImplementation((entry) => {
+        if (!Buffer.from(entry).includes("counters.add")) return runRequest(entry);
         received.resolve();
         return new Promise(() => {});
       });

@@ -9,7 +9,7 @@ import { Cluster, hit, type Shop, type Wire } from "./support/cluster.ts";
 let cluster: Cluster;
 afterEach(() => cluster.close());
 
-type Propose = ReturnType<Cluster["member"]>["node"]["propose"];
+type RunRequest = ReturnType<Cluster["member"]>["node"]["runRequest"];
 
 const wires: readonly Wire[] = ["tcp", "http"];
 const place = { index: 1, term: 1 };
@@ -22,16 +22,16 @@ async function warmClient(wire: Wire): Promise<StateClient<Shop>> {
 }
 
 /** Lets `script` answer the next calls at a member, one each. Returns all calls that arrive. */
-function intercept(id: string, ...script: ((run: () => ReturnType<Propose>) => unknown)[]) {
+function intercept(id: string, ...script: ((run: () => ReturnType<RunRequest>) => unknown)[]) {
   const { node } = cluster.member(id);
-  const propose = node.propose.bind(node);
+  const runRequest = node.runRequest.bind(node);
   const calls: CallRequest[] = [];
-  vi.spyOn(node, "propose").mockImplementation(async (bytes) => {
+  vi.spyOn(node, "runRequest").mockImplementation(async (bytes) => {
     const request = decodeRequest(bytes);
-    if (request.type !== "call") return propose(bytes);
+    if (request.type !== "call") return runRequest(bytes);
     calls.push(request);
     const step = script.shift() ?? ((run) => run());
-    return step(() => propose(bytes)) as ReturnType<Propose>;
+    return step(() => runRequest(bytes)) as ReturnType<RunRequest>;
   });
   return calls;
 }

@@ -57,7 +57,7 @@ const steps = {
     return node.call.app.answer(draw(20), { idempotencyKey, ...impatient });
   },
   async sessions(node) {
-    const { result } = await node.propose(encodeRequest({ type: "openSession" }), patient);
+    const { result } = await node.runRequest(encodeRequest({ type: "openSession" }), patient);
     return answerOf(result);
   },
 } satisfies Record<string, Step>;

@@ -144,11 +144,11 @@ export class FakeService {
       machine: this.machine,
       monitor: this.monitor,
       raft,
-      propose: async (data: Uint8Array, _options?: CallOptions) => {
+      runRequest: async (data: Uint8Array, _options?: CallOptions) => {
         this.proposals += 1;
         if (this.gate !== undefined) await this.gate;
         if (this.failure !== undefined) throw this.failure;
-        const result = await this.state.propose(data);
+        const result = await this.state.runRequest(data);
         return { index: result.index, term: result.term, result };
       },
       writeRefusals: () => Promise.resolve([]),

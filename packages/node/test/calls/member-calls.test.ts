@@ -125,11 +125,11 @@ test("a call that is repeated in an ended session has an unknown outcome", async
 test("a transfer of leadership under load leaves no call of a client with an unknown outcome", async () => {
   const { leader, follower } = await started();
   const request = encodeCall({ path: "counters.add", input: hit });
-  const sealed = [leader.propose(request), leader.propose(request)];
+  const sealed = [leader.runRequest(request), leader.runRequest(request)];
   const ends = new Promise((resolve) => {
     // This runs between the leader's turn, which seals those calls, and the turn of Raft.
     cluster.clock.defer(() => {
-      const late = leader.propose(request);
+      const late = leader.runRequest(request);
       resolve(Promise.allSettled([...sealed, late, leader.raft.transferLeadership(follower.id)]));
     });
   });
@@ -246,7 +246,7 @@ test("the oldest call of a session runs even if later answers fill the cache", a
 test("a member starts and calls although clients have opened all sessions", async () => {
   const options = { stateLimits: { maxSessions: 4 } };
   const { leader, follower } = await started(counters, options);
-  const open = () => cluster.settle(leader.propose(encodeRequest({ type: "openSession" })));
+  const open = () => cluster.settle(leader.runRequest(encodeRequest({ type: "openSession" })));
   await open();
   expect(await open()).toMatchObject({ result: { code: "QUORATE_BUSY" } });
   await follower.close();

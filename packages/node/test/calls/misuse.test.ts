@@ -67,7 +67,7 @@ test("a command that reads through its node sees no commit while it runs", async
   };
   const call = (): void => {
     const input = { name: String(1000 + calls.length), by: 1 };
-    const proposal = leader.propose(encodeCall({ path: "counters.add", input }));
+    const proposal = leader.runRequest(encodeCall({ path: "counters.add", input }));
     calls.push(proposal.then(({ result }) => answerOf(result)));
   };
   const callLater = (): void => {

@@ -48,8 +48,8 @@ export class InstantState {
     return Math.max(1, this.#index);
   }
 
-  /** Like `StateNode.propose`, but resolves with the result alone. */
-  propose(data: Uint8Array): Promise<CallResult> {
+  /** Like `StateNode.runRequest`, but resolves with the result alone. */
+  runRequest(data: Uint8Array): Promise<CallResult> {
     return new Promise((resolve, reject) => {
       this.machine.layer.submit({
         request: decodeRequest(data),

@@ -24,7 +24,7 @@ import { type WatchCallbacks, OpenWatches, type Watch } from "../node/watches.ts
 /** The parts of a `StateNode` that serve clients. */
 export type ServedNode = Pick<
   StateNode<State>,
-  "id" | "cluster" | "addresses" | "propose" | "raft" | "machine"
+  "id" | "cluster" | "addresses" | "runRequest" | "raft" | "machine"
 >;
 
 /** Requests with one answer. */
@@ -138,7 +138,7 @@ export class NodeAnswers {
       }
       const result =
         request.type === "write"
-          ? (await this.#node.propose(request.request)).result
+          ? (await this.#node.runRequest(request.request)).result
           : await this.#resultOf(request);
       audit?.(result.type === "refused" ? result.code : "ok");
       return encodeResult(result);

@@ -49,7 +49,7 @@ export function callersOf<S extends State>(state: S): StateCallers<S> {
 
 /** Runs a command once for each `Idempotency-Key`. Rejects if the command refuses or fails. */
 export async function callCommand(c: Context, call: Call): Promise<unknown> {
-  const result = await propose(c, call);
+  const result = await runRequest(c, call);
   if (result.type === "refused") throw explainRefusal(scopeOf(c).service, errorOf(result));
   return result.answer;
 }
@@ -63,7 +63,7 @@ export async function callBatch(
   calls: readonly Call[],
 ): Promise<readonly PromiseSettledResult<unknown>[]> {
   const { service } = scopeOf(c);
-  const submit = batchCaller<object, never>({}, (checked) => propose(c, checked));
+  const submit = batchCaller<object, never>({}, (checked) => runRequest(c, checked));
   // The types of the commands are unknown here.
   const results: readonly PromiseSettledResult<unknown>[] = await submit(() => calls as []);
   return results.map((result) =>
@@ -153,7 +153,7 @@ export async function streamChanges(
   return c.body(body, 200, { ...eventStreamHeaders, ...clusterHeaderOf(node.raft) });
 }
 
-async function propose(c: Context, call: Call | readonly Call[]): Promise<CallResult> {
+async function runRequest(c: Context, call: Call | readonly Call[]): Promise<CallResult> {
   const scope = scopeOf(c);
   const { node } = scope.service;
   const { permissions } = scope.caller;
@@ -167,7 +167,7 @@ async function propose(c: Context, call: Call | readonly Call[]): Promise<CallRe
       if (name.key !== undefined) name = { ...name, key: keyOfUser(user, name.key) };
     }
     checkRequestCluster(c);
-    const proposal = await node.propose(encodeCall(call, name));
+    const proposal = await node.runRequest(encodeCall(call, name));
     result = proposal.result;
   } catch (error) {
     audit?.(codeOf(error) ?? "QUORATE_INTERNAL");

@@ -104,7 +104,7 @@ test.each([
   [{ "idempotency-key": "k", "raft-retry": "false" }, false],
   [{ "idempotency-key": "k", "raft-retry": "true" }, true],
 ])("with the headers %j, the leader gets a retry: %s", async (headers, isRetry) => {
-  const proposals = vi.spyOn(node, "propose");
+  const proposals = vi.spyOn(node, "runRequest");
   expect((await send("POST", "/v1/call/counters/add", hit, headers)).json).toMatchObject({
     answer: 2,
   });

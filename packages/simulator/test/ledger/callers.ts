@@ -169,7 +169,7 @@ export class Callers {
   async #leaveSession({ node, random }: Member, session: CallerSession): Promise<void> {
     this.#session = undefined;
     if (random() < 0.3) return;
-    await node.propose(encodeRequest(session.closeRequest())).catch(() => undefined);
+    await node.runRequest(encodeRequest(session.closeRequest())).catch(() => undefined);
   }
 
   #repeat(member: Member, request: NamedRequest): Promise<void> {
@@ -179,7 +179,7 @@ export class Callers {
   }
 
   #send(member: Member, request: NamedRequest, bytes: Uint8Array): Promise<void> {
-    const answer = member.node.propose(bytes, optionsOf(member)).then(({ result }) => {
+    const answer = member.node.runRequest(bytes, optionsOf(member)).then(({ result }) => {
       if (member.isRunning()) this.#onResult(member, request, result);
       return answerOf(result) as Answer; // the answer of every command
     });
@@ -204,7 +204,7 @@ export class Callers {
 
   async #openSession({ node, isRunning }: Member): Promise<void> {
     const request = encodeRequest({ type: "openSession" });
-    const opened = await node.propose(request, { timeoutMs: 1000 }).catch(() => undefined);
+    const opened = await node.runRequest(request, { timeoutMs: 1000 }).catch(() => undefined);
     if (opened?.result.type !== "answered" || !isRunning()) return;
     this.#session = new CallerSession(opened.result.answer);
   }

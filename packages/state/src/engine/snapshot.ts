@@ -13,13 +13,13 @@ import { DataReader } from "../data/reader.ts";
 import { DataWriter } from "../data/writer.ts";
 import { isSameChecksum } from "../store/checksum.ts";
 import type { Chunk, ChunkHeader } from "./change-feed.ts";
-import type { CommittedState } from "./committed-state.ts";
+import type { CommittedTables } from "./committed-tables.ts";
 import { describeChecksum, readChecksum, writeChecksum } from "./effects.ts";
 
 const kinds = { records: 1, feed: 2, end: 3 } as const;
 
 /** Captures the current state. The pieces are built on demand, while writes continue. */
-export function takeSnapshot({ store, feed }: CommittedState): Iterable<Uint8Array> {
+export function takeSnapshot({ store, feed }: CommittedTables): Iterable<Uint8Array> {
   const end = new DataWriter();
   end.byte(kinds.end);
   feed.writeSummary(end);
@@ -41,7 +41,7 @@ export function takeSnapshot({ store, feed }: CommittedState): Iterable<Uint8Arr
 
 /** Fills an empty state. Throws `QUORATE_SNAPSHOT_CORRUPT` or `QUORATE_VERSION_UNKNOWN`. */
 export async function loadSnapshot(
-  state: CommittedState,
+  state: CommittedTables,
   pieces: AsyncIterable<Uint8Array>,
 ): Promise<void> {
   const loader = new Loader(state);
@@ -76,11 +76,11 @@ function* piecesOf(
 
 class Loader {
   hasEnded = false;
-  readonly #state: CommittedState;
+  readonly #state: CommittedTables;
   /** Present if the next piece holds the items of the chunk with this header. */
   #header: ChunkHeader | undefined;
 
-  constructor(state: CommittedState) {
+  constructor(state: CommittedTables) {
     this.#state = state;
   }
 

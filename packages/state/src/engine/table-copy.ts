@@ -5,7 +5,7 @@
 // part, the reader has exactly the table of one revision.
 
 import { sizeOfChange, type StoredChange } from "./change-feed.ts";
-import type { CommittedState } from "./committed-state.ts";
+import type { CommittedTables } from "./committed-tables.ts";
 
 /** The reader has all keys before `nextKey`, as they were at `revision`. */
 export type CopyPosition = { readonly nextKey: string; readonly revision: number };
@@ -32,7 +32,7 @@ export type CopyPart = {
  * Returns the next part of a copy. Throws `QUORATE_CURSOR_EXPIRED` if the feed has dropped a write
  * that followed the previous part.
  */
-export function copyPart({ store, feed }: CommittedState, request: CopyRequest): CopyPart {
+export function copyPart({ store, feed }: CommittedTables, request: CopyRequest): CopyPart {
   const { table, maxBytes, position = { nextKey: "", revision: feed.lastRevision } } = request;
   const { nextKey } = position;
   const { items, revision } = feed.changesAfter({ table, revision: position.revision, maxBytes });

@@ -1,6 +1,6 @@
 // The port `Engine` for tables, and the entry to this folder. The leader runs commands on
 // `PendingState` and seals their writes into effects. Every member, including the leader, copies
-// the committed effects into `CommittedState`.
+// the committed effects into `CommittedTables`.
 
 import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@quorate/contracts";
 import type { State } from "../definition/definition.ts";
@@ -10,7 +10,7 @@ import { type Checksum, isSameChecksum } from "../store/checksum.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
 import type { ChangesPage, ChangesRequest } from "./change-feed.ts";
 import { CommandRunner, refusedRun, type RunnerOptions } from "./command-runner.ts";
-import { CommittedState } from "./committed-state.ts";
+import { CommittedTables } from "./committed-tables.ts";
 import { describeChecksum } from "./effects.ts";
 import { expireSlice } from "./expiry.ts";
 import { releaseOutdated, unknownName } from "./failures.ts";
@@ -51,7 +51,7 @@ export class TableEngine implements Engine<Call> {
   readonly #around: NonNullable<TableEngineOptions["around"]>;
   readonly #runner: CommandRunner;
   #listeners: readonly ChangeListener[] = [];
-  #committed = new CommittedState();
+  #committed = new CommittedTables();
   /** Created on demand, so a follower has no pending state. */
   #pendingState: PendingState | undefined;
   /** Caches `migrations`. A write to the table of their progress clears it. */
@@ -140,7 +140,7 @@ export class TableEngine implements Engine<Call> {
    */
   async restore(pieces: AsyncIterable<Uint8Array>): Promise<void> {
     this.undo();
-    this.#committed = new CommittedState();
+    this.#committed = new CommittedTables();
     await loadSnapshot(this.#committed, pieces);
     this.undo();
     this.#migrations = undefined;

@@ -6,7 +6,7 @@ import { type Checksum, RecordStore } from "../store/record-store.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import { readRevision, readTrailer, readWrite } from "./effects.ts";
 
-export class CommittedState {
+export class CommittedTables {
   readonly store: RecordStore = new RecordStore();
   readonly feed: ChangeFeed = new ChangeFeed();
 
