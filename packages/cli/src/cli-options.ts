@@ -15,8 +15,8 @@ export type CliOptions<S extends State> = ServiceDefinition<S> & {
   readonly name: string;
   /** The first line of the help. Default: none. */
   readonly description?: string;
-  /** Adds the commands of the application. Default: none. */
-  readonly commands?: (context: CommandContext<S>) => void;
+  /** Adds the commands of the application. It may be `async`. Default: none. */
+  readonly commands?: (context: CommandContext<S>) => unknown;
   /** Returns the transport that a node uses in place of the configured transport. For tests. */
   readonly wrapTransport?: (transport: Transport) => Transport;
   /**
@@ -41,6 +41,7 @@ const cliOptions = exactObject<CliOptions<State>>({
   routes: optional((value, path) =>
     typeof value === "function" ? undefined : honoApp(value, path),
   ),
+  beforeAuthentication: optional(listOf(callback)),
   describeRefusal: optional(callback),
   commands: optional(callback),
   wrapTransport: optional(callback),

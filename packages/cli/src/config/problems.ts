@@ -15,7 +15,7 @@ export type Problem = {
   readonly code?: string;
 };
 
-export const seeExample = "See the example in CONFIGURATION.md.";
+export const seeExample = "See the example in CONFIGURATION.md of @quorate/cli.";
 
 export class Problems {
   /** Risks that do not prevent the start. */

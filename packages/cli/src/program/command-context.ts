@@ -2,7 +2,7 @@
 // and writes that end with the right exit code.
 
 import type { ClientCallOptions, StateClient } from "@quorate/client";
-import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { refusalOf, type State } from "@quorate/state";
 import { type Command, InvalidArgumentError } from "commander";
 import { connectClient } from "../cluster/client.ts";
@@ -98,12 +98,13 @@ function explainRefusal(
 ): QuorateError | undefined {
   // Without the type of the state, `refusalOf` cannot know the codes and the facts.
   const refusal = refusalOf(error) as { code: string; facts: unknown } | undefined;
-  if (refusal === undefined || !isQuorateError(error)) return undefined;
+  if (refusal === undefined) return undefined;
   const { code, facts } = refusal;
   return new QuorateError({
     code,
-    message: describeRefusal?.(code, facts) ?? error.message,
-    hint: describeCode(code).hint,
+    message: describeRefusal?.(code, facts) ?? messageOf(error),
+    // Only the codes of Quorate have a known remedy.
+    hint: isQuorateError(error) ? describeCode(code).hint : "Nothing was changed.",
     details: typeof facts === "object" ? { ...facts } : { facts },
     cause: error,
   });

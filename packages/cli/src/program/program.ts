@@ -47,7 +47,7 @@ export async function runCommand<S extends State>(
     .description(options.description ?? "")
     .version(options.version, "-V, --version", "print the version")
     .showHelpAfterError("(--help lists commands and options)");
-  addCommands(cli, options);
+  await addCommands(cli, options);
   try {
     const words = hasLocks(options.state) ? separateProgram(argv) : argv;
     await cli.program.parseAsync(words, { from: "user" });
@@ -64,14 +64,14 @@ export function hasLocks(state: object): boolean {
 }
 
 /** The help lists the commands in this order. */
-function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): void {
+async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): Promise<void> {
   addStartCommand(cli);
   addStatusCommand(cli);
   addDoctorCommand(cli);
   addLeaderCommands(cli);
   addMemberCommands(cli);
   const builtIn = cli.program.commands.length;
-  options.commands?.(createCommandContext(cli, options));
+  await options.commands?.(createCommandContext(cli, options));
   for (const command of cli.program.commands.slice(builtIn)) showSharedOptions(command);
   if (hasLocks(options.state)) {
     addLockCommand(cli);

@@ -1,7 +1,7 @@
 // Starts one node of a service over given adapters, and serves it. It reads no configuration and
 // handles no signals, so an application can also embed it. `server.ts` calls it for `start`.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { check, checkArgument, shape } from "@quorate/contracts/internal";
 import {
   type EphemeralNodeOptions,
   type StartNodeOptions,
@@ -22,7 +22,7 @@ export type ServiceDefinition<S extends State> = {
    * the commands that start no node do not load the routes. Default: none.
    */
   readonly routes?: ServeOptions["routes"] | (() => Promise<ServeOptions["routes"]>);
-} & Pick<ServeOptions, "describeRefusal">;
+} & Pick<ServeOptions, "beforeAuthentication" | "describeRefusal">;
 
 /** The options of `startNode` and of `serve`, without those in `ServiceDefinition`. */
 export type ServiceOptions<S extends State> = (
@@ -47,9 +47,8 @@ export async function startService<S extends State>(
 ): Promise<RunningService<S>> {
   checkArgument(shape.anyObject, "definition", definition);
   checkArgument(shape.anyObject, "options", options);
-  const { state, version, describeRefusal } = definition;
-  const routes =
-    typeof definition.routes === "function" ? await definition.routes() : definition.routes;
+  const { state, version, beforeAuthentication, describeRefusal } = definition;
+  const routes = await loadRoutes(definition.routes);
   const { onDefect = console.error } = options;
   const limits = { maxCommandBytes: MAX_COMMAND_BYTES, ...options.limits };
   const onCommandFailed = ({ path, error }: CommandFailure): void =>
@@ -61,7 +60,7 @@ export async function startService<S extends State>(
       client: options.client,
       access: options.access,
       authorize: options.authorize,
-      beforeAuthentication: options.beforeAuthentication,
+      beforeAuthentication,
       metrics: options.metrics,
       onAudit: options.onAudit,
       onDefect: options.onDefect,
@@ -76,6 +75,20 @@ export async function startService<S extends State>(
     await node.close();
     throw error;
   }
+}
+
+/** Throws `QUORATE_OPTIONS_INVALID` if a function returns something other than a Hono app. */
+async function loadRoutes(
+  routes: ServiceDefinition<State>["routes"],
+): Promise<ServeOptions["routes"]> {
+  if (typeof routes !== "function") return routes;
+  const app = await routes();
+  check(shape.optional(shape.port("a Hono app", "fetch", "route")), {
+    name: "the result of routes()",
+    value: app,
+    hint: 'return the app, not its module: async () => (await import("./routes.js")).routes',
+  });
+  return app;
 }
 
 /** Drops the options that are only for `serve`, because `startNode` rejects unknown options. */
