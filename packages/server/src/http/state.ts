@@ -195,12 +195,14 @@ function latestFacts(c: Context): AnswerFacts {
 /** Turns the facts of a command's refusal into details, which become members of the problem. */
 function explainRefusal(service: Service, error: QuorateError): QuorateError {
   if (!("refusal" in error.details)) return error;
-  const { code, message, hint, retryable, outcome } = error;
+  const { code, message, retryable, outcome } = error;
   const facts = error.details["refusal"];
   const details = typeof facts === "object" ? { ...facts } : {};
   const described = service.describeRefusal(code, facts);
   if (described !== undefined) {
     return new QuorateError({ code, message: described, hint: "", details });
   }
+  // The original hint names a function, which a caller over HTTP does not have.
+  const hint = "Nothing was changed.";
   return new QuorateError({ code, message, hint, retryable, outcome, details });
 }

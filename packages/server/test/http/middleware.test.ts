@@ -192,3 +192,12 @@ test("the validators of a route check its requests and describe it in the OpenAP
     paths: { "/carts/{id}": { post: described } },
   });
 });
+
+test.each([
+  ["one schema for the whole object", v.object({ item: v.string() })],
+  ["a field that is not a schema", { item: v.string }],
+])("a validator rejects %s, and shows the right form", (_mistake, fields) => {
+  const error = { code: "QUORATE_ARGUMENT_INVALID", hint: expect.stringContaining("not v.object") };
+  expect(() => validateJson(fields as never)).toThrow(expect.objectContaining(error));
+  expect(() => validateHeaders(fields as never)).toThrow(expect.objectContaining(error));
+});

@@ -1,7 +1,7 @@
 // Hono validators for the query, the headers and the JSON body. They refuse an invalid request
 // with a problem that names the field, and they add their schemas to the OpenAPI document.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { check, shape } from "@quorate/contracts/internal";
 import type { StandardSchema } from "@quorate/state";
 import type { Context, Env, MiddlewareHandler } from "hono";
 import { validator } from "hono/validator";
@@ -26,17 +26,17 @@ type JsonObject = { readonly [key: string]: JsonValue };
 
 /** Checks query parameters for `c.req.valid("query")`. Their schemas receive strings. */
 export function validateQuery<F extends Fields>(fields: F): Validator<"query", F> {
-  checkArgument(shape.anyObject, "fields", fields);
-  const check = (_all: unknown, c: Context): object => checkQuery(c, fields);
-  const middleware: MiddlewareHandler = validator("query", check);
+  checkSchemas(fields);
+  const parse = (_all: unknown, c: Context): object => checkQuery(c, fields);
+  const middleware: MiddlewareHandler = validator("query", parse);
   return declaring({ query: fields }, middleware);
 }
 
 /** Checks headers for `c.req.valid("header")`. The result keeps the spelling of the names. */
 export function validateHeaders<F extends Fields>(fields: F): Validator<"header", F> {
-  checkArgument(shape.anyObject, "fields", fields);
-  const check = (_all: unknown, c: Context): object => checkHeaders(c, fields);
-  const middleware: MiddlewareHandler = validator("header", check);
+  checkSchemas(fields);
+  const parse = (_all: unknown, c: Context): object => checkHeaders(c, fields);
+  const middleware: MiddlewareHandler = validator("header", parse);
   return declaring({ headers: fields }, middleware);
 }
 
@@ -45,7 +45,7 @@ export function validateHeaders<F extends Fields>(fields: F): Validator<"header"
  * The body may be empty if all members are optional.
  */
 export function validateJson<F extends Fields>(fields: F): Validator<"json", F> {
-  checkArgument(shape.anyObject, "fields", fields);
+  checkSchemas(fields);
   const names = Object.keys(fields);
   const mayBeEmpty = Object.values(fields).every(isOptional);
   // Hono's `validator("json")` would ignore a body of another type, and round 64-bit integers.
@@ -86,6 +86,23 @@ export function invalidMember(field: string, problem: string): Error {
 
 export function isOptional(schema: StandardSchema): boolean {
   return validate(schema, undefined).issues === undefined;
+}
+
+/** Throws `QUORATE_ARGUMENT_INVALID`, above all for one schema in place of schemas by name. */
+function checkSchemas(fields: unknown): void {
+  const byName = shape.is("an object of schemas by name", (value) => !isSchema(value));
+  const schemas = shape.recordOf(shape.is("a Standard Schema", isSchema));
+  check((value, path) => byName(value, path) ?? schemas(value, path), {
+    name: "fields",
+    value: fields,
+    hint: "pass { item: v.string() }, not v.object({ item: v.string() })",
+    code: "QUORATE_ARGUMENT_INVALID",
+  });
+}
+
+/** The schemas of some libraries, such as ArkType, are functions. */
+function isSchema(value: unknown): boolean {
+  return "~standard" in Object(value);
 }
 
 function membersOf(body: JsonValue | undefined, allowed: readonly string[]): JsonObject {
