@@ -1,6 +1,5 @@
 // Counters and registers with the semantics of the service, as the tests' example of a real state.
-import { type Data, defineState, refusal, table } from "../src/index.ts";
-import { isSameData } from "../src/internal.ts";
+import { type Data, defineState, isSameData, refusal, table } from "../src/index.ts";
 
 export const counters = defineState({
   tables: { counters: table<number>("counters") },
