@@ -26,8 +26,8 @@ export function addCounterCommands(cli: Context): void {
     .description("add to the counter and print its new value")
     .action(async (name: string, by: number) => {
       checkName(name);
-      const { answer: value, ...position } = await cli.write((call, options) =>
-        call.counters.add({ name, by }, options),
+      const { answer: value, ...position } = await cli.write((call) =>
+        call.counters.add({ name, by }),
       );
       cli.print({ name, value, ...position }, `${value}\n`);
     });
@@ -37,8 +37,8 @@ export function addCounterCommands(cli: Context): void {
     .description("delete the counter")
     .action(async (name: string) => {
       checkName(name);
-      const { answer: _lastValue, ...position } = await cli.write((call, options) =>
-        call.counters.delete({ name }, options),
+      const { answer: _lastValue, ...position } = await cli.write((call) =>
+        call.counters.delete({ name }),
       );
       cli.print({ name, ...position }, "");
     });

@@ -80,7 +80,7 @@ function addWriteCommands(cli: Context, register: Command): void {
       checkName(key);
       const write = { key, value: parseValue(text, flags), ttlMs: flags.ttlMs };
       const input = { ...write, ...conditionOf(flags) };
-      const result = await cli.write((call, options) => call.registers.set(input, options));
+      const result = await cli.write((call) => call.registers.set(input));
       printWritten(cli, write, result);
     });
 
@@ -94,8 +94,8 @@ function addWriteCommands(cli: Context, register: Command): void {
       checkName(key);
       const { expected, value } = parseComparison([first, second], flags);
       const write = { key, value, ttlMs: flags.ttlMs };
-      const result = await cli.write((call, options) =>
-        call.registers.compareAndSet({ ...write, expected }, options),
+      const result = await cli.write((call) =>
+        call.registers.compareAndSet({ ...write, expected }),
       );
       printWritten(cli, write, result);
     });
@@ -107,7 +107,7 @@ function addWriteCommands(cli: Context, register: Command): void {
     .action(async (key: string, flags: WriteFlags) => {
       checkName(key);
       const input = { key, ...conditionOf(flags) };
-      const result = await cli.write((call, options) => call.registers.delete(input, options));
+      const result = await cli.write((call) => call.registers.delete(input));
       // The answer is undefined, so the JSON omits it.
       cli.print({ key, ...result }, "");
     });

@@ -17,11 +17,11 @@ export type CommandContext<S extends State> = {
   /** Returns a client for queries, watches and change feeds. Close it with `await using`. */
   connect(): ReadingClient<S>;
   /**
-   * Makes one call, which takes effect once even if it is repeated after a failover. Pass `options`
-   * to the call. If the call may have taken effect without a result, the exit code is 4.
+   * Makes one call, which takes effect once even if it is repeated after a failover. If the call
+   * may have taken effect without a result, the exit code is 4.
    */
   write<Answer>(
-    makeCall: (call: StateClient<S>["call"], options: ClientCallOptions) => Promise<Answer>,
+    makeCall: (call: StateClient<S>["call"]) => Promise<Answer>,
   ): Promise<WriteResult<Answer>>;
   /**
    * Adds the option `--idempotency-key` to a command, and returns the command. `write` reads it.
@@ -67,7 +67,7 @@ export function createCommandContext<S extends State>(
       await using client = connectClient<S>(cli);
       cli.isWriting = true;
       try {
-        const answer = await makeCall(client.call, { idempotencyKey, onResult });
+        const answer = await makeCall(withOptions(client.call, { idempotencyKey, onResult }));
         cli.clusterId ??= client.clusterId;
         return { answer, ...position, idempotencyKey };
       } catch (error) {
@@ -89,6 +89,25 @@ export function createCommandContext<S extends State>(
       signal: cli.io.readerLeft ?? new AbortController().signal,
     }),
   };
+}
+
+type AnyCall = (input: unknown, options?: ClientCallOptions) => Promise<unknown>;
+
+/**
+ * Returns `calls` with `options` added to every call. If applications had to pass the idempotency
+ * key themselves and forgot it, the hint to repeat a write with that key would apply it twice.
+ */
+function withOptions<Calls extends object>(calls: Calls, options: ClientCallOptions): Calls {
+  const commandsOf = (definitionName: string | symbol): object => {
+    const commands: Record<string | symbol, AnyCall> = Object(Reflect.get(calls, definitionName));
+    const commandOf = (name: string | symbol): AnyCall | undefined => {
+      const command = commands[name];
+      return command && ((input, own) => command(input, { ...own, ...options }));
+    };
+    return new Proxy({}, { get: (_, name) => commandOf(name) });
+  };
+  // The proxy has the same definitions and commands as `calls`.
+  return new Proxy({}, { get: (_, name) => commandsOf(name) }) as Calls;
 }
 
 /** Returns the error with which a node answers a refusal over HTTP. Undefined for other errors. */

@@ -22,7 +22,7 @@ const cinema: Cinema = {
   describeRefusal: (code) => `The offer has ${code.toLowerCase()}.`,
   commands(cli) {
     cli.program.command("book").action(async () => {
-      await cli.write((call, options) => call.seats.book("7a", options));
+      await cli.write((call) => call.seats.book("7a"));
     });
   },
 };
