@@ -264,6 +264,11 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
       };
       const call = encodeCall({ path, input });
       const result = await this.#begin(kind, options).send({ type: "query", call, conditions });
+      options.onResult?.({
+        index: result.index,
+        term: result.term,
+        consistency: result.wasLeaseMissing === true ? "linearizable" : consistency,
+      });
       return answerOf(result);
     };
   }

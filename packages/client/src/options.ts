@@ -69,7 +69,16 @@ export type ClientCallOptions = ClientRequestOptions & {
 };
 
 /** Options of a query. By default it is linearizable, and the leader answers it. */
-export type ClientReadOptions = ClientRequestOptions & Partial<Omit<ReadConditions, "timeoutMs">>;
+export type ClientReadOptions = ClientRequestOptions &
+  Partial<Omit<ReadConditions, "timeoutMs">> & {
+    /**
+     * Called before the query resolves, with the position of the state that was read and the level
+     * that the node has used. Without a valid lease, a `lease` query is `linearizable`.
+     */
+    readonly onResult?: (
+      result: Pick<CallResult, "index" | "term"> & Pick<ReadConditions, "consistency">,
+    ) => void;
+  };
 
 /** Whether a node serves a watch or a feed. If not, `error` is the reason. */
 export type WatchStatus =
@@ -134,6 +143,7 @@ const readOptions = exactObject<ClientReadOptions>({
   forward: optional(flag),
   minIndex: optional(wholeNumber({ from: 0 })),
   maxAgeMs: optional(duration),
+  onResult: optional(callback),
 });
 
 /** The shapes of the arguments of a client's functions. Each argument may be undefined. */

@@ -7,14 +7,20 @@ import type { Context } from "./arguments.ts";
 
 export type Client = ReadingClient<ServiceState>;
 
-/** Runs one query. Resolves with its answer, and with the position of the state in the log. */
+/**
+ * Runs one query. Resolves with its answer, the position of the state in the log, and the level
+ * that the node has used.
+ */
 export async function read<Answer>(
   cli: Context,
   flags: ReadFlags,
   query: (queries: Client["read"], options: ClientReadOptions) => Promise<Answer>,
 ) {
   await using client = cli.connect();
-  const answer = await query(client.read, flags);
-  const { consistency = "linearizable" } = flags;
+  let { consistency } = flags;
+  const onResult: ClientReadOptions["onResult"] = (result) => {
+    consistency = result.consistency;
+  };
+  const answer = await query(client.read, { ...flags, onResult });
   return { answer, index: client.lastIndex, term: client.lastTerm, consistency };
 }

@@ -365,3 +365,48 @@ test.each([
     });
   },
 );
+
+test.each([
+  { hasLease: true, requested: "lease", used: "lease" },
+  { hasLease: false, requested: "lease", used: "linearizable" },
+  { hasLease: false, requested: "stale", used: "stale" },
+])(
+  "-o json prints the level that the node has used: $requested is read as $used",
+  async ({ hasLease, requested, used }) => {
+    const { service, nodes } = oneNode();
+    service.hasLease = hasLease;
+    await run(["counter", "add", "hits"], nodes);
+    const argv = ["counter", "get", "hits", "--consistency", requested, "-o", "json"];
+    const { stdout } = await run(argv, nodes);
+    expect(JSON.parse(stdout)).toEqual({
+      name: "hits",
+      value: 1,
+      index: 2,
+      term: 2,
+      consistency: used,
+    });
+  },
+);
+
+test.each(["get", "add"])("counter %s at a port that expects TLS suggests https", async (verb) => {
+  const closed = Object.assign(new Error("other side closed"), { code: "UND_ERR_SOCKET" });
+  const fetch = () => Promise.reject(new TypeError("fetch failed", { cause: closed }));
+  const argv = ["counter", verb, "hits", "--timeout-ms", "40"];
+  expect(await run(argv, oneNode().nodes, { fetch })).toMatchObject({
+    exitCode: 6,
+    stderr: expect.stringContaining("With TLS, they begin with https://."),
+  });
+});
+
+test("an endpoint that would get the token unencrypted is skipped if there is another", async () => {
+  const { nodes } = oneNode();
+  const add = (endpoints: string) =>
+    run(["counter", "add", "hits", "--endpoints", endpoints], nodes, {
+      env: { QUORATE_TOKEN: "secret" },
+    });
+  expect(await add("10.0.0.1:8101,127.0.0.1:8101")).toMatchObject({ exitCode: 0, stdout: "1\n" });
+  expect(await add("10.0.0.1:8101,10.0.0.2:8101")).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining("QUORATE_TLS_REQUIRED"),
+  });
+});

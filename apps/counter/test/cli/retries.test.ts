@@ -1,21 +1,27 @@
 // The command line repeats a write whose response was lost, while its idempotency key is valid.
 
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { FakeService } from "../http/fake-node.ts";
 import { isCall, run } from "./run.ts";
 
-/** Adds to a counter, and loses the responses to the first `losses` attempts. */
-async function addWithLosses(service: FakeService, losses: number) {
+/** Adds to a counter, and loses the responses to the first `losses` attempts after `silenceMs`. */
+async function addWithLosses(service: FakeService, losses: number, silenceMs = 0) {
+  const realNow = performance.now.bind(performance);
+  let skippedMs = 0;
+  const clock = vi.spyOn(performance, "now").mockImplementation(() => realNow() + skippedMs);
+  onTestFinished(() => clock.mockRestore());
   let attempts = 0;
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
     const response = await service.handle(new Request(url, init));
     if (!isCall(init)) return response;
     attempts += 1;
     if (attempts > losses) return response;
+    skippedMs += silenceMs;
     throw Object.assign(new TypeError("fetch failed"), { code: "ECONNRESET" });
   };
   const argv = ["counter", "add", "hits", "--timeout-ms", "600000", "-o", "json"];
-  return run(argv, { "127.0.0.1:8101": service }, { fetch });
+  const ended = await run(argv, { "127.0.0.1:8101": service }, { fetch });
+  return { ...ended, attempts };
 }
 
 test("a write whose response was lost is repeated, and takes effect once", async () => {
@@ -24,9 +30,13 @@ test("a write whose response was lost is repeated, and takes effect once", async
   expect(JSON.parse(stdout)).toMatchObject({ value: 1, replayed: true });
 });
 
-test("retries end with 4 before the nodes forget the key, long before --timeout-ms", async () => {
-  const service = new FakeService({ stateLimits: { keyWindowMs: 1000 } });
-  expect(await addWithLosses(service, Infinity)).toMatchObject({
+test.each([
+  { keyWindowMs: 40_000, silenceMs: 12_000 },
+  { keyWindowMs: 400_000, silenceMs: 150_000 },
+])("retries end with 4 at half of a window of $keyWindowMs ms", async (given) => {
+  const service = new FakeService({ stateLimits: { keyWindowMs: given.keyWindowMs } });
+  expect(await addWithLosses(service, Infinity, given.silenceMs)).toMatchObject({
+    attempts: 2,
     exitCode: 4,
     stderr: expect.stringContaining("limits.keyWindowMs"),
   });

@@ -5,6 +5,7 @@ import { connect, type FetchFunction, type StateClient } from "@quorate/client";
 import { codeOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { Cli } from "../program/cli.ts";
+import { mayExpectTls } from "./http.ts";
 
 /** Returns a client of the cluster. Throws `UsageError` for missing or malformed endpoints. */
 export function connectClient<S extends State>(cli: Cli): StateClient<S> {
@@ -32,8 +33,10 @@ export function fetchFromAnyNode(cli: Cli): FetchFunction {
   };
   return async (url, init) => {
     const response = await cli.fetch(url, init).catch((error: unknown) => {
+      cli.mayNeedTls ||= mayExpectTls(url, error);
       const isUntrusted = codeOf(error) === "QUORATE_CERTIFICATE_REFUSED";
       if (isUntrusted) skipOnce(url, "its certificate is not accepted");
+      if (codeOf(error) === "QUORATE_TLS_REQUIRED") skipOnce(url, "the token requires TLS");
       throw error;
     });
     if (response.status === 401) skipOnce(url, "it does not accept the token");

@@ -20,6 +20,11 @@ export type JsonResponse = { readonly body: Body; readonly headers: Headers };
 
 type Attempt = JsonRequest & { readonly endpoint: string; readonly signal: AbortSignal };
 
+const UNREACHABLE_HINT = "Check that the nodes are running and that the endpoints are correct.";
+
+/** The remedy for `QUORATE_UNREACHABLE` if `mayExpectTls` is true. */
+export const TLS_HINT: string = `${UNREACHABLE_HINT} With TLS, they begin with https://.`;
+
 /**
  * Sends a request, and follows up to `maxRedirects` redirects to the leader. Rejects with the error
  * of the node, with `QUORATE_UNREACHABLE`, or with `QUORATE_ANSWER_INVALID`.
@@ -88,17 +93,19 @@ export function networkError(
 ): QuorateError {
   if (cause instanceof QuorateError) return cause;
   const code = systemCodeOf(cause);
-  // A port that expects TLS closes a plain connection without a response.
-  const mayNeedTls = endpoint.startsWith("http:") && code === "UND_ERR_SOCKET";
-  const hint = "Check that the nodes are running and that the endpoints are correct.";
   return new QuorateError({
     code: "QUORATE_UNREACHABLE",
     message: `${endpoint} did not respond (${code ?? String(cause)}).`,
-    hint: mayNeedTls ? `${hint} With TLS, they begin with https://.` : hint,
+    hint: mayExpectTls(endpoint, cause) ? TLS_HINT : UNREACHABLE_HINT,
     retryable: true,
     outcome: hasEffect && !wasNotSent(cause) ? "unknown" : "none",
     cause,
   });
+}
+
+/** Returns true if `fetch` has failed as at a TLS port, which closes a plain connection. */
+export function mayExpectTls(url: string, error: unknown): boolean {
+  return url.startsWith("http:") && systemCodeOf(error) === "UND_ERR_SOCKET";
 }
 
 function initOf({ method = "GET", headers = {}, body, signal }: Attempt): RequestInit {

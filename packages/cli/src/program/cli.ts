@@ -58,6 +58,8 @@ export class Cli {
   isWriting = false;
   /** The cluster id in the first response. Later requests of the command require this id. */
   clusterId: string | undefined;
+  /** True if a node has closed a plain connection, as a port with TLS does. */
+  mayNeedTls = false;
   #fetch: FetchFunction | undefined;
 
   constructor(name: string, io: CliIo) {

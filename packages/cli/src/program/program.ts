@@ -4,6 +4,7 @@
 import { codeOf, type QuorateError } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import { type Command, CommanderError } from "commander";
+import { TLS_HINT } from "../cluster/http.ts";
 import type { CliOptions } from "../cli-options.ts";
 import { addCompletion } from "../commands/completion.ts";
 import { addConfigCommands, addStartCommand } from "../commands/config.ts";
@@ -116,8 +117,10 @@ function reportFailure(cli: Cli, error: unknown): number {
   // A storage reports every failure with an unknown outcome, even if it only fails to open.
   const outcome = cli.isWriting ? (facts.outcome ?? "none") : "none";
   const general = describeCode(code);
+  let ownHint = facts.hint;
   // A node's hint for a missing token names an HTTP header, which the user cannot set here.
-  const ownHint = code === "QUORATE_UNAUTHENTICATED" ? undefined : facts.hint;
+  if (code === "QUORATE_UNAUTHENTICATED") ownHint = undefined;
+  if (code === "QUORATE_UNREACHABLE" && cli.mayNeedTls) ownHint = TLS_HINT;
   const hint = cli.programName.translate(ownHint || general.hint);
   cli.print({ error: { code, message: error.message, hint, outcome, retryable, details } }, "");
   printError(cli, { message: `${code}: ${error.message}`, hint });

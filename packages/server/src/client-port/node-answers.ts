@@ -134,7 +134,9 @@ export class NodeAnswers {
             ? { ...conditions, timeoutMs: MAX_WAIT_MS }
             : conditions;
         const queried = await countedQuery(this.#node.raft, decodeCall(call), options);
-        return encodeResult(answered(queried, queried.answer));
+        const result = answered(queried, queried.answer);
+        const wasLeaseMissing = queried.consistency !== conditions.consistency;
+        return encodeResult(wasLeaseMissing ? { ...result, wasLeaseMissing } : result);
       }
       const result =
         request.type === "write"

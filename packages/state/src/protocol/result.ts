@@ -1,7 +1,7 @@
 // The result of a call: its outcome and its place in the log. A caller in another process receives
 // the bytes of a result, or those of a failure if the call has no result.
 //
-//   result    0, or 1 if replayed · index · term · outcome
+//   result    0, 1 if replayed, or 2 if a lease was missing · index · term · outcome
 //   failure   4 · the properties of the error
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
@@ -18,11 +18,14 @@ export type CallResult = CallOutcome &
   Place & {
     /** True if the call is a repetition, and this is the stored result of its first attempt. */
     readonly replayed: boolean;
+    /** True for a `lease` query that was answered as `linearizable`, for lack of a valid lease. */
+    readonly wasLeaseMissing?: boolean;
   };
 
 // The values of the first byte.
 const FIRST_TIME = 0;
 const REPLAYED = 1;
+const LEASE_MISSING = 2;
 const FAILURE = 4;
 
 export function resultOf(
@@ -42,7 +45,7 @@ export function answerOf(result: CallResult): unknown {
 
 export function encodeResult(result: CallResult): Uint8Array {
   return bytesOf((writer) => {
-    writer.byte(result.replayed ? REPLAYED : FIRST_TIME);
+    writer.byte(firstByteOf(result));
     writer.value(result.index);
     writer.value(result.term);
     writeOutcome(writer, result);
@@ -72,11 +75,16 @@ export function decodeResult(bytes: Uint8Array): CallResult {
     // `encodeFailure` has written the argument of the constructor.
     throw new QuorateError(reader.value() as ConstructorParameters<typeof QuorateError>[0]);
   }
-  if (flag > REPLAYED) reader.fail(`unknown kind of result ${flag}`);
+  if (flag > LEASE_MISSING) reader.fail(`unknown kind of result ${flag}`);
   const place = { index: reader.wholeNumber(0), term: reader.wholeNumber(0) };
   const result = resultOf(readOutcome(reader), place, flag === REPLAYED);
   reader.end();
-  return result;
+  return flag === LEASE_MISSING ? { ...result, wasLeaseMissing: true } : result;
+}
+
+function firstByteOf({ replayed, wasLeaseMissing }: CallResult): number {
+  if (replayed) return REPLAYED;
+  return wasLeaseMissing === true ? LEASE_MISSING : FIRST_TIME;
 }
 
 function unexpected(cause: unknown): QuorateError {
