@@ -1,4 +1,5 @@
-// The options of the log storage and their bounds.
+// The options of the log storage and their bounds. The snapshot store declares its options in
+// snapshots/file-snapshot-store.ts, and checks them with `directoryOf`.
 
 import { resolve } from "node:path";
 import { check, shape } from "@quorate/contracts/internal";

@@ -4,9 +4,10 @@
 // To add a key:
 //
 // 1. Add its entry here. Its type, flag, variable, help text and JSON schema derive from the entry.
-// 2. check.ts and types.ts treat the keys of `http` and `client` as limits, unless they name them.
-//    Name the key in both files if it is in such a section and is not a limit.
-// 3. Pass the value on, usually in ../service/server.ts. An unused key is no compiler error.
+// 2. Only for a key in `http` or `client` that is not a limit: add it beside `tls` in check.ts and
+//    types.ts. They collect the remaining keys of these two sections in `limits`.
+// 3. Pass the value on in ../service/server.ts, and for a storage or transport in
+//    ../service/compose.ts. The compiler does not report an unused key.
 // 4. Run `vitest run documents -u` in this package, which updates KEYS.md.
 
 import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/node";

@@ -2,6 +2,9 @@
 //
 // The machine does one thing at a time. While it applies a batch or installs a snapshot
 // asynchronously, all other work for the machine waits here.
+//
+// A batch here is the list of entries that the core hands over at once. It is unrelated to the
+// leader's batches of calls.
 
 import type { DurableStateMachine, StoredSnapshot } from "@quorate/contracts";
 import { startBatch } from "@quorate/contracts/internal";

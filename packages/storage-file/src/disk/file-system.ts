@@ -26,7 +26,7 @@ export type OpenFile = {
  * How a file is opened.
  *
  * - `read` and `write` open an existing file.
- * - `create` creates the file, or empties an existing file.
+ * - `create` creates the file, accessible only to this user, or empties an existing file.
  * - `writeThrough` is for a file that is synced after every write. If the system can write and sync
  *   in one call, it does, and `datasync` then covers only the writes of this handle. So opening the
  *   file syncs it once, in case a previous process crashed before its sync. Do not close the file
@@ -78,8 +78,8 @@ const flags: Readonly<Record<OpenMode, string | number>> = {
 const isYarn = process.versions["pnp"] !== undefined;
 
 /** Other users of the machine must not read the data of a cluster. */
-const privateFile = 0o600;
-const privateDirectory = 0o700;
+const PRIVATE_FILE_PERMISSIONS = 0o600;
+const PRIVATE_DIRECTORY_PERMISSIONS = 0o700;
 
 /** The file system of the machine. */
 export const nodeFileSystem: FileSystem = {
@@ -211,7 +211,7 @@ export function numbersIn(names: readonly string[], pattern: RegExp): readonly n
 }
 
 async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
-  const handle = await open(path, flags[mode], privateFile);
+  const handle = await open(path, flags[mode], PRIVATE_FILE_PERMISSIONS);
   const syncData = () => (isYarn ? promisify(fdatasync)(handle.fd) : handle.datasync());
   if (mode === "writeThrough") await syncData();
   return {
@@ -263,7 +263,8 @@ function writeDirectly({ fd }: FileHandle, bytes: Uint8Array, position: number):
 }
 
 async function makeDirectory(path: string): Promise<void> {
-  const firstMade = (await mkdir(path, { recursive: true, mode: privateDirectory })) ?? path;
+  const firstMade =
+    (await mkdir(path, { recursive: true, mode: PRIVATE_DIRECTORY_PERMISSIONS })) ?? path;
   // Until its parent is synced, a loss of power can remove a new directory with all its files. Sync
   // the parent even if the directory existed: its creator may have crashed before that sync.
   for (

@@ -1,6 +1,5 @@
 // Appends to the log in call order, with group commit. Each call is encoded at once as a batch in a
 // group (write-group.ts). While one group is written and synced, new calls join the next group.
-// Batches and seals here are parts of the file (FORMAT.md), unrelated to those of the call layer.
 //
 // Only one group is in flight at a time, so a crash can tear only the last group. Recovery relies
 // on this to tell a torn write from damage.

@@ -156,7 +156,10 @@ const unlisted = entry(422, "The request was refused", "Correct the request; it 
 
 export const problemCodes: readonly string[] = Object.keys(entries);
 
-/** Returns the description of a code, or a general one if it is a code of the application. */
+/**
+ * Returns the HTTP status, title and hint of an error code. A code that Quorate does not define
+ * belongs to the application, and gets a general description with status 422.
+ */
 export function describeProblem(code: string): ProblemDescription {
   const described = Object.hasOwn(errorCatalogue, code) ? errorCatalogue[code] : undefined;
   const own = Object.hasOwn(entries, code) ? entries[code] : undefined;
