@@ -5,7 +5,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { initTls } from "@quorate/cli/tls";
+import { initTls } from "@quorate/cli/tls/internal";
 import type { FaultCounts } from "@quorate/memory";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import type { NetworkOrder } from "./network.ts";

@@ -105,7 +105,11 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   readonly #commands: Commands;
   readonly #closeHooks = new Set<() => Promise<void>>();
 
-  /** Use `connect`. */
+  /**
+   * Use `connect`.
+   *
+   * @internal
+   */
   constructor(options: ConnectOptions) {
     const settings = completeConnectOptions(options);
     this.#timeoutMs = settings.timeoutMs;

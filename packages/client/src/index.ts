@@ -1,6 +1,6 @@
 // The public interface of @quorate/client.
 
-export { connect, StateClient } from "./connect.ts";
+export { connect, type StateClient } from "./connect.ts";
 export type {
   ClientRequestOptions,
   ClientCallOptions,

@@ -2,7 +2,7 @@
 
 import { defineState, type State, table } from "@quorate/state";
 import { expectTypeOf, test } from "vitest";
-import { connect, StateClient } from "../src/index.ts";
+import { connect } from "../src/index.ts";
 
 const counters = defineState({
   tables: { counters: table<number>("counters") },
@@ -14,8 +14,6 @@ test("a client takes a state, and not one of its definitions", () => {
   expectTypeOf(connect<{ counters: typeof counters }>(options).call).toHaveProperty("counters");
   // @ts-expect-error: the names of its calls would lack the name of the definition
   connect<typeof counters>(options);
-  // @ts-expect-error: the same mistake
-  void new StateClient<typeof counters>(options);
   // @ts-expect-error: the same mistake in a type that is written by hand
   connect<{ commands: (typeof counters)["commands"] }>(options);
   // @ts-expect-error: a module with a state is no state

@@ -2,7 +2,6 @@
 
 // The core, its options and its restored state
 export { Raft } from "./raft.ts";
-export { defaultLimits } from "./data/options.ts";
 export type {
   CompleteOptions,
   LimitOptions,

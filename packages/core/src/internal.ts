@@ -3,4 +3,4 @@
 
 export { addressOf, incarnationOf, isJoint, membersOf, votersOf } from "./data/configuration.ts";
 export * from "./data/message-fields.ts";
-export { type OptionRules, optionRules } from "./data/options.ts";
+export { defaultLimits, type OptionRules, optionRules } from "./data/options.ts";

@@ -1,6 +1,7 @@
 // The options of the core: defaults, bounds, and rejected combinations.
 import { expect, test } from "vitest";
-import { defaultLimits, Raft, type RaftOptions, RaftOptionsError } from "../src/index.ts";
+import { Raft, type RaftOptions, RaftOptionsError } from "../src/index.ts";
+import { defaultLimits } from "../src/internal.ts";
 import { LoneServer } from "./support/lone-server.ts";
 
 const configuration = { voters: ["n1", "n2", "n3"], learners: [] };

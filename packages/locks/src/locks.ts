@@ -125,7 +125,11 @@ locks.state = state;
  * reject invalid arguments with `QUORATE_ARGUMENT_INVALID`.
  */
 export class Locks {
-  /** The clock from which the guards of schedulers read the time. */
+  /**
+   * The clock from which the guards of schedulers read the time.
+   *
+   * @internal
+   */
   readonly clock: Clock;
   readonly #parts: LeaseParts;
   readonly #runner: Runner;

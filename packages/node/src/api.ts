@@ -199,9 +199,3 @@ export type SnapshotTuning = {
    */
   readonly pinnedBytes?: number | undefined;
 };
-
-/**
- * Extracts the address for the transport from a member's address in the log. If it returns
- * undefined, the transport uses its own options.
- */
-export type PeerAddress = (address: string) => string | undefined;

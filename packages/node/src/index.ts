@@ -5,7 +5,6 @@
 export { startNode } from "./start-node.ts";
 export type { CloseHook, CloseOptions } from "./state/closing.ts";
 export type { EphemeralNodeOptions } from "./ephemeral/options.ts";
-export type { ReplicatedState, StateSize } from "./state/replicated-state.ts";
 export type { StartNodeOptions } from "./options.ts";
 export type { StateCallOptions, StateNode } from "./state-node.ts";
 export type { StateRaft } from "./state/state-raft.ts";
@@ -13,7 +12,6 @@ export type { AdapterModule, WorkerNodeOptions, WorkerOptions } from "./worker/o
 
 // A member with a state machine of your own
 export { RaftNode } from "./raft/raft-node.ts";
-export type { PeerCalls } from "./raft/peer-calls.ts";
 export type { RaftNodeOptions } from "./raft/options.ts";
 export type { NodeLimits, RaftTuning } from "./raft/core-options.ts";
 export {
@@ -33,11 +31,8 @@ export {
   encodeAddress,
   type MemberAddress,
 } from "./members/peers/addresses.ts";
-export { formingPermission, type Permission } from "./members/forming/form-until.ts";
 export type { Leaving } from "./members/hellos/hello.ts";
-export { clusterIdInNotes } from "./members/identity/notes.ts";
 export type { PeersOptions } from "./members/peers/peer-options.ts";
-export { isInPlace } from "./members/changes/readiness.ts";
 
 // Tools for the stores of stopped servers
 export {

@@ -3,6 +3,9 @@
 
 export { optionRules } from "@quorate/core/internal";
 export { AddressBook, decodeAddress } from "./members/peers/addresses.ts";
+export { isInPlace } from "./members/changes/readiness.ts";
+export { formingPermission, type Permission } from "./members/forming/form-until.ts";
+export { clusterIdInNotes } from "./members/identity/notes.ts";
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
 export { printProblem } from "./raft/events.ts";
 export { optionNames } from "./start-node.ts";

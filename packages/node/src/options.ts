@@ -85,7 +85,11 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
   readonly worker?: false | undefined;
   /** For a node without a disk, see `EphemeralNodeOptions`. */
   readonly ephemeral?: false | undefined;
-  /** Internal: the simulator replaces parts of the node with it. It may change in any release. */
+  /**
+   * The simulator replaces parts of the node with it.
+   *
+   * @internal
+   */
   readonly host?: NodeHost;
 };
 

@@ -32,7 +32,7 @@ import { stepAsideIfOutdated } from "./migrations/outdated-member.ts";
 import { ownSteps } from "./migrations/releases.ts";
 import { LeaderReports } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
-import { checkCommand, optionsOf } from "./raft/arguments.ts";
+import { optionsOf } from "./raft/arguments.ts";
 import { LeaderChanges } from "./raft/leader-changes.ts";
 import { callTypes } from "./raft/peer-calls.ts";
 import { repeat } from "./raft/repeat.ts";
@@ -111,7 +111,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly state: S;
   /** The Raft node underneath, for the status, events and membership changes. */
   readonly raft: StateRaft;
-  /** This member's copy of the state, for its hash, its size, and watches with indexes. */
+  /**
+   * This member's copy of the state, for its hash, its size, and watches with indexes.
+   *
+   * @internal
+   */
   readonly machine: ReplicatedState;
   /** The addresses of the members. */
   readonly addresses: AddressBook;
@@ -124,6 +128,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly #bundler: Bundler;
   readonly #closing: Closing;
 
+  /** @internal */
   constructor(state: S, parts: Member) {
     this.#parts = parts;
     this.#closing = new Closing(parts);
@@ -225,13 +230,19 @@ export class StateNode<S extends State> implements AsyncDisposable {
   /**
    * Asks the leader why it refuses writes, for example because of a full disk. Resolves with an
    * empty list if the leader accepts writes, and with undefined if no leader answers.
+   *
+   * @internal
    */
   async writeRefusals(): Promise<readonly string[] | undefined> {
     const report = await this.#reports.request();
     return report?.refusals;
   }
 
-  /** Answers a call of another member. Does not reject: errors are answers too. */
+  /**
+   * Answers a call of another member. Does not reject: errors are answers too.
+   *
+   * @internal
+   */
   async answer(data: Uint8Array): Promise<Uint8Array> {
     if (data[0] === callTypes.requests) return this.#calls.answer(data);
     if (data[0] === callTypes.migrationSteps) return ownSteps(this.#parts);
@@ -245,12 +256,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
    *
    * Resolves when the result is committed; `answerOf` decodes it. The bytes must not change until
    * then. Rejects like `RaftNode.propose`, or with `QUORATE_BYTES_MALFORMED`.
+   *
+   * @internal
    */
   runRequest(data: Uint8Array, options?: CallOptions): Promise<Proposed<CallResult>> {
     // Not `async`: its frame would stay in memory until the call is committed.
     try {
-      checkCommand(data);
-      checkArgument(optionsOf.call, "options", options);
       return this.#calls.runHere(decodeRequest(data), options);
     } catch (error) {
       return Promise.reject(error);

@@ -59,7 +59,6 @@ test.for<(node: StateNode<typeof state>) => unknown>([
   (node) => node.migrate(typo),
   (node) => node.handOver(typo),
   (node) => node.close(typo),
-  (node) => node.runRequest(new Uint8Array(1), typo),
   (node) => node.raft.query({ path: "locks.get", input: "x" }, typo),
   (node) => node.raft.changeMembership([], typo),
   (node) => node.raft.transferLeadership(undefined, typo),

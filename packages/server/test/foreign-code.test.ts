@@ -37,12 +37,10 @@ test("the caller of a route works in the state of Vue", async () => {
     authorize: { allow: () => true },
     routes: new Hono<ServiceEnv>().post("/hit", async (c) => {
       const caller = reactive(c.var.caller);
-      const user = await reactive(caller.permissions)?.user();
       const hits = await call.counters.add(hit, c);
-      const { isOpen } = reactive(caller.control);
-      return answer(c, { hits, name: caller.name, user, isOpen });
+      return answer(c, { hits, name: caller.name });
     }),
   });
   const response = await service.handle(new Request("http://localhost/hit", { method: "POST" }));
-  expect(await response.json()).toMatchObject({ hits: 1, name: "anonymous", isOpen: true });
+  expect(await response.json()).toMatchObject({ hits: 1, name: "anonymous" });
 });

@@ -1,11 +1,26 @@
 // Describes the public interface of a package, so that a change of it shows in a review.
 import { join } from "node:path";
-import { rolldown } from "rolldown";
+import { type Plugin, rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
 import { root, type WorkspacePackage } from "../../checks/src/workspace.ts";
 import { parseSource } from "./source.ts";
 
-/** Returns the contents of a package's `api-report.md`. `./internal` is left out. */
+/**
+ * Removes internal members before the bundling, which then drops the types that only they refer to.
+ *
+ * The build keeps these members, because the packages compile against each other's declarations.
+ * The bundler's own option `stripInternal` has no effect without `isolatedDeclarations`, and misses
+ * the members of nested types.
+ */
+const stripInternal: Plugin = {
+  name: "strip-internal",
+  transform: { order: "pre", filter: { id: /\.d\.ts$/ }, handler: withoutInternalMembers },
+};
+
+/**
+ * Returns the contents of a package's `api-report.md`. It leaves out the entry points that end in
+ * `/internal`, and the members with the tag `@internal`.
+ */
 export async function apiReport({ folder, manifest }: WorkspacePackage): Promise<string> {
   const sections = [
     `# The public interface of ${manifest.name}`,
@@ -14,7 +29,7 @@ export async function apiReport({ folder, manifest }: WorkspacePackage): Promise
   ];
   for (const [entry, target] of Object.entries(manifest.exports ?? {})) {
     const isPublished = typeof target === "object" && "types" in target;
-    if (!isPublished || /^\.\/internal\b/.test(entry)) continue;
+    if (!isPublished || entry.endsWith("/internal")) continue;
     const bundle = await bundleDeclarations(join(root, folder), target["quorate-source"] ?? "");
     sections.push(`## \`${join(manifest.name, entry)}\``);
     sections.push(`\`\`\`ts\n${normalize(bundle)}\n\`\`\``);
@@ -23,19 +38,28 @@ export async function apiReport({ folder, manifest }: WorkspacePackage): Promise
 }
 
 /** Returns the declarations that an entry point exports or refers to, as one file. */
-async function bundleDeclarations(folder: string, entryFile: string): Promise<string> {
+export async function bundleDeclarations(folder: string, entryFile: string): Promise<string> {
   const bundler = await rolldown({
     cwd: folder,
     input: entryFile,
     external: /^[^./]/,
     logLevel: "silent",
-    plugins: [dts({ cwd: folder, emitDtsOnly: true, sourcemap: false })],
+    plugins: [stripInternal, dts({ cwd: folder, dtsOnly: true, sourcemap: false })],
   });
   const { output } = await bundler.generate({ format: "es" });
   await bundler.close();
   const declarations = output.find(({ fileName }) => fileName.endsWith(".d.ts"));
   if (declarations?.type !== "chunk") throw new Error(`${entryFile} has no declarations`);
   return declarations.code;
+}
+
+function withoutInternalMembers(declarations: string): string {
+  const { comments, nodes } = parseSource("api.d.ts", declarations);
+  const tag = comments.find(({ value }) => /@internal\b/.test(value));
+  if (tag === undefined) return declarations;
+  const member = nodes.find(({ start }) => start >= tag.end);
+  if (member === undefined) throw new Error("no declaration follows an @internal tag");
+  return withoutInternalMembers(declarations.slice(0, tag.start) + declarations.slice(member.end));
 }
 
 /**

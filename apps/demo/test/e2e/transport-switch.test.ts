@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { initTls } from "@quorate/cli/tls";
+import { initTls } from "@quorate/cli/tls/internal";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, onTestFinished, test } from "vitest";
 import { Ledger } from "../../src/ledger.ts";

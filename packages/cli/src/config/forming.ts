@@ -1,6 +1,6 @@
 // Checks `formUntil`, and describes whether it lets empty nodes form a cluster now.
 
-import { formingPermission, type Permission } from "@quorate/node";
+import { formingPermission, type Permission } from "@quorate/node/internal";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";
 

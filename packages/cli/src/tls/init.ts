@@ -4,7 +4,6 @@
 import { existsSync, mkdirSync } from "node:fs";
 import { certificateIdentity } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
 import { nameHint, namePattern } from "../config/values.ts";
 import {
   createAuthority,
@@ -46,13 +45,6 @@ export type InitResult = {
   readonly clients: readonly NodeFiles[];
 };
 
-const optionsShape = shape.object({
-  directory: shape.text,
-  cluster: shape.string,
-  nodes: shape.listOf(shape.string),
-  validDays: shape.number,
-});
-
 /**
  * Creates the missing files in the folder. It never replaces the authority, and replaces other
  * certificates only with `renew`.
@@ -61,7 +53,6 @@ const optionsShape = shape.object({
  * if the folder has an authority without its key.
  */
 export async function initTls(options: InitOptions): Promise<InitResult> {
-  checkArgument(optionsShape, "options", options);
   const { directory, cluster, validDays, hostsOf } = options;
   const nodeIds = [...new Set(options.nodes)];
   const clientNames = [...new Set(options.clients)];

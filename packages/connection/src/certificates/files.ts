@@ -49,7 +49,11 @@ export type CertificateFilesEvents = {
    * unusable.
    */
   onWarning(warning: CertificateWarning): void;
-  /** Called after each periodic read of the files, even if they are unchanged or unusable. */
+  /**
+   * Called after each periodic read of the files, even if they are unchanged or unusable.
+   *
+   * @internal
+   */
   onFilesRead?(): void;
 };
 

@@ -19,9 +19,7 @@ export function snapshotPieces(content: SnapshotContent): Iterable<Uint8Array> {
 
 /** Returns the whole content as one array, for tests and small states. */
 export function snapshotBytes(content: SnapshotContent): Uint8Array {
-  checkArgument(contentShape, "content", content);
-  if (content instanceof Uint8Array) return content;
-  const pieces = [...content];
+  const pieces = [...snapshotPieces(content)];
   checkArgument(piecesShape, "content", pieces);
   const [first] = pieces;
   return first !== undefined && pieces.length === 1 ? first : concatBytes(pieces);

@@ -36,11 +36,21 @@ export type RunOptions = JobOptions &
     /**
      * Runs the work on this instance, outside the schedule. The run uses up no due time. While it
      * is in progress, `noOverlap` skips due times.
+     *
+     * @internal
      */
     readonly isManual?: boolean;
-    /** Called if `noOverlap` skips the due time, on the first instance that requests it. */
+    /**
+     * Called if `noOverlap` skips the due time, on the first instance that requests it.
+     *
+     * @internal
+     */
     readonly onOverlap?: () => void;
-    /** Called before the work, with the number of runs that `maxRuns` still allows. */
+    /**
+     * Called before the work, with the number of runs that `maxRuns` still allows.
+     *
+     * @internal
+     */
     readonly onRunsLeft?: (runsLeft: number) => void;
   };
 

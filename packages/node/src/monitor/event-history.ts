@@ -52,7 +52,11 @@ const changes = new Set([
 
 /** The latest 500 events. */
 export class EventHistory {
-  /** The number of events that were skipped as repetitions. */
+  /**
+   * The number of events that were skipped as repetitions.
+   *
+   * @internal
+   */
   skipped = 0;
   readonly #events: RecordedEvent[] = [];
   readonly #listeners = new Set<(event: RecordedEvent) => void>();
@@ -80,7 +84,11 @@ export class EventHistory {
     };
   }
 
-  /** Records an event unless it is a repetition. */
+  /**
+   * Records an event unless it is a repetition.
+   *
+   * @internal
+   */
   add(event: MonitoredEvent, timeMs: number): void {
     const isNewLeader = event.type === "leaderChanged" && event.leaderId !== undefined;
     if (isNewLeader || event.type === "started") this.#leaderTerm = event.term;

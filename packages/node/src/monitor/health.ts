@@ -13,6 +13,7 @@ import { slownessProblems } from "./slowness.ts";
 export type MonitoredNode = {
   readonly raft: { currentStatus(): NodeStatus };
   readonly monitor: NodeMonitor;
+  /** @internal */
   readonly machine?: Pick<
     ReplicatedState,
     "size" | "limits" | "reachedLimit" | "refusal" | "divergence" | "outdated" | "effects"

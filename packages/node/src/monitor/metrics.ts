@@ -11,12 +11,23 @@ type Value = number | boolean | Histogram | undefined;
 type Labels = Readonly<Record<string, string>>;
 type Series = readonly [Labels, Value];
 
+/** The metrics of the node itself. Unlike a `MetricTable`, they include histograms. */
+type OwnMetrics = Readonly<
+  Record<string, readonly [help: string, read: () => Value | readonly Series[], type?: "histogram"]>
+>;
+
+/** The value of one series of a counter or a gauge. Undefined omits the series. */
+type Reading = number | boolean | undefined;
+
 /**
  * Metrics by name, each with its help text and a function that reads it. A metric whose name ends
- * in `_total` is a counter, and any other is a gauge unless it is declared as a histogram.
+ * in `_total` is a counter, and any other is a gauge.
  */
 export type MetricTable = Readonly<
-  Record<string, readonly [help: string, read: () => Value | readonly Series[], type?: "histogram"]>
+  Record<
+    string,
+    readonly [help: string, read: () => Reading | readonly (readonly [Labels, Reading])[]]
+  >
 >;
 
 /**
@@ -59,13 +70,14 @@ export function registerMetrics(
 }
 
 function collectors(node: MonitoredNode, more: MetricTable) {
-  const own = {
+  const metrics: OwnMetrics = {
     ...raftMetrics(node),
     ...healthMetrics(node),
     ...measuredMetrics(node),
     ...stateMetrics(node),
+    ...more,
   };
-  return Object.entries({ ...own, ...more }).map(([name, [help, read, declared]]) => ({
+  return Object.entries(metrics).map(([name, [help, read, declared]]) => ({
     name,
     type: declared ?? (name.endsWith("_total") ? ("counter" as const) : ("gauge" as const)),
     reset: () => {},
@@ -114,7 +126,7 @@ function by<T>(
   return Array.from(items, ([key, item]) => [{ [label]: key }, read(item)]);
 }
 
-function raftMetrics({ raft }: MonitoredNode): MetricTable {
+function raftMetrics({ raft }: MonitoredNode): OwnMetrics {
   const now = () => raft.currentStatus();
   const byPeer = (read: (peer: NodeStatus["peers"][number]) => Value) => () =>
     now().peers.map((peer): Series => [{ peer: peer.id }, read(peer)]);
@@ -148,7 +160,7 @@ function raftMetrics({ raft }: MonitoredNode): MetricTable {
   };
 }
 
-function healthMetrics(node: MonitoredNode): MetricTable {
+function healthMetrics(node: MonitoredNode): OwnMetrics {
   const { monitor, raft } = node;
   const peerStates = (): readonly Series[] => {
     const peers = healthOf(node).members.filter(({ id }) => id !== raft.currentStatus().id);
@@ -182,7 +194,7 @@ function healthMetrics(node: MonitoredNode): MetricTable {
   };
 }
 
-function measuredMetrics({ monitor }: MonitoredNode): MetricTable {
+function measuredMetrics({ monitor }: MonitoredNode): OwnMetrics {
   const { measurements: all, elections, history } = monitor;
   const operations = Object.entries(all.operations);
   const durations = () => by("operation", operations, (each) => each.durationsMs);
@@ -227,7 +239,7 @@ function measuredMetrics({ monitor }: MonitoredNode): MetricTable {
   };
 }
 
-function stateMetrics({ machine }: MonitoredNode): MetricTable {
+function stateMetrics({ machine }: MonitoredNode): OwnMetrics {
   if (machine === undefined) return {};
   return {
     quorate_state_keys: ["Keys in all tables", () => machine.size().keys],

@@ -71,17 +71,31 @@ const DROP_COUNTS_MS = 60_000;
  */
 export class NodeMonitor {
   readonly history: EventHistory = new EventHistory();
+  /** @internal */
   readonly elections: Elections;
+  /** @internal */
   readonly measurements: Measurements;
+  /** @internal */
   readonly peers: Map<NodeId, Peer> = new Map();
-  /** The certificates by their use. The transport's use is `peer`, and programs may add others. */
+  /**
+   * The certificates by their use. The transport's use is `peer`, and programs may add others.
+   *
+   * @internal
+   */
   readonly certificates: Map<string, LoadedCertificate> = new Map();
   /** The monotonic time at which the transport last dropped a message to each peer for its size. */
   readonly #tooLargeAtMs = new Map<NodeId, number>();
+  /** @internal */
   readonly wallClock: () => number;
+  /** @internal */
   broker: BrokerStatus | undefined;
+  /** @internal */
   lastElection: ElectionCompleted | undefined;
-  /** The timing of the node. These defaults apply until the node has started. */
+  /**
+   * The timing of the node. These defaults apply until the node has started.
+   *
+   * @internal
+   */
   timing: Timing = {
     electionTimeoutMs: optionRules.timing.electionTimeoutMs.default,
     heartbeatMs: optionRules.timing.heartbeatMs.default,
@@ -118,24 +132,39 @@ export class NodeMonitor {
     return "NodeMonitor";
   }
 
-  /** Called by the node when it has loaded its store, which contains its random id. */
+  /**
+   * Called by the node when it has loaded its store, which contains its random id.
+   *
+   * @internal
+   */
   setNodeId(id: NodeId): void {
-    checkArgument(shape.text, "id", id);
     this.elections.id = id;
   }
 
-  /** The time since this node last had a leader; 0 while it has one. */
+  /**
+   * The time since this node last had a leader; 0 while it has one.
+   *
+   * @internal
+   */
   get leaderlessMs(): number {
     if (this.#leaderlessSinceMs === undefined) return 0;
     return Math.round(this.#clock.now() - this.#leaderlessSinceMs);
   }
 
-  /** The time since the last message of a leader, or since the start. */
+  /**
+   * The time since the last message of a leader, or since the start.
+   *
+   * @internal
+   */
   get leaderContactMs(): number {
     return Math.round(this.#clock.now() - this.elections.contactMs);
   }
 
-  /** An index that was committed at least a second ago. A member that lacks it is behind. */
+  /**
+   * An index that was committed at least a second ago. A member that lacks it is behind.
+   *
+   * @internal
+   */
   get settledIndex(): number {
     const beforeMs = this.#clock.now() - SETTLE_MS;
     if (this.#commit.atMs <= beforeMs) return this.#commit.index;
@@ -144,23 +173,39 @@ export class NodeMonitor {
       : this.#checkpoint.previousIndex;
   }
 
-  /** How long entries have waited without any commit. */
+  /**
+   * How long entries have waited without any commit.
+   *
+   * @internal
+   */
   get commitWaitMs(): number {
     const { waitsSinceMs } = this.#written;
     return waitsSinceMs === undefined ? 0 : Math.round(this.#clock.now() - waitsSinceMs);
   }
 
-  /** True if the transport has recently dropped a message to this peer because of its size. */
+  /**
+   * True if the transport has recently dropped a message to this peer because of its size.
+   *
+   * @internal
+   */
   hasDroppedLargeMessage(peer: NodeId): boolean {
     return this.#clock.now() - (this.#tooLargeAtMs.get(peer) ?? -Infinity) < DROP_COUNTS_MS;
   }
 
-  /** Returns the numbers of waiting proposals and reads. */
+  /**
+   * Returns the numbers of waiting proposals and reads.
+   *
+   * @internal
+   */
   queues(): Readonly<Record<keyof Calls, number | undefined>> {
     return { proposals: this.#calls?.proposals.size, reads: this.#calls?.reads.size };
   }
 
-  /** Records an event that does not come from the node itself. */
+  /**
+   * Records an event that does not come from the node itself.
+   *
+   * @internal
+   */
   record(event: Notice | ElectionCompleted): void {
     if (event.type === "electionCompleted") {
       if (event.term <= (this.lastElection?.term ?? 0)) return;
@@ -169,14 +214,22 @@ export class NodeMonitor {
     this.history.add(event, this.wallClock());
   }
 
-  /** Called by the node when it starts. Returns the operations in which it records its calls. */
+  /**
+   * Called by the node when it starts. Returns the operations in which it records its calls.
+   *
+   * @internal
+   */
   attach(timing: Timing, calls: Calls): Measurements["operations"] {
     this.timing = timing;
     this.#calls = calls;
     return this.measurements.operations;
   }
 
-  /** Called by an ephemeral node that has dropped its data. Its terms and indexes start again. */
+  /**
+   * Called by an ephemeral node that has dropped its data. Its terms and indexes start again.
+   *
+   * @internal
+   */
   restart(id: NodeId): void {
     this.elections.restart(id);
     this.lastElection = undefined;
@@ -186,7 +239,11 @@ export class NodeMonitor {
     this.#checkpoint = { index: 0, atMs: 0, previousIndex: 0 };
   }
 
-  /** Called by the node for each event. An event from a worker thread happened `delayMs` ago. */
+  /**
+   * Called by the node for each event. An event from a worker thread happened `delayMs` ago.
+   *
+   * @internal
+   */
   onEvent(event: NodeEvent, delayMs = 0): void {
     const nowMs = this.#clock.now() - delayMs;
     if (event.type === "commitAdvanced") {
@@ -208,7 +265,11 @@ export class NodeMonitor {
     this.history.add(event, this.wallClock() - Math.round(delayMs));
   }
 
-  /** Called by the node with each output of the core. */
+  /**
+   * Called by the node with each output of the core.
+   *
+   * @internal
+   */
   onReady({ messages, write }: Ready, atMs: number): void {
     for (const message of messages) this.observe({ type: "sent", message: factsOf(message), atMs });
     if (write === undefined) return;
@@ -218,7 +279,11 @@ export class NodeMonitor {
     this.observe({ type: "write", write: facts, atMs });
   }
 
-  /** Called by the node with each input of its loop. */
+  /**
+   * Called by the node with each input of its loop.
+   *
+   * @internal
+   */
   onInput(input: Input): void {
     if (input.type === "persisted") {
       this.observe({ type: "persisted", sequence: input.sequence, atMs: this.#clock.now() });
@@ -227,7 +292,11 @@ export class NodeMonitor {
     }
   }
 
-  /** Records a message or a disk write, from this thread or from a worker thread. */
+  /**
+   * Records a message or a disk write, from this thread or from a worker thread.
+   *
+   * @internal
+   */
   observe(observation: Observation): void {
     const { atMs } = observation;
     switch (observation.type) {

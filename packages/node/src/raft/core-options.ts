@@ -3,7 +3,6 @@
 
 import { QuorateError, type StoreIdentity, type Transport } from "@quorate/contracts";
 import {
-  defaultLimits,
   type LimitOptions,
   type MembershipOptions,
   type ProtectionOptions,
@@ -11,7 +10,7 @@ import {
   type ReadOptions,
   type TimingOptions,
 } from "@quorate/core";
-import { type OptionRules, optionRules } from "@quorate/core/internal";
+import { defaultLimits, type OptionRules, optionRules } from "@quorate/core/internal";
 
 /** The core's options in one flat object. Each option but `adaptive` has the core's default. */
 export type RaftTuning = Partial<

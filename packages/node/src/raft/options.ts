@@ -11,7 +11,7 @@ import {
 } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
-import type { NodeEvent, PeerAddress, SnapshotOptions, SnapshotTuning } from "../api.ts";
+import type { NodeEvent, SnapshotOptions, SnapshotTuning } from "../api.ts";
 import { formUntilShape } from "../members/forming/form-until.ts";
 import { checkPeerOptions, peersFields, type PeersOptions } from "../members/peers/peer-options.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
@@ -79,8 +79,12 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
    * the log of a `stateMachine` is never compacted. A `durableStateMachine` has its own store.
    */
   readonly snapshots?: SnapshotOptions | (SnapshotTuning & { readonly store?: undefined });
-  /** Extracts the transport's address from a member's address in the log. Default: all of it. */
-  readonly peerAddress?: PeerAddress;
+  /**
+   * Extracts the transport's address from a member's address in the log. Default: all of it.
+   *
+   * @internal
+   */
+  readonly peerAddress?: (address: string) => string | undefined;
   /**
    * Receives every event, including the events of the start, for which `events()` comes too late.
    * It must not throw, and the node waits while it runs. Default: prints failures and warnings.
@@ -88,7 +92,11 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   readonly onEvent?: (event: NodeEvent) => void;
   /** Records events and measurements for `healthOf` and `registerMetrics`. Default: none. */
   readonly monitor?: NodeMonitor;
-  /** False if the monitor must not count each proposal as one write. Default true. */
+  /**
+   * False if the monitor must not count each proposal as one write. Default true.
+   *
+   * @internal
+   */
   readonly measuresProposals?: boolean;
   /**
    * True if a follower sends `changeMembership` and `transferLeadership` to its leader. Calls of
@@ -101,7 +109,11 @@ export type RaftNodeOptions<Query, Answer, Result> = PeersOptions & {
   readonly clock?: Clock;
   /** Returns milliseconds since 1970, for `formUntil`. Default: the wall time of `clock`. */
   readonly wallClock?: () => number;
-  /** Answers the calls that other members make with `peerCalls`. It must not reject. */
+  /**
+   * Answers the calls that other members make with `peerCalls`. It must not reject.
+   *
+   * @internal
+   */
   readonly onCall?: (data: Uint8Array) => Promise<Uint8Array>;
   /** The source of timeouts and ids. Default: `Math.random` for timeouts, and `crypto` for ids. */
   readonly random?: Random;

@@ -85,7 +85,11 @@ const EXPIRY_CHECK_MS = 25;
 
 /** A running member of a cluster: a core, its storage, its transport and a state machine. */
 export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
-  /** Sends calls to other members, whose option `onCall` answers them. */
+  /**
+   * Sends calls to other members, whose option `onCall` answers them.
+   *
+   * @internal
+   */
   readonly peerCalls: PeerCalls;
   readonly #options: RaftNodeOptions<Query, Answer, Result>;
   readonly #identity: StoreIdentity;
@@ -404,6 +408,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   /**
    * Returns monotonic milliseconds that leave out long pauses of this node's loop. Use them for
    * deadlines that others can only meet while this node runs.
+   *
+   * @internal
    */
   activeMs(): number {
     return this.#turns.activeMs();
@@ -415,9 +421,10 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * the leadership. `expectPause(0)` withdraws it.
    *
    * Commit an entry before the pause, to be sure that a majority has received the announcement.
+   *
+   * @internal
    */
   expectPause(ms: number): void {
-    checkArgument(shape.count, "ms", ms);
     this.#resume(() => this.#raft.expectPause(ms, this.#loop.clock.now()));
   }
 
@@ -507,6 +514,8 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
    * Stops this node permanently, as its own failures do. Call it if you find the state machine in a
    * wrong state. The other members elect a leader. Calls are rejected with the code of `failure`,
    * and the event `failed` reports it.
+   *
+   * @internal
    */
   fail(failure: QuorateError): void {
     if (this.#state !== "running") return;
@@ -536,7 +545,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   }
 
   /** Use {@link RaftNode.start}. */
-  constructor(
+  private constructor(
     options: RaftNodeOptions<Query, Answer, Result>,
     recovered: Recovered,
     machine: DurableStateMachine<Query, Answer, Result>,

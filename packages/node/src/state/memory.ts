@@ -1,6 +1,6 @@
 // Finds out how much memory this process may use. The default limits of a member depend on it.
 
-import { defaultLimits } from "@quorate/core";
+import { defaultLimits } from "@quorate/core/internal";
 import type { Memory } from "@quorate/state/internal";
 import type { NodeLimits } from "../raft/core-options.ts";
 

@@ -12,6 +12,7 @@ import type { ReplicatedState } from "./replicated-state.ts";
  * worker's latest report. That report is never older than an event or a result that has arrived.
  */
 export type StateRaft = Omit<RaftNode<Call, unknown, undefined>, "peerCalls"> & {
+  /** @internal */
   readonly peerCalls: Pick<PeerCalls, "call">;
 };
 

@@ -153,9 +153,7 @@ export class RemoteRaft implements StateRaft {
   }
 
   /** A pause of this thread delays no heartbeat, so the followers need no announcement. */
-  expectPause(ms: number): void {
-    checkArgument(shape.count, "ms", ms);
-  }
+  expectPause(): void {}
 
   currentStatus(): api.NodeStatus {
     return this.#mirror.status();

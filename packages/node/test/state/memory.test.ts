@@ -1,6 +1,6 @@
 // The default limits of the log fit the memory of the process.
 
-import { defaultLimits } from "@quorate/core";
+import { defaultLimits } from "@quorate/core/internal";
 import { expect, test } from "vitest";
 import { logLimitsWithin } from "../../src/state/memory.ts";
 

@@ -108,11 +108,6 @@ export class AccessControl {
     this.replace(access);
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which cannot read private fields. */
-  get [Symbol.toStringTag](): string {
-    return "AccessControl";
-  }
-
   get access(): Access | undefined {
     return this.#access;
   }

@@ -75,11 +75,6 @@ export class Permissions {
     this.#parts = parts;
   }
 
-  /** Keeps Vue from wrapping this object in a proxy, which cannot read private fields. */
-  get [Symbol.toStringTag](): string {
-    return "Permissions";
-  }
-
   /** Rejects with `QUORATE_UNAUTHENTICATED` or `QUORATE_AUTHORIZATION_FAILED`. */
   user(): Promise<User> {
     const nowMs = this.#parts.clock.now();

@@ -13,12 +13,19 @@ import type { Service } from "./service.ts";
 export type ServiceEnv = {
   /** The members are absent if the request came through `handle`. */
   Bindings: Partial<HttpBindings> & {
+    /** @internal */
     readonly remote?: Remote;
-    /** The request as it arrived. A middleware may have replaced `c.req.raw`. */
+    /**
+     * The request as it arrived. A middleware may have replaced `c.req.raw`.
+     *
+     * @internal
+     */
     readonly request?: Request;
   };
-  /** The authenticated client. */
-  Variables: { caller: Caller };
+  Variables: {
+    /** The authenticated client. `name` is that of its token or certificate, or `anonymous`. */
+    caller: { readonly name: string };
+  };
 };
 
 /** The facts in the headers of a successful response. */

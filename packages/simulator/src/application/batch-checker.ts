@@ -2,7 +2,7 @@
 // and revisions are unique.
 
 import type { CommittedCommand } from "@quorate/contracts";
-import type { ReplicatedState } from "@quorate/node";
+import type { ReplicatedState } from "@quorate/node/internal";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 

@@ -8,16 +8,25 @@ import type { ProcessClock } from "../ports/clock.ts";
 import type { Process } from "../ports/process.ts";
 import type { World } from "../world/world.ts";
 
-/** The simulated process, for builds that run more than a node. */
+/** The simulated process, for the simulator's own builds that run more than a node. */
 export type Host = {
+  /** @internal */
   readonly world: World;
+  /** @internal */
   readonly process: Process;
+  /** @internal */
   readonly clock: ProcessClock;
+  /** @internal */
   readonly random: Random;
-  /** Replaces the state machine that the checkers observe. Pass the result to `withSnapshots`. */
+  /**
+   * Replaces the state machine that the checkers observe. Pass the result to `withSnapshots`.
+   *
+   * @internal
+   */
   readonly watch: <Q, A, R>(
     machine: StreamingStateMachine<Q, A, R>,
   ) => StreamingStateMachine<Q, A, R>;
+  /** @internal */
   readonly report: (property: string, message: string) => void;
 };
 

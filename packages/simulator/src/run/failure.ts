@@ -29,6 +29,7 @@ export class SimulationFailure extends Error {
   readonly shrunk: Settings | undefined;
   readonly #facts: FailureFacts;
 
+  /** @internal */
   constructor(facts: FailureFacts) {
     super(describeFailure(facts), facts.cause === undefined ? {} : { cause: facts.cause });
     this.seed = facts.settings.seed;
@@ -43,7 +44,11 @@ export class SimulationFailure extends Error {
     this.#facts = facts;
   }
 
-  /** Returns a copy of this failure with a smaller run, and with a playground link to that run. */
+  /**
+   * Returns a copy of this failure with a smaller run, and with a playground link to that run.
+   *
+   * @internal
+   */
   withShrunk(settings: Settings, link: string | undefined): SimulationFailure {
     return new SimulationFailure({ ...this.#facts, shrunk: settings, link });
   }

@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec } from "@quorate/contracts";
 import type { AppendRequest } from "@quorate/core";
-import { initTls } from "@quorate/cli/tls";
+import { initTls } from "@quorate/cli/tls/internal";
 import { type TcpTransport, tcpTransport, type TcpTransportOptions } from "@quorate/transport-tcp";
 import { Packr } from "msgpackr";
 import { temporaryFolder } from "../../../programs/src/clean-up.ts";

@@ -59,18 +59,30 @@ let nextMarker = firstMarker;
 export class TestServer {
   readonly nodeId: string;
   readonly transport: Transport;
+  /** @internal */
   readonly messages: Message[] = [];
-  /** The sender's incarnation of each message. */
+  /**
+   * The sender's incarnation of each message.
+   *
+   * @internal
+   */
   readonly incarnations: string[] = [];
+  /** @internal */
   readonly events: TransportEvent[] = [];
-  /** Called during each delivery; set by tests. */
+  /**
+   * Called during each delivery; set by tests.
+   *
+   * @internal
+   */
   onMessage: (message: Message) => void = () => {};
 
+  /** @internal */
   constructor(nodeId: string, transport: Transport) {
     this.nodeId = nodeId;
     this.transport = transport;
   }
 
+  /** @internal */
   async start(identity: Partial<TransportIdentity> = {}): Promise<this> {
     await this.transport.start({
       identity: {
@@ -89,25 +101,38 @@ export class TestServer {
     return this;
   }
 
-  /** Returns the rounds of the received heartbeats, in order of arrival. */
+  /**
+   * Returns the rounds of the received heartbeats, in order of arrival.
+   *
+   * @internal
+   */
   rounds(): readonly number[] {
     return this.messages.flatMap((message) =>
       message.type === "heartbeatRequest" ? [message.round] : [],
     );
   }
 
-  /** Returns the received messages without the markers. */
+  /**
+   * Returns the received messages without the markers.
+   *
+   * @internal
+   */
   payload(): readonly Message[] {
     return this.messages.filter(
       (message) => message.type !== "heartbeatRequest" || message.round < firstMarker,
     );
   }
 
+  /** @internal */
   setPeers(nodeIds: readonly string[]): void {
     this.transport.setPeers(new Map(nodeIds.map((nodeId) => [nodeId, undefined])));
   }
 
-  /** Sends a message on the control lane for each round. */
+  /**
+   * Sends a message on the control lane for each round.
+   *
+   * @internal
+   */
   sendHeartbeats(to: string, ...rounds: readonly number[]): void {
     for (const round of rounds) this.transport.send(heartbeat({ from: this.nodeId, to, round }));
   }
@@ -115,6 +140,8 @@ export class TestServer {
   /**
    * Sends markers until one arrives. The connection is then open, and earlier messages have either
    * arrived or been lost.
+   *
+   * @internal
    */
   async reach(peer: TestServer): Promise<void> {
     const first = nextMarker;

@@ -3,7 +3,6 @@
 // lose its majority.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../../api.ts";
 import { stopped } from "../../errors.ts";
 import { Waiting } from "../../raft/waiting.ts";
@@ -21,15 +20,12 @@ type Wait = {
   readonly signal: AbortSignal | undefined;
 };
 
-const statusShape = shape.object({ configuration: shape.anyObject });
-
 /**
  * True for a voter whose vote counts, and for a learner that is not about to get a vote. With the
  * option `voters`, a learner also needs its leader's report that all voters respond and none is
  * leaving.
  */
 export function isInPlace(status: NodeStatus): boolean {
-  checkArgument(statusShape, "status", status);
   const { id, incarnation, configuration, configurationIndex, commitIndex, warnings } = status;
   const record = configuration.records?.find((each) => each.id === id);
   const isOwnStore = (record?.incarnation ?? incarnation) === incarnation;

@@ -2,7 +2,6 @@
 // latest version of each peer's store.
 
 import { type LogStorage, maxNotesBytes, type StoredState } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { LostWrites, OlderCopy } from "../../errors.ts";
 import { encodeJson } from "../../raft/json.ts";
@@ -57,7 +56,6 @@ export function parseNotes(text: string | undefined): Notes | undefined {
 export function clusterIdInNotes(
   stored: Pick<StoredState, "identity" | "notes">,
 ): string | undefined {
-  checkArgument(shape.object({ notes: shape.optional(shape.string) }), "stored", stored);
   try {
     const notes = parseNotes(stored.notes);
     return notes?.incarnation === stored.identity?.incarnation ? notes?.clusterId : undefined;

@@ -93,6 +93,7 @@ type AddressSources = {
 export class AddressBook {
   readonly #known: AddressSources;
 
+  /** @internal */
   constructor(known: AddressSources) {
     this.#known = known;
   }

@@ -7,10 +7,15 @@
 import type { PeerDirectory, TransportEvent } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { addressOf, membersOf } from "@quorate/core/internal";
-import type { PeerAddress } from "../../api.ts";
 import type { Loop } from "../../raft/loop.ts";
 import { HelloTimer } from "../hellos/hello-timer.ts";
 import { Route } from "./route.ts";
+
+/**
+ * Extracts the address for the transport from a member's address in the log. If it returns
+ * undefined, the transport uses its own options.
+ */
+type PeerAddress = (address: string) => string | undefined;
 
 export type Peer = {
   readonly id: NodeId;
