@@ -31,6 +31,7 @@ type TrackedCall = {
   onClientClosed(): void;
   end(error: unknown): void;
 };
+
 export class ClientCalls {
   readonly clock: Clock;
   readonly random: Random;

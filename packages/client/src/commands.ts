@@ -5,8 +5,8 @@
 // endpoints uses a random idempotency key instead: a page may close at any time, and would leave
 // its session behind.
 //
-// A batch is a list of calls that the user submits together. A bundle joins independent calls to
-// save requests, and is invisible to the user: see `Bundler`.
+// Here, a batch is the list of calls of one `client.batch`, not the leader's batch in the log. A
+// bundle joins independent calls to save requests, and is invisible to the user: see `Bundler`.
 
 import {
   answerOf,
@@ -33,12 +33,7 @@ import { Prerequisite } from "./prerequisite.ts";
 import type { ClientRequest } from "./protocol/requests.ts";
 import { randomKey } from "./random-key.ts";
 
-/**
- * An encoded call, batch or bundle, with the caller's idempotency key if there is one.
- *
- * A batch holds the calls of one `client.batch`. A bundle holds independent calls, which the client
- * joins by itself to save requests.
- */
+/** An encoded call, batch or bundle, with the caller's idempotency key if there is one. */
 type Command = Pick<CallRequest, "body" | "key" | "isBundle" | "isRetry">;
 
 type Session = {
@@ -52,7 +47,7 @@ const opening: CallKind = { name: "opening a session", needsLeader: true, effect
 const keeping: CallKind = { name: "keeping a session", needsLeader: true, effect: "none" };
 const identifying: CallKind = { name: "finding the leader", needsLeader: true, effect: "none" };
 /** The timeout of the requests that acknowledge answers or close a session. */
-const KEEPING_MS = 5000;
+const KEEP_SESSION_TIMEOUT_MS = 5000;
 /** After this idle time, the session acknowledges its answers, so that the nodes discard them. */
 const ACKNOWLEDGE_AFTER_MS = 1000;
 /** The default `keyWindowMs` of the nodes. It applies if a proxy removes the header. */
@@ -74,7 +69,7 @@ export class Commands {
     this.#timeoutMs = timeoutMs;
     this.#sessions = endpoints.some(isClientPort) ? new Sessions(calls) : undefined;
     this.#clusterIdRequest = new Prerequisite(calls, { kind: identifying, request: emptyRead });
-    this.#bundler = new Bundler((shipment) => this.#sendBundle(shipment), clock);
+    this.#bundler = new Bundler((request) => this.#sendBundle(request), clock);
   }
 
   /** Sends one command, in a bundle if possible, and resolves with its answer. */
@@ -226,7 +221,7 @@ class Sessions {
 
   /** Sends a request and ignores its result. If the request is lost, the session expires later. */
   #post(request: Request): void {
-    const pending = new PendingCall(this.#calls, keeping, { timeoutMs: KEEPING_MS });
+    const pending = new PendingCall(this.#calls, keeping, { timeoutMs: KEEP_SESSION_TIMEOUT_MS });
     pending.send(toClientRequest(request)).catch(() => {});
   }
 }

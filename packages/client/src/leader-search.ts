@@ -1,4 +1,4 @@
-// Lends the client's search for the leader to requests of another protocol. The command line sends
+// Finds the leader as a client does, but for requests of another protocol. The command line sends
 // its JSON requests about members and leadership this way.
 
 import { isQuorateError, type QuorateError } from "@quorate/contracts";
@@ -26,7 +26,7 @@ export type LeaderSearch<Answer> = {
 
 /** Resolves with the answer of the first attempt that succeeds. Rejects like a call of a client. */
 export async function searchLeader<Answer>(search: LeaderSearch<Answer>): Promise<Answer> {
-  const calls = new LentCalls(search);
+  const calls = new SearchCalls(search);
   try {
     return await calls.run();
   } finally {
@@ -34,8 +34,8 @@ export async function searchLeader<Answer>(search: LeaderSearch<Answer>): Promis
   }
 }
 
-/** The calls of a client with one call, whose attempts the caller of `searchLeader` sends. */
-class LentCalls<Answer> extends ClientCalls {
+/** Runs a single `PendingCall`, and passes each of its attempts to `LeaderSearch.attempt`. */
+class SearchCalls<Answer> extends ClientCalls {
   readonly #search: LeaderSearch<Answer>;
   readonly #call: PendingCall;
   readonly #answer = Promise.withResolvers<Answer>();

@@ -1,5 +1,8 @@
-// One request of a client, from its first attempt to its result. Tries one node after the other,
-// follows redirects to the leader, and pauses between rounds. `links/` sends each attempt.
+// One request of a client, from its first attempt to its result. An attempt sends the request to
+// one node, through `links/`. A round tries one node after the other, and follows redirects to the
+// leader. The call pauses between rounds, and repeats them until its deadline.
+//
+// Start at `send`. Every attempt begins in `#ask`, and its response arrives in `onAnswer`.
 //
 // A slow attempt stays open while the next node is tried as well (a hedged request). That is safe
 // for a command, because the leader recognizes its identity: see `commands.ts`.
@@ -33,7 +36,13 @@ export type CallKind = {
   readonly name: string;
   /** True if only the leader answers. */
   readonly needsLeader: boolean;
-  /** How often it takes effect if it is sent several times. */
+  /**
+   * The effect of sending the request several times.
+   *
+   * - `none`: repeating it is harmless, as for a query or a request about a session.
+   * - `once`: a command, whose `Identity` lets the leader recognize a retry.
+   * - `each time`: every attempt may take effect, so an unknown outcome ends the call.
+   */
   readonly effect: "none" | "once" | "each time";
   /** The nodes that can answer the request. Default: the endpoints of the client. */
   readonly endpoints?: Endpoints;
@@ -66,7 +75,7 @@ const HEDGE_MS = 200;
 const PAUSE = { minMs: 25, maxMs: 500 };
 /** The longest pause while an attempt is open. An election takes only about 300 ms. */
 const MAX_SEARCH_PAUSE_MS = 100;
-/** The first rounds of a small request have no pause, because an election may be about to end. */
+/** The first rounds of a small request pause for only one tick: an election may be about to end. */
 const QUICK = { rounds: 10, maxBytes: 64 * 1024 };
 
 /** Errors of a node that responds but is not the leader. */
@@ -164,12 +173,12 @@ export class PendingCall {
     if (this.waitsFor?.isOver === true) return;
     if (nowMs >= this.deadlineMs) {
       const unanswered = this.waitsFor ?? this;
-      this.end(unanswered.#timedOut(nowMs));
+      this.end(unanswered.#timeoutError(nowMs));
       return;
     }
     this.wakeAtMs = this.deadlineMs;
     if (this.#request === undefined) this.identity?.send();
-    else if (this.#mayAskAgain) this.#askNext({ isSearch: this.#open.length > 0 });
+    else if (this.#mayAskAgain) this.#askNext({ isHedge: this.#open.length > 0 });
   }
 
   /** Sends the call to the new leader, without waiting for its open attempts. */
@@ -189,14 +198,14 @@ export class PendingCall {
   onClientClosed(): void {
     const { failure } = this.#calls;
     if (failure === undefined) this.#cancel("QUORATE_CLOSED");
-    else this.end(this.#isUnknown ? withUnknownOutcome(failure) : failure);
+    else this.end(this.#isOutcomeUnknown ? withUnknownOutcome(failure) : failure);
   }
 
   #cancel(code: "QUORATE_ABORTED" | "QUORATE_CLOSED", cause?: unknown): void {
     const reason = code === "QUORATE_CLOSED" ? "ended: the client is closed" : "aborted";
     const message = `${this.#kind.name} was ${reason}`;
-    const outcome = this.#isUnknown ? "unknown" : "none";
-    const hint = this.#isUnknown
+    const outcome = this.#isOutcomeUnknown ? "unknown" : "none";
+    const hint = this.#isOutcomeUnknown
       ? "it may still take effect: read back before you repeat it"
       : "it has no effect";
     this.end(new QuorateError({ code, message, hint, outcome, cause }));
@@ -209,6 +218,7 @@ export class PendingCall {
     this.#reject?.(this.#request === undefined ? asNeverSent(error) : error);
   }
 
+  /** Handles a response. An encoded error, such as a redirect, continues in `onFailure`. */
   onAnswer(attempt: Attempt, answer: Uint8Array, clusterId: string | undefined): void {
     if (this.isOver) return;
     let result: CallResult;
@@ -220,7 +230,8 @@ export class PendingCall {
       this.onFailure(attempt, failure);
       return;
     }
-    // A refusal without a message comes from the command itself. It is final, whatever its code.
+    // Only Quorate's own refusals have a message. A refusal by the user's command is final, even if
+    // it has one of the codes below.
     const rejection =
       result.type === "refused" && result.message !== undefined ? errorOf(result) : undefined;
     // The leader does not record these refusals, so an earlier attempt may still take effect.
@@ -252,6 +263,7 @@ export class PendingCall {
     this.onFailure(attempt, error);
   }
 
+  /** Ends the call if the error is final. Otherwise pauses, or tries another node. */
   onFailure(attempt: Attempt, error: QuorateError): void {
     if (this.isOver) return;
     const { endpoint } = attempt;
@@ -263,7 +275,7 @@ export class PendingCall {
     if (this.#kind.effect !== "none" && error.outcome === "unknown") this.#mayHaveEffect = true;
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
     if (this.#isFinal(error)) {
-      this.end(this.#isUnknown ? withUnknownOutcome(error) : error);
+      this.end(this.#isOutcomeUnknown ? withUnknownOutcome(error) : error);
       return;
     }
     if (overloaded.has(error.code)) {
@@ -276,11 +288,11 @@ export class PendingCall {
     if (error.code === "QUORATE_UNREACHABLE") this.#endpoints.putLast(endpoint);
     const leader = leaderIn(error, endpoint);
     if (leader !== undefined && !this.#hasTried(leader)) this.#ask(leader);
-    else this.#askNext({ isSearch: false });
+    else this.#askNext({ isHedge: false });
   }
 
   /** True if an attempt without an answer may have taken effect. */
-  get #isUnknown(): boolean {
+  get #isOutcomeUnknown(): boolean {
     return this.#mayHaveEffect || (this.#kind.effect !== "none" && this.#open.length > 0);
   }
 
@@ -300,7 +312,7 @@ export class PendingCall {
   /** Returns true if a retry would fail in the same way, or could take effect a second time. */
   #isFinal(error: QuorateError): boolean {
     if (!error.retryable) return true;
-    return this.#kind.effect === "each time" && (this.#mayHaveEffect || isDecision(error));
+    return this.#kind.effect === "each time" && (this.#mayHaveEffect || isSpecificError(error));
   }
 
   #onSessionEnded(attempt: Attempt, error: QuorateError): void {
@@ -329,18 +341,19 @@ export class PendingCall {
     else this.#wakeIn(waitMs);
   }
 
+  /** Starts an attempt, unless a retry is no longer safe: see `Identity.retryWithinMs`. */
   #ask(endpoint: string, nowMs = this.#calls.clock.now()): void {
     if (this.#request === undefined) return;
-    if (!this.#isUnknown) this.#withoutEffectAtMs = nowMs;
+    if (!this.#isOutcomeUnknown) this.#withoutEffectAtMs = nowMs;
     if (nowMs - this.#withoutEffectAtMs > (this.identity?.retryWithinMs ?? Infinity)) {
-      if (this.#open.length === 0) this.end(this.#timedOut(nowMs));
+      if (this.#open.length === 0) this.end(this.#timeoutError(nowMs));
       return;
     }
     const updated = this.identity?.updatedRequest?.();
     if (updated !== undefined) this.#request = encodeRequest(updated);
     const { kind, content } = this.#request;
-    // The command may have crashed or blocked the node that did not respond. The mark makes the
-    // next leader run it under a time limit.
+    // The command may have crashed or blocked the node that did not respond. `markRetry` makes the
+    // next leader run the command under a time limit.
     const unanswered = this.#lostAttempts + this.#open.length;
     const wasLostTwice = unanswered + Number(this.#kind.isRetry === true) >= 2;
     const isRetry = this.identity !== undefined && unanswered > 0;
@@ -358,8 +371,8 @@ export class PendingCall {
     }
   }
 
-  /** Tries the next node. `isSearch` is true if an open attempt may still be answered. */
-  #askNext({ isSearch }: { readonly isSearch: boolean }): void {
+  /** Tries the next node. `isHedge` is true if an open attempt may still be answered. */
+  #askNext({ isHedge }: { readonly isHedge: boolean }): void {
     const { needsLeader } = this.#kind;
     const first = this.#endpoints.first(needsLeader);
     if (!this.#hasTried(first)) {
@@ -373,7 +386,7 @@ export class PendingCall {
     }
     // If every call to a hanging leader searched for its successor, the calls would flood the other
     // nodes. So only a few search, and the first that finds the leader wakes the rest.
-    if (isSearch && needsLeader && !this.#calls.maySearch()) {
+    if (isHedge && needsLeader && !this.#calls.maySearch()) {
       this.#wakeIn(MAX_SEARCH_PAUSE_MS);
       return;
     }
@@ -424,7 +437,7 @@ export class PendingCall {
   }
 
   /** Returns the error that describes all attempts. */
-  #timedOut(nowMs: number): QuorateError {
+  #timeoutError(nowMs: number): QuorateError {
     const errors = [...(this.#errors?.values() ?? [])];
     const silent = this.#open.map(({ endpoint }) => `${endpoint} has not answered yet`);
     const reasons = [...errors.map((error) => error.message), ...silent].join("; ");
@@ -432,13 +445,13 @@ export class PendingCall {
     const message = `${this.#kind.name} had no result within ${effort}: ${reasons}`;
     const facts = { message, details: { attempts: this.#attempts }, cause: errors.at(-1) };
     const hint = "read back before you repeat it, or give it an idempotency key";
-    if (this.#isUnknown) {
+    if (this.#isOutcomeUnknown) {
       return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...facts });
     }
     const code = errors.some((error) => aboutLeader.has(error.code))
       ? "QUORATE_NO_LEADER"
       : "QUORATE_UNREACHABLE";
-    return errors.find(isDecision) ?? new QuorateError({ code, ...facts });
+    return errors.find(isSpecificError) ?? new QuorateError({ code, ...facts });
   }
 }
 
@@ -466,7 +479,7 @@ class Attempt implements Receiver {
  * Returns true if an error says more than that a node or the leader is missing, for example that a
  * limit was reached.
  */
-function isDecision({ code }: QuorateError): boolean {
+function isSpecificError({ code }: QuorateError): boolean {
   return code !== "QUORATE_UNREACHABLE" && !aboutLeader.has(code);
 }
 

@@ -9,7 +9,7 @@
 // 3. Seal. The effects and answers of that turn form a batch, which names its predecessor. The
 //    leader proposes the batch, and the callers wait (leader/sealed-batches.ts).
 // 4. Apply. Raft commits the batch, and `apply` below receives it. The leader confirms its pending
-//    writes and answers the callers. A follower copies the effects.
+//    writes, so that queries see them, and answers the callers. A follower copies the effects.
 //
 // If a proposal fails or the leader changes, a pending batch may never commit. The leader then
 // drops all pending writes, which is called an undo. Every member skips a batch whose predecessor

@@ -65,6 +65,7 @@ export function checkRole(caller: Caller, request: ClientRequest): Audit | undef
       return caller.requireAdmin({ action: "transfer leadership", input: request.to ?? "" });
     case "write":
       if (isBundleRequest(request.request)) caller.checkBundle();
+      // Without an administrative command, only the role `write` is required.
       if (!mayCall(request.request, caller.control.adminCommands)) {
         return caller.requireCommands([]);
       }
@@ -80,8 +81,8 @@ export function checkRole(caller: Caller, request: ClientRequest): Audit | undef
 }
 
 /**
- * Returns false if a request certainly calls none of these commands. It contains the paths of its
- * commands as UTF-8, and searching for them is cheaper than decoding it.
+ * Returns false if a request certainly calls none of these commands. A request contains the paths
+ * of its commands as UTF-8, and searching its bytes is cheaper than decoding them.
  */
 function mayCall(request: Uint8Array, paths: ReadonlySet<string>): boolean {
   const bytes = Buffer.from(request.buffer, request.byteOffset, request.length);

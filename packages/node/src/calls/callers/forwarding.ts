@@ -212,7 +212,7 @@ function readReply(reader: DataReader): Reply {
   };
 }
 
-/** Decodes the bytes of `encodeFailure`, for which `decodeResult` throws the encoded error. */
+/** Returns the error that `encodeFailure` has encoded. `decodeResult` reports it by throwing. */
 function readFailure(bytes: Uint8Array): QuorateError {
   try {
     decodeResult(bytes);

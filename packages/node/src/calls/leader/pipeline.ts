@@ -33,7 +33,8 @@ export type PipelineDependencies = {
 
 /**
  * - `held`: the request has run, and its caller waits for the batch.
- * - `needsStart`: the call is a retry, whose start must be committed first. See retries.ts.
+ * - `needsStart`: the call is a retry. The leader must first commit a record that it starts this
+ *   call. See retries.ts.
  * - `timedOut`: a retry was interrupted, and left the engines in an arbitrary state. Undo it.
  */
 export type RunResult = "held" | "needsStart" | "timedOut";
@@ -130,14 +131,14 @@ export class Pipeline {
         const { random } = this.#dependencies;
         const isForClient = submission.isOfMember !== true;
         const outcome = this.deduplicator.openSession(random, elapsedMs, isForClient);
-        return this.#answer(submission, outcome);
+        return this.#encodeAndHold(submission, outcome);
       }
       case "keepSession": {
         const outcome = this.deduplicator.keepSession(request, request.acknowledgedBelow);
-        return this.#answer(submission, outcome);
+        return this.#encodeAndHold(submission, outcome);
       }
       case "closeSession":
-        return this.#answer(submission, this.deduplicator.closeSession(request));
+        return this.#encodeAndHold(submission, this.deduplicator.closeSession(request));
     }
   }
 
@@ -229,7 +230,7 @@ export class Pipeline {
     { elapsedMs, hasTimedOut }: { readonly elapsedMs: number; readonly hasTimedOut: boolean },
   ): RunResult {
     const engine = this.#dependencies.committed.engines[request.engine];
-    if (engine === undefined) return this.#answer(submission, engineUnknown(request));
+    if (engine === undefined) return this.#encodeAndHold(submission, engineUnknown(request));
     const { body } = request;
     // Without a number or a key, a duplicate cannot be recognised, so no answer is cached.
     if (request.numbered === undefined && request.key === undefined && !request.isBundle) {
@@ -275,7 +276,10 @@ export class Pipeline {
       this.#bundle = new RunningBundle(call, bodies);
       return "held";
     } catch (error) {
-      return this.#answer(call.submission, rejection("QUORATE_BYTES_MALFORMED", messageOf(error)));
+      return this.#encodeAndHold(
+        call.submission,
+        rejection("QUORATE_BYTES_MALFORMED", messageOf(error)),
+      );
     }
   }
 
@@ -319,7 +323,7 @@ export class Pipeline {
     { numbered, key }: CallRequest,
     lookup: Exclude<Lookup, { type: "new" }>,
   ): RunResult {
-    if (lookup.type === "refused") return this.#answer(submission, lookup.outcome);
+    if (lookup.type === "refused") return this.#encodeAndHold(submission, lookup.outcome);
     if (lookup.type === "keyTaken") {
       // Cache this refusal. Otherwise a late duplicate could run after the key has expired.
       const outcome = encodeOutcome(lookup.outcome).slice();
@@ -334,7 +338,7 @@ export class Pipeline {
     return this.#hold(submission, outcome, answer);
   }
 
-  #answer(submission: Submission, outcome: CallOutcome): RunResult {
+  #encodeAndHold(submission: Submission, outcome: CallOutcome): RunResult {
     return this.#hold(submission, encodeOutcome(outcome));
   }
 

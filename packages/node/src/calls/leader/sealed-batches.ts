@@ -75,7 +75,7 @@ export class BatchProposer {
     const sizeBytes = entry.length;
     this.#inFlightBytes += sizeBytes;
     const onApplied = (): void => {
-      // An applied batch has no waiting callers any more. If any are left, it was skipped.
+      // `apply` of the call layer has already answered the callers, unless it skipped the batch.
       if (isLast) this.#callers.reject(name, dropped);
       this.#inFlightBytes -= sizeBytes;
       this.#proposeWaiting();
@@ -122,8 +122,9 @@ export class WaitingCallers {
   resolve(name: BatchName, place: Place): void {
     for (const { submission, outcome, first } of this.#take(name)) {
       const { index, term } = first ?? place;
-      // Index 0 means that `first` was pending during an undo. The cache then holds a decoded copy
-      // of that answer, and only the copy has the index. The caller's next attempt finds the copy.
+      // A pending answer has index 0 until its batch is confirmed. After an undo, that batch is
+      // decoded from the log instead, so only the decoded copy of `first` gets the index. The
+      // caller's next attempt finds that copy in the cache.
       if (index === 0) {
         submission.onFailure(outcomeUnknown("the leader changed before it repeated the answer"));
         continue;
