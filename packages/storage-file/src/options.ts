@@ -71,9 +71,9 @@ export type LogSettings = {
 const kibibyte = 1024;
 const mebibyte = 1024 * kibibyte;
 
-const { callback, object, optional, text, wholeNumber } = shape;
+const { callback, exactObject, optional, text, wholeNumber } = shape;
 
-const logOptions = object<FileLogStorageOptions>({
+const logOptions = exactObject<FileLogStorageOptions>({
   directory: text,
   segmentBytes: optional(wholeNumber({ from: 8 * kibibyte, to: 1024 * mebibyte })),
   maxQueuedBytes: optional(wholeNumber({ from: mebibyte })),

@@ -317,4 +317,9 @@ describe("limits", () => {
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message }),
     );
   });
+
+  test("a misspelled option is refused", () => {
+    const misspelled = { directory: "/nowhere", sealAfterMS: 5 };
+    expect(() => storageOn(new TestDisk(), misspelled)).toThrow("sealAfterMS");
+  });
 });

@@ -217,6 +217,11 @@ describe("limits", () => {
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message }),
     );
   });
+
+  test("a misspelled option is refused", () => {
+    const misspelled = { directory: "/nowhere", sealAfterMS: 5 };
+    expect(() => sqliteLogStorage(misspelled)).toThrow("sealAfterMS");
+  });
 });
 
 test("compacted rows are deleted in the background, a thousand at a time, and their pages are used again", async () => {

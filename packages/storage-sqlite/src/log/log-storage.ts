@@ -65,7 +65,7 @@ const maxWriteBytes = 512 * mebibyte;
 /** Memory of a queued entry in addition to its data. */
 const entryOverheadBytes = 64;
 
-const logOptions = shape.object<SqliteLogStorageOptions>({
+const logOptions = shape.exactObject<SqliteLogStorageOptions>({
   directory: shape.text,
   maxQueuedBytes: shape.optional(shape.wholeNumber({ from: mebibyte })),
   sealAfterMs: shape.optional(shape.wholeNumber({ from: 1, to: 60_000 })),
