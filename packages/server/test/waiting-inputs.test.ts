@@ -3,7 +3,7 @@
 import { codeOf } from "@quorate/contracts";
 import { decodeResult, encodeCall } from "@quorate/state/internal";
 import { afterEach, expect, test } from "vitest";
-import { NodeAnswers } from "../src/client-port/node-answers.ts";
+import { NodeAnswers } from "../src/node/node-answers.ts";
 import { Cluster } from "./support/cluster.ts";
 
 let cluster: Cluster;

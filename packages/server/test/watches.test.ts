@@ -3,7 +3,7 @@ import type { ClientWatchOptions, WatchStatus } from "@quorate/client";
 import { type Call, encodeCall } from "@quorate/state/internal";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { EventStreams } from "../src/http/streams/event-streams.ts";
-import { NodeAnswers } from "../src/client-port/node-answers.ts";
+import { NodeAnswers } from "../src/node/node-answers.ts";
 import { Cluster, hit, type Wire } from "./support/cluster.ts";
 
 let cluster: Cluster;

@@ -19,7 +19,7 @@ import { AddressBook } from "@quorate/node/internal";
 import { InstantState } from "@quorate/node/test/support/instant-state.ts";
 import type { State, StateLimits } from "@quorate/state";
 import type { Call } from "@quorate/state/internal";
-import { NodeAnswers, type ServedNode } from "@quorate/server/src/client-port/node-answers.ts";
+import { NodeAnswers, type ServedNode } from "@quorate/server/src/node/node-answers.ts";
 import { clientRoutes } from "@quorate/server/src/http/routes/client.ts";
 import { createHttpApp, type HttpApp, type HttpOptions } from "@quorate/server/src/http/app.ts";
 import { ChangeStreams } from "@quorate/server/src/http/streams/change-streams.ts";

@@ -5,7 +5,7 @@ import type { ByteChannel, ByteChannelEvents } from "@quorate/client/internal";
 import { refusalFrame } from "@quorate/connection/internal";
 import type { Remote } from "../access/access-control.ts";
 import { ClientConnection, type ConnectionParts } from "./connection.ts";
-import { type AddressOf, NodeAnswers, type ServedNode } from "./node-answers.ts";
+import { type AddressOf, NodeAnswers, type ServedNode } from "../node/node-answers.ts";
 import { UnreadAnswers } from "./unread-answers.ts";
 
 type ClientPortParts = Pick<ConnectionParts, "limits" | "clock" | "access" | "onDisconnected"> & {

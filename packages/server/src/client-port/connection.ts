@@ -37,7 +37,7 @@ import {
   type SingleRequest,
   tooLarge,
   type WatchRequest,
-} from "./node-answers.ts";
+} from "../node/node-answers.ts";
 import type { UnreadAnswers } from "./unread-answers.ts";
 import type { Watch } from "../node/watches.ts";
 

@@ -9,7 +9,7 @@ import {
   encodeRequest,
   TABLES,
 } from "@quorate/state/internal";
-import type { NodeAnswers, SingleRequest, Watcher, WatchRequest } from "./node-answers.ts";
+import type { NodeAnswers, SingleRequest, Watcher, WatchRequest } from "../node/node-answers.ts";
 import type { Watch } from "../node/watches.ts";
 import type { Caller } from "../access/access-control.ts";
 import {

@@ -4,7 +4,7 @@
 import { systemClock as clock } from "@quorate/contracts";
 import type { MetricTable, Notice, StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
-import { NodeAnswers } from "../client-port/node-answers.ts";
+import { NodeAnswers } from "../node/node-answers.ts";
 import { MembershipMonitor } from "../node/membership-monitor.ts";
 import { createHttpApp, type HttpApp, type HttpOptions } from "./app.ts";
 import { defaultHttpLimits } from "./listener/limits.ts";

@@ -19,7 +19,7 @@ import { AccessControl, type Caller } from "../../src/access/access-control.ts";
 import { tokenOf } from "../../src/http/middleware/authentication.ts";
 import { answerClient } from "../../src/http/routes/client.ts";
 import { type ClientLimits, defaultClientLimits } from "../../src/index.ts";
-import { NodeAnswers } from "../../src/client-port/node-answers.ts";
+import { NodeAnswers } from "../../src/node/node-answers.ts";
 import { WatchStreams } from "../../src/http/streams/watch-streams.ts";
 import { type End, pipe } from "./pipe.ts";
 

@@ -14,7 +14,7 @@ import { encodeFailure } from "@quorate/state/internal";
 import { type Context, Hono } from "hono";
 import type { Caller } from "../../access/access-control.ts";
 import { defaultClientLimits } from "../../client-port/limits.ts";
-import { checkRole, type NodeAnswers, type SingleRequest } from "../../client-port/node-answers.ts";
+import { checkRole, type NodeAnswers, type SingleRequest } from "../../node/node-answers.ts";
 import { permitted } from "../../client-port/permitted-requests.ts";
 import { clusterHeaderOf, expectedClusterOf } from "../../node/expected-cluster.ts";
 import { scopeOf } from "../context.ts";

@@ -18,7 +18,7 @@ import { DataReader, encodeFailure } from "@quorate/state/internal";
 import type { Caller } from "../../access/access-control.ts";
 import { watchAs } from "../../client-port/permitted-requests.ts";
 import { liveStream, type StreamWriter } from "./live-stream.ts";
-import { type NodeAnswers, tooLarge } from "../../client-port/node-answers.ts";
+import { type NodeAnswers, tooLarge } from "../../node/node-answers.ts";
 import type { Watch } from "../../node/watches.ts";
 
 /** The sender of a request, and the cluster that it requires. */

@@ -16,10 +16,10 @@ import {
   type Place,
 } from "@quorate/state/internal";
 import type { Audit, Caller } from "../access/access-control.ts";
-import { checkCluster } from "../node/expected-cluster.ts";
-import { serverStatus } from "../node/status.ts";
-import { countedQuery } from "../node/waiting-inputs.ts";
-import { type WatchCallbacks, OpenWatches, type Watch } from "../node/watches.ts";
+import { checkCluster } from "./expected-cluster.ts";
+import { serverStatus } from "./status.ts";
+import { countedQuery } from "./waiting-inputs.ts";
+import { type WatchCallbacks, OpenWatches, type Watch } from "./watches.ts";
 
 /** The parts of a `StateNode` that serve clients. */
 export type ServedNode = Pick<
