@@ -4,6 +4,7 @@
 import { clientPath } from "@quorate/client/internal";
 import { Hono, type MiddlewareHandler } from "hono";
 import { methodNotAllowed } from "hono/method-not-allowed";
+import { getPath } from "hono/utils/url";
 import { AccessControl } from "../access/access-control.ts";
 import type { ServiceEnv } from "./context.ts";
 import { admission } from "./middleware/admission.ts";
@@ -94,9 +95,17 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
 }
 
 function appWithProblems(service: Service): Hono {
-  return new Hono()
+  return new Hono({ getPath: routedPath })
     .onError((error, c) => errorResponse(c, service, error))
     .notFound((c) => routeProblem(c, service));
+}
+
+/**
+ * Hono's router matches the segments `:name` and `*` of a request twice: literally, and as a
+ * pattern. Every middleware of the route would run twice, so these characters are escaped.
+ */
+function routedPath(request: Request): string {
+  return getPath(request).replaceAll("/:", "/%3A").replaceAll("*", "%2A");
 }
 
 function mount(app: Hono, routes: Routes): void {
@@ -104,7 +113,7 @@ function mount(app: Hono, routes: Routes): void {
     app.route("/", routes);
     return;
   }
-  // The app comes from another copy of Hono. `route` would mistake that copy's default error
+  // The app may come from another copy of Hono. `route` would mistake that copy's default error
   // handler for a custom one, and every redirect to the leader would become a plain 500.
   for (const { method, path, handler } of routes.routes) app.on(method, path, handler);
 }

@@ -48,6 +48,8 @@ export type RequestScope = {
   facts: AnswerFacts | undefined;
   /** True once the route has required the role `admin`, and so writes its own audit record. */
   isAdminRoute: boolean;
+  /** True once a command of the request has taken effect. */
+  hasWritten: boolean;
 };
 
 const SCOPE_KEY = "quorate";
@@ -59,14 +61,20 @@ export function openScope(c: Context, service: Service, caller: Caller): void {
     streamedActions: [],
     facts: undefined,
     isAdminRoute: false,
+    hasWritten: false,
   };
   c.set(SCOPE_KEY, scope);
   c.set("caller", caller);
 }
 
+/** Returns undefined until the request is authenticated. */
+export function findScope(c: Context | undefined): RequestScope | undefined {
+  return c?.get?.(SCOPE_KEY);
+}
+
 /** Throws `QUORATE_ARGUMENT_INVALID` unless `c` is the context of an authenticated request. */
 export function scopeOf(c: Context | undefined): RequestScope {
-  const scope: RequestScope | undefined = c?.get?.(SCOPE_KEY);
+  const scope = findScope(c);
   if (scope !== undefined) return scope;
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",

@@ -3,6 +3,7 @@
 
 import type { StandardSchema } from "@quorate/state";
 import type { Hono } from "hono";
+import { findTargetHandler } from "hono/utils/handler";
 import type { Role } from "../access/rules.ts";
 
 /** A Hono app, whatever its type arguments are. */
@@ -65,7 +66,9 @@ export function listRoutes(apps: readonly Routes[]): readonly ListedRoute[] {
       const [first] = ofRoute;
       if (first === undefined || listed.has(key)) continue;
       const { method, path } = first;
-      const declared = ofRoute.map(({ handler }) => declarations.get(handler) ?? {}).reduce(merge);
+      // Hono wraps the handlers of a nested app that has its own `onError`.
+      const handlers = ofRoute.map(({ handler }) => findTargetHandler(handler));
+      const declared = handlers.map((handler) => declarations.get(handler) ?? {}).reduce(merge);
       listed.set(key, { method, path, role: declared.role ?? defaultRoleOf(method), declared });
     }
   }

@@ -24,6 +24,7 @@ import { callNameOf, lastEventIdOf, queryOptionsOf } from "./requests/parameters
 import { eventStreamHeaders, headersOf, jsonAnswer } from "./responses/answers.ts";
 import type { Service } from "./service.ts";
 import { type ChangesView, problemEvent } from "./streams/change-streams.ts";
+import { endingWithRequest } from "./streams/observed-bodies.ts";
 
 /** The commands and queries of a state. Each takes its input, and then the context of a request. */
 export type StateCallers<S extends State> = {
@@ -124,7 +125,7 @@ export async function streamWatch(
   const { events, node } = scopeOf(c).service;
   await permitStream(c, queryActions(call));
   const stream = events.open(call, { lastEvent: lastEventIdOf(c), membersOf });
-  return c.body(stream, 200, {
+  return c.body(endingWithRequest(c, stream), 200, {
     ...eventStreamHeaders,
     ...clusterHeaderOf(node.raft),
     "raft-consistency": "stale",
@@ -150,7 +151,10 @@ export async function streamChanges(
     if (lastEventId !== undefined && isTemporary) return problemEvent(error);
     throw error;
   });
-  return c.body(body, 200, { ...eventStreamHeaders, ...clusterHeaderOf(node.raft) });
+  return c.body(endingWithRequest(c, body), 200, {
+    ...eventStreamHeaders,
+    ...clusterHeaderOf(node.raft),
+  });
 }
 
 async function runRequest(c: Context, call: Call | readonly Call[]): Promise<CallResult> {
@@ -175,6 +179,7 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
   }
   audit?.(result.type === "refused" ? result.code : "ok");
   scope.facts = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
+  if (result.type !== "refused") scope.hasWritten = true;
   if (result.replayed) c.header("idempotency-replayed", "true");
   return result;
 }

@@ -1,5 +1,6 @@
 // An application's Hono app and middleware inside the service: their order, roles and errors.
 
+import { QuorateError } from "@quorate/contracts";
 import { Hono, type MiddlewareHandler } from "hono";
 import { setCookie } from "hono/cookie";
 import { cors } from "hono/cors";
@@ -9,10 +10,11 @@ import { Hono as OtherHono } from "hono/quick";
 import { requestId } from "hono/request-id";
 import { secureHeaders } from "hono/secure-headers";
 import * as v from "valibot";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import {
   answer,
   decimal,
+  nameParam,
   operation,
   requestError,
   requireRole,
@@ -200,4 +202,87 @@ test.each([
   const error = { code: "QUORATE_ARGUMENT_INVALID", hint: expect.stringContaining("not v.object") };
   expect(() => validateJson(fields as never)).toThrow(expect.objectContaining(error));
   expect(() => validateHeaders(fields as never)).toThrow(expect.objectContaining(error));
+});
+
+test("an onError changes no role", async () => {
+  const nested = new Hono()
+    .post("/search", requireRole("read"), (c) => c.text("found"))
+    .all("/v1/read/*", (c) => c.text("own"))
+    .onError((error) => Promise.reject(error));
+  const ask = await start({ routes: new Hono().route("/", nested) });
+  expect((await ask("read", "POST /v1/read/own/route")).status).toBe(403);
+  expect((await ask("read", "POST /search")).status).toBe(200);
+});
+
+test.each([":name", "*", "a\nb", "%3Aname"])("%j is an ordinary name", async (name) => {
+  let passCount = 0;
+  const count: MiddlewareHandler = (_c, next) => {
+    passCount += 1;
+    return next();
+  };
+  // The overlapping routes make Hono choose its TrieRouter.
+  const routes = new Hono()
+    .use("/carts/*", count)
+    .get("/carts/all", (c) => c.text("all"))
+    .get("/carts/:name", count, (c) => c.text(nameParam(c, "name")));
+  const ask = await start({ routes });
+  const response = await ask("read", `GET /carts/${encodeURI(name)}`);
+  expect([await response.text(), passCount]).toEqual([name, 2]);
+});
+
+test.each([
+  ["a coded error", requestError("QUORATE_RATE_LIMITED", "Too many."), 429],
+  ["another error", new Error("broken"), 500],
+])("%s before authentication reveals nothing about the cluster", async (_kind, error, status) => {
+  const beforeAuthentication = [() => Promise.reject(error)];
+  const ask = await start({ beforeAuthentication, onDefect: () => {} });
+  const response = await ask("wrong", "GET /v1/status");
+  expect(await response.json()).toMatchObject({ status, leader: null, term: null, node: null });
+  expect(response.headers.get("raft-cluster-id")).toBeNull();
+});
+
+test.each([
+  ["QUORATE_NOT_FOUND", 404],
+  ["QUORATE_NO_LEADER", 504],
+  ["QUORATE_NOT_LEADER", 504],
+])("%s after a write does not invite a repetition", async (code, status) => {
+  const routes = new Hono().use(async (_c, next) => {
+    await next();
+    throw new QuorateError<string>({ code, message: "Too late.", hint: "", retryable: true });
+  });
+  const ask = await start({ routes: withHitRoute(routes) });
+  const problem = await (await ask("write", "POST /hit")).json();
+  expect(problem).toMatchObject({ status, outcome: "unknown", retryable: false });
+});
+
+test.each([
+  ["routes", "/v1/watch/counters/all"],
+  ["routes", "/v1/cluster/snapshot"],
+  ["beforeAuthentication", "/v1/watch/counters/all"],
+])("if a middleware in %s discards the stream of %s, its place is free again", async (at, path) => {
+  const discard: MiddlewareHandler = async (c, next) => {
+    await next();
+    if (c.req.query("discard") !== undefined) throw new HTTPException(418);
+  };
+  const ask = await start({
+    http: { host: "127.0.0.1", port: 0, limits: { maxWatches: 1, maxSnapshots: 1 } },
+    access: { tokens, limits: { maxWatches: 1 } },
+    ...(at === "routes"
+      ? { routes: new Hono().use(discard) }
+      : { beforeAuthentication: [discard] }),
+  });
+  expect((await ask("admin", `GET ${path}?discard`)).status).toBe(418);
+  await vi.waitFor(async () => {
+    const response = await ask("admin", `GET ${path}`);
+    await response.body?.cancel();
+    expect(response.status).toBe(200);
+  });
+});
+
+test("a failed condition keeps the headers of a middleware", async () => {
+  const ask = await start({ beforeAuthentication: [cors()] });
+  const init = { headers: { "if-match": '"1"' } };
+  const { status, headers } = await ask("read", "GET /v1/read/counters/all", init);
+  expect([status, headers.get("access-control-allow-origin")]).toEqual([412, "*"]);
+  expect(headers.get("raft-index")).toBeNull();
 });

@@ -28,8 +28,8 @@ export function admission(service: Service, parts: AdmissionParts): MiddlewareHa
     const request = c.req.raw;
     const caller = access.identify(tokenOf(request), c.env.remote, request.headers);
     if ("code" in caller) return answerUnauthenticated(c, caller, publicApp);
-    caller.countRequest();
     openScope(c, service, caller);
+    caller.countRequest();
 
     refuseOtherSites(c, service, siteRules);
     // The route of `@quorate/client` checks the cluster itself, and refuses in its own protocol.

@@ -4,6 +4,7 @@ import { codeOf } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Context, MiddlewareHandler, Next } from "hono";
 import { matchedRoutes, routePath } from "hono/route";
+import { findTargetHandler, isMiddleware } from "hono/utils/handler";
 import { MAX_AUDITED_LENGTH } from "../../access/access-control.ts";
 import { adminActions } from "../../access/authorization.ts";
 import { type Role, roles } from "../../access/rules.ts";
@@ -34,7 +35,7 @@ export function checkDefaultRole(c: Context, routes: readonly ListedRoute[]): vo
   if (caller.hasRole(role)) return;
   // `app.use` and `app.all` both have the method ALL, but only middleware takes `next`.
   const matched = matchedRoutes(c).find(
-    ({ method, handler }) => method !== "ALL" || handler.length < 2,
+    ({ method, handler }) => method !== "ALL" || !isMiddleware(findTargetHandler(handler)),
   );
   const route = routes.find(
     ({ method, path }) => method === matched?.method && path === matched.path,

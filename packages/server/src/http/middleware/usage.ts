@@ -6,7 +6,7 @@ import { routePath } from "hono/route";
 import { scopeOf } from "../context.ts";
 import { isUntouched } from "../listener/lazy-response.ts";
 import { replaceResponse } from "../responses/answers.ts";
-import { observeRequestBody, observedResponse } from "../streams/observed-bodies.ts";
+import { observeRequestBody, observedResponse, onRequestEnd } from "../streams/observed-bodies.ts";
 
 export function countRequestBytes(c: Context): void {
   const { caller } = scopeOf(c);
@@ -63,6 +63,7 @@ function countWatch(c: Context): void {
     release();
     stopChecking?.();
   };
+  onRequestEnd(c, onEnd);
   const mustEnd = (): boolean => !isAllowed || caller.refresh() !== undefined;
   replaceResponse(c, observedResponse(response, { onEnd, mustEnd }));
 }

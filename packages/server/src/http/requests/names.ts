@@ -41,10 +41,16 @@ export function checkName(name: string): string {
 /** Hono leaves a malformed escape as it is, so `%ff` and `%25ff` would name the same record. */
 function checkEncoding(url: string): void {
   const [path = ""] = pathOf(url).split(/[?#]/, 1);
+  if (decoded(path) !== undefined) return;
+  const message = "The name in the path is not valid percent-encoded UTF-8.";
+  throw requestError("QUORATE_NAME_INVALID", message);
+}
+
+/** Returns the result because bundlers remove a call of `decodeURIComponent` that is not used. */
+function decoded(path: string): string | undefined {
   try {
-    decodeURIComponent(path);
+    return decodeURIComponent(path);
   } catch {
-    const message = "The name in the path is not valid percent-encoded UTF-8.";
-    throw requestError("QUORATE_NAME_INVALID", message);
+    return undefined;
   }
 }

@@ -4,6 +4,7 @@
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
+import { findScope } from "../context.ts";
 import { refusesRedirect } from "../requests/parameters.ts";
 import type { Service } from "../service.ts";
 import { detailOf, leaderOf, pathOf, problemResponse, requestError } from "./problem.ts";
@@ -14,7 +15,11 @@ export function errorResponse(c: Context, service: Service, error: unknown): Res
     const response = error.getResponse();
     return c.newResponse(response.body, response);
   }
-  if (codeOf(error) === "QUORATE_NOT_LEADER") return redirectToLeader(c, service, error);
+  // After a write, a redirect would make the client repeat that write.
+  const mayRedirect = findScope(c)?.hasWritten === false;
+  if (mayRedirect && codeOf(error) === "QUORATE_NOT_LEADER") {
+    return redirectToLeader(c, service, error);
+  }
   return problemResponse(c, service, error);
 }
 

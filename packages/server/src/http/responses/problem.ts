@@ -5,6 +5,7 @@ import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
+import { findScope } from "../context.ts";
 import type { Service } from "../service.ts";
 import { textResponse } from "./answers.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
@@ -32,12 +33,18 @@ export function problemResponse(
 ): Response {
   const known = asQuorateError(error);
   if (known === undefined) service.onDefect(error);
-  const facts = known ?? defect();
+  const scope = findScope(c);
+  const thrown = known ?? defect();
+  const facts = scope?.hasWritten === true ? afterWrite(thrown) : thrown;
   const entry = describeProblem(facts.code);
-  // Clients and proxies repeat a request after 503. That is unsafe if the outcome is unknown.
-  const usualStatus = facts.outcome === "unknown" && entry.status === 503 ? 504 : entry.status;
+  // Clients and proxies repeat a request after 503 or 307. That is unsafe if the outcome is
+  // unknown.
+  const invitesRepetition = entry.status === 503 || entry.status === 307;
+  const usualStatus = facts.outcome === "unknown" && invitesRepetition ? 504 : entry.status;
   const status = options.status ?? usualStatus;
   const { leaderId, term } = service.node.raft.currentStatus();
+  // A client without credentials learns nothing about the cluster.
+  const isAuthenticated = scope !== undefined;
   const body = JSON.stringify({
     ...facts.details,
     type: problemType(facts.code),
@@ -49,13 +56,13 @@ export function problemResponse(
     hint: options.hint ?? (facts.hint === "" ? entry.hint : facts.hint),
     retryable: facts.retryable,
     outcome: facts.outcome,
-    leader: leaderOf(service, leaderId),
-    term,
-    node: service.node.id,
+    leader: isAuthenticated ? leaderOf(service, leaderId) : null,
+    term: isAuthenticated ? term : null,
+    node: isAuthenticated ? service.node.id : null,
   });
   const headers: Record<string, string> = {
     ...problemHeaders,
-    ...clusterHeaderOf(service.node.raft),
+    ...(isAuthenticated ? clusterHeaderOf(service.node.raft) : {}),
     ...options.headers,
   };
   if (status === 503 || status === 429) headers["retry-after"] = "1";
@@ -124,6 +131,14 @@ function asQuorateError(error: unknown): QuorateError | undefined {
     "code" in error &&
     "outcome" in error;
   return isCopy ? (error as QuorateError) : undefined; // same name and members
+}
+
+/** The outcome `none` promises that the whole request has had no effect. */
+function afterWrite(error: QuorateError): QuorateError {
+  if (error.outcome === "unknown") return error;
+  const { code, message, details } = error;
+  const hint = "An earlier command of this request has taken effect. Read back before you retry.";
+  return new QuorateError({ code, message, hint, details, retryable: false, outcome: "unknown" });
 }
 
 function defect(): QuorateError {

@@ -23,7 +23,7 @@ import { operation } from "../operation.ts";
 import { readBytes, refuseContentCoding } from "../requests/body.ts";
 import { streamHeaders } from "../responses/answers.ts";
 import { earlyProblem } from "../responses/early-problems.ts";
-import { observedResponse } from "../streams/observed-bodies.ts";
+import { endingWithRequest, observedResponse } from "../streams/observed-bodies.ts";
 import { type Sender, WatchStreams } from "../streams/watch-streams.ts";
 
 type ClientParts = {
@@ -59,7 +59,7 @@ export async function answerClient(
   const sender = { caller, expectedClusterId: expectedClusterOf(c.req.raw) };
   switch (request.type) {
     case "open": {
-      const stream = streams.open(request, sender);
+      const stream = endingWithRequest(c, streams.open(request, sender));
       const response = c.body(stream, 200, { ...headersOf(answers), ...streamHeaders });
       return observedResponse(response, { mustEnd: () => caller.refresh() !== undefined });
     }

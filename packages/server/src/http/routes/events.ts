@@ -8,6 +8,7 @@ import { validateQuery } from "../requests/validators.ts";
 import { eventStreamHeaders } from "../responses/answers.ts";
 import * as schemas from "../responses/schemas.ts";
 import type { EventFeed } from "../streams/event-feed.ts";
+import { endingWithRequest } from "../streams/observed-bodies.ts";
 
 export function eventRoutes(feed: EventFeed): Hono {
   return new Hono().get(
@@ -23,7 +24,7 @@ export function eventRoutes(feed: EventFeed): Hono {
     (c) => {
       const follow = c.req.valid("query").follow !== false && c.req.method !== "HEAD";
       const body = feed.open({ lastEventId: lastEventIdOf(c)?.index, follow });
-      return c.body(body, 200, eventStreamHeaders);
+      return c.body(endingWithRequest(c, body), 200, eventStreamHeaders);
     },
   );
 }

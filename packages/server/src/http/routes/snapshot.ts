@@ -12,6 +12,7 @@ import { validateJson } from "../requests/validators.ts";
 import { headersOf, jsonAnswer, streamHeaders } from "../responses/answers.ts";
 import * as schemas from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
+import { endingWithRequest } from "../streams/observed-bodies.ts";
 
 /** The response to `POST /v1/cluster/snapshot`. */
 export type TakenSnapshot = {
@@ -90,7 +91,8 @@ class Downloads {
       if (source === undefined) throw noSnapshot(node.id);
       const { snapshot, chunks } = source;
       const header = encodeHeader({ ...snapshot, cluster: node.cluster, node: node.id });
-      return c.body(streamOf(this.#bytesOf(header, chunks)), 200, {
+      const body = streamOf(this.#bytesOf(header, chunks));
+      return c.body(endingWithRequest(c, body), 200, {
         "content-type": "application/octet-stream",
         "content-length": String(header.byteLength + snapshot.sizeBytes),
         ...headersOf({ clusterId: node.raft.clusterId, position: snapshot, consistency }),

@@ -1,6 +1,7 @@
 // Wraps the bodies of requests and responses, to count their bytes or to end them early.
 
 import type { Context } from "hono";
+import type { ServiceEnv } from "../context.ts";
 
 type Observer = {
   readonly onBytes?: (bytes: Uint8Array) => void;
@@ -26,6 +27,38 @@ export function observedResponse(response: Response, observer: Observer): Respon
   if (body !== null) return new Response(observedBody(response, observer), { status, headers });
   observer.onEnd?.();
   return response;
+}
+
+/**
+ * Returns the same body, which ends at the latest with its request. A middleware may drop a
+ * response without cancelling its body, and a watch or a download would keep its place forever.
+ */
+export function endingWithRequest(
+  c: Context,
+  body: ReadableStream<Uint8Array> | string,
+): ReadableStream<Uint8Array> | string {
+  if (typeof body === "string") return body;
+  const reader = body.getReader();
+  onRequestEnd(c, () => {
+    // A body that has failed has ended already.
+    reader.cancel().catch(() => {});
+  });
+  const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
+    const chunk = await reader.read();
+    if (chunk.done) controller.close();
+    else controller.enqueue(chunk.value);
+  };
+  return new ReadableStream({ pull, cancel: () => reader.cancel() }, { highWaterMark: 0 });
+}
+
+/**
+ * Calls `onEnd` once a response has been sent or the client has left. Only the node's own listener
+ * reports that.
+ */
+export function onRequestEnd(c: Context<ServiceEnv>, onEnd: () => void): void {
+  const outgoing = c.env?.outgoing;
+  if (outgoing?.destroyed === true) onEnd();
+  else outgoing?.once("close", onEnd);
 }
 
 /** Reads the original body only on demand, so that a slow client needs no additional memory. */
