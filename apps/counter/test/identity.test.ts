@@ -148,6 +148,9 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     await operator.run(three, "snapshot save ~/backup");
     await operator.run(three, "counter add hits 100");
     await site.stop(["n1", "n2"]);
+    // n3 may lead for one more election timeout, and would admit the empty n2 to the old cluster.
+    const logOffset = site.logs["n3"]?.length;
+    await until(() => site.logs["n3"]?.includes("started a pre-vote", logOffset) === true);
     for (const id of ["n1", "n2"]) operator.wipe(id);
     await site.quorate("snapshot restore ~/backup --data ~/data/n1 --id n1");
 
