@@ -1,6 +1,6 @@
 // A cluster of one member on the system's clock, for tests with real sockets.
 
-import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import { startNode, type StateNode } from "@quorate/node";
 import { shop, type Shop } from "./cluster.ts";
 
@@ -12,6 +12,7 @@ export async function singleMember(): Promise<StateNode<Shop>> {
     members: { a: "a" },
     state: shop,
     storage: memoryLogStorage(),
+    snapshots: { store: memorySnapshotStore() },
     transport: memoryNetwork().transport("a"),
     raft: { electionTimeoutMs: [20, 30], heartbeatMs: 5 },
     onEvent: () => {},
