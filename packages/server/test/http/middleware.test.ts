@@ -208,7 +208,9 @@ test("an onError changes no role", async () => {
   const nested = new Hono()
     .post("/search", requireRole("read"), (c) => c.text("found"))
     .all("/v1/read/*", (c) => c.text("own"))
-    .onError((error) => Promise.reject(error));
+    .onError((error) => {
+      throw error;
+    });
   const ask = await start({ routes: new Hono().route("/", nested) });
   expect((await ask("read", "POST /v1/read/own/route")).status).toBe(403);
   expect((await ask("read", "POST /search")).status).toBe(200);
