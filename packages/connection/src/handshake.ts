@@ -86,7 +86,7 @@ export function readRefusal(payload: Uint8Array): Refusal {
   return { code: printable(code), detail: printable(detail), ...sender };
 }
 
-/** Returns the highest version that both sides support, or undefined if there is none. */
+/** Returns the only version that this side supports, or undefined if the peer lacks it. */
 export function chooseVersion(versions: readonly number[]): number | undefined {
   return versions.includes(protocolVersion) ? protocolVersion : undefined;
 }

@@ -244,8 +244,8 @@ export class Raft {
 
   /**
    * Reports that the connection to `peer` has closed. Pass in its last messages first. With
-   * adaptive timing, a follower then waits for that leader only as long as it has promised. A false
-   * report is safe.
+   * adaptive timing, a follower of `peer` then campaigns early, but not before the leader's lease
+   * has expired. A false report is safe.
    */
   reportDisconnect(peer: NodeId, now: number): void {
     this.#input(now, (server) => {
@@ -358,7 +358,7 @@ export class Raft {
    * for a promotion count as voters here, because such a member prevents their promotion.
    */
   get membersThatListTooFew(): readonly NodeId[] {
-    return this.#server.forming.shortLists(this.#server);
+    return this.#server.forming.membersThatListTooFew(this.#server);
   }
 
   // Snapshots

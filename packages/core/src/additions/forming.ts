@@ -108,7 +108,7 @@ export class Forming {
   }
 
   /** Returns the members that list too few of the present and the promised voters. */
-  shortLists({ configuration }: ServerView): readonly NodeId[] {
+  membersThatListTooFew({ configuration }: ServerView): readonly NodeId[] {
     const eventualVoters = withPromisedVoters(configuration);
     return membersOf(configuration).filter((id) => this.#listsTooFew(id, eventualVoters));
   }
@@ -120,14 +120,14 @@ export class Forming {
    * disk, it forms a new cluster alone, while S2 and S3 continue the old one. Both grant the same
    * lock.
    */
-  shortListsAfter(
+  membersThatListTooFewAfter(
     server: ServerView,
     { changes }: ChangeRequest,
     target: Configuration,
   ): readonly NodeId[] {
     const { voters } = server.configuration;
     if (changes.every(({ type }) => type === "readmit")) {
-      return this.#shortListsAfterReadmission(voters, target);
+      return this.#unsafeAfterReadmission(voters, target);
     }
     const keepsVoters =
       target.voters.length === voters.length && target.voters.every((id) => voters.includes(id));
@@ -150,7 +150,7 @@ export class Forming {
    * learners, S4 and S5 would be a majority without any founder. So S2 is readmitted only when S1
    * votes again.
    */
-  #shortListsAfterReadmission(voters: readonly NodeId[], target: Configuration): readonly NodeId[] {
+  #unsafeAfterReadmission(voters: readonly NodeId[], target: Configuration): readonly NodeId[] {
     return membersOf(target).filter(
       (id) => this.#omitsMajority(id, target.voters) && !this.#omitsMajority(id, voters),
     );

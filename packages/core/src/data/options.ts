@@ -1,6 +1,7 @@
 // The options of the core. Each group has a type, and below it a table with the default and the
-// bounds of each option. To add an option, add a field and a row: the compiler requires both.
-// Nodes and `start` then accept it without a change. A service needs a key in its schema.ts.
+// bounds of each option. To add an option, add a field and a row: the compiler requires both. Nodes
+// and `start` then accept it, unless `hiddenLimits` in the node's core-options.ts lists it. The
+// compiler also requires its key for the configuration file, in packages/cli/src/config/schema.ts.
 
 import { isConfiguration, MAX_ADDRESS_LENGTH } from "./configuration.ts";
 import { invalid, RaftOptionsError } from "./errors.ts";
@@ -127,7 +128,7 @@ export type LimitOptions = {
   readonly maxInflightMessages: number;
   /** Unacknowledged bytes of entries to one peer. Default 8 MiB. */
   readonly maxInflightBytes: number;
-  /** Bytes of committed entries handed over for application at once. Default 1 MiB. */
+  /** Bytes of entries in one `Ready.committed`. A larger entry comes alone. Default 1 MiB. */
   readonly maxApplyBytes: number;
   /**
    * Bytes of durable, committed entries that stay in memory while a peer or the state machine lacks

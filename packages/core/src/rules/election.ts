@@ -5,7 +5,8 @@
 // at most once in a term, and any two majorities share a server. So a term has at most one leader.
 //
 // The file follows an election from the timeout to the new leader. Two refinements come after that:
-// the leader lease (4.2.3) and pre-votes (9.6). Both are on by default.
+// the leader lease (4.2.3) and pre-votes (9.6). Both are on by default, so a timeout usually
+// reaches `startElection` through `startPreVote`.
 
 import { withBackoff } from "../additions/election-backoff.ts";
 import { isFromOtherStore } from "../additions/incarnations.ts";
@@ -50,11 +51,11 @@ export function startElection(
   server.enterTerm(server.term + 1);
   server.voteFor(server.id);
   server.backoff.onElectionStarted(server);
-  const voteSequence = server.durability.sequenceOfNow(server.log);
+  const voteSequence = server.durability.sequenceOfCurrentState(server.log);
   server.becomeRole({ name: "candidate", votes: new Map(), voteSequence });
   server.restartElectionTimer();
-  // The log position in the request must survive a crash. Otherwise the votes could count for a
-  // shorter log than the voters have compared with theirs.
+  // The requests wait for the disk, because they name the end of this log. A crash could otherwise
+  // shorten the log after the voters have compared it with theirs.
   for (const fields of requestFields(server)) {
     const request: VoteRequest = { type: "voteRequest", ...fields, isTransfer };
     server.sendWhenDurable(withBackoff(request, server.backoff.ms));
@@ -143,7 +144,7 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
     return undefined;
   }
   if (message.term < server.term) {
-    // A voter that is bound by the leader lease keeps its older term. Its reason is worth an event.
+    // A voter that is bound by the leader lease keeps its older term. Report its refusal anyway.
     if (message.reason === "hearsLeader") reportResponse(server, message);
     return "staleResponse";
   }
@@ -159,9 +160,10 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
 }
 
 /**
- * Makes the candidate the leader if a majority has voted for it, or all voters in the first
- * election of a cluster. A candidate that has lost still waits for its random timeout, to avoid
- * further split votes.
+ * Makes the candidate the leader if a majority has voted for it (`tally` in data/quorum.ts). In the
+ * first election of a cluster, `forming` requires all voters instead.
+ *
+ * A candidate that has lost still waits for its random timeout, to avoid further split votes.
  */
 function countVotes(server: Server, { votes }: Candidate): void {
   if (server.forming.tally(server, votes) !== "won") return;
@@ -210,8 +212,8 @@ function hasActiveLeader(server: Server): boolean {
   if (role.name === "leader") {
     return now - quorumSilentSince(server, role) < server.minTimeoutMs + server.extensionMs;
   }
-  // Only the time that the leader has announced counts. Delays that this server alone has measured
-  // would hold up a healthy candidate.
+  // The grace is only the extra time that the leader has announced. Delays that this server alone
+  // has measured would hold up a healthy candidate.
   const graceMs = server.adaptive.graceMs(server);
   return now < server.promiseEnd + graceMs;
 }

@@ -63,7 +63,7 @@ export function proposeChange(server: Server, request: ChangeRequest): ChangeRes
     lastKnownStore(server, leader, id),
   );
   if ("invalid" in target) return refuse(server, target.invalid, target.id);
-  const ids = server.forming.shortListsAfter(server, request, target);
+  const ids = server.forming.membersThatListTooFewAfter(server, request, target);
   if (ids.length > 0) return { ...refuse(server, "listsTooFew"), ids };
   if (request.force !== true) {
     const lagging = target.voters.find((voter) => isLagging(server, leader, voter));

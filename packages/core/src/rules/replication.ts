@@ -48,8 +48,8 @@ export function proposeCommand(server: Server, data: Uint8Array): ProposeResult 
 }
 
 /**
- * Sends each peer the entries that it lacks, as far as its window allows. Called once per turn, so
- * one message carries all proposals of that turn.
+ * Sends each peer the entries that it lacks, within the limits for unacknowledged messages. Called
+ * once per turn, so the proposals of that turn share their messages.
  */
 export function replicate(server: Server, leader: Leader): void {
   const { log, options } = server;
@@ -133,7 +133,7 @@ export function recognizeLeader(
   const { from, term } = message;
   if (term < server.term) return "olderTerm";
   if (term > server.term) server.adoptTerm(term);
-  // Election Safety: a term has at most one leader.
+  // A term has at most one leader (Election Safety), so a second sender cannot be a correct server.
   if (server.leaderId !== undefined && server.leaderId !== from) return "malformed";
   server.becomeFollower(from);
   server.failedOffers.forget(from);

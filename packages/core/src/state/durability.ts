@@ -110,7 +110,7 @@ export class Durability {
   }
 
   /** Returns the sequence number of the write that makes the current state durable. */
-  sequenceOfNow(log: RaftLog): number {
+  sequenceOfCurrentState(log: RaftLog): number {
     return this.#isDirty(log) ? this.#lastSequence + 1 : this.#lastSequence;
   }
 
@@ -121,7 +121,7 @@ export class Durability {
 
   /** Holds a message back until the current state is durable. */
   hold(message: Message, log: RaftLog): void {
-    this.#held.push({ sequence: this.sequenceOfNow(log), message });
+    this.#held.push({ sequence: this.sequenceOfCurrentState(log), message });
   }
 
   /** Records a completed write. Completions may arrive in any order and more than once. */

@@ -220,8 +220,9 @@ export class Server {
   }
 
   /**
-   * The time until which this server refuses to vote, even for itself. Lease reads depend on it, so
-   * neither a later term nor another role ends it earlier. Thesis 4.2.3.
+   * The end of this server's promise to its last leader. With `leaderLease`, the server refuses to
+   * vote until then, even for itself, except in a leadership transfer. Lease reads depend on that
+   * promise, so neither a later term nor another role ends it earlier. Thesis 4.2.3.
    */
   get promiseEnd(): number {
     return (this.leaderContactAt ?? Number.NEGATIVE_INFINITY) + this.minTimeoutMs;
@@ -272,8 +273,9 @@ export class Server {
 
   /** Sends a message as soon as the current state is durable. See durability.ts. */
   sendWhenDurable(message: Message): void {
-    if (this.durability.isDurable(this.durability.sequenceOfNow(this.log))) this.send(message);
-    else this.durability.hold(message, this.log);
+    if (this.durability.isDurable(this.durability.sequenceOfCurrentState(this.log))) {
+      this.send(message);
+    } else this.durability.hold(message, this.log);
   }
 
   emit(event: RaftEvent): void {

@@ -143,7 +143,7 @@ export class Database {
     });
   }
 
-  // Returns the error for damage in this database.
+  /** Returns the error for damage in this database. */
   corrupt(expected: string, found: string): Error {
     return this.#kind.damaged({ file: this.#file, expected, found });
   }
