@@ -4,7 +4,7 @@ import * as embedded from "@quorate/cli/service";
 import { definition } from "./definition.ts";
 import type { ServiceState } from "./state/service-state.ts";
 
-/** The options of `startNode` and of `serve`, without the state and the routes. */
+/** The options of `startNode` and of `serve`, except those that `definition` sets. */
 export type ServiceOptions = embedded.ServiceOptions<ServiceState>;
 
 /** A running node of the service. */

@@ -7,7 +7,8 @@
 // 2. Only for a key in `http` or `client` that is not a limit: add it beside `tls` in check.ts and
 //    types.ts. They collect the remaining keys of these two sections in `limits`.
 // 3. Pass the value on in ../service/server.ts, and for a storage or transport in
-//    ../service/compose.ts. The compiler does not report an unused key.
+//    ../service/compose.ts. The compiler does not report an unused key. The keys of `raft` and
+//    `limits` need no such step: those sections reach the node whole.
 // 4. Run `vitest run documents -u` in this package, which updates KEYS.md.
 
 import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/node";

@@ -1,7 +1,8 @@
 // The first election of a cluster. Not in the thesis.
 //
-// Servers that lost their disks look like new servers, so the founders of a cluster could form a
-// second cluster beside the first. Three rules prevent that:
+// The founders of a server are the voters with which it would form a cluster while its log is
+// empty. Servers that lost their disks look like new servers, so the founders of a cluster could
+// form a second cluster beside the first. Three rules prevent that:
 //
 // 1. The first election needs the votes of all founders. One founder with a log stops it.
 // 2. The caller can forbid the first election, for example because another server has a log.

@@ -212,8 +212,8 @@ function hasActiveLeader(server: Server): boolean {
   if (role.name === "leader") {
     return now - quorumSilentSince(server, role) < server.minTimeoutMs + server.extensionMs;
   }
-  // The grace is only the extra time that the leader has announced. Delays that this server alone
-  // has measured would hold up a healthy candidate.
+  // Extend the refusal only by the extra time that the leader has announced. Adding the delays that
+  // this server alone has measured would hold up a healthy candidate.
   const graceMs = server.adaptive.graceMs(server);
   return now < server.promiseEnd + graceMs;
 }

@@ -6,7 +6,7 @@
 // 1. Submit. `submit` below passes the request to the leader's queue (leader/leader.ts).
 // 2. Run. In its next turn, the leader runs the queued requests in an engine (leader/pipeline.ts).
 //    Their writes are "pending": later calls see them, but queries do not.
-// 3. Seal. The effects and answers of that turn form a batch, which names its predecessor. The
+// 3. Seal. The effects and answers of those calls form a batch, which names its predecessor. The
 //    leader proposes the batch, and the callers wait (leader/sealed-batches.ts).
 // 4. Apply. Raft commits the batch, and `apply` below receives it. The leader confirms its pending
 //    writes, so that queries see them, and answers the callers. A follower copies the effects.

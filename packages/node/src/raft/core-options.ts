@@ -1,5 +1,5 @@
 // The options `raft` and `limits`, which a node passes on to its core. Their types, names and
-// checks derive from the core, so a new option of the core needs no change here.
+// checks derive from the core, so a node offers every option of the core but the `hiddenLimits`.
 
 import { QuorateError, type StoreIdentity, type Transport } from "@quorate/contracts";
 import {
@@ -35,7 +35,11 @@ type Source = Groups & {
   readonly transport: Pick<Transport, "maxMessageBytes">;
 };
 
-/** The limits of the core that a node does not offer as options. */
+/**
+ * The limits of the core that neither a node nor the configuration file offers. They keep their
+ * defaults, except that `coreOptions` lowers `maxAppendBytes` to fit the transport. To offer that
+ * limit, also change `coreOptions`, which would overwrite the given value.
+ */
 const hiddenLimits = ["maxAppendBytes", "maxApplyBytes", "maxCachedBytes"] as const;
 
 /** The room that a message needs around the entries that it carries. */

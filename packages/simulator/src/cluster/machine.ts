@@ -191,7 +191,7 @@ export class Machine implements ObservedNode {
   start(clusterName: string = CLUSTER_NAME): void {
     const { world, rollout, inspector, report } = this.#cluster;
     this.crash();
-    // The previous process may have died between two turns, and still needs its cleanup.
+    // `crash` skips a process that is already dead, but `#afterTurn` may not have cleaned it up.
     if (this.#boot !== undefined) this.#cleanUpProcess();
     const boot = this.#newBoot(clusterName);
     this.#boot = boot;

@@ -1,6 +1,7 @@
 // The call layer during one term of leadership. In each turn, the leader runs the queued
-// requests, seals their effects as one batch, and proposes that batch. Start at `#turn`. These
-// turns have their own timer, and are separate from the turns of the driver.
+// requests, seals their effects as one batch, and proposes that batch. If two batches are already
+// in flight, the batch stays open for the next turn. Start at `#turn`. These turns have their own
+// timer, and are separate from the turns of the driver.
 //
 //   pipeline.ts         runs requests, and holds the pending batches
 //   deduplicator.ts     finds the first answer to a repeated call
@@ -82,7 +83,10 @@ export class Leader {
     this.#turns.runSoon();
   }
 
-  /** The time of the cluster; undefined until the first barrier is applied. */
+  /**
+   * The time of the cluster: the milliseconds during which it has had a running leader. Undefined
+   * until the first barrier of this term is applied.
+   */
   get elapsedMs(): number | undefined {
     if (this.#origin === undefined) return undefined;
     const ledMs = this.#dependencies.log.activeMs() - this.#origin.activeMs;
