@@ -1,16 +1,13 @@
-// Plants known mistakes in copies of the packages. A checked property must detect each mistake. All
+// Plants known mistakes in the packages. A checked property must detect each mistake. All
 // mutants run with CI=true, and otherwise those that need few seeds.
 // `pnpm --filter @quorate/simulator mutants` prints the results as a table.
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import process from "node:process";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { directedMutants } from "./mutants/call-mutants.ts";
 import { failingTests } from "./mutants/directed.ts";
 import { hunt } from "./mutants/hunt.ts";
 import { mutants } from "./mutants/mutants.ts";
-import { mutate, writeMutant } from "./mutants/mutate.ts";
+import { mutate, mutatedSources } from "./mutants/mutate.ts";
 
 const isWhole = process.env["CI"] === "true";
 
@@ -27,7 +24,7 @@ describe("mistakes are found", () => {
   test.each(directedMutants)("a server that $name fails its directed test", async (mutant) => {
     const failing = await failingTests(mutant);
     expect(failing).toContain(mutant.test.title);
-    // A copy that is simply broken would fail this test too.
+    // A package that is simply broken would fail this test too.
     expect(failing).not.toContain(
       "calls that arrive while two batches are in flight share the next entry",
     );
@@ -39,9 +36,7 @@ describe("mistakes are found", () => {
   });
 
   test.each([...mutants, ...directedMutants])("the mistake fits the sources: $name", (mutant) => {
-    const folder = mkdtempSync(join(tmpdir(), "quorate-mutant-"));
-    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-    expect(writeMutant(mutant, folder)).not.toEqual([]);
+    expect(mutatedSources(mutant).size).toBeGreaterThan(0);
   });
 
   test.each(["nothing alike", "again and again"])(

@@ -1,10 +1,6 @@
 // Hunts one mutant: runs seeds until a property detects its mistake.
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { runProgram } from "../support/run-program.ts";
 import type { Mutant } from "./mutant.ts";
-import { writeMutant } from "./mutate.ts";
+import { runMutated } from "./run-mutated.ts";
 
 /** The result of a hunt. */
 export type Finding =
@@ -37,21 +33,8 @@ export async function hunt(mutant: Mutant, range: Range): Promise<Finding> {
 }
 
 async function huntAnything(mutant: Mutant, { firstSeed = 1, seeds }: Range): Promise<Finding> {
-  const folder = mkdtempSync(join(tmpdir(), "quorate-mutant-"));
-  try {
-    const packages = writeMutant(mutant, folder);
-    const { workload = "registers", faults, deploys } = mutant;
-    const subject = [folder, packages.join(), workload, JSON.stringify({ faults, deploys })];
-    const worker = "test/mutants/hunt-worker.ts";
-    const { code, stdout, stderr } = await runProgram(
-      worker,
-      ...subject,
-      String(firstSeed),
-      String(seeds),
-    );
-    if (code !== 0) throw new Error(`the hunt for "${mutant.name}" ended with ${code}: ${stderr}`);
-    return JSON.parse(stdout) as Finding;
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  const range = [String(firstSeed), String(seeds)];
+  const { code, stdout, stderr } = await runMutated(mutant, "test/mutants/hunt-worker.ts", range);
+  if (code !== 0) throw new Error(`the hunt for "${mutant.name}" ended with ${code}: ${stderr}`);
+  return JSON.parse(stdout) as Finding;
 }

@@ -1,23 +1,18 @@
-// Copies the sources of packages to a folder, and applies a mutant's edits there.
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+// Applies the edits of a mutant to the text of source files. The files on disk never change.
+import { readFileSync } from "node:fs";
 import type { Edit, Mutant } from "./mutant.ts";
 
-const packages = fileURLToPath(new URL("../../..", import.meta.url));
+const packages = new URL("../../../", import.meta.url);
 
-/** Writes the mutated packages to `folder`, each under its name, and returns their names. */
-export function writeMutant({ name, edits }: Mutant, folder: string): readonly string[] {
-  const names = [...new Set(edits.map((edit) => edit.package ?? "core"))];
-  writeFileSync(join(folder, "package.json"), '{ "type": "module" }\n');
-  for (const each of names) {
-    cpSync(join(packages, each, "src"), join(folder, each), { recursive: true });
-  }
+/** Returns the mutated text of each file that the mutant edits, by the URL of that file. */
+export function mutatedSources({ name, edits }: Mutant): ReadonlyMap<string, string> {
+  const sources = new Map<string, string>();
   for (const edit of edits) {
-    const path = join(folder, edit.package ?? "core", edit.file);
-    writeFileSync(path, mutate(readFileSync(path, "utf8"), edit, name));
+    const url = new URL(`${edit.package ?? "core"}/src/${edit.file}`, packages);
+    const source = sources.get(url.href) ?? readFileSync(url, "utf8");
+    sources.set(url.href, mutate(source, edit, name));
   }
-  return names;
+  return sources;
 }
 
 /** Makes one replacement. Throws unless the string occurs exactly once. */

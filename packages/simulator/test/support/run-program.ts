@@ -18,9 +18,18 @@ const env = { ...process.env, NODE_COMPILE_CACHE: join(tmpdir(), "quorate-compil
  * Resolves when the program has ended, with whatever exit code. `path` is relative to this package.
  */
 export function runProgram(path: string, ...args: readonly string[]): Promise<Ended> {
+  return runProgramWith({}, path, args);
+}
+
+/** Like {@link runProgram}, with further environment variables. */
+export function runProgramWith(
+  variables: Readonly<Record<string, string>>,
+  path: string,
+  args: readonly string[],
+): Promise<Ended> {
   const { promise, resolve } = Promise.withResolvers<Ended>();
   const program = fileURLToPath(new URL(`../../${path}`, import.meta.url));
-  const options = { env, maxBuffer: 2 ** 26 };
+  const options = { env: { ...env, ...variables }, maxBuffer: 2 ** 26 };
   execFile(
     process.execPath,
     ["--conditions=quorate-source", program, ...args],
