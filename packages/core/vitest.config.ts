@@ -1,17 +1,11 @@
-// Runs this package's tests with the settings that all packages share, and serves the exhaustive
-// search its own core.
-import { computingTests, loadedByVite } from "../../tooling/checks/src/vitest-config.ts";
-import { openedCore } from "./test/exhaustive/opened-core.ts";
+// Runs this package's tests with the settings that all packages share.
+import { computingTests } from "../../tooling/checks/src/vitest-config.ts";
 
-export default {
-  ...computingTests({
-    ...loadedByVite,
-    coverage: {
-      provider: "v8",
-      include: ["src/**"],
-      reporter: ["text-summary"],
-      thresholds: { branches: 95 },
-    },
-  }),
-  plugins: [openedCore()],
-};
+export default computingTests({
+  coverage: {
+    provider: "v8",
+    include: ["src/**"],
+    reporter: ["text-summary"],
+    thresholds: { branches: 95 },
+  },
+});

@@ -24,10 +24,7 @@ const hangMs = 600_000;
 /** The deadline of `expect.poll`. It is long, because a busy machine is many times slower. */
 const conditionMs = 60_000;
 
-/**
- * Overrides for tests whose modules Vite must load: for JSX, a plugin, coverage, or a second copy
- * of a module.
- */
+/** Overrides for tests whose modules Vite must load: for JSX, or for a second copy of a module. */
 export const loadedByVite: ViteUserConfig["test"] = { experimental: { viteModuleRunner: true } };
 
 /**

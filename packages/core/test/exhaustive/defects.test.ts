@@ -1,7 +1,8 @@
 // The search can fail: it reports each known defect, with the invariant that the defect violates.
 import { describe, expect, test } from "vitest";
 import { defects } from "./defects.ts";
-import { openCore, scopeOf } from "./scopes.ts";
+import { openCore } from "./opened-core.ts";
+import { scopeOf } from "./scopes.ts";
 import { search } from "./search.ts";
 
 describe("the search catches a server that", () => {

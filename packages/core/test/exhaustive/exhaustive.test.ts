@@ -1,7 +1,8 @@
 // The invariants hold in every reachable state of small clusters. CI=true adds the medium scopes.
 // QUORATE_EXHAUSTIVE=1 adds the large scopes, which take minutes.
 import { expect, test } from "vitest";
-import { largeScopes, mediumScopes, openCore, scopeOf, smallScopes } from "./scopes.ts";
+import { openCore } from "./opened-core.ts";
+import { largeScopes, mediumScopes, scopeOf, smallScopes } from "./scopes.ts";
 import { search } from "./search.ts";
 
 const isThorough = process.env["QUORATE_EXHAUSTIVE"] !== undefined;

@@ -1,21 +1,29 @@
-// A Vite plugin that serves the core with readable private fields, so that the search can copy and
-// compare servers. A module that is imported with "?core" is such a copy, and so are its imports.
-// "?core=NAME" also injects the defect of that name.
+// Loads a second copy of the core whose private fields are readable, so that the search can copy
+// and compare servers. The URLs of that copy's modules end in "?core". With "?core=NAME", the copy
+// also has the defect of that name.
 
-import type { Plugin } from "vitest/config";
+import { readFileSync } from "node:fs";
+import { registerHooks } from "node:module";
 import { defects } from "./defects.ts";
+import type { Core } from "./scope.ts";
 
 const MARK = /\?core(?:=(\w+))?$/;
 
-export function openedCore(): Plugin {
-  return {
-    name: "opened-core",
-    enforce: "pre",
-    transform(code, id) {
-      const mark = MARK.exec(id);
-      return mark === null ? undefined : opened(withDefect(code, id, mark[1]), mark[0]);
-    },
-  };
+registerHooks({
+  load(url, context, next) {
+    const loaded = next(url, context);
+    const [mark, defect] = MARK.exec(url) ?? [];
+    if (mark === undefined) return loaded;
+    const code = withDefect(readFileSync(new URL(url), "utf8"), url, defect);
+    return { ...loaded, source: opened(code, mark) };
+  },
+});
+
+/** Returns the opened core, with one of the `defects` if its name is given. */
+export async function openCore(defect?: string): Promise<Core> {
+  const mark = defect === undefined ? "core" : `core=${defect}`;
+  // The copy has the same exports as the core.
+  return (await import(`../../src/index.ts?${mark}`)) as Core;
 }
 
 /** Renames `#field` to `hidden_field`, and passes the mark on to relative imports. */
@@ -25,9 +33,9 @@ function opened(code: string, mark: string): string {
     .replaceAll(/(from "\.\.?\/[^"]+\.ts)"/g, `$1${mark}"`);
 }
 
-function withDefect(code: string, id: string, name: string | undefined): string {
+function withDefect(code: string, url: string, name: string | undefined): string {
   const defect = defects.find((known) => known.name === name);
-  if (defect === undefined || !id.includes(`/src/${defect.file}?`)) return code;
+  if (defect === undefined || !url.includes(`/src/${defect.file}?`)) return code;
   if (!code.includes(defect.correct)) {
     throw new Error(
       `the defect ${defect.name} no longer fits ${defect.file}: "${defect.correct}" is not there`,

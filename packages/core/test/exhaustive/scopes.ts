@@ -6,13 +6,6 @@ import type { Core, Scope } from "./scope.ts";
 
 type Bounds = Omit<Scope, "core" | "configuration" | "servers" | "protection"> & Partial<Scope>;
 
-/** Imports the core for a search, optionally with the defect of that name. */
-export async function openCore(defect?: string): Promise<Core> {
-  const mark = defect === undefined ? "core" : `core=${defect}`;
-  // The plugin in opened-core.ts serves this import.
-  return (await import(/* @vite-ignore */ `../../src/index.ts?${mark}`)) as Core;
-}
-
 export function scopeOf(name: string, core: Core): Scope {
   const bounds = { ...smallScopes, ...mediumScopes, ...largeScopes }[name];
   if (bounds === undefined) throw new Error(`no scope "${name}"`);
