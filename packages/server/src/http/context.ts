@@ -7,6 +7,7 @@ import type { Context } from "hono";
 import type { Caller, Remote } from "../access/access-control.ts";
 import type { Action } from "../access/authorization.ts";
 import { checkCluster, expectedClusterOf } from "../node/expected-cluster.ts";
+import { RequestWrites, writesOf } from "./request-writes.ts";
 import type { Service } from "./service.ts";
 
 /** The type argument of a Hono app whose handlers read `c.env` or `c.var.caller`. */
@@ -48,20 +49,23 @@ export type RequestScope = {
   facts: AnswerFacts | undefined;
   /** True once the route has required the role `admin`, and so writes its own audit record. */
   isAdminRoute: boolean;
-  /** True once a command of the request has taken effect. */
-  hasWritten: boolean;
+  readonly writes: RequestWrites;
+  /** The latest error, if its response reports that the request has had no effect. */
+  errorWithoutEffect: QuorateError | undefined;
 };
 
 const SCOPE_KEY = "quorate";
 
 export function openScope(c: Context, service: Service, caller: Caller): void {
+  const { outgoing }: ServiceEnv["Bindings"] = c.env;
   const scope: RequestScope = {
     service,
     caller,
     streamedActions: [],
     facts: undefined,
     isAdminRoute: false,
-    hasWritten: false,
+    writes: outgoing === undefined ? new RequestWrites() : writesOf(outgoing),
+    errorWithoutEffect: undefined,
   };
   c.set(SCOPE_KEY, scope);
   c.set("caller", caller);

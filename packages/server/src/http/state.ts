@@ -57,7 +57,7 @@ export async function callCommand(c: Context, call: Call): Promise<unknown> {
 
 /**
  * Runs 1 to 1,000 commands in order, once for each `Idempotency-Key`. Each command has its own
- * result, so a refused command does not undo the others. Rejects only if no command has run.
+ * result, so a refused command does not undo the others. Rejects if the batch as a whole fails.
  */
 export async function callBatch(
   c: Context,
@@ -171,7 +171,8 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
       if (name.key !== undefined) name = { ...name, key: keyOfUser(user, name.key) };
     }
     checkRequestCluster(c);
-    const proposal = await node.runRequest(encodeCall(call, name));
+    const request = encodeCall(call, name);
+    const proposal = await scope.writes.track(() => node.runRequest(request));
     result = proposal.result;
   } catch (error) {
     audit?.(codeOf(error) ?? "QUORATE_INTERNAL");
@@ -179,7 +180,7 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
   }
   audit?.(result.type === "refused" ? result.code : "ok");
   scope.facts = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
-  if (result.type !== "refused") scope.hasWritten = true;
+  if (result.type === "refused") scope.writes.onRefused();
   if (result.replayed) c.header("idempotency-replayed", "true");
   return result;
 }

@@ -17,6 +17,7 @@ import { Hono } from "hono";
 import { ClientPort } from "../../src/client-port/client-port.ts";
 import { AccessControl, type Caller } from "../../src/access/access-control.ts";
 import { tokenOf } from "../../src/http/middleware/authentication.ts";
+import { RequestWrites } from "../../src/http/request-writes.ts";
 import { answerClient } from "../../src/http/routes/client.ts";
 import { type ClientLimits, defaultClientLimits } from "../../src/index.ts";
 import { NodeAnswers } from "../../src/node/node-answers.ts";
@@ -246,7 +247,7 @@ export class Cluster {
     const streams = new WatchStreams(answers, clock);
     const app = new Hono().all("*", (c) => {
       const caller = access.identify(tokenOf(c.req.raw), {}, c.req.raw.headers) as Caller;
-      return answerClient(c, { caller, answers, streams });
+      return answerClient(c, { caller, writes: new RequestWrites(), answers, streams });
     });
     app.onError((error) => {
       throw error;

@@ -5,6 +5,7 @@
 
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
+import { writesOf } from "../request-writes.ts";
 import { answerClientError, endWithProblem, sendProblem } from "../responses/early-problems.ts";
 import type { HttpLimits } from "./limits.ts";
 
@@ -108,7 +109,7 @@ export class Connections {
    */
   onClientError(error: Error, socket: Socket): void {
     const connection = this.#open.get(socket);
-    if (connection === undefined || canReject(connection)) answerClientError(error, socket);
+    if (connection === undefined || ruleOutEffects(connection)) answerClientError(error, socket);
     else socket.destroy();
   }
 
@@ -219,7 +220,7 @@ export class Connections {
   #giveUp(connection: Connection): void {
     const { socket, responses } = connection;
     this.#remove(connection);
-    if (responses[0]?.req.complete === true || !canReject(connection)) {
+    if (responses[0]?.req.complete === true || !ruleOutEffects(connection)) {
       socket.destroy();
       return;
     }
@@ -237,14 +238,19 @@ function isBusy({ responses }: Connection): boolean {
 }
 
 /**
- * Returns true if the oldest request has had no response and no effect. That holds for a GET, and
- * for a request that waits for its turn or for its body.
+ * Returns true if the oldest request has had no response and no effect, and then refuses its later
+ * writes. That is possible for a GET, and for a request that waits for its turn or for its body.
  */
-function canReject({ responses: [oldest], isHandled }: Connection): boolean {
+function ruleOutEffects({ responses: [oldest], isHandled }: Connection): boolean {
   if (oldest === undefined) return true;
   const { req, headersSent } = oldest;
   const waitsForBody = !req.complete && req.readableFlowing !== null;
-  return !headersSent && (req.method === "GET" || !isHandled || waitsForBody);
+  const canReject = !headersSent && (req.method === "GET" || !isHandled || waitsForBody);
+  // A route of the application may write in a GET, or before it reads the body.
+  const writes = writesOf(oldest);
+  if (!canReject || writes.mayHaveEffect) return false;
+  writes.close();
+  return true;
 }
 
 /** Returns whether the client has to send the rest of its request, or to read its response. */

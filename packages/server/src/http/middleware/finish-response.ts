@@ -4,7 +4,7 @@
 
 import type { MiddlewareHandler } from "hono";
 import { replaceResponse } from "../responses/answers.ts";
-import { errorResponse } from "../responses/errors.ts";
+import { errorResponse, settleOutcome } from "../responses/errors.ts";
 import type { Service } from "../service.ts";
 
 export function finishResponse(service: Service): MiddlewareHandler {
@@ -15,6 +15,7 @@ export function finishResponse(service: Service): MiddlewareHandler {
       // Hono passes only instances of Error to `onError`.
       replaceResponse(c, errorResponse(c, service, error));
     }
+    settleOutcome(c, service);
     // A connection that is kept alive would delay the shutdown.
     if (service.isDraining()) c.header("connection", "close");
     // Hono drops the body of a response to HEAD without cancelling it, so a watch would stay open.

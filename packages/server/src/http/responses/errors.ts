@@ -7,20 +7,50 @@ import type { HTTPException } from "hono/http-exception";
 import { findScope } from "../context.ts";
 import { refusesRedirect } from "../requests/parameters.ts";
 import type { Service } from "../service.ts";
-import { detailOf, leaderOf, pathOf, problemResponse, requestError } from "./problem.ts";
+import { replaceResponse } from "./answers.ts";
+import {
+  detailOf,
+  impliesNoEffect,
+  leaderOf,
+  pathOf,
+  problemHeaders,
+  problemResponse,
+  requestError,
+} from "./problem.ts";
+
+/** Matches the headers that belong to the response to one error. */
+const errorHeader = /^(?:location|raft-leader|retry-after|content-(?:type|length|encoding))$/;
 
 /** Returns the response for any value that a handler or a middleware has thrown. */
 export function errorResponse(c: Context, service: Service, error: unknown): Response {
-  if (isHttpException(error)) {
-    const response = error.getResponse();
-    return c.newResponse(response.body, response);
-  }
+  if (isHttpException(error)) return exceptionResponse(c, error);
   // After a write, a redirect would make the client repeat that write.
-  const mayRedirect = findScope(c)?.hasWritten === false;
+  const mayRedirect = findScope(c)?.writes.mayHaveEffect === false;
   if (mayRedirect && codeOf(error) === "QUORATE_NOT_LEADER") {
     return redirectToLeader(c, service, error);
   }
   return problemResponse(c, service, error);
+}
+
+/**
+ * Makes sure that a response which reports no effect is true. It must run after all middleware,
+ * because a write may begin after the error: in a middleware, or in a handler after its timeout.
+ */
+export function settleOutcome(c: Context, service: Service): void {
+  const scope = findScope(c);
+  if (scope?.errorWithoutEffect === undefined) return;
+  if (!scope.writes.mayHaveEffect) {
+    scope.writes.close();
+    return;
+  }
+  const { status, headers } = c.res;
+  const isProblem = headers.get("content-type") === problemHeaders["content-type"];
+  // A middleware may have replaced the response to the error with its own.
+  if (!isProblem && !impliesNoEffect(c, status)) return;
+  // Hono copies the headers of `c.res` to the new problem. Only those of middleware may remain.
+  const kept = [...headers].filter(([name]) => !errorHeader.test(name));
+  replaceResponse(c, new Response(null, { headers: kept }));
+  replaceResponse(c, problemResponse(c, service, scope.errorWithoutEffect));
 }
 
 export function routeProblem(c: Context, service: Service): Response {
@@ -33,6 +63,21 @@ export function methodProblem(c: Context, service: Service, allowed: readonly st
   const message = `${c.req.method} is not allowed here; allowed: ${allow}.`;
   const error = requestError("QUORATE_METHOD_NOT_ALLOWED", message);
   return problemResponse(c, service, error, { headers: { allow } });
+}
+
+function exceptionResponse(c: Context, exception: HTTPException): Response {
+  const response = exception.getResponse();
+  const scope = findScope(c);
+  if (scope !== undefined && impliesNoEffect(c, response.status)) {
+    // If the request has written, `settleOutcome` responds with this error instead.
+    const message = `The request has failed with the status ${response.status}.`;
+    scope.errorWithoutEffect = new QuorateError({
+      code: "QUORATE_ABORTED",
+      message,
+      outcome: "none",
+    });
+  }
+  return c.newResponse(response.body, response);
 }
 
 function redirectToLeader(c: Context, service: Service, error: unknown): Response {

@@ -1,5 +1,6 @@
 // Turns errors into problem details (RFC 9457), with the members that every Quorate error has.
 
+import { clientPath } from "@quorate/client/internal";
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Context } from "hono";
@@ -24,6 +25,9 @@ export const problemHeaders = {
   "cache-control": "no-store",
 } as const;
 
+/** Browsers, proxies and HTTP libraries repeat a request after these statuses. */
+const repeatedStatuses: ReadonlySet<number> = new Set([307, 408, 421, 429, 503]);
+
 /** Returns the problem for any error. An error without a code is reported as a defect. */
 export function problemResponse(
   c: Context,
@@ -35,12 +39,11 @@ export function problemResponse(
   if (known === undefined) service.onDefect(error);
   const scope = findScope(c);
   const thrown = known ?? defect();
-  const facts = scope?.hasWritten === true ? afterWrite(thrown) : thrown;
+  const facts = scope?.writes.mayHaveEffect === true ? afterWrite(thrown) : thrown;
+  if (scope !== undefined) scope.errorWithoutEffect = facts.outcome === "none" ? facts : undefined;
   const entry = describeProblem(facts.code);
-  // Clients and proxies repeat a request after 503 or 307. That is unsafe if the outcome is
-  // unknown.
-  const invitesRepetition = entry.status === 503 || entry.status === 307;
-  const usualStatus = facts.outcome === "unknown" && invitesRepetition ? 504 : entry.status;
+  const isMisleading = facts.outcome === "unknown" && impliesNoEffect(c, entry.status);
+  const usualStatus = isMisleading ? 504 : entry.status;
   const status = options.status ?? usualStatus;
   const { leaderId, term } = service.node.raft.currentStatus();
   // A client without credentials learns nothing about the cluster.
@@ -69,6 +72,13 @@ export function problemResponse(
   // RFC 9110 12.5.3: this header distinguishes a refused coding from a refused media type.
   if (status === 415 && "contentEncoding" in facts.details) headers["accept-encoding"] = "identity";
   return textResponse(c, { status, headers, text: body });
+}
+
+/** Returns true if a client concludes from this status alone that it may repeat its request. */
+export function impliesNoEffect(c: Context, status: number): boolean {
+  // `@quorate/client` treats every 4xx as a rejection of its request.
+  if (c.req.path === clientPath && status >= 400 && status < 500) return true;
+  return repeatedStatuses.has(status);
 }
 
 /** Returns the members of a problem that describe one refused command of a batch. */
@@ -137,7 +147,7 @@ function asQuorateError(error: unknown): QuorateError | undefined {
 function afterWrite(error: QuorateError): QuorateError {
   if (error.outcome === "unknown") return error;
   const { code, message, details } = error;
-  const hint = "An earlier command of this request has taken effect. Read back before you retry.";
+  const hint = "A write of this request may have taken effect. Read back before you retry.";
   return new QuorateError({ code, message, hint, details, retryable: false, outcome: "unknown" });
 }
 

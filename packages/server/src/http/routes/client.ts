@@ -20,6 +20,7 @@ import { clusterHeaderOf, expectedClusterOf } from "../../node/expected-cluster.
 import { scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
+import type { RequestWrites } from "../request-writes.ts";
 import { readBytes, refuseContentCoding } from "../requests/body.ts";
 import { streamHeaders } from "../responses/answers.ts";
 import { earlyProblem } from "../responses/early-problems.ts";
@@ -28,6 +29,7 @@ import { type Sender, WatchStreams } from "../streams/watch-streams.ts";
 
 type ClientParts = {
   readonly caller: Caller;
+  readonly writes: RequestWrites;
   readonly answers: NodeAnswers;
   readonly streams: WatchStreams;
 };
@@ -45,14 +47,17 @@ export function clientRoutes(answers: NodeAnswers, clock: Clock): Hono {
       body: contentType,
       responses: { 200: contentType },
     }),
-    (c) => answerClient(c, { caller: scopeOf(c).caller, answers, streams }),
+    (c) => {
+      const { caller, writes } = scopeOf(c);
+      return answerClient(c, { caller, writes, answers, streams });
+    },
   );
 }
 
 /** Rejects with `QUORATE_CONTENT_TYPE`, `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
 export async function answerClient(
   c: Context,
-  { caller, answers, streams }: ClientParts,
+  { caller, writes, answers, streams }: ClientParts,
 ): Promise<Response> {
   const request = await readRequest(c);
   if ("status" in request) return request;
@@ -73,9 +78,13 @@ export async function answerClient(
     case "cluster":
       return earlyProblem("QUORATE_REQUEST_INVALID", "Over HTTP, send the header Raft-Cluster-Id.");
     case "write":
-    case "query":
-    case "status":
     case "transfer": {
+      // A failure is part of the bytes, so even a failed write counts as a possible effect.
+      const bytes = await writes.track(() => answerSingle(answers, request, sender));
+      return c.body(new Uint8Array(bytes), 200, headersOf(answers));
+    }
+    case "query":
+    case "status": {
       const bytes = await answerSingle(answers, request, sender);
       return c.body(new Uint8Array(bytes), 200, headersOf(answers));
     }

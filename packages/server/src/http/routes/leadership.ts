@@ -4,6 +4,7 @@
 import { codeOf } from "@quorate/contracts";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
+import { scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { optional } from "../requests/schemas.ts";
@@ -48,7 +49,7 @@ export function leadershipRoutes(service: Service): Hono {
 
 async function transfer(c: Context, service: Service, to: string | undefined): Promise<Response> {
   const { raft } = service.node;
-  const { leaderId, term } = await raft.transferLeadership(to);
+  const { leaderId, term } = await scopeOf(c).writes.track(() => raft.transferLeadership(to));
   const leader = leaderOf(service, leaderId);
   if (leader === null) throw new Error(`${leaderId} leads, but its address is not known`);
   const { clusterId, lastApplied: index } = raft.currentStatus();

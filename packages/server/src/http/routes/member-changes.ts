@@ -36,7 +36,7 @@ export async function commitChanges(
   { force }: { readonly force: boolean | undefined },
   planChanges: () => readonly MembershipChange[],
 ): Promise<Response> {
-  const { service } = scopeOf(c);
+  const { service, writes } = scopeOf(c);
   const { raft } = service.node;
   const conditions = conditionsOf(c);
   if (c.req.header("idempotency-key") !== undefined) {
@@ -52,7 +52,7 @@ export async function commitChanges(
     const expected = checkConditions(service, conditions);
     if (changes.length > 0) {
       const options = force === true ? { ...expected, force } : expected;
-      const { index } = await raft.changeMembership(changes, options);
+      const { index } = await writes.track(() => raft.changeMembership(changes, options));
       await untilApplied(service, index);
     }
     return memberListResponse(c, service, "linearizable");

@@ -4,6 +4,7 @@ import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { Hono } from "hono";
 import * as v from "valibot";
+import { scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { validateJson } from "../requests/validators.ts";
@@ -21,7 +22,7 @@ export function migrationRoutes(node: Pick<StateNode<State>, "migrate" | "machin
     }),
     validateJson({}),
     async (c) => {
-      await node.migrate({ timeoutMs: PROGRESS_TIMEOUT_MS });
+      await scopeOf(c).writes.track(() => node.migrate({ timeoutMs: PROGRESS_TIMEOUT_MS }));
       const steps = node.machine.tables.migrations.steps.map(({ name }) => name);
       return c.json({ steps }, 200, { "cache-control": "no-store" });
     },

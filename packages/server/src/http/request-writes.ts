@@ -1,0 +1,60 @@
+// Records whether an HTTP request may have changed the cluster.
+//
+// The outcome `none` promises that a request has had no effect and will have none, so a client may
+// repeat it. The error that ends a request cannot prove that. A handler may have caught the failure
+// of an earlier write, a write may still be in flight, and a handler continues after a timeout.
+
+import type { ServerResponse } from "node:http";
+import { isQuorateError, QuorateError } from "@quorate/contracts";
+
+/** The writes of one request: commands, and administrative changes of the cluster. */
+export class RequestWrites {
+  /** The writes that have begun, without those that are known to have had no effect. */
+  #count = 0;
+  #isClosed = false;
+
+  /** True if a write has taken effect, is in flight, or has failed with an unknown outcome. */
+  get mayHaveEffect(): boolean {
+    return this.#count > 0;
+  }
+
+  /** Begins a write, and returns its promise. Throws `QUORATE_ABORTED` after `close`. */
+  track<Result>(write: () => Promise<Result>): Promise<Result> {
+    if (this.#isClosed) throw tooLate();
+    const writing = write();
+    this.#count += 1;
+    writing.catch((error: unknown) => {
+      if (isQuorateError(error) && error.outcome === "none") this.#count -= 1;
+    });
+    return writing;
+  }
+
+  /** Records that a tracked write has resolved with a refusal, which has no effect. */
+  onRefused(): void {
+    this.#count -= 1;
+  }
+
+  /** Refuses all later writes. Call it before a response reports that the request had no effect. */
+  close(): void {
+    this.#isClosed = true;
+  }
+}
+
+const writesKey: unique symbol = Symbol("request writes");
+
+/** Returns the writes of the request with this response. The listener and the routes share them. */
+export function writesOf(
+  outgoing: ServerResponse & { [writesKey]?: RequestWrites },
+): RequestWrites {
+  outgoing[writesKey] ??= new RequestWrites();
+  return outgoing[writesKey];
+}
+
+function tooLate(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_ABORTED",
+    message: "the write was not started, because its request has already failed without an effect",
+    hint: "await every call before the handler ends, or use node.call for work in the background",
+    outcome: "none",
+  });
+}

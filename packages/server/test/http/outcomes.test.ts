@@ -1,0 +1,228 @@
+// The outcome in a problem describes the whole request, and not only its last error.
+
+import { once } from "node:events";
+import { connect as connectSocket } from "node:net";
+import { connect } from "@quorate/client";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { startNode } from "@quorate/node";
+import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
+import { HTTPException } from "hono/http-exception";
+import { requestId } from "hono/request-id";
+import { timeout } from "hono/timeout";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { callBatch, readJson, type ServiceEnv } from "../../src/http/index.ts";
+import { serve, type ServeOptions } from "../../src/index.ts";
+import { call, read } from "../support/callers.ts";
+import { hit, type Shop, shop } from "../support/cluster.ts";
+import { singleMember } from "../support/single-member.ts";
+
+const write = (c: Context) => call.counters.add(hit, c);
+const refusedWrite = (c: Context) => call.counters.add({ name: "hits", by: -9 }, c);
+const batch = (c: Context) => callBatch(c, [{ path: "counters.add", input: hit }]);
+const ignore = (): void => {};
+
+const unknown = { status: 504, outcome: "unknown", retryable: false };
+const none = { status: 503, outcome: "none", retryable: true };
+
+function retryable(code = "QUORATE_BUSY"): QuorateError {
+  return new QuorateError<string>({ code, message: "Not now.", hint: "", retryable: true });
+}
+
+/** Returns a handler that does some work, and then throws. */
+function failingAfter(work: (c: Context) => unknown, error: Error = retryable()): Handler {
+  return async (c) => {
+    await work(c);
+    throw error;
+  };
+}
+
+/** Returns an app whose middleware throws after the route has answered. */
+function failingAfterRoute(error: Error): Hono {
+  return new Hono().use(async (_c, next) => {
+    await next();
+    throw error;
+  });
+}
+
+async function start(options: ServeOptions) {
+  const node = await singleMember();
+  const service = await serve(node, { http: 0, ...options });
+  onTestFinished(() => service.close());
+  const url = service.url ?? "";
+  const post = (path = "/own") => fetch(url + path, { method: "POST", redirect: "manual" });
+  return { node, url, post };
+}
+
+describe.each([
+  ["a command", write],
+  ["a batch", batch],
+])("an error after %s", (_kind, run) => {
+  test.each([
+    ["QUORATE_BUSY", "unknown", unknown],
+    ["QUORATE_NOT_LEADER", "unknown", unknown],
+    ["QUORATE_BUSY", "none", none],
+  ] as const)("%s keeps the outcome %s of a caught failure", async (code, outcome, expected) => {
+    const handler = failingAfter((c) => run(c).catch(ignore), retryable(code));
+    const { node, post } = await start({ routes: new Hono().post("/own", handler) });
+    const failure = new QuorateError({ code: "QUORATE_CLOSED", message: "Closed.", outcome });
+    vi.spyOn(node, "runRequest").mockRejectedValue(failure);
+    expect(await (await post()).json()).toMatchObject(expected);
+  });
+
+  test("has an unknown outcome while the write is in flight", async () => {
+    const handler = failingAfter((c) => void run(c).catch(ignore));
+    const { post } = await start({ routes: new Hono().post("/own", handler) });
+    expect(await (await post()).json()).toMatchObject(unknown);
+  });
+});
+
+test.each([
+  ["a refused command", (c: Context) => refusedWrite(c).catch(ignore), none],
+  ["a query", (c: Context) => read.counters.get("hits", c), none],
+  [
+    "a write and a refusal",
+    (c: Context) => Promise.allSettled([write(c), refusedWrite(c)]),
+    unknown,
+  ],
+])("an error after %s has the outcome of the whole request", async (_kind, work, expected) => {
+  const { post } = await start({ routes: new Hono().post("/own", failingAfter(work)) });
+  expect(await (await post()).json()).toMatchObject(expected);
+});
+
+test("a node that does not lead refuses parallel calls with the outcome none", async () => {
+  const node = await startNode({
+    cluster: "counting",
+    id: "a",
+    members: { a: "a", b: "b", c: "c" },
+    state: shop,
+    storage: memoryLogStorage(),
+    transport: memoryNetwork().transport("a"),
+    onEvent: ignore,
+  });
+  const work = (c: Context) => Promise.all([read.counters.get("hits", c), write(c), batch(c)]);
+  await using service = await serve(node, { routes: new Hono().post("/own", failingAfter(work)) });
+  const response = await service.handle(new Request("http://localhost/own", { method: "POST" }));
+  expect(await response.json()).toMatchObject({ status: 503, outcome: "none" });
+});
+
+test.each([
+  ["QUORATE_RATE_LIMITED", retryable("QUORATE_RATE_LIMITED")],
+  ["an HTTPException with 408", new HTTPException(408)],
+  ["an HTTPException with 503", new HTTPException(503)],
+])("%s after a write does not invite a repetition", async (_kind, error) => {
+  const { post } = await start({ routes: new Hono().post("/own", failingAfter(write, error)) });
+  const response = await post();
+  expect([response.status, response.headers.get("retry-after")]).toEqual([504, null]);
+  expect(await response.json()).toMatchObject(unknown);
+});
+
+test.each([
+  ["a problem", retryable()],
+  ["Hono's timeout", undefined],
+])("a write that would begin after %s is refused", async (_kind, error) => {
+  const answered = Promise.withResolvers<void>();
+  const written = Promise.withResolvers<unknown>();
+  const routes = new Hono().use(timeout(1, new HTTPException(408))).post("/own", async (c) => {
+    written.resolve(answered.promise.then(() => write(c)).catch(codeOf));
+    if (error !== undefined) throw error;
+    return c.json(await written.promise);
+  });
+  const { node, post } = await start({ routes });
+  expect((await post()).status).toBe(error === undefined ? 408 : 503);
+  answered.resolve();
+  expect(await written.promise).toBe("QUORATE_ABORTED");
+  expect(await node.read.counters.get("hits")).toBeUndefined();
+});
+
+describe("a middleware that writes after the route has failed", () => {
+  const startWith = (middleware: MiddlewareHandler) =>
+    start({
+      beforeAuthentication: [requestId()],
+      routes: new Hono().use(middleware).post("/own", failingAfter(ignore)),
+    });
+
+  test("makes the outcome unknown", async () => {
+    const { post } = await startWith(async (c, next) => {
+      await next();
+      await write(c);
+    });
+    const response = await post();
+    expect(await response.json()).toMatchObject({ ...unknown, code: "QUORATE_BUSY" });
+    expect(response.headers.has("retry-after")).toBe(false);
+    expect(response.headers.has("x-request-id")).toBe(true);
+  });
+
+  test("may send its own response", async () => {
+    const { post } = await startWith(async (c, next) => {
+      await next();
+      c.res = c.json(await write(c), 201);
+    });
+    expect((await post()).status).toBe(201);
+  });
+});
+
+test.each([
+  ["PATCH", "/v1/cluster/members/a", '{"priority":1}'],
+  ["POST", "/v1/cluster/leader-transfer", "{}"],
+  ["POST", "/v1/cluster/migrations", "{}"],
+])("an error after %s %s has an unknown outcome", async (method, path, body) => {
+  const { node, url } = await start({ routes: failingAfterRoute(retryable()), onDefect: ignore });
+  // A single member has no other voter.
+  vi.spyOn(node.raft, "transferLeadership").mockResolvedValue({ leaderId: "b", term: 2 });
+  const headers = { "content-type": "application/json" };
+  const response = await fetch(url + path, { method, headers, body });
+  expect(await response.json()).toMatchObject(unknown);
+});
+
+test.each([
+  ["a problem", retryable("QUORATE_FORBIDDEN")],
+  ["an HTTPException", new HTTPException(403)],
+])("a client does not take %s after its write for a rejection", async (_kind, error) => {
+  let hasFailed = false;
+  const routes = new Hono().use(async (_c, next) => {
+    await next();
+    if (hasFailed || (await node.read.counters.get("hits")) === undefined) return;
+    hasFailed = true;
+    throw error;
+  });
+  const { node, url } = await start({ routes });
+  await using client = connect<Shop>({ endpoints: [url] });
+  // The client repeats the call in its session, and receives the first answer.
+  expect(await client.call.counters.add(hit)).toBe(1);
+  expect(hasFailed).toBe(true);
+});
+
+describe("a request whose body turns out to be invalid HTTP", () => {
+  /** Sends the invalid bytes once `before` has resolved. Returns the response and the context. */
+  async function breakOffAfter(before: (c: Context) => unknown) {
+    const waiting = Promise.withResolvers<Context>();
+    const routes = new Hono<ServiceEnv>().post("/own", async (c) => {
+      await before(c);
+      c.env.incoming?.once("resume", () => waiting.resolve(c));
+      await readJson(c).catch(ignore);
+      return c.body(null);
+    });
+    const { url } = await start({ routes });
+    const socket = connectSocket(Number(new URL(url).port), "127.0.0.1").on("error", ignore);
+    let response = "";
+    socket.on("data", (bytes) => {
+      response += String(bytes);
+    });
+    socket.write("POST /own HTTP/1.1\r\nhost: localhost\r\ntransfer-encoding: chunked\r\n\r\n");
+    const c = await waiting.promise;
+    socket.write("not a chunk\r\n");
+    await once(socket, "close");
+    return { response, c };
+  }
+
+  test("gets no problem if it has written", async () => {
+    expect((await breakOffAfter(write)).response).toBe("");
+  });
+
+  test("cannot write after its problem", async () => {
+    const { response, c } = await breakOffAfter(ignore);
+    expect(response).toContain('"outcome":"none"');
+    await expect(write(c)).rejects.toMatchObject({ code: "QUORATE_ABORTED" });
+  });
+});
