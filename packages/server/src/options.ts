@@ -52,7 +52,9 @@ export type ServeOptions<U extends User = User> = AccessOptions & {
   readonly beforeAuthentication?: readonly MiddlewareHandler[] | undefined;
   /** Further metrics for `GET /metrics`, such as `{ shop_carts: ["Open carts", countCarts] }`. */
   readonly metrics?: MetricTable | undefined;
-  /** The version of the program, for `GET /v1/status`. */
+  /** The name of the program, as the title of `GET /openapi.json`. Default: `Quorate`. */
+  readonly name?: string | undefined;
+  /** The version of the program, for `GET /v1/status` and `GET /openapi.json`. */
   readonly version?: string | undefined;
   /** Explains the refusal of a command to people. Default: its code and facts. */
   readonly describeRefusal?: ((code: string, facts: unknown) => string | undefined) | undefined;
@@ -89,6 +91,7 @@ const serveOptions = exactObject<ServeOptions>({
   routes: optional(shape.port("a Hono app", "fetch", "route")),
   beforeAuthentication: optional(listOf(callback)),
   metrics: optional(anyObject),
+  name: optional(text),
   version: optional(shape.string),
   describeRefusal: optional(callback),
   onDefect: optional(callback),

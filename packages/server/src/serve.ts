@@ -104,6 +104,7 @@ export async function serve<S extends State, U extends User = User>(
     routes: options.routes,
     beforeAuthentication: options.beforeAuthentication,
     metrics: options.metrics,
+    name: options.name,
     version: options.version,
     describeRefusal: options.describeRefusal,
     onNotice: options.onNotice,

@@ -15,6 +15,8 @@ import type { CommandFailure, State } from "@quorate/state";
 /** The parts of a service that are the same on all of its nodes. */
 export type ServiceDefinition<S extends State> = {
   readonly state: S;
+  /** The name of the program, as the title of the OpenAPI document. Default: `Quorate`. */
+  readonly name?: string;
   /** The version of the program, for `--version` and for the status of a node. */
   readonly version: string;
   /**
@@ -47,7 +49,7 @@ export async function startService<S extends State>(
 ): Promise<RunningService<S>> {
   checkArgument(shape.anyObject, "definition", definition);
   checkArgument(shape.anyObject, "options", options);
-  const { state, version, beforeAuthentication, describeRefusal } = definition;
+  const { state, name, version, beforeAuthentication, describeRefusal } = definition;
   const routes = await loadRoutes(definition.routes);
   const { onDefect = console.error } = options;
   const limits = { maxCommandBytes: MAX_COMMAND_BYTES, ...options.limits };
@@ -66,6 +68,7 @@ export async function startService<S extends State>(
       onDefect: options.onDefect,
       // The monitor of the node records every notice, so `serve` must not print them too.
       onNotice: options.onNotice ?? (() => {}),
+      name,
       version,
       routes,
       describeRefusal,

@@ -52,6 +52,12 @@ test("describeRefusal explains a refusal with a code of the application", async 
   expect(exitCode).toBe(1);
 });
 
+test("the name of the program is the title of its OpenAPI document", async () => {
+  await using service = await start(cinema);
+  const response = await service.handle(new Request("http://n1.test/openapi.json"));
+  expect(await response.json()).toMatchObject({ info: { title: "cinema" } });
+});
+
 test("the option beforeAuthentication reaches the HTTP port", async () => {
   const definition: Cinema = {
     ...cinema,

@@ -3,7 +3,9 @@
 
 import { clientPath } from "@quorate/client/internal";
 import { Hono, type MiddlewareHandler } from "hono";
+import type { HonoBase } from "hono/hono-base";
 import { methodNotAllowed } from "hono/method-not-allowed";
+import { TrieRouter } from "hono/router/trie-router";
 import { getPath } from "hono/utils/url";
 import { AccessControl } from "../access/access-control.ts";
 import type { ServiceEnv } from "./context.ts";
@@ -26,6 +28,8 @@ import { statusRoutes } from "./routes/status.ts";
 import type { Service } from "./service.ts";
 
 export type HttpOptions = {
+  /** The title of the OpenAPI document. */
+  readonly name?: string | undefined;
   /** The routes of the application. They take precedence over the built-in routes. */
   readonly routes?: Routes | undefined;
   /** The middleware of the application that runs before authentication. */
@@ -66,7 +70,7 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
     leadershipRoutes(service),
     snapshotRoutes(service, options.limits?.maxSnapshots ?? defaultHttpLimits.maxSnapshots),
     statusRoutes(service),
-    openApiRoutes(service, () => routes),
+    openApiRoutes({ name: options.name, version: service.version }, () => routes),
     ...(options.nodeRoutes ?? []),
     ...publicRoutes,
   ];
@@ -81,7 +85,7 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
   for (const middleware of options.beforeAuthentication ?? []) app.use(middleware);
   app.use(clientPath, clientCors(service, { ...siteRules, isOpen: access.isOpen }));
   app.use(admission(service, { access, siteRules, routes, publicApp }));
-  mount(app, ownRoutes);
+  app.route("/", asOwnApp(ownRoutes));
   for (const group of builtInRoutes) app.route("/", group);
   // It comes last, so it runs only for requests that no route has answered.
   app.use(
@@ -105,15 +109,24 @@ function appWithProblems(service: Service): Hono {
  * pattern. Every middleware of the route would run twice, so these characters are escaped.
  */
 function routedPath(request: Request): string {
-  return getPath(request).replaceAll("/:", "/%3A").replaceAll("*", "%2A");
+  const path = getPath(request);
+  if (!/[:*]/.test(path)) return path;
+  return path.replaceAll("/:", "/%3A").replaceAll("*", "%2A");
 }
 
-function mount(app: Hono, routes: Routes): void {
-  if (routes instanceof Hono) {
-    app.route("/", routes);
-    return;
-  }
-  // The app may come from another copy of Hono. `route` would mistake that copy's default error
-  // handler for a custom one, and every redirect to the leader would become a plain 500.
-  for (const { method, path, handler } of routes.routes) app.on(method, path, handler);
+/**
+ * Returns an app of our copy of Hono with the same routes, and with the same `onError` if any.
+ *
+ * `route` wraps the handlers of an app in its `onError`, unless that is Hono's default. But it
+ * recognises only the default of its own copy of Hono. The default of another copy would turn every
+ * redirect to the leader into a plain 500. So the copy that created the app does the wrapping.
+ */
+function asOwnApp(routes: Routes): Hono {
+  // `basePath` returns a plain HonoBase, even for a subclass with another constructor.
+  const TheirHono = routes.basePath("/").constructor as typeof HonoBase;
+  const wrapped = new TheirHono({ router: new TrieRouter() });
+  wrapped.route("/", routes as Hono); // `route` accepts any type arguments
+  const app = new Hono();
+  app.routes = wrapped.routes;
+  return app;
 }

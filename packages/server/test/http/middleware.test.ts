@@ -1,16 +1,22 @@
 // An application's Hono app and middleware inside the service: their order, roles and errors.
 
+import { createRequire } from "node:module";
 import { QuorateError } from "@quorate/contracts";
 import { Hono, type MiddlewareHandler } from "hono";
 import { setCookie } from "hono/cookie";
 import { cors } from "hono/cors";
 import { etag } from "hono/etag";
+import { HonoBase } from "hono/hono-base";
 import { HTTPException } from "hono/http-exception";
-import { Hono as OtherHono } from "hono/quick";
+import { Hono as QuickHono } from "hono/quick";
 import { requestId } from "hono/request-id";
+import { basePath } from "hono/route";
+import { TrieRouter } from "hono/router/trie-router";
 import { secureHeaders } from "hono/secure-headers";
+import { Hono as TinyHono } from "hono/tiny";
+import type { BlankEnv } from "hono/types";
 import * as v from "valibot";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import {
   answer,
   decimal,
@@ -26,6 +32,17 @@ import { type AuditRecord, hashToken, serve, type ServeOptions } from "../../src
 import { call } from "../support/callers.ts";
 import { hit } from "../support/cluster.ts";
 import { singleMember } from "../support/single-member.ts";
+
+/** The CommonJS build of Hono shares no class and no function with the imported build. */
+const OtherHono: typeof Hono = createRequire(import.meta.url)("hono").Hono;
+
+/** A subclass whose constructor does not take the options of Hono. */
+class Shop extends HonoBase<BlankEnv> {
+  constructor(product: string) {
+    super({ router: new TrieRouter() });
+    this.get(`/${product.toLowerCase()}`, (c) => c.text(product));
+  }
+}
 
 /** Each role has a token of the same name. */
 const tokens = (["read", "write", "admin"] as const).map((role) => ({
@@ -151,23 +168,52 @@ test.each([
   expect(defects).toHaveLength(defectCount);
 });
 
-test("the app's onError handles its own errors, and rethrows the others as problems", async () => {
-  const routes = new Hono()
-    .get("/own", () => Promise.reject(new RangeError("own")))
-    .get("/other", () => Promise.reject(requestError("QUORATE_NOT_FOUND", "No such cart.")))
-    .onError((error, c) => {
+describe.each<[string, () => Hono]>([
+  ["hono", () => new Hono()],
+  ["hono/quick", () => new QuickHono()],
+  ["hono/tiny", () => new TinyHono()],
+  ["basePath", () => new Hono().basePath("/")],
+  ["a subclass of HonoBase", () => new Shop("tea")],
+  ["another copy of Hono", () => new OtherHono()],
+  ["basePath of another copy", () => new OtherHono().basePath("/")],
+])("an app from %s", (_origin, createApp) => {
+  const failingApp = () =>
+    createApp()
+      .get("/own", () => Promise.reject(new RangeError("own")))
+      .get("/cart", () => Promise.reject(requestError("QUORATE_NOT_FOUND", "No such cart.")));
+
+  test("leaves its errors to the service if it has no onError", async () => {
+    const ask = await start({ routes: failingApp() });
+    expect(await (await ask("read", "GET /cart")).json()).toMatchObject({ status: 404 });
+  });
+
+  test("handles its own errors in onError, and rethrows the others as problems", async () => {
+    const routes = failingApp().onError((error, c) => {
       if (error instanceof RangeError) return c.text("too far", 400);
       throw error;
     });
-  const ask = await start({ routes });
-  expect(await (await ask("read", "GET /own")).text()).toBe("too far");
-  expect(await (await ask("read", "GET /other")).json()).toMatchObject({ detail: "No such cart." });
+    const ask = await start({ routes });
+    expect(await (await ask("read", "GET /own")).text()).toBe("too far");
+    expect(await (await ask("read", "GET /cart")).json()).toMatchObject({ status: 404 });
+  });
 });
 
-test("an app of another Hono class is served, and its errors become problems", async () => {
-  const error = requestError("QUORATE_NOT_FOUND", "No such cart.");
-  const ask = await start({ routes: new OtherHono().get("/cart", () => Promise.reject(error)) });
-  expect(await (await ask("read", "GET /cart")).json()).toMatchObject({ detail: "No such cart." });
+test("an app keeps its base path, and serving it adds no routes to it", async () => {
+  const routes = new OtherHono().basePath("/shop").get("/base", (c) => c.text(basePath(c)));
+  const ask = await start({ routes });
+  expect(await (await ask("read", "GET /shop/base")).text()).toBe("/shop");
+  expect(routes.routes).toHaveLength(1);
+});
+
+test.each([
+  [{}, { title: "Quorate", version: "unknown" }],
+  [
+    { name: "shop", version: "1.2.3" },
+    { title: "shop", version: "1.2.3" },
+  ],
+])("with the options %j, the OpenAPI document has the info %j", async (options, info) => {
+  const ask = await start(options);
+  expect(await (await ask("read", "GET /openapi.json")).json()).toMatchObject({ info });
 });
 
 test("the validators of a route check its requests and describe it in the OpenAPI document", async () => {

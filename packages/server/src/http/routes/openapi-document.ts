@@ -17,7 +17,10 @@ type JsonSchema = { readonly $schema?: unknown; readonly description?: string | 
 const pathParameter = /:(\w+)(?:\{[^/]*\})?\??/g;
 
 /** A route without the middleware `operation` is listed with its path and role. */
-export function openApiDocument(routes: readonly ListedRoute[], version = "unknown"): object {
+export function openApiDocument(
+  routes: readonly ListedRoute[],
+  info: { readonly title: string; readonly version: string },
+): object {
   const paths: Record<string, object> = {};
   for (const route of routes) {
     const path = route.path.replaceAll(pathParameter, "{$1}");
@@ -30,7 +33,7 @@ export function openApiDocument(routes: readonly ListedRoute[], version = "unkno
   };
   return {
     openapi: "3.1.0",
-    info: { title: "Quorate", version },
+    info,
     paths,
     components: {
       responses: { Problem: problem },

@@ -4,9 +4,11 @@
 import { Hono } from "hono";
 import { operation } from "../operation.ts";
 import type { ListedRoute } from "../route-list.ts";
-import type { Service } from "../service.ts";
 
-export function openApiRoutes(service: Service, allRoutes: () => readonly ListedRoute[]): Hono {
+type Program = { readonly name: string | undefined; readonly version: string | undefined };
+
+export function openApiRoutes(program: Program, allRoutes: () => readonly ListedRoute[]): Hono {
+  const { name: title = "Quorate", version = "unknown" } = program;
   let document: object | undefined;
   return new Hono().get(
     "/openapi.json",
@@ -14,7 +16,7 @@ export function openApiRoutes(service: Service, allRoutes: () => readonly Listed
     async (c) => {
       // Few nodes are ever asked, so the converter of schemas is not loaded at the start.
       const { openApiDocument } = await import("./openapi-document.ts");
-      document ??= openApiDocument(allRoutes(), service.version);
+      document ??= openApiDocument(allRoutes(), { title, version });
       return c.json(document);
     },
   );
