@@ -4,6 +4,7 @@ import { hasLostStore, isReplaced } from "./additions/incarnations.ts";
 import { required } from "./data/errors.ts";
 import { majorityOf } from "./data/quorum.ts";
 import type { Configuration, NodeId, Role } from "./data/types.ts";
+import { tallyVotes } from "./rules/election.ts";
 import { quorumContact } from "./rules/heartbeats.ts";
 import type { ReplicationMode } from "./state/progress.ts";
 import type { Leader } from "./state/roles.ts";
@@ -200,7 +201,7 @@ function explainCandidate(
   const granted = list(voters.filter((voter) => votes.get(voter) === true));
   const refused = list(voters.filter((voter) => votes.get(voter) === false));
   const silent = list(voters.filter((voter) => !votes.has(voter) && voter !== id));
-  const verdict = server.forming.tally(server, votes) === "lost" ? " It can no longer win." : "";
+  const verdict = tallyVotes(server, votes) === "lost" ? " It can no longer win." : "";
   const responses = `Granted: ${granted}. Refused: ${refused}. No answer: ${silent}.`;
   return `${id} requests ${request}: ${needed}.\n${responses}${verdict}`;
 }

@@ -4,7 +4,8 @@
 // empty. Servers that lost their disks look like new servers, so the founders of a cluster could
 // form a second cluster beside the first. Three rules prevent that:
 //
-// 1. The first election needs the votes of all founders. One founder with a log stops it.
+// 1. The first election needs the votes of all founders. Two of three empty servers may have lost
+//    their disks while the third has the log. That one founder then stops the election.
 // 2. The caller can forbid the first election, for example because another server has a log.
 // 3. The founders that a member lists are a majority of the voters. If they all lose their disks
 //    and form a new cluster, the old cluster has no majority left. So only one of the two clusters
@@ -19,7 +20,7 @@ import {
 } from "../data/configuration.ts";
 import type { ChangeRequest } from "../data/membership-change.ts";
 import type { VoteRequest, VoteResponse } from "../data/message.ts";
-import { majorityOf, tally, type Tally, tallyOfAll } from "../data/quorum.ts";
+import { majorityOf } from "../data/quorum.ts";
 import type { Configuration, Entry, NodeId } from "../data/types.ts";
 import type { ServerView } from "./server-view.ts";
 
@@ -38,17 +39,6 @@ export class Forming {
     return options.incarnation !== undefined && log.lastIndex === 0 && !isFormed(configuration);
   }
 
-  /**
-   * Counts votes. Forming requires all voters (rule 1): two of three empty stores may belong to
-   * servers that lost their disks, while the third server has the log.
-   */
-  tally(server: ServerView, votes: ReadonlyMap<NodeId, boolean>): Tally {
-    const { configuration } = server;
-    return this.isInProgress(server)
-      ? tallyOfAll(configuration, votes)
-      : tally(configuration, votes);
-  }
-
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed;
   }
@@ -59,9 +49,10 @@ export class Forming {
   }
 
   /**
-   * Returns true if this server's vote went to an earlier store of the same candidate.
+   * Returns true if this server has voted for the same candidate before that candidate lost its
+   * disk.
    *
-   * If the first leader loses its store, it must not win the same term again, because it would
+   * If the first leader loses its disk, it must not win the same term again, because it would
    * write a different first entry. No incarnations are in the log yet, so the voter compares them.
    */
   hasVotedForOtherStore(server: ServerView, request: VoteRequest): boolean {

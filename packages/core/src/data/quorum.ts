@@ -40,7 +40,7 @@ function reachedBy(voters: readonly NodeId[], valueOf: (voter: NodeId) => number
 export type Tally = "won" | "open" | "lost";
 
 /** Counts only voters. A joint configuration requires both majorities. Thesis 3.4, 4.3. */
-export function tally(
+export function tallyOfMajority(
   { voters, outgoing }: Configuration,
   votes: ReadonlyMap<NodeId, boolean>,
 ): Tally {

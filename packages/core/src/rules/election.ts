@@ -18,6 +18,7 @@ import type {
   VoteRequest,
   VoteResponse,
 } from "../data/message.ts";
+import { type Tally, tallyOfAll, tallyOfMajority } from "../data/quorum.ts";
 import type { IgnoredReason } from "../data/ready.ts";
 import type { NodeId } from "../data/types.ts";
 import { type Candidate, newLeader, type PreCandidate } from "../state/roles.ts";
@@ -160,16 +161,24 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
 }
 
 /**
- * Makes the candidate the leader if a majority has voted for it (`tally` in data/quorum.ts). In the
- * first election of a cluster, `forming` requires all voters instead.
- *
- * A candidate that has lost still waits for its random timeout, to avoid further split votes.
+ * Makes the candidate the leader if it has won. A candidate that has lost still waits for its
+ * random timeout, to avoid further split votes.
  */
 function countVotes(server: Server, { votes }: Candidate): void {
-  if (server.forming.tally(server, votes) !== "won") return;
+  if (tallyVotes(server, votes) !== "won") return;
   const voters = [...votes].filter(([, granted]) => granted).map(([voter]) => voter);
   server.emit({ type: "electionWon", term: server.term, votes: voters });
   becomeLeader(server);
+}
+
+/**
+ * An election is won with the votes of a majority. Only the first election of a cluster needs all
+ * voters: additions/forming.ts says why.
+ */
+export function tallyVotes(server: Server, votes: ReadonlyMap<NodeId, boolean>): Tally {
+  const { configuration } = server;
+  if (server.forming.isInProgress(server)) return tallyOfAll(configuration, votes);
+  return tallyOfMajority(configuration, votes);
 }
 
 /**
@@ -297,7 +306,7 @@ export function onPreVoteResponse(
 }
 
 function countPreVotes(server: Server, { votes }: PreCandidate): void {
-  if (server.forming.tally(server, votes) === "won") startElection(server, { isTransfer: false });
+  if (tallyVotes(server, votes) === "won") startElection(server, { isTransfer: false });
 }
 
 // Messages and events that votes and pre-votes share.

@@ -1,7 +1,12 @@
 // Compares the computation of majorities with slow, literal definitions.
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { majorityOf, reachedByMajority, type Tally, tally } from "../../src/data/quorum.ts";
+import {
+  majorityOf,
+  reachedByMajority,
+  type Tally,
+  tallyOfMajority,
+} from "../../src/data/quorum.ts";
 import type { Configuration } from "../../src/data/types.ts";
 
 const ids = ["a", "b", "c", "d", "e", "f", "g"];
@@ -62,7 +67,7 @@ test("a vote is won, open or lost exactly when a majority has granted, may still
         configuration,
       );
       const naive: Tally = isWon ? "won" : canBeWon ? "open" : "lost";
-      expect(tally(configuration, new Map(Object.entries(given)))).toBe(naive);
+      expect(tallyOfMajority(configuration, new Map(Object.entries(given)))).toBe(naive);
     }),
     { numRuns: 1_000 },
   );

@@ -36,9 +36,10 @@ type Source = Groups & {
 };
 
 /**
- * The limits of the core that neither a node nor the configuration file offers. They keep their
- * defaults, except that `coreOptions` lowers `maxAppendBytes` to fit the transport. To offer that
- * limit, also change `coreOptions`, which would overwrite the given value.
+ * The limits of the core that neither a node nor the configuration file offers. They only set the
+ * size of the pieces in which the driver works, and no caller is refused because of them.
+ *
+ * To offer `maxAppendBytes`, also change `coreOptions`, which sets it to fit the transport.
  */
 const hiddenLimits = ["maxAppendBytes", "maxApplyBytes", "maxCachedBytes"] as const;
 
