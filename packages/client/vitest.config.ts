@@ -1,4 +1,4 @@
 // Runs this package's tests with the settings that all packages share.
-import { packageTests } from "../../tooling/checks/src/vitest-config.ts";
+import { exactGarbageCollection, packageTests } from "../../tooling/checks/src/vitest-config.ts";
 
-export default packageTests({ isolate: false });
+export default packageTests({ isolate: false, ...exactGarbageCollection });

@@ -1,8 +1,6 @@
 // The checks of a client before it sends anything, and its handling of responses that do not come
 // from a node.
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
 import { encodeFailure, encodeResult } from "@quorate/state/internal";
@@ -137,8 +135,7 @@ test("an open watch does not keep a client in memory that nothing else refers to
   const clock = abandonedClock();
   // A weak reference keeps its target until the end of the turn.
   await nextTurn();
-  setFlagsFromString("--expose-gc");
-  runInNewContext("gc()");
+  globalThis.gc?.();
   expect(clock.deref()).toBeUndefined();
 });
 
@@ -165,8 +162,7 @@ test("a client does not keep a watch that was aborted between two answers", asyn
   });
   const input = await abortedInput(client);
   await nextTurn();
-  setFlagsFromString("--expose-gc");
-  runInNewContext("gc()");
+  globalThis.gc?.();
   expect(input.deref()).toBeUndefined();
 });
 

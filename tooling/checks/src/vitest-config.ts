@@ -18,6 +18,7 @@ const setupFiles = existsSync("node_modules/fast-check")
   : [];
 
 const conditions = ["quorate-source", "module", "node", "development|production"];
+const execArgv = ["--conditions=quorate-source"];
 
 /** Ends a test that hangs. A condition that a test awaits has a shorter deadline. */
 const hangMs = 600_000;
@@ -26,6 +27,17 @@ const conditionMs = 60_000;
 
 /** Overrides for tests whose modules Vite must load: for JSX, or for a second copy of a module. */
 export const loadedByVite: ViteUserConfig["test"] = { experimental: { viteModuleRunner: true } };
+
+/**
+ * Overrides for tests that call `gc()` and expect that a particular object is collected.
+ *
+ * V8 normally optimises functions on background threads. Such a job keeps a closure alive, with
+ * everything that the closure refers to, until a thread has finished the job. On a busy machine, a
+ * dropped object would survive several collections. V8 reads this flag only when it starts.
+ */
+export const exactGarbageCollection: ViteUserConfig["test"] = {
+  execArgv: [...execArgv, "--expose-gc", "--no-concurrent-recompilation"],
+};
 
 /**
  * Returns the configuration for tests that only compute. They have no time limit, so a slow machine
@@ -51,7 +63,7 @@ export function packageTests(overrides: ViteUserConfig["test"] = {}): ViteUserCo
       reporters: ["default", ["json", { outputFile: "reports/vitest.json" }]],
       // Node loads the sources directly, which is faster than transforming them for each test file.
       experimental: { viteModuleRunner: false, nodeLoader: false },
-      execArgv: ["--conditions=quorate-source"],
+      execArgv,
       setupFiles,
       allowOnly: false,
       testTimeout: hangMs,

@@ -1,7 +1,5 @@
 // Watches inside a member: each is current, or ends with an error that says why it is not.
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import type { Transport } from "@quorate/contracts";
 import { defineState, type WatchOptions } from "@quorate/state";
 import { encodeBody, migratePath } from "@quorate/state/internal";
@@ -234,10 +232,6 @@ test("an open watch does not keep a node in memory that was dropped, as by a cra
   const state = await abandonedState();
   // A weak reference keeps its target until the end of the turn.
   await nextTurn();
-  setFlagsFromString("--expose-gc");
-  // The runtime may hold an object briefly, for example while it compiles a function.
-  await vi.waitFor(() => {
-    runInNewContext("gc()");
-    expect(state.deref()).toBeUndefined();
-  }, 10_000);
+  globalThis.gc?.();
+  expect(state.deref()).toBeUndefined();
 });
