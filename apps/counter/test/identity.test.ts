@@ -148,7 +148,8 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     await operator.run(three, "snapshot save ~/backup");
     await operator.run(three, "counter add hits 100");
     await site.stop(["n1", "n2"]);
-    // n3 may lead for one more election timeout, and would admit the empty n2 to the old cluster.
+    // The procedure stops all nodes, but this test leaves n3 running. Until n3 steps down, it could
+    // copy the old log to the empty n2. That majority would stop n1, as BACKUP.md describes.
     const logOffset = site.logs["n3"]?.length;
     await until(() => site.logs["n3"]?.includes("started a pre-vote", logOffset) === true);
     for (const id of ["n1", "n2"]) operator.wipe(id);

@@ -140,6 +140,49 @@ test("a recovered cluster has a new id, and old members of its name do not rejoi
   expect(warningsOf(b)).toEqual(["QUORATE_CLUSTER_MISMATCH"]);
 });
 
+/**
+ * Recovers a cluster with 3 hits, but leaves its leader running. An empty node starts before that
+ * leader has stepped down, and receives the old log. Two of three nodes then have the old id.
+ */
+async function recoveredBesideOldLeader() {
+  const old = await site.form(3);
+  const oldLeader = site.leader;
+  const [first = oldLeader, second = oldLeader] = old.filter((member) => member !== oldLeader);
+  // A leader readmits a member only after the old store of that member has been silent for a while.
+  await second.close();
+  await site.run(2000);
+  await first.close();
+  const emptied = await site.start(second.id);
+  const founder = await site.start(first.id, { disk: await recovered(first) });
+  return { oldLeader, emptied, founder };
+}
+
+test("an old leader that fills an empty node stops a recovered node, but commits nothing", async () => {
+  const { oldLeader, emptied, founder } = await recoveredBesideOldLeader();
+  const { commitIndex } = oldLeader.raft.currentStatus();
+  await site.run(10_000);
+  expect(failureOf(founder)).toMatchObject({
+    code: "QUORATE_CLUSTER_MISMATCH",
+    hint: expect.stringContaining("stop all other nodes"),
+  });
+  expect(emptied.raft.clusterId).toBe(oldLeader.raft.clusterId);
+  for (const { raft } of [oldLeader, emptied]) {
+    expect(raft.currentStatus()).toMatchObject({ leaderId: undefined, commitIndex });
+  }
+});
+
+test("a recovered node that the old cluster has stopped keeps its writes for its next start", async () => {
+  const { oldLeader, emptied, founder } = await recoveredBesideOldLeader();
+  await site.settle(founder.call.counters.add(hit));
+  await site.run(3000);
+  expect(failureOf(founder)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
+  await closeAll([oldLeader, emptied]);
+  const restarted = await site.restart(founder);
+  for (const { id } of [oldLeader, emptied]) await site.start(id);
+  await site.run(3000);
+  expect(await site.hitsAt(restarted)).toBe(4);
+});
+
 test("an empty store waits while two clusters have a leader, and then joins the remaining one", async () => {
   const [a] = await site.form(3);
   const other = await site.start("e", { members: listOf("e") });

@@ -41,8 +41,9 @@ export function wrongDisk(
       `the store of ${own.id} belongs to cluster ${own.clusterId}, but a majority of its ` +
       `members (${list(peers)}) belongs to cluster ${otherClusterId} of the same name`,
     hint:
-      `start ${own.id} with its own data directory, or with an empty one. If this directory is ` +
-      "the right one, such as after a restore, stop the other nodes and move their data away",
+      "if this directory is the right one, such as after a restore, stop all other nodes, move " +
+      `their data away, and start ${own.id} again. Otherwise start ${own.id} with its own data ` +
+      "directory, or with an empty one",
     details: { clusterId: own.clusterId, otherClusterId, peers },
   });
 }
