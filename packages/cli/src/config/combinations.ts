@@ -2,7 +2,7 @@
 // written, because a default must not count as a key that the operator has set.
 
 import { isObject, type Unchecked, valueAt } from "./json.ts";
-import { type Problems, seeExample } from "./problems.ts";
+import type { Problems } from "./problems.ts";
 import { transportEntries } from "./schema.ts";
 
 export function checkCombinations(unchecked: Unchecked, problems: Problems): void {
@@ -22,7 +22,7 @@ export function checkCombinations(unchecked: Unchecked, problems: Problems): voi
     need("id", { type: "a string", hint: "Select one of the members with --id ID or QUORATE_ID." });
     need("members", {
       type: "an object",
-      hint: `Set "members", or "peers" instead of "id". ${seeExample}`,
+      hint: 'List every node in "members", or set "peers" instead of "id" and "members".',
     });
     refuse(["advertise"], {
       beside: "members",
@@ -46,7 +46,7 @@ export function checkCombinations(unchecked: Unchecked, problems: Problems): voi
       hint: "An ephemeral node has no files, and may always form a cluster. Remove the key.",
     });
   } else {
-    need("data", { type: "a string", hint: seeExample });
+    need("data", { type: "a string", hint: "Set it to the directory for this node's files." });
   }
 
   if (valueAt(unchecked, ["transport", "type"]) === "nats") {

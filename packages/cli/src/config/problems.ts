@@ -16,6 +16,7 @@ export type Problem = {
 };
 
 export const seeExample = "See the example in CONFIGURATION.md of @quorate/cli.";
+const whereToCorrect = "Set the keys in the file of --config FILE, with flags, or with variables.";
 
 export class Problems {
   /** Risks that do not prevent the start. */
@@ -47,18 +48,18 @@ export class Problems {
     }
   }
 
-  /** Returns one error for all problems. It has the code of the first problem. */
+  /**
+   * Returns one error for all problems. It has the code of the first problem. If there are several
+   * problems, the message lists each with its hint.
+   */
   toError(): QuorateError {
     const problems = this.#problems;
-    const lines = problems.map(({ path, message }) => (path ? `${path}: ${message}` : message));
-    if (lines.length > 1) {
-      lines.unshift(`${lines.length} mistakes`);
-    }
-    const hints = new Set(problems.map(({ hint }) => hint));
+    const [first] = problems;
+    const isSingle = first !== undefined && problems.length === 1;
     return new QuorateError({
-      code: problems[0]?.code ?? "QUORATE_CONFIG_INVALID",
-      message: `${this.#source}: ${lines.join("\n  ")}`,
-      hint: [...hints].join("\n"),
+      code: first?.code ?? "QUORATE_CONFIG_INVALID",
+      message: `${this.#source}: ${isSingle ? describeProblem(first) : listProblems(problems)}`,
+      hint: isSingle ? first.hint : `${whereToCorrect}\n${seeExample}`,
       details: { problems },
     });
   }
@@ -76,4 +77,19 @@ export function nearest(word: string, candidates: readonly string[]): string | u
   const lowerCase = candidates.map((candidate) => candidate.toLowerCase());
   const match = closestMatch(word.toLowerCase(), lowerCase, { maxDistance });
   return candidates.find((candidate) => candidate.toLowerCase() === match);
+}
+
+function describeProblem({ path, message }: Problem): string {
+  return path === "" ? message : `${path}: ${message}`;
+}
+
+function listProblems(problems: readonly Problem[]): string {
+  const lines = [`${problems.length} mistakes`];
+  for (const [at, problem] of problems.entries()) {
+    lines.push(`  ${describeProblem(problem)}`);
+    // Neighbours with the same hint share it, and the hint of the error refers to the example.
+    const isRepeated = problem.hint === problems[at + 1]?.hint || problem.hint === seeExample;
+    if (!isRepeated) lines.push(`    ${problem.hint}`);
+  }
+  return lines.join("\n");
 }

@@ -263,12 +263,11 @@ const bad: readonly {
     text:
       "n1.json: 2 mistakes\n" +
       '  members.n1.peer: "0.0.0.0:7101" cannot be reached by the other nodes\n' +
-      "  transport: plain TCP would send unencrypted data to n1 at 0.0.0.0:7101",
-    hint:
-      "Advertise an address of the node itself; " +
+      "    Advertise an address of the node itself; " +
       'to listen on all interfaces, set "listen" instead. ' +
       "This machine's addresses: 192.0.2.7:7101, [2001:db8::7]:7101.\n" +
-      'Set "secret" (openssl rand -base64 32), ' +
+      "  transport: plain TCP would send unencrypted data to n1 at 0.0.0.0:7101\n" +
+      '    Set "secret" (openssl rand -base64 32), ' +
       'or "tls" in "transport" (quorate tls init makes certificates), or "insecure": ' +
       "true if any device in that network may read and change your data.",
     code: "QUORATE_ADVERTISE_INVALID",
@@ -459,11 +458,17 @@ test.each([[null], [[]], ["x"], [7]])("%j is not a configuration", (config) => {
   expect(() => check(config)).toThrow(/^n1\.json: (?:must be an object, found|is missing)/);
 });
 
-test("all mistakes are reported at once", () => {
+test("all mistakes are reported at once, each with its hint", () => {
   const config = { ...valid(), id: "n9", data: "", storage: { type: "tape" } };
   expect(() => check(config)).toThrow(
-    'n1.json: 3 mistakes\n  data: is empty\n  storage.type: "tape" is unknown\n' +
-      '  id: "n9" is not a member; did you mean "n1"?',
+    [
+      "n1.json: 3 mistakes",
+      "data: is empty",
+      "  Set it to the directory for this node's files.",
+      'storage.type: "tape" is unknown',
+      '  Available: "file", "sqlite".',
+      'id: "n9" is not a member; did you mean "n1"?',
+    ].join("\n  "),
   );
 });
 
@@ -473,6 +478,7 @@ test("all unknown keys of an object are reported, together with values out of bo
     [
       "n1.json: 3 mistakes",
       "raft.heartbeatMs: must be a whole number from 1, found 0",
+      "  Remove it to use the default, 50.",
       'raft: unknown key "prevote"; did you mean "preVote"?',
       'raft: unknown key "adaptiv"; did you mean "adaptive"?',
     ].join("\n  "),
