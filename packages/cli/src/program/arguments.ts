@@ -7,7 +7,7 @@ import type { JsonValue } from "@quorate/server/http";
 import { describeInexact, findInexactInteger } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
 import { UsageError } from "./cli.ts";
-import { wholeNumber } from "./options.ts";
+import { milliseconds, wholeNumber } from "./options.ts";
 
 /** The values of the options of `addReadOptions`. Pass them to a query as its options. */
 export type ReadFlags = Pick<
@@ -50,7 +50,7 @@ export function addReadOptions(command: Command): Command {
     .option(
       "--max-age-ms <ms>",
       "maximum age of the value; only with --consistency stale",
-      wholeNumber(1, { to: 2 ** 31 - 1 }),
+      milliseconds,
     )
     .option(
       "--min-index <index>",
