@@ -2,7 +2,8 @@
 
 export { runCli } from "./run-cli.ts";
 export type { CliOptions } from "./cli-options.ts";
-export type { CommandContext, ReadingClient, WriteResult } from "./program/command-context.ts";
+export type { CommandContext, ReadingClient } from "./program/command-context.ts";
+export type { WriteResult } from "./program/write.ts";
 export { addReadOptions, parseJsonOrString, type ReadFlags } from "./program/arguments.ts";
 export { checkName } from "@quorate/server/internal";
 export { UsageError } from "./program/cli.ts";

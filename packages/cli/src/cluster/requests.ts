@@ -56,11 +56,11 @@ export async function askCluster(
     attempt: (endpoint: string, signal: AbortSignal) =>
       sendJson(fetch, { ...request, headers, endpoint, signal }, MAX_REDIRECTS),
   };
-  cli.isWriting ||= hasEffect;
   for (;;) {
     try {
       const timeoutMs = Math.max(1, deadlineMs - performance.now());
-      const response = await searchLeader({ ...search, timeoutMs });
+      const send = () => searchLeader({ ...search, timeoutMs });
+      const response = await (hasEffect ? cli.change(send) : send());
       cli.clusterId ??= response.headers.get(clusterIdHeader) ?? undefined;
       return response.body;
     } catch (error) {
@@ -71,6 +71,22 @@ export async function askCluster(
       }
     }
     await pause(PAUSE_MS);
+  }
+}
+
+/**
+ * Returns `node`, `term` and `leader` as in a problem of HTTP, from the status of the last node
+ * that has responded. Returns no fields if that node does not respond again.
+ */
+export async function describeLastResponder(cli: Cli): Promise<Body> {
+  const endpoint = cli.lastResponder;
+  if (endpoint === undefined) return {};
+  const signal = AbortSignal.timeout(STATUS_TIMEOUT_MS);
+  try {
+    const { body } = await sendJson(cli.fetch, { endpoint, path: "/v1/status", signal }, 0);
+    return { node: body["id"], term: body["term"], leader: body["leader"] };
+  } catch {
+    return {};
   }
 }
 

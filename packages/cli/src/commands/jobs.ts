@@ -36,8 +36,7 @@ export function addJobCommands(cli: Cli): void {
     .description("unblock a job whose latest due time is in the future because of a wrong clock")
     .action(async (name: string) => {
       await using session = await openLocks(cli);
-      cli.isWriting = true;
-      const wasBlocked = await session.locks.resetJob(name);
+      const wasBlocked = await cli.change(() => session.locks.resetJob(name));
       cli.report({ name, wasBlocked }, wasBlocked ? "reset\n" : "not blocked\n");
     });
 }

@@ -40,8 +40,7 @@ export function addLockCommands(cli: Cli): void {
     .option("--immediately", "pass the lock on at once, even if the holder still works")
     .action(async (name: string, { immediately }: { readonly immediately?: boolean }) => {
       await using session = await openLocks(cli);
-      cli.isWriting = true;
-      const wasHeld = await session.locks.revoke(name, { immediately });
+      const wasHeld = await cli.change(() => session.locks.revoke(name, { immediately }));
       cli.report({ name, wasHeld }, wasHeld ? "revoked\n" : "free\n");
     });
 }

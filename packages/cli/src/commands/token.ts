@@ -44,6 +44,7 @@ async function create(cli: Cli, name: string, { role, config, save }: CreateFlag
   const entry = { name, role, hash };
   if (config !== undefined) {
     changeTokens(config, (tokens) => [...tokens, entry]);
+    cli.possibleChanges += 1;
   }
   if (save === undefined) {
     cli.report({ ...entry, token }, `${token}\n`);

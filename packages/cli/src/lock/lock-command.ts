@@ -6,6 +6,7 @@ import { constants } from "node:os";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Lock, Locks } from "@quorate/locks";
 import { type Cli, UsageError } from "../program/cli.ts";
+import { exitCodes } from "../program/exit-codes.ts";
 import { checkBytes } from "./bytes.ts";
 import { addLockOptions, type LockFlags, waitMsOf } from "./flags.ts";
 import { runLocked } from "./run-locked.ts";
@@ -63,13 +64,17 @@ async function lockAndRun(cli: Cli, request: Request, signals: SignalCatcher): P
   }
   const { interrupted } = signals;
   await using session = await Promise.race([openLocks(cli, request), rejectionOf(interrupted)]);
-  cli.isWriting = true;
-  const lock = await acquire(cli, session.locks, { name, ttlMs, deadlineMs, signal: interrupted });
+  const options = { name, ttlMs, deadlineMs, signal: interrupted };
+  const lock = await cli.change(async () => {
+    const acquired = await acquire(cli, session.locks, options);
+    if (acquired === undefined && conflictExitCode === undefined) throw heldError(name, waitMs);
+    return acquired;
+  });
   if (lock === undefined) {
-    if (conflictExitCode === undefined) throw heldError(name, waitMs);
-    cli.exitCode = conflictExitCode;
+    cli.exitCode = conflictExitCode ?? exitCodes.preconditionFailed;
     return;
   }
+  cli.hasHeldLock = true;
   try {
     cli.exitCode = await runLocked(cli.io, argv, { lock, ttlMs, signals });
   } finally {

@@ -2,6 +2,7 @@
 // credentials from here.
 
 import type { FetchFunction } from "@quorate/client/internal";
+import { QuorateError } from "@quorate/contracts";
 import { Command } from "commander";
 import { fetchWithCredentials } from "../cluster/credentials.ts";
 import type { Environment } from "../config/flags.ts";
@@ -54,8 +55,14 @@ export class Cli {
   readonly draw: (text: string) => void;
   /** The exit code if the command does not throw. */
   exitCode: number = exitCodes.ok;
-  /** True once the command has begun to change the cluster. Only then can an outcome be unknown. */
-  isWriting = false;
+  /** The number of changes that have taken effect, may have taken effect, or are in flight. */
+  possibleChanges = 0;
+  /** The error of the last change whose outcome is unknown. */
+  errorOfChange: unknown;
+  /** True once the command `lock` has its lock, and starts its program. */
+  hasHeldLock = false;
+  /** The endpoint of the last node that has responded to a request for the cluster. */
+  lastResponder: string | undefined;
   /** The cluster id in the first response. Later requests of the command require this id. */
   clusterId: string | undefined;
   /** True if a node has closed a plain connection, as a port with TLS does. */
@@ -103,6 +110,21 @@ export class Cli {
     return addresses.map((address) =>
       baseOf(address.includes("://") ? address : `http://${address}`),
     );
+  }
+
+  /**
+   * Makes a change that is not safe to repeat. If the command fails from now on, its outcome is
+   * unknown, unless `makeChange` has rejected with the outcome "none".
+   */
+  async change<Result>(makeChange: () => Promise<Result>): Promise<Result> {
+    this.possibleChanges += 1;
+    try {
+      return await makeChange();
+    } catch (error) {
+      if (error instanceof QuorateError && error.outcome === "none") this.possibleChanges -= 1;
+      else this.errorOfChange = error;
+      throw error;
+    }
   }
 
   /** Prints `json` as one line with `-o json`, and `text` otherwise. */

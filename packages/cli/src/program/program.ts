@@ -1,10 +1,7 @@
-// Puts the commands together, runs one of them, and turns its error into a message and an exit
-// code.
+// Puts the commands together, and runs one of them.
 
-import { codeOf, type QuorateError } from "@quorate/contracts";
 import type { State } from "@quorate/state";
-import { type Command, CommanderError } from "commander";
-import { TLS_HINT } from "../cluster/http.ts";
+import type { Command } from "commander";
 import type { CliOptions } from "../cli-options.ts";
 import { addCompletion } from "../commands/completion.ts";
 import { addConfigCommands, addStartCommand } from "../commands/config.ts";
@@ -21,9 +18,9 @@ import { addSnapshotCommands } from "../commands/snapshot.ts";
 import { addStatusCommand } from "../commands/status.ts";
 import { addTlsCommands } from "../commands/tls.ts";
 import { addTokenCommands } from "../commands/token.ts";
-import { Cli, type CliIo, UsageError } from "./cli.ts";
+import { Cli, type CliIo } from "./cli.ts";
 import { createCommandContext } from "./command-context.ts";
-import { describeCode, exitCodes } from "./exit-codes.ts";
+import { reportFailure } from "./failure.ts";
 import { addClusterOptions } from "./options.ts";
 
 /**
@@ -95,39 +92,4 @@ async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): P
 function showSharedOptions(command: Command): void {
   if (command.commands.length === 0) addClusterOptions(command);
   for (const subcommand of command.commands) showSharedOptions(subcommand);
-}
-
-/** Prints the error and its remedy, and returns the exit code. */
-function reportFailure(cli: Cli, error: unknown): number {
-  // Commander has printed its message already. It also throws after the help and the version.
-  if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage;
-  if (error instanceof UsageError) {
-    printError(cli, error);
-    return exitCodes.usage;
-  }
-  const code = codeOf(error);
-  if (code === undefined || !(error instanceof Error)) {
-    const trace = error instanceof Error ? error.stack : undefined;
-    cli.io.stderr(`error: ${trace ?? String(error)}\n`);
-    return exitCodes.failure;
-  }
-  // An error of the operating system has a code, but none of the other fields.
-  const facts: Partial<QuorateError> = error;
-  const { retryable = false, details = {} } = facts;
-  // A storage reports every failure with an unknown outcome, even if it only fails to open.
-  const outcome = cli.isWriting ? (facts.outcome ?? "none") : "none";
-  const general = describeCode(code);
-  let ownHint = facts.hint;
-  // A node's hint for a missing token names an HTTP header, which the user cannot set here.
-  if (code === "QUORATE_UNAUTHENTICATED") ownHint = undefined;
-  if (code === "QUORATE_UNREACHABLE" && cli.mayNeedTls) ownHint = TLS_HINT;
-  const hint = cli.programName.translate(ownHint || general.hint);
-  cli.print({ error: { code, message: error.message, hint, outcome, retryable, details } }, "");
-  printError(cli, { message: `${code}: ${error.message}`, hint });
-  // An unknown outcome matters more to a script than its cause.
-  return outcome === "unknown" ? exitCodes.outcomeUnknown : general.exitCode;
-}
-
-function printError(cli: Cli, { message, hint }: { message: string; hint: string }): void {
-  cli.io.stderr(`error: ${message}\n  ${hint.replaceAll("\n", "\n  ")}\n`);
 }

@@ -138,6 +138,15 @@ test("the name of an owner cannot forge lines", async () => {
   expect(stdout).toMatch(/^owner +"a\\ntoken 1"\n/);
 });
 
+test("a lost lock ends with 5, and does not report that the program had no effect", async () => {
+  const holding = quorate("lock -o json lost -c", "echo yes > $DIR/started; sleep 200");
+  await written("started");
+  await quorate("locks release lost");
+  const { exitCode, stdout } = await holding;
+  expect(exitCode).toBe(5);
+  expect(JSON.parse(stdout).error).toMatchObject({ outcome: "unknown", retryable: false });
+});
+
 test("a program that ignores SIGTERM is killed", async () => {
   const holding = quorate("lock y -- sh -c", "trap '' TERM; echo yes > $DIR/ignoring; sleep 200");
   await written("ignoring");

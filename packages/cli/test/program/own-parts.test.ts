@@ -47,7 +47,9 @@ test("describeRefusal explains a refusal with a code of the application", async 
     argv,
     reaching({ "n1.test": service }),
   );
-  expect(stderr).toBe("error: EXPIRED: The offer has expired.\n  Nothing was changed.\n");
+  expect(stderr).toBe(
+    "error: EXPIRED: The offer has expired.\n  The refused call has changed nothing.\n",
+  );
   expect(JSON.parse(stdout)).toMatchObject({ error: { details: { seat: "7a" } } });
   expect(exitCode).toBe(1);
 });

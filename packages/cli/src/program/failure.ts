@@ -1,0 +1,86 @@
+// Turns the error of a command into a message and an exit code.
+//
+// The outcome of an error covers only the step that has failed, but a script repeats the whole
+// command. So the reported outcome is unknown if any step may have taken effect: see `Cli.change`.
+
+import { codeOf, type QuorateError } from "@quorate/contracts";
+import { CommanderError } from "commander";
+import { TLS_HINT } from "../cluster/http.ts";
+import { describeLastResponder } from "../cluster/requests.ts";
+import { type Cli, UsageError } from "./cli.ts";
+import { describeCode, exitCodes } from "./exit-codes.ts";
+
+const EARLIER_STEP_WARNING =
+  "An earlier step of this command may have taken effect. Check that before you repeat it.";
+
+/** Prints the error and its remedy, and resolves with the exit code. */
+export async function reportFailure(cli: Cli, error: unknown): Promise<number> {
+  // Commander also throws after it has printed the help or the version.
+  if (error instanceof CommanderError && error.exitCode === 0) return exitCodes.ok;
+  const exitCode = await printError(cli, error);
+  if (hasEarlierChange(cli, error)) cli.io.stderr(`  ${EARLIER_STEP_WARNING}\n`);
+  // For the command `lock`, the exit code 4 means that its program has not started.
+  if (cli.hasHeldLock) return exitCode;
+  // An unknown outcome matters more to a script than the cause of the failure.
+  return cli.possibleChanges > 0 ? exitCodes.outcomeUnknown : exitCode;
+}
+
+/** Resolves with the exit code that the error has if the command has changed nothing. */
+async function printError(cli: Cli, error: unknown): Promise<number> {
+  // Commander has printed its message already.
+  if (error instanceof CommanderError) return exitCodes.usage;
+  if (error instanceof UsageError) {
+    printText(cli, error);
+    return exitCodes.usage;
+  }
+  const code = codeOf(error);
+  if (code === undefined || !(error instanceof Error)) {
+    const trace = error instanceof Error ? error.stack : undefined;
+    cli.io.stderr(`error: ${trace ?? String(error)}\n`);
+    return exitCodes.failure;
+  }
+  const hint = cli.programName.translate(hintOf(cli, code, error));
+  if (cli.isJson) await printJson(cli, error, { code, hint });
+  printText(cli, { message: `${code}: ${error.message}`, hint });
+  return describeCode(code).exitCode;
+}
+
+/** An error of the operating system has a code, but none of the other fields of `QuorateError`. */
+function hintOf(cli: Cli, code: string, { hint }: Partial<QuorateError>): string {
+  if (code === "QUORATE_UNREACHABLE" && cli.mayNeedTls) return TLS_HINT;
+  // A node's hint for a missing token names an HTTP header, which the user cannot set here.
+  if (code === "QUORATE_UNAUTHENTICATED") return describeCode(code).hint;
+  return hint || describeCode(code).hint;
+}
+
+async function printJson(
+  cli: Cli,
+  error: Partial<QuorateError>,
+  { code, hint }: { code: string; hint: string },
+): Promise<void> {
+  const { message, details = {} } = error;
+  // A problem of HTTP names the node, its term and its leader. An error of the client does not.
+  const responder = "leader" in details ? {} : await describeLastResponder(cli);
+  const isAfterChange = hasEarlierChange(cli, error);
+  const json = {
+    code,
+    message,
+    hint: isAfterChange ? `${hint}\n${EARLIER_STEP_WARNING}` : hint,
+    outcome: cli.possibleChanges > 0 ? "unknown" : "none",
+    retryable: error.retryable === true && !isAfterChange,
+    details: { ...responder, ...details },
+  };
+  cli.print({ error: json }, "");
+}
+
+function printText(cli: Cli, { message, hint }: { message: string; hint: string }): void {
+  cli.io.stderr(`error: ${message}\n  ${hint.replaceAll("\n", "\n  ")}\n`);
+}
+
+/** Returns true if a change may have taken effect, apart from the change that has failed. */
+function hasEarlierChange({ possibleChanges, errorOfChange }: Cli, error: unknown): boolean {
+  // A command may wrap the error of its change, to replace the hint.
+  const errors = [error, error instanceof Error ? error.cause : undefined];
+  const hasChangeFailed = errorOfChange !== undefined && errors.includes(errorOfChange);
+  return possibleChanges > (hasChangeFailed ? 1 : 0);
+}

@@ -1,0 +1,122 @@
+// The write of an application's command: one call under one idempotency key. `command-context.ts`
+// offers it as `write`.
+
+import type { ClientCallOptions } from "@quorate/client";
+import { isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import { type PlannedCalls, refusalOf, type State } from "@quorate/state";
+import { connectClient } from "../cluster/client.ts";
+import type { ServiceDefinition } from "../service/start-service.ts";
+import type { Cli } from "./cli.ts";
+import { describeCode } from "./exit-codes.ts";
+
+/** The answer of a command of the state, and the position of the call in the log. */
+export type WriteResult<Answer> = {
+  readonly answer: Answer;
+  readonly index: number;
+  readonly term: number;
+  /** True if an earlier call had the same idempotency key, and this is the result of that call. */
+  readonly replayed: boolean;
+  readonly idempotencyKey: string;
+};
+
+/** A call of a command of the state that was not sent yet. */
+type Plan = { readonly definition: string; readonly command: string; readonly input: unknown };
+
+type WriteOptions = Pick<ServiceDefinition<State>, "describeRefusal"> & {
+  readonly idempotencyKey: string;
+  /** True if the command has the option `--idempotency-key`. */
+  readonly hasKeyOption: boolean;
+};
+
+type Caller = (input: unknown, options: ClientCallOptions) => Promise<unknown>;
+
+/**
+ * Returns the call that `makeCall` describes, and sends nothing. Throws `QUORATE_ARGUMENT_INVALID`
+ * unless `makeCall` makes exactly one call, without options, and returns it.
+ */
+export function planCall<S extends State>(
+  state: S,
+  makeCall: (call: PlannedCalls<S>) => unknown,
+): Plan {
+  const plans: Plan[] = [];
+  let hasOptions = false;
+  const plannerOf = (definition: string, command: string) => (input: unknown, options: unknown) => {
+    const plan = { definition, command, input };
+    plans.push(plan);
+    hasOptions ||= options !== undefined;
+    return plan;
+  };
+  const definitions = Object.entries(state).map(([definition, { commands }]) => {
+    const planners = Object.keys(commands).map((name) => [name, plannerOf(definition, name)]);
+    return [definition, Object.fromEntries(planners)];
+  });
+  const returned = makeCall(Object.fromEntries(definitions));
+  const [plan] = plans;
+  if (plan !== undefined && plans.length === 1 && returned === plan && !hasOptions) return plan;
+  throw new QuorateError({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message: "write requires a function that returns exactly one call, without options",
+    hint: "Use write((call) => call.sales.add(input)), without async. write sets the options.",
+  });
+}
+
+/** Sends a call. Rejects with an error whose message and hint are for the user of the command. */
+export async function sendCall(
+  cli: Cli,
+  { definition, command, input }: Plan,
+  options: WriteOptions,
+): Promise<WriteResult<unknown>> {
+  const { idempotencyKey, describeRefusal } = options;
+  let position = { index: 0, term: 0, replayed: false };
+  const onResult: ClientCallOptions["onResult"] = (result) => {
+    position = result;
+  };
+  await using client = connectClient(cli);
+  // A client has a function for every name.
+  const call = client.call[definition]?.[command] as Caller;
+  try {
+    const answer = await cli.change(() => call(input, { idempotencyKey, onResult }));
+    cli.clusterId ??= client.clusterId;
+    return { answer, ...position, idempotencyKey };
+  } catch (error) {
+    if (isQuorateError(error) && error.outcome === "unknown") throw withRemedy(error, options);
+    throw explainRefusal(error, describeRefusal) ?? error;
+  }
+}
+
+/** Returns the error with which a node answers a refusal over HTTP. Undefined for other errors. */
+function explainRefusal(
+  error: unknown,
+  describeRefusal: ServiceDefinition<State>["describeRefusal"],
+): QuorateError | undefined {
+  // Without the type of the state, `refusalOf` cannot know the codes and the facts.
+  const refusal = refusalOf(error) as { code: string; facts: unknown } | undefined;
+  if (refusal === undefined) return undefined;
+  const { code, facts } = refusal;
+  return new QuorateError({
+    code,
+    message: describeRefusal?.(code, facts) ?? messageOf(error),
+    // Only the codes of Quorate have a known remedy.
+    hint: isQuorateError(error) ? describeCode(code).hint : "The refused call has changed nothing.",
+    details: typeof facts === "object" ? { ...facts } : { facts },
+    cause: error,
+  });
+}
+
+/** Returns an error with an unknown outcome, whose hint says how to repeat the write safely. */
+function withRemedy(
+  cause: QuorateError,
+  { idempotencyKey, hasKeyOption }: WriteOptions,
+): QuorateError {
+  const { code, message, retryable } = cause;
+  const facts = { code, message, retryable, outcome: "unknown", cause } as const;
+  // A new cluster may not have the key of a write that it contains.
+  if (!hasKeyOption || code === "QUORATE_CLUSTER_CHANGED") {
+    const hint = "Read back before you repeat it: the write may have taken effect.";
+    return new QuorateError({ ...facts, hint, details: cause.details });
+  }
+  const hint =
+    `Read back, or repeat it with --idempotency-key ${idempotencyKey}. The nodes forget the key ` +
+    "when limits.keyWindowMs has passed since the first attempt, by default after one minute.";
+  return new QuorateError({ ...facts, hint, details: { idempotencyKey } });
+}

@@ -1,0 +1,183 @@
+// `write` of an application's commands, and the outcome that a failed command reports. The outcome
+// covers the whole command, and not only the step that has failed.
+
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { defineState, refusal, table } from "@quorate/state";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import { type CommandContext, UsageError } from "../../src/index.ts";
+import { startService } from "../../src/service/start-service.ts";
+import { noLeader } from "../support/errors.ts";
+import { oneNode } from "../support/fake-node.ts";
+import { reaching, type Run, run, runProgram } from "../support/run.ts";
+
+const sales = defineState({
+  tables: { sold: table<number>("sold") },
+  commands: {
+    add({ sold }, item: string) {
+      const count = (sold.get(item) ?? 0) + 1;
+      sold.set(item, count);
+      return count;
+    },
+    refuse: (_tables, item: string) => refusal("SOLD_OUT", { item }),
+  },
+  queries: { get: ({ sold }, item: string) => sold.get(item) ?? 0 },
+});
+
+type Context = CommandContext<{ sales: typeof sales }>;
+
+const shop = { name: "shop", version: "1.0.0", state: { sales } };
+const service = await startService(shop, {
+  cluster: "test",
+  id: "n1",
+  members: { n1: { http: "http://n1.test" } },
+  storage: memoryLogStorage(),
+  transport: memoryNetwork().transport("n1"),
+  http: { hosts: ["n1.test"] },
+});
+await service.node.ready();
+afterAll(() => service.close());
+
+const WARNING = "An earlier step of this command may have taken effect.";
+
+const add = (cli: Context, item: string) => cli.write((call) => call.sales.add(item));
+const refuse = (cli: Context) => cli.write((call) => call.sales.refuse("tea"));
+const errorOf = ({ stdout }: Run) => JSON.parse(stdout).error;
+
+type RunOptions = {
+  /** Gives the command the option `--idempotency-key`. */
+  readonly hasKeyOption?: boolean;
+  readonly flags?: readonly string[];
+  /** The node executes the calls with this item, but their responses are lost. */
+  readonly lostItem?: string;
+};
+
+/** Runs `action` as a command of the shop. */
+function runAction(action: (cli: Context) => Promise<unknown>, options: RunOptions = {}) {
+  const { hasKeyOption = false, flags = [], lostItem } = options;
+  const commands = (cli: Context): void => {
+    const command = cli.program.command("act").action(async () => void (await action(cli)));
+    if (hasKeyOption) cli.addIdempotencyKey(command);
+  };
+  const handle = async (request: Request): Promise<Response> => {
+    const body = await request.clone().text();
+    const response = await service.handle(request);
+    const isLost = lostItem !== undefined && body.includes(lostItem);
+    return isLost ? new Response("<html>") : response;
+  };
+  const argv = ["act", "--endpoints", "n1.test", "-o", "json", ...flags];
+  return runProgram({ ...shop, commands }, argv, reaching({ "n1.test": { handle } }));
+}
+
+test("a repeated command with the same key takes effect once, and gets the first result", async () => {
+  const action = async (cli: Context) => cli.print(await add(cli, "repeated"), "");
+  const options = { hasKeyOption: true, flags: ["--idempotency-key", "k1"] };
+  const first = JSON.parse((await runAction(action, options)).stdout);
+  const second = JSON.parse((await runAction(action, options)).stdout);
+  expect(first).toMatchObject({ answer: 1, replayed: false, idempotencyKey: "k1" });
+  expect(second).toMatchObject({ answer: 1, replayed: true, idempotencyKey: "k1" });
+});
+
+test("each write of a command without --idempotency-key takes effect", async () => {
+  await runAction((cli) => Promise.all([add(cli, "twice"), add(cli, "twice")]));
+  expect(await service.node.read.sales.get("twice")).toBe(2);
+});
+
+test.each([
+  { item: "given key", flags: ["--idempotency-key", "k2"] },
+  { item: "random key", flags: [] },
+])("a command with --idempotency-key cannot write twice: $item", async ({ item, flags }) => {
+  const action = (cli: Context) => add(cli, item).then(() => add(cli, item));
+  const ended = await runAction(action, { hasKeyOption: true, flags });
+  expect(errorOf(ended)).toMatchObject({ code: "QUORATE_ARGUMENT_INVALID", outcome: "unknown" });
+  expect(await service.node.read.sales.get(item)).toBe(1);
+});
+
+test.each<[string, Parameters<Context["write"]>[0]]>([
+  [
+    "two calls",
+    (call) => {
+      call.sales.add("misused");
+      return call.sales.add("misused");
+    },
+  ],
+  // @ts-expect-error The function must return a call.
+  ["a promise", (call) => Promise.resolve(call.sales.add("misused"))],
+  // @ts-expect-error `write` sets the options.
+  ["a key of its own", (call) => call.sales.add("misused", { idempotencyKey: "mine" })],
+])("write rejects a function with %s, and sends nothing", async (_mistake, makeCall) => {
+  const ended = await runAction((cli) => cli.write(makeCall));
+  expect(errorOf(ended)).toMatchObject({ code: "QUORATE_ARGUMENT_INVALID", outcome: "none" });
+  expect(await service.node.read.sales.get("misused")).toBe(0);
+});
+
+test("refusals alone have the outcome none, and name the node, the leader and the term", async () => {
+  const ended = await runAction((cli) => refuse(cli).catch(() => refuse(cli)));
+  expect(ended.exitCode).toBe(1);
+  expect(errorOf(ended)).toMatchObject({
+    outcome: "none",
+    details: { item: "tea", node: "n1", leader: { id: "n1", http: "http://n1.test" }, term: 1 },
+  });
+});
+
+test("a missing leader is reported with the node and its term", async () => {
+  const { service: node, nodes } = oneNode();
+  node.failure = noLeader;
+  const ended = await run(["members", "list", "--timeout-ms", "100", "-o", "json"], nodes);
+  expect(errorOf(ended).details).toMatchObject({ node: "n1", term: expect.any(Number) });
+});
+
+test.each<[string, (cli: Context) => Promise<unknown>]>([
+  ["a write", (cli) => add(cli, "tea").then(() => refuse(cli))],
+  ["a caught unknown outcome", (cli) => add(cli, "lost item").catch(() => refuse(cli))],
+  ["the start of a concurrent write", (cli) => Promise.all([refuse(cli), add(cli, "tea")])],
+])("a refusal after %s ends with 4", async (_step, action) => {
+  const ended = await runAction(action, { lostItem: "lost item" });
+  expect(ended.exitCode).toBe(4);
+  expect(errorOf(ended)).toMatchObject({ code: "SOLD_OUT", outcome: "unknown" });
+  expect(ended.stderr).toContain(WARNING);
+  expect(ended.stderr).not.toContain("Nothing was changed");
+});
+
+test.each([noLeader, new UsageError("too late", "Check first."), new TypeError("a defect")])(
+  "$name after a write ends with 4, and is not retryable",
+  async (thrown) => {
+    const ended = await runAction((cli) => add(cli, "tea").then(() => Promise.reject(thrown)));
+    expect(ended).toMatchObject({ exitCode: 4, stderr: expect.stringContaining(WARNING) });
+    expect(ended.stdout).not.toContain('"retryable":true');
+  },
+);
+
+test("an unknown outcome of the only write has no warning about earlier steps", async () => {
+  const ended = await runAction((cli) => add(cli, "lost item"), { lostItem: "lost item" });
+  expect(ended.exitCode).toBe(4);
+  expect(ended.stderr).not.toContain(WARNING);
+});
+
+test.each(["members add n4 --wait", "members replace n2 n4"])(
+  "%s ends with 4 if the leader is lost after the addition",
+  async (line) => {
+    const { service: node, nodes } = oneNode();
+    const fetch = async (url: string, init: RequestInit): Promise<Response> => {
+      const response = await node.handle(new Request(url, init));
+      if (init.method === "POST") node.failure = noLeader;
+      return response;
+    };
+    const argv = `${line} --peer h:1 --http h:2 --timeout-ms 300 -o json`.split(" ");
+    const ended = await run(argv, nodes, { fetch });
+    expect(errorOf(ended)).toMatchObject({ outcome: "unknown", retryable: false });
+    expect(ended.exitCode).toBe(4);
+  },
+);
+
+test("token create ends with 4 if it has added the hash, but cannot save the token", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "quorate-token-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const config = join(directory, "config.json");
+  writeFileSync(config, "{}");
+  const files = ["--config", config, "--save", join(directory, "missing", "token")];
+  const ended = await run(["token", "create", "a", "--role", "read", ...files], {});
+  expect(ended).toMatchObject({ exitCode: 4, stderr: expect.stringContaining(WARNING) });
+});
