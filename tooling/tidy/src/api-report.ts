@@ -1,4 +1,5 @@
 // Describes the public interface of a package, so that a change of it shows in a review.
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Plugin, rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
@@ -30,6 +31,10 @@ export async function apiReport({ folder, manifest }: WorkspacePackage): Promise
   for (const [entry, target] of Object.entries(manifest.exports ?? {})) {
     const isPublished = typeof target === "object" && "types" in target;
     if (!isPublished || entry.endsWith("/internal")) continue;
+    // Without the declarations of its dependencies, the inferred types of a package become `any`.
+    if (!existsSync(join(root, folder, target["types"] ?? ""))) {
+      throw new Error(`${folder} is not built. Run pnpm build first.`);
+    }
     const bundle = await bundleDeclarations(join(root, folder), target["quorate-source"] ?? "");
     sections.push(`## \`${join(manifest.name, entry)}\``);
     sections.push(`\`\`\`ts\n${normalize(bundle)}\n\`\`\``);
