@@ -76,7 +76,7 @@ test("a refusal is a problem with the code and the facts of the command", async 
   const reply = await send("POST", "/v1/call/counters/add", { name: "hits", by: -1 });
   expect(reply).toMatchObject({
     status: 422,
-    json: { code: "NEGATIVE", name: "hits", outcome: "none" },
+    json: { code: "NEGATIVE", name: "hits", outcome: "none", hint: "Nothing was changed." },
   });
 });
 

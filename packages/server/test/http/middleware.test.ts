@@ -1,7 +1,10 @@
 // An application's Hono app and middleware inside the service: their order, roles and errors.
 
+import { once } from "node:events";
 import { createRequire } from "node:module";
+import { contentType, encodeRequest, encodeStreamRequest } from "@quorate/client/internal";
 import { QuorateError } from "@quorate/contracts";
+import { encodeCall } from "@quorate/state/internal";
 import { Hono, type MiddlewareHandler } from "hono";
 import { setCookie } from "hono/cookie";
 import { cors } from "hono/cors";
@@ -27,6 +30,7 @@ import {
   type ServiceEnv,
   validateHeaders,
   validateJson,
+  validateQuery,
 } from "../../src/http/index.ts";
 import { type AuditRecord, hashToken, serve, type ServeOptions } from "../../src/index.ts";
 import { call } from "../support/callers.ts";
@@ -51,10 +55,12 @@ const tokens = (["read", "write", "admin"] as const).map((role) => ({
   hash: hashToken(role),
 }));
 
+type Init = Pick<RequestInit, "body" | "signal"> & { readonly headers?: object };
+
 async function start(options: ServeOptions) {
   const service = await serve(await singleMember(), { http: 0, access: { tokens }, ...options });
   onTestFinished(() => service.close());
-  return (token: string, line: string, init: { headers?: object; body?: string } = {}) => {
+  return (token: string, line: string, init: Init = {}) => {
     const [method = "", path = ""] = line.split(" ");
     const headers = { authorization: `Bearer ${token}`, ...init.headers };
     return fetch(`${service.url}${path}`, { ...init, method, headers });
@@ -242,11 +248,16 @@ test("the validators of a route check its requests and describe it in the OpenAP
 });
 
 test.each([
-  ["one schema for the whole object", v.object({ item: v.string() })],
-  ["a field that is not a schema", { item: v.string }],
-])("a validator rejects %s, and shows the right form", (_mistake, fields) => {
-  const error = { code: "QUORATE_ARGUMENT_INVALID", hint: expect.stringContaining("not v.object") };
+  ["one schema for the whole object", v.object({ item: v.string() }), "schemas by name"],
+  ["a field that is not a schema", { item: v.string }, "a Standard Schema"],
+])("a validator rejects %s, and shows the right form", (_mistake, fields, expected) => {
+  const error = {
+    code: "QUORATE_ARGUMENT_INVALID",
+    message: expect.stringContaining(expected),
+    hint: expect.stringContaining("not v.object"),
+  };
   expect(() => validateJson(fields as never)).toThrow(expect.objectContaining(error));
+  expect(() => validateQuery(fields as never)).toThrow(expect.objectContaining(error));
   expect(() => validateHeaders(fields as never)).toThrow(expect.objectContaining(error));
 });
 
@@ -303,27 +314,85 @@ test.each([
   expect(problem).toMatchObject({ status, outcome: "unknown", retryable: false });
 });
 
-test.each([
-  ["routes", "/v1/watch/counters/all"],
-  ["routes", "/v1/cluster/snapshot"],
-  ["beforeAuthentication", "/v1/watch/counters/all"],
-])("if a middleware in %s discards the stream of %s, its place is free again", async (at, path) => {
-  const discard: MiddlewareHandler = async (c, next) => {
-    await next();
-    if (c.req.query("discard") !== undefined) throw new HTTPException(418);
-  };
-  const ask = await start({
+test("the problem of a client beyond its rate limit has the facts of the cluster", async () => {
+  const ask = await start({ access: { tokens, limits: { bytesPerSecond: 1 } } });
+  await (await ask("read", "GET /v1/status")).text();
+  const problem = await (await ask("read", "GET /v1/status")).json();
+  expect(problem).toMatchObject({ status: 429, node: "a" });
+});
+
+describe("a stream that a middleware discards frees its place", () => {
+  const watchPath = "/v1/watch/counters/all";
+  const oneOfEach: ServeOptions = {
     http: { host: "127.0.0.1", port: 0, limits: { maxWatches: 1, maxSnapshots: 1 } },
     access: { tokens, limits: { maxWatches: 1 } },
-    ...(at === "routes"
-      ? { routes: new Hono().use(discard) }
-      : { beforeAuthentication: [discard] }),
+  };
+  const discard: MiddlewareHandler = async (c, next) => {
+    await next();
+    if (c.req.query("discard") !== undefined && c.res.ok) throw new HTTPException(418);
+  };
+  const expectPlace = (ask: Awaited<ReturnType<typeof start>>, path: string) =>
+    vi.waitFor(async () => {
+      const response = await ask("admin", `GET ${path}`);
+      await response.body?.cancel();
+      expect(response.status).toBe(200);
+    });
+
+  test.each([watchPath, "/v1/changes/counters/counters", "/v1/cluster/snapshot"])(
+    "at %s",
+    async (path) => {
+      const ask = await start({ ...oneOfEach, routes: new Hono().use(discard) });
+      expect((await ask("admin", `GET ${path}?discard`)).status).toBe(418);
+      await expectPlace(ask, path);
+    },
+  );
+
+  test("if the middleware runs before authentication", async () => {
+    const ask = await start({ ...oneOfEach, beforeAuthentication: [discard] });
+    expect((await ask("admin", `GET ${watchPath}?discard`)).status).toBe(418);
+    await expectPlace(ask, watchPath);
   });
-  expect((await ask("admin", `GET ${path}?discard`)).status).toBe(418);
-  await vi.waitFor(async () => {
-    const response = await ask("admin", `GET ${path}`);
-    await response.body?.cancel();
-    expect(response.status).toBe(200);
+
+  test("among the 64 readers of /v1/events", async () => {
+    const ask = await start({ routes: new Hono().use(discard) });
+    for (let count = 0; count < 64; count += 1) await ask("admin", "GET /v1/events?discard");
+    await expectPlace(ask, "/v1/events");
+  });
+
+  test("in the protocol of @quorate/client", async () => {
+    const ask = await start({ ...oneOfEach, routes: new Hono().use(discard) });
+    const query = encodeCall({ path: "counters.all", input: undefined });
+    const watch = encodeRequest({ type: "watch", call: query, minIndex: 0 });
+    const started = [{ id: 1, digest: undefined, content: watch.content }];
+    const { kind, content } = encodeStreamRequest({
+      type: "open",
+      streamId: "s",
+      replacedId: undefined,
+      ended: [],
+      started,
+    });
+    const init = {
+      headers: { "content-type": contentType },
+      body: Uint8Array.of(kind, ...content),
+    };
+    expect((await ask("admin", "POST /v1/client?discard", init)).status).toBe(418);
+    await expectPlace(ask, watchPath);
+  });
+
+  test("if the client has left before the stream was opened", async () => {
+    const leaving = new AbortController();
+    const opened = Promise.withResolvers<void>();
+    const routes = new Hono<ServiceEnv>().use(discard, async (c, next) => {
+      if (leaving.signal.aborted || c.env.outgoing === undefined) return next();
+      leaving.abort();
+      await once(c.env.outgoing, "close");
+      await next();
+      opened.resolve();
+    });
+    const ask = await start({ ...oneOfEach, routes });
+    await ask("admin", `GET ${watchPath}?discard`, { signal: leaving.signal }).catch(() => {});
+    await opened.promise;
+    await expectPlace(ask, watchPath);
   });
 });
 
