@@ -90,6 +90,19 @@ test.each([
   expect(await (await post()).json()).toMatchObject(expected);
 });
 
+test.each([
+  ["a write", write, 504],
+  ["no write", ignore, 307],
+])("a lost leadership after %s has the right status", async (_kind, work, status) => {
+  const details = { leaderId: "b" };
+  const error = new QuorateError({ code: "QUORATE_NOT_LEADER", message: "b leads.", details });
+  const { node, post } = await start({
+    routes: new Hono().post("/own", failingAfter(work, error)),
+  });
+  vi.spyOn(node.addresses, "of").mockReturnValue({ http: "http://b.test" });
+  expect((await post()).status).toBe(status);
+});
+
 test("a node that does not lead refuses parallel calls with the outcome none", async () => {
   const node = await startNode({
     cluster: "counting",
@@ -151,6 +164,17 @@ describe("a middleware that writes after the route has failed", () => {
     expect(await response.json()).toMatchObject({ ...unknown, code: "QUORATE_BUSY" });
     expect(response.headers.has("retry-after")).toBe(false);
     expect(response.headers.has("x-request-id")).toBe(true);
+  });
+
+  test("may write after it has sent its own response", async () => {
+    const answered = Promise.withResolvers<Context>();
+    const { post } = await startWith(async (c, next) => {
+      await next();
+      c.res = c.json("accepted", 202);
+      answered.resolve(c);
+    });
+    expect((await post()).status).toBe(202);
+    expect(await write(await answered.promise)).toBe(1);
   });
 
   test("may send its own response", async () => {

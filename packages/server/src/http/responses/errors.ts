@@ -5,6 +5,7 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
 import { findScope } from "../context.ts";
+import { lazyStateOf } from "../listener/lazy-response.ts";
 import { refusesRedirect } from "../requests/parameters.ts";
 import type { Service } from "../service.ts";
 import { replaceResponse } from "./answers.ts";
@@ -38,17 +39,13 @@ export function errorResponse(c: Context, service: Service, error: unknown): Res
  */
 export function settleOutcome(c: Context, service: Service): void {
   const scope = findScope(c);
-  if (scope?.errorWithoutEffect === undefined) return;
+  if (scope?.errorWithoutEffect === undefined || !isErrorResponse(c)) return;
   if (!scope.writes.mayHaveEffect) {
     scope.writes.close();
     return;
   }
-  const { status, headers } = c.res;
-  const isProblem = headers.get("content-type") === problemHeaders["content-type"];
-  // A middleware may have replaced the response to the error with its own.
-  if (!isProblem && !impliesNoEffect(c, status)) return;
   // Hono copies the headers of `c.res` to the new problem. Only those of middleware may remain.
-  const kept = [...headers].filter(([name]) => !errorHeader.test(name));
+  const kept = [...c.res.headers].filter(([name]) => !errorHeader.test(name));
   replaceResponse(c, new Response(null, { headers: kept }));
   replaceResponse(c, problemResponse(c, service, scope.errorWithoutEffect));
 }
@@ -63,6 +60,15 @@ export function methodProblem(c: Context, service: Service, allowed: readonly st
   const message = `${c.req.method} is not allowed here; allowed: ${allow}.`;
   const error = requestError("QUORATE_METHOD_NOT_ALLOWED", message);
   return problemResponse(c, service, error, { headers: { allow } });
+}
+
+/** Returns false if a middleware has replaced the response to an error with its own response. */
+function isErrorResponse(c: Context): boolean {
+  // Reading a lazy response would construct a real one for every redirect and every 404.
+  const parts = lazyStateOf(c.res)?.parts;
+  const status = parts?.status ?? c.res.status;
+  const contentType = parts?.headers["content-type"] ?? c.res.headers.get("content-type");
+  return contentType === problemHeaders["content-type"] || impliesNoEffect(c, status);
 }
 
 function exceptionResponse(c: Context, exception: HTTPException): Response {
