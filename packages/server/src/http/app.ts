@@ -3,9 +3,7 @@
 
 import { clientPath } from "@quorate/client/internal";
 import { Hono, type MiddlewareHandler } from "hono";
-import type { HonoBase } from "hono/hono-base";
 import { methodNotAllowed } from "hono/method-not-allowed";
-import { TrieRouter } from "hono/router/trie-router";
 import { getPath } from "hono/utils/url";
 import { AccessControl } from "../access/access-control.ts";
 import type { ServiceEnv } from "./context.ts";
@@ -14,6 +12,7 @@ import { clientCors } from "./middleware/cors.ts";
 import { finishResponse } from "./middleware/finish-response.ts";
 import type { HostRules } from "./middleware/other-sites.ts";
 import { defaultHttpLimits, type HttpLimits } from "./listener/limits.ts";
+import { mountable } from "./mountable.ts";
 import { type ListedRoute, listRoutes, type Routes } from "./route-list.ts";
 import { errorResponse, methodProblem, routeProblem } from "./responses/errors.ts";
 import { callRoutes } from "./routes/calls.ts";
@@ -85,7 +84,7 @@ export function createHttpApp(service: Service, options: HttpOptions = {}): Http
   for (const middleware of options.beforeAuthentication ?? []) app.use(middleware);
   app.use(clientPath, clientCors(service, { ...siteRules, isOpen: access.isOpen }));
   app.use(admission(service, { access, siteRules, routes, publicApp }));
-  app.route("/", asOwnApp(ownRoutes));
+  app.route("/", mountable(ownRoutes));
   for (const group of builtInRoutes) app.route("/", group);
   // It comes last, so it runs only for requests that no route has answered.
   app.use(
@@ -112,21 +111,4 @@ function routedPath(request: Request): string {
   const path = getPath(request);
   if (!/[:*]/.test(path)) return path;
   return path.replaceAll("/:", "/%3A").replaceAll("*", "%2A");
-}
-
-/**
- * Returns an app of our copy of Hono with the same routes, and with the same `onError` if any.
- *
- * `route` wraps the handlers of an app in its `onError`, unless that is Hono's default. But it
- * recognises only the default of its own copy of Hono. The default of another copy would turn every
- * redirect to the leader into a plain 500. So the copy that created the app does the wrapping.
- */
-function asOwnApp(routes: Routes): Hono {
-  // `basePath` returns a plain HonoBase, even for a subclass with another constructor.
-  const TheirHono = routes.basePath("/").constructor as typeof HonoBase;
-  const wrapped = new TheirHono({ router: new TrieRouter() });
-  wrapped.route("/", routes as Hono); // `route` accepts any type arguments
-  const app = new Hono();
-  app.routes = wrapped.routes;
-  return app;
 }

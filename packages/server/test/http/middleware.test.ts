@@ -273,6 +273,20 @@ test("an onError changes no role", async () => {
   expect((await ask("read", "POST /search")).status).toBe(200);
 });
 
+test("an early release of Hono, whose wrappers hide their handlers, changes no role", async () => {
+  class EarlyHono extends Hono {}
+  Object.assign(EarlyHono.prototype, {
+    basePath: () => new EarlyHono(),
+    route(this: Hono, _path: string, { routes }: Hono) {
+      for (const { method, path, handler } of routes) {
+        this.on(method, path, (c, next) => handler(c, next));
+      }
+    },
+  });
+  const ask = await start({ routes: new EarlyHono().all("/v1/read/*", (c) => c.text("own")) });
+  expect((await ask("read", "POST /v1/read/own/route")).status).toBe(403);
+});
+
 test.each([":name", "*", "a\nb", "%3Aname"])("%j is an ordinary name", async (name) => {
   let passCount = 0;
   const count: MiddlewareHandler = (_c, next) => {
