@@ -214,7 +214,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
    *
    * Waits for a leader that has the steps: without limit, or `timeoutMs` for each slice. Rejects
    * with `QUORATE_MIGRATION_BLOCKED` unless all members report that they have a `breaking` step,
-   * and otherwise like `call`. The slices before an error stay in effect.
+   * and otherwise like `call`. The slices before an error stay in effect, so its `outcome` is
+   * then `"unknown"`. Call it again to continue.
    */
   async migrate(options: CallOptions = {}): Promise<void> {
     checkArgument(optionsOf.call, "options", options);

@@ -31,6 +31,29 @@ const MAX_ATTEMPTS = 3;
 
 /** See `StateNode.migrate`. */
 export async function migrate(migrator: Migrator, options: CallOptions): Promise<void> {
+  // An error describes only the last slice. If its outcome "none" reached an operator after earlier
+  // slices, they might roll back to a release that cannot read the migrated records.
+  let mayHaveEffect = false;
+  const call: Migrator["call"] = async (slice, bounds) => {
+    try {
+      const answer = await migrator.call(slice, bounds);
+      mayHaveEffect = true;
+      return answer;
+    } catch (error) {
+      if (isQuorateError(error) && error.outcome === "unknown") mayHaveEffect = true;
+      throw error;
+    }
+  };
+  try {
+    await runSteps({ ...migrator, call }, options);
+  } catch (error) {
+    if (!mayHaveEffect || !isQuorateError(error)) throw error;
+    const { code, message, hint, retryable, details, cause } = error;
+    throw new QuorateError({ code, message, hint, retryable, outcome: "unknown", details, cause });
+  }
+}
+
+async function runSteps(migrator: Migrator, options: CallOptions): Promise<void> {
   const { machine } = migrator.member;
   if (machine.outdated !== undefined) throw machine.outdated;
   for (const step of machine.tables.migrations.steps) {

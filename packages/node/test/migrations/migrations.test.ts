@@ -108,6 +108,21 @@ test("a breaking step names the members that lack it or are silent, learners too
   expect(await hitsAt("a")).toBe(2);
 });
 
+test("the outcome of an error covers the steps that ran before it", async () => {
+  const mixed: Release = defineState({
+    ...counters,
+    migrations: { double, increase: { ...increase, breaking: true } },
+  });
+  await start(mixed, mixed, counters);
+  await lead("a");
+  const migrate = () => cluster.settle(cluster.node("a").migrate());
+  const blocked = { code: "QUORATE_MIGRATION_BLOCKED", details: { lacking: ["c"] } };
+
+  await expect(migrate()).rejects.toMatchObject({ ...blocked, outcome: "unknown" });
+  expect(await hitsAt("a")).toBe(2);
+  await expect(migrate()).rejects.toMatchObject({ ...blocked, outcome: "none" });
+});
+
 test("a member without a begun breaking step replicates and votes, but serves nothing", async () => {
   await start(breaking, breaking, breaking);
   await cluster.settle(cluster.node("a").migrate());
