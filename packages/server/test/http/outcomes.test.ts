@@ -121,6 +121,7 @@ test("a node that does not lead refuses parallel calls with the outcome none", a
 
 test.each([
   ["QUORATE_RATE_LIMITED", retryable("QUORATE_RATE_LIMITED")],
+  ["an HTTPException with 308", new HTTPException(308)],
   ["an HTTPException with 408", new HTTPException(408)],
   ["an HTTPException with 503", new HTTPException(503)],
 ])("%s after a write does not invite a repetition", async (_kind, error) => {

@@ -26,7 +26,7 @@ export const problemHeaders = {
 } as const;
 
 /** Browsers, proxies and HTTP libraries repeat a request after these statuses. */
-const repeatedStatuses: ReadonlySet<number> = new Set([307, 408, 421, 429, 503]);
+const repeatedStatuses: ReadonlySet<number> = new Set([307, 308, 408, 421, 429, 503]);
 
 /** Returns the problem for any error. An error without a code is reported as a defect. */
 export function problemResponse(
