@@ -36,6 +36,7 @@ export async function runCli<S extends State>(options: CliOptions<S>): Promise<n
     isTerminal: process.stdout.isTTY,
     process: lockProcess,
     readerLeft: watchOutput(),
+    onCrash,
     startNode: (file, flags) => {
       isNode = true;
       return startNode(options, file, flags);
@@ -68,6 +69,17 @@ async function startNode<S extends State>(
   const { runNode } = await import("./service/run-node.ts");
   const name = new ProgramName(options.name, process.env);
   return runNode(options, loadConfig(file, flags, name.variables), name);
+}
+
+/** Node still prints the exception and ends the process. Only the exit code changes. */
+function onCrash(replaceExitCode: (exitCode: number) => number): void {
+  process.once("uncaughtExceptionMonitor", () => {
+    // If the program handles the exception, the process does not crash.
+    if (process.listenerCount("uncaughtException") > 0) return;
+    process.once("exit", (exitCode) => {
+      process.exitCode = replaceExitCode(exitCode);
+    });
+  });
 }
 
 /** Returns a signal that is aborted when the reader of stdout, such as `head`, has closed it. */

@@ -26,6 +26,8 @@ export type CliIo = {
   readonly process?: OwnProcess | undefined;
   /** Default: the global `fetch`. */
   readonly fetch?: FetchFunction;
+  /** Registers a function that replaces the exit code if an uncaught exception ends the process. */
+  readonly onCrash?: (replaceExitCode: (exitCode: number) => number) => void;
   /** Runs a node until it stops. Resolves with the exit code. */
   startNode(file: string | undefined, flags: Readonly<Record<string, unknown>>): Promise<number>;
 };
@@ -68,6 +70,8 @@ export class Cli {
   /** True if a node has closed a plain connection, as a port with TLS does. */
   mayNeedTls = false;
   #fetch: FetchFunction | undefined;
+  readonly #changesInFlight = new Set<Promise<unknown>>();
+  #refusesChanges = false;
 
   constructor(name: string, io: CliIo) {
     this.program = new Command(name);
@@ -115,8 +119,27 @@ export class Cli {
   /**
    * Makes a change that is not safe to repeat. If the command fails from now on, its outcome is
    * unknown, unless `makeChange` has rejected with the outcome "none".
+   *
+   * Rejects with `QUORATE_ABORTED` after `endChanges`.
    */
   async change<Result>(makeChange: () => Promise<Result>): Promise<Result> {
+    if (this.#refusesChanges) throw tooLate();
+    const changing = this.#count(makeChange);
+    this.#changesInFlight.add(changing);
+    try {
+      return await changing;
+    } finally {
+      this.#changesInFlight.delete(changing);
+    }
+  }
+
+  /** Refuses later changes, and waits for those in flight. Then `possibleChanges` is final. */
+  async endChanges(): Promise<void> {
+    this.#refusesChanges = true;
+    await Promise.allSettled(this.#changesInFlight);
+  }
+
+  async #count<Result>(makeChange: () => Promise<Result>): Promise<Result> {
     this.possibleChanges += 1;
     try {
       return await makeChange();
@@ -156,4 +179,13 @@ export function baseOf(endpoint: string): string {
     throw new UsageError(`${endpoint} is not an HTTP address`, hint);
   }
   return url.origin + url.pathname.replace(/\/+$/, "");
+}
+
+function tooLate(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_ABORTED",
+    message: "the write was not started, because its command has already failed",
+    hint: "Await every write before the action ends.",
+    outcome: "none",
+  });
 }

@@ -50,9 +50,20 @@ export function createCommandContext<S extends State>(
   /** Undefined unless the running command has the option `--idempotency-key`. */
   let keyFlags: { readonly idempotencyKey?: string } | undefined;
   let hasCalledWrite = false;
+  const readers: StateClient<S>[] = [];
+  // Otherwise a command could write to a restored cluster what it has read from the old cluster.
+  const adoptClusterOfReaders = (): void => {
+    for (const reader of readers) cli.clusterId ??= reader.clusterId;
+  };
   return {
     program: cli.program,
-    connect: () => connectClient<S>(cli),
+    connect() {
+      adoptClusterOfReaders();
+      const reader = connectClient<S>(cli);
+      // Once the cluster is known, every new client requires it.
+      if (cli.clusterId === undefined) readers.push(reader);
+      return reader;
+    },
     async write<Answer>(makeCall: (call: PlannedCalls<S>) => PlannedCall<Answer>) {
       const plan = planCall(state, makeCall);
       const hasKeyOption = keyFlags !== undefined;
@@ -60,6 +71,7 @@ export function createCommandContext<S extends State>(
       // key of one write, and a repetition with that key would apply the other write twice.
       if (hasKeyOption && hasCalledWrite) throw secondWrite();
       hasCalledWrite = true;
+      adoptClusterOfReaders();
       const idempotencyKey = keyFlags?.idempotencyKey ?? crypto.randomUUID();
       const result = await sendCall(cli, plan, { idempotencyKey, hasKeyOption, describeRefusal });
       return result as WriteResult<Answer>; // the answer has the type of its command

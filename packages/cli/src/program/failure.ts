@@ -3,7 +3,7 @@
 // The outcome of an error covers only the step that has failed, but a script repeats the whole
 // command. So the reported outcome is unknown if any step may have taken effect: see `Cli.change`.
 
-import { codeOf, type QuorateError } from "@quorate/contracts";
+import { codeOf, QuorateError } from "@quorate/contracts";
 import { CommanderError } from "commander";
 import { TLS_HINT } from "../cluster/http.ts";
 import { describeLastResponder } from "../cluster/requests.ts";
@@ -17,8 +17,15 @@ const EARLIER_STEP_WARNING =
 export async function reportFailure(cli: Cli, error: unknown): Promise<number> {
   // Commander also throws after it has printed the help or the version.
   if (error instanceof CommanderError && error.exitCode === 0) return exitCodes.ok;
+  // Other branches of a `Promise.all` still run. Their writes would falsify the reported outcome.
+  await cli.endChanges();
   const exitCode = await printError(cli, error);
   if (hasEarlierChange(cli, error)) cli.io.stderr(`  ${EARLIER_STEP_WARNING}\n`);
+  return exitCodeOfFailure(cli, exitCode);
+}
+
+/** Returns 4 if the failed command may have made a change, and `exitCode` otherwise. */
+export function exitCodeOfFailure(cli: Cli, exitCode: number): number {
   // For the command `lock`, the exit code 4 means that its program has not started.
   if (cli.hasHeldLock) return exitCode;
   // An unknown outcome matters more to a script than the cause of the failure.
@@ -39,10 +46,17 @@ async function printError(cli: Cli, error: unknown): Promise<number> {
     cli.io.stderr(`error: ${trace ?? String(error)}\n`);
     return exitCodes.failure;
   }
-  const hint = cli.programName.translate(hintOf(cli, code, error));
-  if (cli.isJson) await printJson(cli, error, { code, hint });
+  // The errors of other libraries may have a `hint` and `details` too, but of any type.
+  const facts = isOurError(error) ? error : { message: error.message };
+  const hint = cli.programName.translate(hintOf(cli, code, facts));
+  if (cli.isJson) await printJson(cli, facts, { code, hint });
   printText(cli, { message: `${code}: ${error.message}`, hint });
   return describeCode(code).exitCode;
+}
+
+/** Also accepts an error from another copy of `@quorate/contracts`, where `instanceof` fails. */
+function isOurError(error: Error): error is QuorateError {
+  return error instanceof QuorateError || error.name === "QuorateError";
 }
 
 /** An error of the operating system has a code, but none of the other fields of `QuorateError`. */

@@ -20,7 +20,7 @@ import { addTlsCommands } from "../commands/tls.ts";
 import { addTokenCommands } from "../commands/token.ts";
 import { Cli, type CliIo } from "./cli.ts";
 import { createCommandContext } from "./command-context.ts";
-import { reportFailure } from "./failure.ts";
+import { exitCodeOfFailure, reportFailure } from "./failure.ts";
 import { addClusterOptions } from "./options.ts";
 
 /**
@@ -33,6 +33,7 @@ export async function runCommand<S extends State>(
   options: CliOptions<S>,
 ): Promise<number> {
   const cli = new Cli(options.name, io);
+  io.onCrash?.((exitCode) => exitCodeOfFailure(cli, exitCode));
   const translate = (text: string): string => cli.programName.translate(text);
   // A subcommand copies these settings when it is created, so they come first.
   cli.program.exitOverride().configureOutput({

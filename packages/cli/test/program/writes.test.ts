@@ -4,6 +4,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { defineState, refusal, table } from "@quorate/state";
 import { afterAll, expect, onTestFinished, test } from "vitest";
@@ -29,16 +30,21 @@ const sales = defineState({
 type Context = CommandContext<{ sales: typeof sales }>;
 
 const shop = { name: "shop", version: "1.0.0", state: { sales } };
-const service = await startService(shop, {
-  cluster: "test",
-  id: "n1",
-  members: { n1: { http: "http://n1.test" } },
-  storage: memoryLogStorage(),
-  transport: memoryNetwork().transport("n1"),
-  http: { hosts: ["n1.test"] },
-});
-await service.node.ready();
+const service = await startShop();
 afterAll(() => service.close());
+
+async function startShop() {
+  const started = await startService(shop, {
+    cluster: "test",
+    id: "n1",
+    members: { n1: { http: "http://n1.test" } },
+    storage: memoryLogStorage(),
+    transport: memoryNetwork().transport("n1"),
+    http: { hosts: ["n1.test"] },
+  });
+  await started.node.ready();
+  return started;
+}
 
 const WARNING = "An earlier step of this command may have taken effect.";
 
@@ -52,18 +58,23 @@ type RunOptions = {
   readonly flags?: readonly string[];
   /** The node executes the calls with this item, but their responses are lost. */
   readonly lostItem?: string;
+  /** The calls with this item arrive 50 ms late. */
+  readonly slowItem?: string;
+  /** Returns the node that receives the next request. */
+  readonly nodeOf?: () => typeof service;
 };
 
 /** Runs `action` as a command of the shop. */
 function runAction(action: (cli: Context) => Promise<unknown>, options: RunOptions = {}) {
-  const { hasKeyOption = false, flags = [], lostItem } = options;
+  const { hasKeyOption = false, flags = [], lostItem, slowItem, nodeOf = () => service } = options;
   const commands = (cli: Context): void => {
     const command = cli.program.command("act").action(async () => void (await action(cli)));
     if (hasKeyOption) cli.addIdempotencyKey(command);
   };
   const handle = async (request: Request): Promise<Response> => {
     const body = await request.clone().text();
-    const response = await service.handle(request);
+    if (slowItem !== undefined && body.includes(slowItem)) await pause(50);
+    const response = await nodeOf().handle(request);
     const isLost = lostItem !== undefined && body.includes(lostItem);
     return isLost ? new Response("<html>") : response;
   };
@@ -180,4 +191,58 @@ test("token create ends with 4 if it has added the hash, but cannot save the tok
   const files = ["--config", config, "--save", join(directory, "missing", "token")];
   const ended = await run(["token", "create", "a", "--role", "read", ...files], {});
   expect(ended).toMatchObject({ exitCode: 4, stderr: expect.stringContaining(WARNING) });
+});
+
+test("a write that would begin after the command has failed is refused", async () => {
+  const reported = Promise.withResolvers<void>();
+  let late: Promise<unknown> | undefined;
+  const ended = await runAction((cli) => {
+    late = reported.promise.then(() => add(cli, "late"));
+    return Promise.all([late, refuse(cli)]);
+  });
+  expect(errorOf(ended)).toMatchObject({ code: "SOLD_OUT", outcome: "none" });
+  reported.resolve();
+  await expect(late).rejects.toMatchObject({ code: "QUORATE_ABORTED" });
+  expect(await service.node.read.sales.get("late")).toBe(0);
+});
+
+test("concurrent writes that all fail without an effect have the outcome none", async () => {
+  const ended = await runAction(
+    (cli) => Promise.all([refuse(cli), cli.write((call) => call.sales.refuse("slow item"))]),
+    { slowItem: "slow item" },
+  );
+  expect(errorOf(ended)).toMatchObject({ code: "SOLD_OUT", outcome: "none" });
+  expect(ended.exitCode).toBe(1);
+});
+
+test.each([{ details: null }, { details: "a text" }, { hint: 7 }, { details: { id: 1n } }])(
+  "the error of another library with %o after a write ends with 4",
+  async (fields) => {
+    const thrown = Object.assign(new Error("duplicate key"), { code: "23505", ...fields });
+    const ended = await runAction((cli) => add(cli, "tea").then(() => Promise.reject(thrown)));
+    expect(errorOf(ended)).toMatchObject({ code: "23505", outcome: "unknown" });
+    expect(ended.exitCode).toBe(4);
+  },
+);
+
+test("an input that cannot be encoded has the outcome none", async () => {
+  const ended = await runAction((cli) => add(cli, (() => {}) as never));
+  expect(errorOf(ended)).toMatchObject({ outcome: "none" });
+});
+
+test("a write does not reach another cluster than the earlier query of its command", async () => {
+  await using other = await startShop();
+  let target = service;
+  const ended = await runAction(
+    async (cli) => {
+      await using client = cli.connect();
+      await client.read.sales.get("moved");
+      target = other;
+      await add(cli, "moved");
+    },
+    { nodeOf: () => target },
+  );
+  expect(await other.node.read.sales.get("moved")).toBe(0);
+  expect(errorOf(ended)).toMatchObject({ code: "QUORATE_CLUSTER_CHANGED", outcome: "none" });
+  expect(ended.exitCode).toBe(5);
 });
