@@ -3,6 +3,7 @@
 import { once } from "node:events";
 import { connect as connectSocket } from "node:net";
 import { connect } from "@quorate/client";
+import { contentType } from "@quorate/client/internal";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
@@ -216,6 +217,43 @@ test.each([
   // The client repeats the call in its session, and receives the first answer.
   expect(await client.call.counters.add(hit)).toBe(1);
   expect(hasFailed).toBe(true);
+});
+
+test.each([
+  ["another content type", "text/plain"],
+  ["an invalid body", contentType],
+])("/v1/client reports an unknown outcome for %s after a write", async (_kind, type) => {
+  const routes = new Hono().use(async (c, next) => {
+    await write(c);
+    await next();
+  });
+  const { url } = await start({ routes });
+  const headers = { "content-type": type };
+  const response = await fetch(`${url}/v1/client`, { method: "POST", headers });
+  expect(await response.json()).toMatchObject(unknown);
+});
+
+test.each([
+  ["QUORATE_BUSY", "retry-after"],
+  ["QUORATE_NOT_LEADER", "location"],
+  ["QUORATE_NOT_LEADER", "raft-leader"],
+])("an error after %s does not keep its header %s", async (code, header) => {
+  const first = new QuorateError<string>({
+    code,
+    message: "",
+    hint: "",
+    details: { leaderId: "b" },
+  });
+  const second = new QuorateError({ code: "QUORATE_CLOSED", message: "", outcome: "unknown" });
+  const { node, post } = await start({
+    beforeAuthentication: [requestId()],
+    routes: failingAfterRoute(second).post("/own", failingAfter(ignore, first)),
+  });
+  vi.spyOn(node.addresses, "of").mockReturnValue({ http: "http://b.test" });
+  const response = await post();
+  expect(await response.json()).toMatchObject({ status: 504, outcome: "unknown" });
+  expect(response.headers.get(header)).toBeNull();
+  expect(response.headers.has("x-request-id")).toBe(true);
 });
 
 describe("a request whose body turns out to be invalid HTTP", () => {

@@ -1,5 +1,8 @@
 // Problems for requests that are refused before authentication, or before they reach the Hono app.
 // They have no facts about the cluster: `leader`, `term` and `node` are null.
+//
+// These problems do not pass `settleOutcome`. A route throws `requestError` instead, because a
+// middleware may already have written.
 
 import type { ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";

@@ -24,6 +24,7 @@ const errorHeader = /^(?:location|raft-leader|retry-after|content-(?:type|length
 
 /** Returns the response for any value that a handler or a middleware has thrown. */
 export function errorResponse(c: Context, service: Service, error: unknown): Response {
+  if (c.finalized) discardResponse(c);
   if (isHttpException(error)) return exceptionResponse(c, error);
   // After a write, a redirect would make the client repeat that write.
   const mayRedirect = findScope(c)?.writes.mayHaveEffect === false;
@@ -44,10 +45,7 @@ export function settleOutcome(c: Context, service: Service): void {
     scope.writes.close();
     return;
   }
-  // Hono copies the headers of `c.res` to the new problem. Only those of middleware may remain.
-  const kept = [...c.res.headers].filter(([name]) => !errorHeader.test(name));
-  replaceResponse(c, new Response(null, { headers: kept }));
-  replaceResponse(c, problemResponse(c, service, scope.errorWithoutEffect));
+  replaceResponse(c, errorResponse(c, service, scope.errorWithoutEffect));
 }
 
 export function routeProblem(c: Context, service: Service): Response {
@@ -60,6 +58,15 @@ export function methodProblem(c: Context, service: Service, allowed: readonly st
   const message = `${c.req.method} is not allowed here; allowed: ${allow}.`;
   const error = requestError("QUORATE_METHOD_NOT_ALLOWED", message);
   return problemResponse(c, service, error, { headers: { allow } });
+}
+
+/**
+ * Removes the response that an error replaces, except for the headers of middleware. Hono copies
+ * the headers of `c.res` to the next response, where an old `Retry-After` would invite a retry.
+ */
+function discardResponse(c: Context): void {
+  const kept = [...c.res.headers].filter(([name]) => !errorHeader.test(name));
+  replaceResponse(c, new Response(null, { headers: kept }));
 }
 
 /** Returns false if a middleware has replaced the response to an error with its own response. */

@@ -23,7 +23,7 @@ import { operation } from "../operation.ts";
 import type { RequestWrites } from "../request-writes.ts";
 import { readBytes, refuseContentCoding } from "../requests/body.ts";
 import { streamHeaders } from "../responses/answers.ts";
-import { earlyProblem } from "../responses/early-problems.ts";
+import { requestError } from "../responses/problem.ts";
 import { endingWithRequest, observedResponse } from "../streams/observed-bodies.ts";
 import { type Sender, WatchStreams } from "../streams/watch-streams.ts";
 
@@ -54,13 +54,12 @@ export function clientRoutes(answers: NodeAnswers, clock: Clock): Hono {
   );
 }
 
-/** Rejects with `QUORATE_CONTENT_TYPE`, `QUORATE_FORBIDDEN` or `QUORATE_RATE_LIMITED`. */
+/** Rejects if the request is malformed, too large, forbidden, or above the caller's rate limit. */
 export async function answerClient(
   c: Context,
   { caller, writes, answers, streams }: ClientParts,
 ): Promise<Response> {
   const request = await readRequest(c);
-  if ("status" in request) return request;
   const sender = { caller, expectedClusterId: expectedClusterOf(c.req.raw) };
   switch (request.type) {
     case "open": {
@@ -74,9 +73,9 @@ export async function answerClient(
     }
     case "watch":
     case "cancel":
-      return earlyProblem("QUORATE_REQUEST_INVALID", "Over HTTP, watches belong to a stream.");
+      throw requestError("QUORATE_REQUEST_INVALID", "Over HTTP, watches belong to a stream.");
     case "cluster":
-      return earlyProblem("QUORATE_REQUEST_INVALID", "Over HTTP, send the header Raft-Cluster-Id.");
+      throw requestError("QUORATE_REQUEST_INVALID", "Over HTTP, send the header Raft-Cluster-Id.");
     case "write":
     case "transfer": {
       // A failure is part of the bytes, so even a failed write counts as a possible effect.
@@ -107,22 +106,21 @@ async function answerSingle(
   return answers.answer(allowed, { audit, expectedClusterId });
 }
 
-/** Resolves with the decoded request, or with the response that refuses it. */
-async function readRequest(c: Context): Promise<ClientRequest | StreamRequest | Response> {
+async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
   refuseContentCoding(c);
   // A page of another origin can send this type only after a successful preflight.
   if (c.req.header("content-type") !== contentType) {
-    return earlyProblem("QUORATE_CONTENT_TYPE", `Clients send ${contentType}.`);
+    throw requestError("QUORATE_CONTENT_TYPE", `Clients send ${contentType}.`);
+  }
+  const body = await readBytes(c, maxRequestBytes);
+  if (body === undefined) {
+    throw requestError("QUORATE_TOO_LARGE", `The limit is ${maxRequestBytes} bytes.`);
   }
   try {
-    const body = await readBytes(c, maxRequestBytes);
-    if (body === undefined) {
-      return earlyProblem("QUORATE_TOO_LARGE", `The limit is ${maxRequestBytes} bytes.`);
-    }
     const encoded = { kind: body[0] ?? -1, content: body.subarray(1) };
     return decodeStreamRequest(encoded) ?? decodeRequest(encoded);
   } catch (error) {
-    return earlyProblem("QUORATE_REQUEST_INVALID", messageOf(error));
+    throw requestError("QUORATE_REQUEST_INVALID", messageOf(error));
   }
 }
 
