@@ -184,7 +184,7 @@ export function baseOf(endpoint: string): string {
 function tooLate(): QuorateError {
   return new QuorateError({
     code: "QUORATE_ABORTED",
-    message: "the write was not started, because its command has already failed",
+    message: "the write was not started, because its command has already ended",
     hint: "Await every write before the action ends.",
     outcome: "none",
   });

@@ -55,6 +55,23 @@ export function createCommandContext<S extends State>(
   const adoptClusterOfReaders = (): void => {
     for (const reader of readers) cli.clusterId ??= reader.clusterId;
   };
+  async function write<Answer>(makeCall: (call: PlannedCalls<S>) => PlannedCall<Answer>) {
+    const plan = planCall(state, makeCall);
+    const hasKeyOption = keyFlags !== undefined;
+    // This also applies if the user has passed no key. The hint for an unknown outcome names the
+    // key of one write, and a repetition with that key would apply the other write twice.
+    if (hasKeyOption && hasCalledWrite) throw secondWrite();
+    hasCalledWrite = true;
+    adoptClusterOfReaders();
+    const idempotencyKey = keyFlags?.idempotencyKey ?? crypto.randomUUID();
+    const result = await sendCall(cli, plan, { idempotencyKey, hasKeyOption, describeRefusal });
+    return result as WriteResult<Answer>; // the answer has the type of its command
+  }
+  const writesInFlight = new Set<Promise<unknown>>();
+  // The process ends after the action, so a write that was not awaited could be lost unnoticed.
+  cli.program.hook("postAction", async () => {
+    await Promise.all([cli.endChanges(), ...writesInFlight]);
+  });
   return {
     program: cli.program,
     connect() {
@@ -64,17 +81,11 @@ export function createCommandContext<S extends State>(
       if (cli.clusterId === undefined) readers.push(reader);
       return reader;
     },
-    async write<Answer>(makeCall: (call: PlannedCalls<S>) => PlannedCall<Answer>) {
-      const plan = planCall(state, makeCall);
-      const hasKeyOption = keyFlags !== undefined;
-      // This also applies if the user has passed no key. The hint for an unknown outcome names the
-      // key of one write, and a repetition with that key would apply the other write twice.
-      if (hasKeyOption && hasCalledWrite) throw secondWrite();
-      hasCalledWrite = true;
-      adoptClusterOfReaders();
-      const idempotencyKey = keyFlags?.idempotencyKey ?? crypto.randomUUID();
-      const result = await sendCall(cli, plan, { idempotencyKey, hasKeyOption, describeRefusal });
-      return result as WriteResult<Answer>; // the answer has the type of its command
+    write(makeCall) {
+      // The action gets this promise, so an ignored failure remains an unhandled rejection.
+      const writing = write(makeCall).finally(() => writesInFlight.delete(writing));
+      writesInFlight.add(writing);
+      return writing;
     },
     addIdempotencyKey(command) {
       const help = "key for safe retries: the write takes effect once per key";

@@ -206,6 +206,26 @@ test("a write that would begin after the command has failed is refused", async (
   expect(await service.node.read.sales.get("late")).toBe(0);
 });
 
+test("a command waits for a write that its action has not awaited", async () => {
+  const ended = await runAction(async (cli) => void add(cli, "slow"), { slowItem: "slow" });
+  expect(ended.exitCode).toBe(0);
+  expect(await service.node.read.sales.get("slow")).toBe(1);
+});
+
+test.each([
+  ["is refused", refuse, 1, { code: "SOLD_OUT", outcome: "none" }],
+  ["gets no response", (cli: Context) => add(cli, "lost item"), 4, { outcome: "unknown" }],
+])("a command fails if a write that was not awaited %s", async (_kind, write, exitCode, error) => {
+  const ended = await runAction(async (cli) => void write(cli), { lostItem: "lost item" });
+  expect(ended.exitCode).toBe(exitCode);
+  expect(errorOf(ended)).toMatchObject(error);
+});
+
+test("a command succeeds if its action has caught the failure of a write", async () => {
+  const ended = await runAction((cli) => refuse(cli).catch(() => {}));
+  expect(ended.exitCode).toBe(0);
+});
+
 test("concurrent writes that all fail without an effect have the outcome none", async () => {
   const ended = await runAction(
     (cli) => Promise.all([refuse(cli), cli.write((call) => call.sales.refuse("slow item"))]),
