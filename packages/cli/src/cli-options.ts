@@ -3,6 +3,7 @@
 import type { Transport } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
+import { checkState } from "@quorate/state/internal";
 import type { CommandContext } from "./program/command-context.ts";
 import type { ServiceDefinition } from "./service/start-service.ts";
 
@@ -48,7 +49,8 @@ const cliOptions = exactObject<CliOptions<State>>({
   descriptors: optional(listOf(count)),
 });
 
-/** Throws `QUORATE_OPTIONS_INVALID`. */
-export function checkCliOptions(options: unknown): void {
+/** Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_STATE_INVALID`. */
+export function checkCliOptions<S extends State>(options: CliOptions<S>): void {
   check(cliOptions, { name: "", value: options, hint: "correct this option of runCli" });
+  checkState(options.state);
 }

@@ -18,7 +18,7 @@ const NODE_FLUSH_MS = 1000;
 
 /**
  * Runs the command in the arguments of this process, and then ends the process with the exit code
- * of the command. Rejects with `QUORATE_OPTIONS_INVALID`.
+ * of the command. Rejects with `QUORATE_OPTIONS_INVALID` or `QUORATE_STATE_INVALID`.
  *
  * @example
  * await runCli({ name: "shop", version: "1.0.0", state: { carts } });

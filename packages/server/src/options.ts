@@ -58,7 +58,10 @@ export type ServeOptions<U extends User = User> = AccessOptions & {
   readonly version?: string | undefined;
   /** Explains the refusal of a command to people. Default: its code and facts. */
   readonly describeRefusal?: ((code: string, facts: unknown) => string | undefined) | undefined;
-  /** Called with every error that is a defect. Must not throw. Default: prints the error. */
+  /**
+   * Called with every unexpected exception, also from the routes of the application. Must not
+   * throw. Default: prints the error.
+   */
   readonly onDefect?: ((error: unknown) => void) | undefined;
   /**
    * Called when the node's membership changes, and when it refuses the origin of a page. Must not

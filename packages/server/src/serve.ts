@@ -217,5 +217,5 @@ function recordCertificates<S extends State>(
 }
 
 function printDefect(error: unknown): void {
-  console.error("QUORATE_INTERNAL: a request has failed because of a defect:", error);
+  console.error("QUORATE_INTERNAL: a request has failed with an unexpected exception:", error);
 }

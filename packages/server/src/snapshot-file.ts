@@ -83,11 +83,14 @@ async function readHeader(
     if (end === -1) throw corrupt(file, "it does not begin with a header line");
     return { header: buffer.subarray(0, end), sizeBytes: size };
   } catch (cause) {
-    if (codeOf(cause) !== "ENOENT") throw cause;
-    const hint = "Use a file that quorate snapshot save has written.";
+    const isDirectory = codeOf(cause) === "EISDIR";
+    if (!isDirectory && codeOf(cause) !== "ENOENT") throw cause;
+    const hint = "Name one file that quorate snapshot save or quorate snapshot backup has written.";
     throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
-      message: `${file}: there is no such file`,
+      message: isDirectory
+        ? `${file} is a directory, not a file`
+        : `${file}: there is no such file`,
       hint,
       cause,
     });

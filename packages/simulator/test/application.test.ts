@@ -167,6 +167,12 @@ test("the members are compared even if a program calls without a pause", async (
   expect(committed).toBeGreaterThan(20);
 });
 
+test("one definition in place of a state is refused", async () => {
+  const [definition] = Object.values(calm.state);
+  const run = simulateApplication({ ...calm, main: idle, state: definition } as never);
+  await expect(run).rejects.toThrow("state is one definition");
+});
+
 test.each([
   [{ releases }, "state and releases are both given"],
   [{ state: undefined, releases: [] }, "the application has no state"],

@@ -5,9 +5,11 @@
 export { batchCaller } from "./callers/batch.ts";
 export { Bundler, type OutgoingRequest } from "./callers/bundler.ts";
 export { CallerSession, type OpenedSession } from "./callers/caller-session.ts";
+export type { AnswerOf, InputOf } from "./callers/caller-types.ts";
 export { commandCallers, commandPlanners, queryCallers, queryWatchers } from "./callers/callers.ts";
 export { withOptionalInput } from "./callers/query-arguments.ts";
 export { changeFollowers, followChanges } from "./changes/follow.ts";
+export { checkState } from "./definition/definition.ts";
 export { isReservedName } from "./definition/reserved-names.ts";
 
 // Plain data, requests and results as bytes.

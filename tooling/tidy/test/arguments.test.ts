@@ -49,6 +49,7 @@ const acceptingAnything = [
   "contracts isQuorateError",
   "contracts rootCauseOf",
   "contracts messageOf",
+  "server/http isRequestError",
   "state isRefusal",
   "state isSameData",
   "state refusalOf",

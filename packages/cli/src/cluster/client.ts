@@ -5,7 +5,6 @@ import { connect, type FetchFunction, type StateClient } from "@quorate/client";
 import { codeOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { Cli } from "../program/cli.ts";
-import { mayExpectTls } from "./http.ts";
 
 /** The part of a request's URL that follows the endpoint. */
 const ROUTE = /\/v1\/(?:client|cluster|status)\b.*/;
@@ -36,7 +35,6 @@ export function fetchFromAnyNode(cli: Cli): FetchFunction {
   };
   return async (url, init) => {
     const response = await cli.fetch(url, init).catch((error: unknown) => {
-      cli.mayNeedTls ||= mayExpectTls(url, error);
       const isUntrusted = codeOf(error) === "QUORATE_CERTIFICATE_REFUSED";
       if (isUntrusted) skipOnce(url, "its certificate is not accepted");
       if (codeOf(error) === "QUORATE_TLS_REQUIRED") skipOnce(url, "the token requires TLS");

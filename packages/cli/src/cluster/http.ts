@@ -2,7 +2,7 @@
 // `requests.ts` selects the nodes and repeats requests.
 
 import { type FetchFunction, wasNotSent } from "@quorate/client/internal";
-import { type ErrorFacts, QuorateError } from "@quorate/contracts";
+import { type ErrorFacts, QuorateError, rootCauseOf } from "@quorate/contracts";
 import { systemCodeOf } from "./credentials.ts";
 
 export type JsonRequest = {
@@ -22,8 +22,8 @@ type Attempt = JsonRequest & { readonly endpoint: string; readonly signal: Abort
 
 const UNREACHABLE_HINT = "Check that the nodes are running and that the endpoints are correct.";
 
-/** The remedy for `QUORATE_UNREACHABLE` if `mayExpectTls` is true. */
-export const TLS_HINT: string = `${UNREACHABLE_HINT} With TLS, they begin with https://.`;
+const OTHER_PORT_HINT =
+  "The endpoint may be the peer port or the client port of a node: use its HTTP address.";
 
 /**
  * Sends a request, and follows up to `maxRedirects` redirects to the leader. Rejects with the error
@@ -92,20 +92,30 @@ export function networkError(
   { hasEffect }: { readonly hasEffect: boolean },
 ): QuorateError {
   if (cause instanceof QuorateError) return cause;
-  const code = systemCodeOf(cause);
+  const reason = systemCodeOf(cause) ?? describeCause(cause);
   return new QuorateError({
     code: "QUORATE_UNREACHABLE",
-    message: `${endpoint} did not respond (${code ?? String(cause)}).`,
-    hint: mayExpectTls(endpoint, cause) ? TLS_HINT : UNREACHABLE_HINT,
+    message: `${endpoint} did not respond (${reason}).`,
+    hint: wrongPortHintOf(endpoint, cause) ?? UNREACHABLE_HINT,
     retryable: true,
     outcome: hasEffect && !wasNotSent(cause) ? "unknown" : "none",
     cause,
   });
 }
 
-/** Returns true if `fetch` has failed as at a TLS port, which closes a plain connection. */
-export function mayExpectTls(url: string, error: unknown): boolean {
-  return url.startsWith("http:") && systemCodeOf(error) === "UND_ERR_SOCKET";
+/** Returns the remedy if `fetch` has failed as it does at a port with another protocol. */
+export function wrongPortHintOf(url: string, error: unknown): string | undefined {
+  const isNotHttp = error instanceof Error && rootCauseOf(error).name === "HTTPParserError";
+  if (isNotHttp) return OTHER_PORT_HINT;
+  // A port with TLS closes a plain connection without a response.
+  const mayExpectTls = url.startsWith("http:") && systemCodeOf(error) === "UND_ERR_SOCKET";
+  if (!mayExpectTls) return undefined;
+  return `${UNREACHABLE_HINT} With TLS, they begin with https://. ${OTHER_PORT_HINT}`;
+}
+
+/** The message of `fetch` is only "fetch failed" or "terminated". Its cause has the reason. */
+export function describeCause(error: unknown): string {
+  return error instanceof Error ? rootCauseOf(error).message : String(error);
 }
 
 function initOf({ method = "GET", headers = {}, body, signal }: Attempt): RequestInit {

@@ -14,6 +14,7 @@ import {
   problemsOf,
   summaryOf,
 } from "../cluster/health.ts";
+import { wrongPortHintOf } from "../cluster/http.ts";
 import { explainMissingLeader } from "../cluster/missing-leader.ts";
 import type { NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
@@ -61,6 +62,10 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
   if (foreign !== undefined) {
     const hint = "Remove its address from the endpoints, or start it with its own data directory.";
     return [{ node, detail: foreign.detail, hint }];
+  }
+  const portHint = wrongPortHintOf(endpoint, error?.cause);
+  if (error !== undefined && portHint !== undefined) {
+    return [{ node, detail: error.message, hint: portHint }];
   }
   const own = status === undefined ? [] : problemsOf(status, health);
   const problems = error === undefined ? own : [{ code: error.code, detail: error.message }];

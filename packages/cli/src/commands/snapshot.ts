@@ -8,6 +8,7 @@ import type { Backup, Retention } from "../files/backups.ts";
 import { isStandardOutput, writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import { addClusterOptions, wholeNumber } from "../program/options.ts";
+import { describeCause } from "../cluster/http.ts";
 import { openResponse } from "../cluster/requests.ts";
 
 const SNAPSHOT_PATH = "/v1/cluster/snapshot";
@@ -112,12 +113,17 @@ async function save(
 async function* completeBody({ body, headers }: Response): AsyncIterable<Uint8Array> {
   const expectedBytes = Number(headers.get("content-length"));
   let bytes = 0;
-  for await (const chunk of body ?? []) {
-    bytes += chunk.length;
-    yield chunk;
+  let reason = "";
+  try {
+    for await (const chunk of body ?? []) {
+      bytes += chunk.length;
+      yield chunk;
+    }
+    if (bytes === expectedBytes) return;
+  } catch (error) {
+    reason = ` (${describeCause(error)})`;
   }
-  if (bytes === expectedBytes) return;
-  const message = `The snapshot ended after ${bytes} of ${expectedBytes} bytes.`;
+  const message = `The snapshot ended after ${bytes} of ${expectedBytes} bytes${reason}.`;
   const hint = "Try again: the node may have stopped during the transfer.";
   throw new QuorateError({ code: "QUORATE_ANSWER_INVALID", message, hint, retryable: true });
 }

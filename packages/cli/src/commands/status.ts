@@ -13,6 +13,7 @@ import {
   stateOf,
   summaryOf,
 } from "../cluster/health.ts";
+import { wrongPortHintOf } from "../cluster/http.ts";
 import type { NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions, milliseconds, wholeNumber } from "../program/options.ts";
 import { durationText, tableText } from "../program/table.ts";
@@ -163,7 +164,11 @@ function detailsOf(health: ClusterHealth): readonly string[] {
 
 function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly string[] {
   const { endpoint, error, status } = report;
-  if (status === undefined) return [`${endpoint}: ${error?.code}: ${error?.message}`];
+  if (status === undefined) {
+    const failure = `${endpoint}: ${error?.code}: ${error?.message}`;
+    const hint = wrongPortHintOf(endpoint, error?.cause);
+    return hint === undefined ? [failure] : [failure, `  ${hint}`];
+  }
   const foreign = foreignClusterOf(report, health.clusterId);
   const problems = (foreign === undefined ? problemsOf(status, health) : [foreign]).map(
     ({ code, detail }) => `${code}: ${detail}`,

@@ -12,6 +12,7 @@ import {
 import { Option } from "commander";
 import { loadRaw } from "../config/load.ts";
 import { writeOutputFile } from "../files/output-file.ts";
+import { withPath } from "../files/system-errors.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { addOutputOption, requireName } from "../program/options.ts";
 
@@ -87,5 +88,10 @@ function changeTokens(file: string, change: (tokens: Tokens) => Tokens): void {
   }
   // Write in place, so that the file keeps its owner, its permissions and its bind mounts. A
   // running node that reads the incomplete file keeps its previous tokens.
-  writeFileSync(file, `${JSON.stringify({ ...config, access }, undefined, 2)}\n`, { flush: true });
+  const text = `${JSON.stringify({ ...config, access }, undefined, 2)}\n`;
+  try {
+    writeFileSync(file, text, { flush: true });
+  } catch (error) {
+    throw withPath(error, file);
+  }
 }

@@ -14,6 +14,7 @@ import { chmod, chown, readlink, rename, rm } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { codeOf } from "@quorate/contracts";
+import { withPath } from "./system-errors.ts";
 
 type Content = Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>;
 
@@ -29,7 +30,9 @@ const MAX_LINKS = 40;
 export async function writeOutputFile(path: string, content: Content, mode: number): Promise<void> {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found !== undefined && (!found.isFile() || isStandardOutput(path))) {
-    await pipeline(content, createWriteStream(path, { flags: "a" }));
+    await pipeline(content, createWriteStream(path, { flags: "a" })).catch((error: unknown) => {
+      throw withPath(error, path);
+    });
     return;
   }
   const target = await followLinks(path);
@@ -40,7 +43,7 @@ export async function writeOutputFile(path: string, content: Content, mode: numb
     await rename(partial, target);
   } catch (error) {
     await rm(partial, { force: true });
-    throw error;
+    throw withPath(error, path);
   }
 }
 

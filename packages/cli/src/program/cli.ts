@@ -5,6 +5,7 @@ import type { FetchFunction } from "@quorate/client/internal";
 import { QuorateError } from "@quorate/contracts";
 import { Command } from "commander";
 import { fetchWithCredentials } from "../cluster/credentials.ts";
+import { wrongPortHintOf } from "../cluster/http.ts";
 import type { Environment } from "../config/flags.ts";
 import type { OwnProcess } from "../lock/own-process.ts";
 import { exitCodes } from "./exit-codes.ts";
@@ -67,8 +68,8 @@ export class Cli {
   lastResponder: string | undefined;
   /** The cluster id in the first response. Later requests of the command require this id. */
   clusterId: string | undefined;
-  /** True if a node has closed a plain connection, as a port with TLS does. */
-  mayNeedTls = false;
+  /** The remedy, if a request has failed as it does at a wrong port. See `wrongPortHintOf`. */
+  wrongPortHint: string | undefined;
   #fetch: FetchFunction | undefined;
   readonly #changesInFlight = new Set<Promise<unknown>>();
   #refusesChanges = false;
@@ -164,7 +165,10 @@ export class Cli {
   readonly fetch: FetchFunction = async (url, init) => {
     const sources = { flags: this.program.opts(), variables: this.variables };
     this.#fetch ??= fetchWithCredentials(sources, this.io.fetch);
-    return this.#fetch(url, init);
+    return this.#fetch(url, init).catch((error: unknown) => {
+      this.wrongPortHint ??= wrongPortHintOf(url, error);
+      throw error;
+    });
   };
 }
 

@@ -52,6 +52,20 @@ const systemError = entry(
   "Check the path, its permissions and the free space of its disk.",
 );
 
+const permissionHint = "Run the command as a user with access to this path, or use another path.";
+
+/** The remedies for frequent errors of the operating system. */
+const systemHints: Readonly<Record<string, string>> = {
+  EACCES: permissionHint,
+  EEXIST: "Use another path, or move the existing file away.",
+  EISDIR: "This path is a directory. Name a file.",
+  ENOENT: "Check the path, and create its directory if that is missing.",
+  ENOSPC: "Free some space on this disk, or use a path on another disk.",
+  ENOTDIR: "A part of this path is a file, but must be a directory. Check the path.",
+  EPERM: permissionHint,
+  EROFS: "This file system is read-only. Use a path on another file system.",
+};
+
 /**
  * Remedies that name commands and configuration keys. They replace the remedies for HTTP callers.
  */
@@ -112,7 +126,9 @@ export const catalogueCodes: readonly string[] = Object.keys({
 
 /** Returns the description of a code, or a general one if no table has it. */
 export function describeCode(code: string): Description {
-  if (/^E[A-Z]+$/.test(code)) return systemError;
+  if (/^E[A-Z]+$/.test(code)) {
+    return { ...systemError, hint: systemHints[code] ?? systemError.hint };
+  }
   const { title, hint } = describeProblem(code);
   if (!catalogueCodes.includes(code)) return { title, hint, exitCode: failure };
   return (

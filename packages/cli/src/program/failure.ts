@@ -5,7 +5,6 @@
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { CommanderError } from "commander";
-import { TLS_HINT } from "../cluster/http.ts";
 import { describeLastResponder } from "../cluster/requests.ts";
 import { type Cli, UsageError } from "./cli.ts";
 import { describeCode, exitCodes } from "./exit-codes.ts";
@@ -50,7 +49,9 @@ async function printError(cli: Cli, error: unknown): Promise<number> {
   const facts = isOurError(error) ? error : { message: error.message };
   const hint = cli.programName.translate(hintOf(cli, code, facts));
   if (cli.isJson) await printJson(cli, facts, { code, hint });
-  printText(cli, { message: `${code}: ${error.message}`, hint });
+  // The message of a system error begins with its code.
+  const hasCode = error.message.startsWith(`${code}: `);
+  printText(cli, { message: hasCode ? error.message : `${code}: ${error.message}`, hint });
   return describeCode(code).exitCode;
 }
 
@@ -61,7 +62,7 @@ function isOurError(error: Error): error is QuorateError {
 
 /** An error of the operating system has a code, but none of the other fields of `QuorateError`. */
 function hintOf(cli: Cli, code: string, { hint }: Partial<QuorateError>): string {
-  if (code === "QUORATE_UNREACHABLE" && cli.mayNeedTls) return TLS_HINT;
+  if (code === "QUORATE_UNREACHABLE" && cli.wrongPortHint !== undefined) return cli.wrongPortHint;
   // A node's hint for a missing token names an HTTP header, which the user cannot set here.
   if (code === "QUORATE_UNAUTHENTICATED") return describeCode(code).hint;
   return hint || describeCode(code).hint;

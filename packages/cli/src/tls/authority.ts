@@ -3,7 +3,7 @@
 // cannot do.
 
 import { createPrivateKey, generateKeyPair, randomBytes, X509Certificate } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -11,6 +11,7 @@ import { CertificateBundles } from "@quorate/connection/internal";
 import { QuorateError } from "@quorate/contracts";
 import forge from "node-forge";
 import { writeOutputFile } from "../files/output-file.ts";
+import { readTextFile } from "../files/system-errors.ts";
 
 const { pki, md } = forge;
 const generateKeys = promisify(generateKeyPair);
@@ -90,7 +91,7 @@ export function issueCertificate(options: {
  */
 export function readAuthority(files: Pair): Pair | undefined {
   if (!existsSync(files.cert) && !existsSync(files.key)) return undefined;
-  const read = (file: string): string => (existsSync(file) ? readFileSync(file, "utf8") : "");
+  const read = (file: string): string => (existsSync(file) ? readTextFile(file) : "");
   const key = read(files.key);
   const certificate = certificateOfKey({ cert: read(files.cert), key });
   if (certificate !== undefined) return { cert: String(certificate), key };

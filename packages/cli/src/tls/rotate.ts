@@ -9,10 +9,11 @@
 // interrupted rotation therefore continues with the same two authorities.
 
 import { X509Certificate } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, rmSync } from "node:fs";
 import { identitiesOf, formatDistinguishedName } from "@quorate/connection/certificates/internal";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
 import { writeOutputFile } from "../files/output-file.ts";
+import { readTextFile } from "../files/system-errors.ts";
 import {
   certificateOfKey,
   createAuthority,
@@ -60,7 +61,7 @@ export async function* rotationSteps(
   }
   const [successor, old] = readCertificates(caNext.cert);
   if (successor === undefined || old === undefined) throw noAuthority(caNext.cert);
-  const next = { cert: String(successor), key: readFileSync(caNext.key, "utf8") };
+  const next = { cert: String(successor), key: readTextFile(caNext.key) };
   const oldName = subjectOf(old);
   const nextName = subjectOf(successor);
   const isRotated = (name: string): boolean => name === oldName || name === nextName;
@@ -123,7 +124,7 @@ async function reissue(rotation: Rotation, fileName: string): Promise<void> {
   const { directory, next, old, validDays } = rotation;
   const files = filesOf(directory, fileName.replace(/-key\.pem$/, ""));
   if (!fileName.endsWith("-key.pem") || !existsSync(files.cert)) return;
-  const pair = { cert: readFileSync(files.cert, "utf8"), key: readFileSync(files.key, "utf8") };
+  const pair = { cert: readTextFile(files.cert), key: readTextFile(files.key) };
   // An interrupted run may have replaced the key, but not yet the certificate.
   const certificate = certificateOfKey(pair) ?? new X509Certificate(pair.cert);
   if (certificate.ca || !certificate.checkIssued(old)) return;

@@ -1,7 +1,6 @@
 // Describes the certificates in a PEM file, so that an operator can see which one expires first.
 
 import { X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { certificatesIn } from "@quorate/connection/internal";
 import {
   buildChains,
@@ -9,6 +8,7 @@ import {
   identitiesOf,
   formatDistinguishedName,
 } from "@quorate/connection/certificates/internal";
+import { readTextFile } from "../files/system-errors.ts";
 
 /** What `quorate tls show` prints about a certificate. Times are in ISO 8601. */
 type CertificateFacts = {
@@ -23,7 +23,7 @@ type CertificateFacts = {
 
 /** Throws `QUORATE_TLS_UNUSABLE` if the file has no certificate, or a part of it is unreadable. */
 export function readCertificates(file: string): readonly X509Certificate[] {
-  return certificatesIn(readFileSync(file, "utf8"), file).map((pem) => new X509Certificate(pem));
+  return certificatesIn(readTextFile(file), file).map((pem) => new X509Certificate(pem));
 }
 
 export function inspectCertificates(file: string): readonly CertificateFacts[] {

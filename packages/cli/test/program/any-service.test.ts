@@ -88,3 +88,8 @@ test.each([{ name: "My Shop" }, { version: 1 }, { state: undefined }, { comands:
     });
   },
 );
+
+test("runCli rejects one definition in place of a state, before it runs any command", async () => {
+  // @ts-expect-error: a state names its definitions
+  await expect(runCli({ ...shop, state: carts })).rejects.toThrow("state is one definition");
+});

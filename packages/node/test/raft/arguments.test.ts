@@ -212,7 +212,7 @@ describe("a node for replicated state", () => {
     ],
     [{ members: { a: { peer: "a", client: "10.0.0.1" } } }, "members.a.client must be HOST:PORT"],
     [{ members: { a: "a".repeat(2000) } }, "1024"],
-    [{ state: empty }, "state.tables.tables must be an object"],
+    [{ state: empty }, "state is one definition"],
     [{ transport: undefined }, "transport must be a transport"],
     [{ formUntil: "tomorrow" }, "formUntil must be a date and time with a zone"],
     [{ onEvent: "log" }, "onEvent must be a function"],

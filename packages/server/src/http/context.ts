@@ -73,7 +73,7 @@ export function openScope(c: Context, service: Service, caller: Caller): void {
 
 /** Returns undefined until the request is authenticated. */
 export function findScope(c: Context | undefined): RequestScope | undefined {
-  return c?.get?.(SCOPE_KEY);
+  return typeof c?.get === "function" ? c.get(SCOPE_KEY) : undefined;
 }
 
 /** Throws `QUORATE_ARGUMENT_INVALID` unless `c` is the context of an authenticated request. */
@@ -83,7 +83,9 @@ export function scopeOf(c: Context | undefined): RequestScope {
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
     message: "the argument c is not the Hono context of an authenticated request",
-    hint: "pass the context of the handler, and give its app to serve as the option routes",
+    hint:
+      "pass the context of the handler (a call or query takes it as its last argument), " +
+      "and give its app to serve as the option routes",
   });
 }
 

@@ -3,18 +3,22 @@
 
 import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import { checkArgument, needsLeader, shape } from "@quorate/contracts/internal";
-import type { Calls, Reads, State } from "@quorate/state";
+import type { State } from "@quorate/state";
 import {
+  type AnswerOf,
   batchCaller,
   type Call,
   type CallName,
   type CallResult,
+  checkState,
   commandCallers,
   encodeCall,
   errorOf,
+  type InputOf,
   queryCallers,
 } from "@quorate/state/internal";
 import type { Context } from "hono";
+import { routePath } from "hono/route";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { type Action, callActions, keyOfUser, queryActions } from "../access/authorization.ts";
 import { clusterHeaderOf } from "../node/expected-cluster.ts";
@@ -28,12 +32,27 @@ import { endingWithRequest } from "./streams/observed-bodies.ts";
 
 /** The commands and queries of a state. Each takes its input, and then the context of a request. */
 export type StateCallers<S extends State> = {
-  readonly call: Calls<S, Context>;
-  readonly read: Reads<S, Context>;
+  readonly call: { readonly [Name in keyof S]: RouteCallers<S[Name]["commands"]> };
+  readonly read: { readonly [Name in keyof S]: RouteCallers<S[Name]["queries"]> };
 };
 
+type RouteCallers<Functions> = {
+  readonly [Name in keyof Functions]: RouteCaller<
+    InputOf<Functions[Name]>,
+    Promise<AnswerOf<Functions[Name]>>
+  >;
+};
+
+/** The context is always required. The input may be omitted if it can be undefined. */
+type RouteCaller<Input, Result> = undefined extends Input
+  ? ((c: Context) => Result) & ((input: Input, c: Context) => Result)
+  : (input: Input, c: Context) => Result;
+
+const bodyShape = shape.object({});
+
 /**
- * Returns the commands and queries of a state as typed functions for Hono handlers.
+ * Returns the commands and queries of a state as typed functions for Hono handlers. Throws
+ * `QUORATE_STATE_INVALID` unless `state` is an object of definitions.
  *
  * @example
  * const { call } = callersOf({ counters });
@@ -41,11 +60,12 @@ export type StateCallers<S extends State> = {
  */
 export function callersOf<S extends State>(state: S): StateCallers<S> {
   checkArgument(shape.anyObject, "state", state);
-  // `scopeOf` rejects a missing context.
-  return {
-    call: commandCallers(state, (call, c?: Context) => callCommand(c as Context, call)),
-    read: queryCallers(state, (call, c?: Context) => readQuery(c as Context, call)),
+  checkState(state);
+  const callers: Record<"call" | "read", unknown> = {
+    call: commandCallers(state, withContextLast(callCommand)),
+    read: queryCallers(state, withContextLast(readQuery)),
   };
+  return callers as StateCallers<S>; // the same names, with a context in place of options
 }
 
 /** Runs a command once for each `Idempotency-Key`. Rejects if the command refuses or fails. */
@@ -100,6 +120,7 @@ export function answer(
   status: ContentfulStatusCode = 200,
   headers: Readonly<Record<string, string>> = {},
 ): Response {
+  checkArgument(bodyShape, "body", body);
   const facts = latestFacts(c);
   const { index, term } = facts.position;
   return jsonAnswer(c, { ...body, index, term }, { facts, status, headers });
@@ -157,6 +178,15 @@ export async function streamChanges(
   });
 }
 
+/** Takes the context from the last argument of a caller: `buy(input, c)` or `total(c)`. */
+function withContextLast(run: (c: Context, call: Call) => Promise<unknown>) {
+  return (call: Call, c: Context | undefined): Promise<unknown> => {
+    if (c !== undefined) return run(c, call);
+    // `scopeOf` rejects any value that is not a context.
+    return run(call.input as Context, { path: call.path, input: undefined });
+  };
+}
+
 async function runRequest(c: Context, call: Call | readonly Call[]): Promise<CallResult> {
   const scope = scopeOf(c);
   const { node } = scope.service;
@@ -194,8 +224,11 @@ async function permitStream(c: Context, actions: readonly Action[]): Promise<voi
 
 function latestFacts(c: Context): AnswerFacts {
   const { facts } = scopeOf(c);
-  if (facts === undefined) throw new Error("the route answers without a call or query");
-  return facts;
+  if (facts !== undefined) return facts;
+  throw new Error(
+    `the route ${routePath(c)} uses answer or emptyAnswer before any call or query has ended, ` +
+      "so there is no index to report: await the call first, or respond with c.json",
+  );
 }
 
 /** Turns the facts of a command's refusal into details, which become members of the problem. */

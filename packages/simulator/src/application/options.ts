@@ -4,6 +4,7 @@ import type { Clock, Random } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
 import type { NodeLimits, StateNode } from "@quorate/node";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
+import { checkState } from "@quorate/state/internal";
 import { checkOption, invalidOption } from "../options/invalid-option.ts";
 import type { SimulationOptions } from "../options/options.ts";
 import type { ApplicationFaultChoice } from "./faults.ts";
@@ -131,7 +132,10 @@ const optionsShape = shape.object({
   ),
 });
 
-/** Validates the options, and converts `state` to `releases`. Throws `QUORATE_OPTIONS_INVALID`. */
+/**
+ * Validates the options, and converts `state` to `releases`. Throws `QUORATE_OPTIONS_INVALID` or
+ * `QUORATE_STATE_INVALID`.
+ */
 export function checkApplication(options: unknown): AnyApplication {
   const hint = "pass { seed, state, main } or { seed, releases, main }";
   check(optionsShape, { name: "", value: options, hint });
@@ -146,6 +150,8 @@ export function checkApplication(options: unknown): AnyApplication {
   if (Object.is(given.faults, null)) throw invalidOption("faults is null: leave it out");
   const [first = state, ...later] = given.releases ?? [];
   if (first === undefined) throw invalidOption(`the application has no state: ${hint}`);
+  if (state !== undefined) checkState(state);
+  given.releases?.forEach((release, position) => checkState(release, `releases[${position}]`));
   checkOption("wallClockErrorMs", given.wallClockErrorMs ?? 0, [0, 1e12]);
   checkOption("settle.release", given.settle?.release ?? 0, [0, later.length]);
   checkOption("settle.calmMs", given.settle?.calmMs ?? 0, [0, 1e9]);

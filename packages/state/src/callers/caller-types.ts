@@ -110,13 +110,15 @@ export type Changes<S, Options = ChangesOptions> = {
 };
 
 /** The answer that a caller gets from the command or query `F`. A refusal becomes an error. */
-type AnswerOf<F> = F extends (...args: never) => infer Result ? Exclude<Result, Refusal> : never;
+export type AnswerOf<F> = F extends (...args: never) => infer Result
+  ? Exclude<Result, Refusal>
+  : never;
 
 /**
  * The input that a caller passes to the command or query `F`. If `F` comes from `checked`, this is
  * the input of its schema. Otherwise it is the second parameter of `F`.
  */
-type InputOf<F> = F extends (
+export type InputOf<F> = F extends (
   tables: never,
   input: never,
   context: never,

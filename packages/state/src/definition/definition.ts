@@ -1,6 +1,7 @@
 // `defineState`, with which an author declares one part of a replicated state: its tables, the
 // commands that change them, and the queries that read them.
 
+import { QuorateError } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
 import type { ReadableTables, Tables, ValueOf, WritableTables } from "./table.ts";
 
@@ -167,6 +168,20 @@ export function defineState<
   return Object.freeze(complete) as Definition<T, C, Q>; // an omitted part has no functions
 }
 
+/**
+ * Throws `QUORATE_STATE_INVALID` unless the value is an object of definitions. `name` is the
+ * argument or option that has the value.
+ */
+export function checkState(state: unknown, name = "state"): void {
+  const hint = "name each definition, as in { counters: defineState(…), locks: locks.state }";
+  const code = "QUORATE_STATE_INVALID";
+  if (Array.isArray(Object(state).adminCommands)) {
+    const message = `${name} is one definition, but must be an object of definitions by name.`;
+    throw new QuorateError({ code, message, hint, details: { option: name } });
+  }
+  check(shape.recordOf(definitionShape), { name, value: state, hint, code });
+}
+
 type NoFunctions = { readonly [Name in never]: never };
 
 const partShape = shape.oneOf(
@@ -194,7 +209,7 @@ const migrationShape: shape.Shape = (step, path) => {
   return isDropStep ? dropShape(step, path) : rewriteShape(step, path);
 };
 
-export const definitionShape: shape.Shape = shape.object({
+const definitionShape: shape.Shape = shape.object({
   tables: shape.recordOf(shape.object({ name: shape.text })),
   commands: shape.recordOf(shape.callback),
   queries: shape.recordOf(shape.callback),

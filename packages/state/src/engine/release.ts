@@ -3,13 +3,12 @@
 // functions.
 
 import { QuorateError } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
 import { interned } from "../data/name-cache.ts";
 import type { Data } from "../data/plain-data.ts";
 import {
+  checkState,
   type Context,
   type Definition,
-  definitionShape,
   type Migration,
   type State,
 } from "../definition/definition.ts";
@@ -52,9 +51,7 @@ const RESERVED_NAME = "quorate";
  * Throws `QUORATE_STATE_INVALID` if a definition is malformed, or a name is invalid or ambiguous.
  */
 export function releaseOf(state: State): Release {
-  const hint = "name each definition, as in { counters: defineState(…), locks: locks.state }";
-  const code = "QUORATE_STATE_INVALID";
-  check(shape.recordOf(definitionShape), { name: "state", value: state, hint, code });
+  checkState(state);
   const definitions = Object.entries(state);
   for (const [name, definition] of definitions) {
     checkNames(name, definition);

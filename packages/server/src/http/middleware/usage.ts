@@ -32,7 +32,10 @@ function checkIsResponse(c: Context): void {
   if (c.finalized && typeof c.res.arrayBuffer === "function") return;
   c.res = undefined;
   const method = c.req.method === "HEAD" ? "GET" : c.req.method;
-  throw new Error(`the route ${method} ${routePath(c)} has returned no Response`);
+  throw new Error(
+    `the route ${method} ${routePath(c)} has returned no Response: ` +
+      "return the result of answer or c.json, and await next() in a middleware",
+  );
 }
 
 function isRestrictedStream(c: Context): boolean {

@@ -14,6 +14,9 @@ const MAX_BODY_BYTES = 1024 * 1024;
 const LARGE_BODY_BYTES = 64 * 1024;
 
 const BODY_TAKEN_KEY = "quorateBodyTaken";
+const READ_TWICE =
+  "the route reads the body twice: use only one of validateJson, readJson and c.req.raw, " +
+  "and read it again with c.req.json()";
 
 const unstorable = "contains a value that cannot be stored";
 const decoder = new TextDecoder("utf-8", { fatal: true });
@@ -72,24 +75,29 @@ export async function readBody(
   // An ephemeral node may have changed its cluster during these waits.
   checkRequestCluster(c);
 
-  if (bytes.length === 0 && mayBeEmpty) return undefined;
+  if (bytes.length === 0 && mayBeEmpty) {
+    keepForHono(c, "");
+    return undefined;
+  }
   if (contentType === undefined) {
     const message = "The request has no content type, expected application/json.";
     throw requestError("QUORATE_CONTENT_TYPE", message);
   }
-  return parseJson(decodeUtf8(bytes), "The body");
+  const text = decodeUtf8(bytes);
+  keepForHono(c, text);
+  return parseJson(text, "The body");
 }
 
 /**
  * Returns the body, or undefined if it exceeds the limit. Rejects with `QUORATE_REQUEST_INVALID` if
  * the body is cut off. Earlier middleware may have read the body with `c.req.text()` or its
- * relatives, but later code cannot read it again.
+ * relatives. This function consumes the raw request.
  *
  * Hono's `bodyLimit` would construct a real `Request` with a stream for every request.
  */
 export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Array | undefined> {
   // Without this check, a second read would see an empty body.
-  if (c.get(BODY_TAKEN_KEY) === true) throw new Error("the route reads the body twice");
+  if (c.get(BODY_TAKEN_KEY) === true) throw new Error(READ_TWICE);
   c.set(BODY_TAKEN_KEY, true);
   const length = c.req.header("content-length");
   if (Number(length) > maxBytes) return undefined;
@@ -103,7 +111,7 @@ export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Arra
     // Another HTTP server may not enforce the announced length.
     return buffer.byteLength > maxBytes ? undefined : new Uint8Array(buffer);
   } catch (cause) {
-    if (wasRead) throw new Error("the route reads the body twice", { cause });
+    if (wasRead) throw new Error(READ_TWICE, { cause });
     const message = "The connection was closed before the end of the body.";
     throw requestError("QUORATE_REQUEST_INVALID", message);
   }
@@ -125,6 +133,13 @@ export function refuseContentCoding(c: Context): void {
 export function ownTurn(): Promise<void> {
   latestTurn = latestTurn.then(() => new Promise((resolve) => setImmediate(resolve)));
   return latestTurn;
+}
+
+/** Lets later code use `c.req.json()` and its relatives, although the raw request is consumed. */
+function keepForHono(c: Context, text: string): void {
+  // Hono stores promises in this cache, although its type declares plain values.
+  const cache: { text?: unknown } = c.req.bodyCache;
+  cache.text ??= Promise.resolve(text);
 }
 
 /** Takes a body that has arrived completely from Node's buffer. That saves a stream and a copy. */

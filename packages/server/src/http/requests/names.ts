@@ -17,7 +17,10 @@ export function nameParam(c: Context, parameter: string): string {
   scopeOf(c);
   const name = c.req.param(parameter);
   if (name === undefined) {
-    throw new Error(`the route ${routePath(c)} has no parameter ${parameter}`);
+    throw new Error(
+      `the route ${routePath(c)} has no parameter "${parameter}": ` +
+        `correct the name in nameParam, or add :${parameter} to its path`,
+    );
   }
   if (c.req.url.includes("%")) checkEncoding(c.req.url);
   return checkName(name);

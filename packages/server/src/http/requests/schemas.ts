@@ -1,6 +1,7 @@
 // Building blocks for the valibot schemas of query parameters, headers and body members.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { check, checkArgument, shape } from "@quorate/contracts/internal";
+import { QuorateError } from "@quorate/contracts";
 import * as v from "valibot";
 
 /** Returns the schema of an optional field with a description for the OpenAPI document. */
@@ -31,3 +32,20 @@ export const flag: v.GenericSchema<string, boolean> = v.pipe(
   v.transform((text) => text === "true"),
   v.boolean(),
 );
+
+/** Throws `QUORATE_ARGUMENT_INVALID` unless `fields` is an object of schemas by name. */
+export function checkSchemas(fields: unknown): void {
+  const code = "QUORATE_ARGUMENT_INVALID";
+  const hint = "pass { item: v.string() }, not v.object({ item: v.string() })";
+  if (isSchema(fields)) {
+    const message = "fields is one schema, but must be an object of schemas by name.";
+    throw new QuorateError({ code, message, hint, details: { option: "fields" } });
+  }
+  const schemas = shape.recordOf(shape.is("a Standard Schema", isSchema));
+  check(schemas, { name: "fields", value: fields, hint, code });
+}
+
+/** The schemas of some libraries, such as ArkType, are functions. */
+function isSchema(value: unknown): boolean {
+  return "~standard" in Object(value);
+}

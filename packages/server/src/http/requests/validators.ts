@@ -1,7 +1,6 @@
 // Hono validators for the query, the headers and the JSON body. They refuse an invalid request
 // with a problem that names the field, and they add their schemas to the OpenAPI document.
 
-import { check, shape } from "@quorate/contracts/internal";
 import type { StandardSchema } from "@quorate/state";
 import type { Context, Env, MiddlewareHandler } from "hono";
 import { validator } from "hono/validator";
@@ -9,6 +8,7 @@ import type { JsonValue } from "../../json/json-value.ts";
 import { requestError } from "../responses/problem.ts";
 import { declaring, type Fields } from "../route-list.ts";
 import { readBody } from "./body.ts";
+import { checkSchemas } from "./schemas.ts";
 
 /** The outputs of the schemas, by name. */
 type ValuesOf<F extends Fields> = {
@@ -88,23 +88,6 @@ export function isOptional(schema: StandardSchema): boolean {
   return validate(schema, undefined).issues === undefined;
 }
 
-/** Throws `QUORATE_ARGUMENT_INVALID`, above all for one schema in place of schemas by name. */
-function checkSchemas(fields: unknown): void {
-  const byName = shape.is("an object of schemas by name", (value) => !isSchema(value));
-  const schemas = shape.recordOf(shape.is("a Standard Schema", isSchema));
-  check((value, path) => byName(value, path) ?? schemas(value, path), {
-    name: "fields",
-    value: fields,
-    hint: "pass { item: v.string() }, not v.object({ item: v.string() })",
-    code: "QUORATE_ARGUMENT_INVALID",
-  });
-}
-
-/** The schemas of some libraries, such as ArkType, are functions. */
-function isSchema(value: unknown): boolean {
-  return "~standard" in Object(value);
-}
-
 function membersOf(body: JsonValue | undefined, allowed: readonly string[]): JsonObject {
   if (body === undefined) return {};
   if (typeof body !== "object" || body === null || Array.isArray(body)) {
@@ -148,6 +131,10 @@ function describePath(path: readonly (PropertyKey | { readonly key: unknown })[]
 
 function validate(schema: StandardSchema, value: unknown) {
   const result = schema["~standard"].validate(value);
-  if (result instanceof Promise) throw new Error("the schemas of a route must be synchronous");
+  if (result instanceof Promise) {
+    throw new Error(
+      "the schemas of a route must be synchronous: move the asynchronous check into the handler",
+    );
+  }
   return result;
 }

@@ -147,7 +147,7 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_INTERNAL: entry(
     500,
     "Internal error",
-    "This is a defect in Quorate. See the node's log for details.",
+    "The node's log has the exception. Its stack shows which route or middleware has thrown it.",
   ),
 };
 

@@ -38,7 +38,7 @@ export function problemResponse(
   const known = asQuorateError(error);
   if (known === undefined) service.onDefect(error);
   const scope = findScope(c);
-  const thrown = known ?? defect();
+  const thrown = known ?? unexpectedException();
   const facts = scope?.writes.mayHaveEffect === true ? afterWrite(thrown) : thrown;
   if (scope !== undefined) scope.errorWithoutEffect = facts.outcome === "none" ? facts : undefined;
   const entry = describeProblem(facts.code);
@@ -113,6 +113,14 @@ export function requestError(
   return new QuorateError({ code, message, hint: describeProblem(code).hint, details });
 }
 
+/**
+ * Returns true for an error with a `code` and `details`, which the service turns into a problem:
+ * the refusal of a command, a result of `requestError`, or any error of Quorate.
+ */
+export function isRequestError(error: unknown): error is QuorateError {
+  return asQuorateError(error) !== undefined;
+}
+
 /** Returns a member of the `details` of a QuorateError; undefined if it is absent. */
 export function detailOf(error: unknown, name: string): unknown {
   return asQuorateError(error)?.details[name];
@@ -151,7 +159,8 @@ function afterWrite(error: QuorateError): QuorateError {
   return new QuorateError({ code, message, hint, details, retryable: false, outcome: "unknown" });
 }
 
-function defect(): QuorateError {
-  const message = "The node could not process the request because of a defect.";
+/** The exception may come from the application or from Quorate, so the text blames neither. */
+function unexpectedException(): QuorateError {
+  const message = "The request has failed with an unexpected exception.";
   return new QuorateError({ code: "QUORATE_INTERNAL", message, hint: "", outcome: "unknown" });
 }

@@ -1,8 +1,7 @@
 // The schemas of the built-in responses, for the OpenAPI document. Later versions may add members.
 
-import { checkArgument, shape } from "@quorate/contracts/internal";
 import * as v from "valibot";
-import { optional } from "../requests/schemas.ts";
+import { checkSchemas, optional } from "../requests/schemas.ts";
 
 const text = v.string();
 export const whole: v.GenericSchema = v.pipe(v.number(), v.integer());
@@ -14,10 +13,10 @@ export const progress: Record<"matchIndex" | "lastContactMs", v.GenericSchema> =
   lastContactMs: v.optional(whole),
 };
 
-/** Returns the schema of the body that `answer` sends: these members, with `index` and `term`. */
-export function answerSchema(members: v.ObjectEntries): v.GenericSchema {
-  checkArgument(shape.anyObject, "members", members);
-  return v.object({ ...members, index: whole, term: whole });
+/** Returns the schema of the body that `answer` sends: these fields, with `index` and `term`. */
+export function answerSchema(fields: v.ObjectEntries): v.GenericSchema {
+  checkSchemas(fields);
+  return v.object({ ...fields, index: whole, term: whole });
 }
 
 /** The members of an event of `streamChanges`, besides `writes`. */

@@ -1,0 +1,64 @@
+// The messages for failures of the operating system and of `fetch`: their cause, path and remedy.
+
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { writeOutputFile } from "../../src/files/output-file.ts";
+import { readAuthority } from "../../src/tls/authority.ts";
+import { run } from "../support/run.ts";
+
+function temporaryDirectory(): string {
+  const directory = mkdtempSync(join(tmpdir(), "quorate-failure-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  return directory;
+}
+
+test("snapshot restore names a directory that was passed in place of a file", async () => {
+  const backups = temporaryDirectory();
+  const { stderr } = await run(["snapshot", "restore", backups, "--data", join(backups, "d")], {});
+  expect(stderr).toContain(`${backups} is a directory`);
+});
+
+test("an error of the operating system has its code once, its path and a remedy", async () => {
+  const file = join(temporaryDirectory(), "file");
+  writeFileSync(file, "");
+  const { stderr } = await run(["snapshot", "backup", file], {});
+  expect(stderr).toBe(
+    `error: EEXIST: file already exists, mkdir '${file}'\n` +
+      "  Use another path, or move the existing file away.\n",
+  );
+});
+
+test("a failed read names its path", () => {
+  const directory = temporaryDirectory();
+  const files = { cert: join(directory, "ca.pem"), key: join(directory, "ca.key") };
+  mkdirSync(files.key);
+  expect(() => readAuthority(files)).toThrow(files.key);
+});
+
+test.runIf(existsSync("/dev/full"))("a failed write names its path", async () => {
+  await expect(writeOutputFile("/dev/full", ["text"], 0o600)).rejects.toThrow("/dev/full");
+});
+
+test.each(["status", "doctor", "members list", "snapshot take", "snapshot save unused"])(
+  "%s at a port without HTTP names the cause, and suspects the peer port",
+  async (command) => {
+    const cause = new Error("Response does not match the HTTP/1.1 protocol");
+    cause.name = "HTTPParserError";
+    const fetch = () => Promise.reject(new TypeError("fetch failed", { cause }));
+    const argv = `${command} --endpoints 127.0.0.1:7101 --timeout-ms 50`.split(" ");
+    const { stdout, stderr } = await run(argv, {}, { fetch });
+    expect(stdout + stderr).toContain(cause.message);
+    expect(stdout + stderr).toContain("peer port");
+  },
+);
+
+test("snapshot save names the cause of a transfer that breaks", async () => {
+  const error = new TypeError("terminated", { cause: new Error("other side closed") });
+  const body = new ReadableStream({ pull: (controller) => controller.error(error) });
+  const headers = { "raft-index": "1", "content-length": "9" };
+  const nodes = { "127.0.0.1:8101": { handle: () => new Response(body, { headers }) } };
+  const { stderr } = await run(["snapshot", "save", join(temporaryDirectory(), "saved")], nodes);
+  expect(stderr).toContain("The snapshot ended after 0 of 9 bytes (other side closed).");
+});
