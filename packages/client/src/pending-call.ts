@@ -177,8 +177,11 @@ export class PendingCall {
       return;
     }
     this.wakeAtMs = this.deadlineMs;
-    if (this.#request === undefined) this.identity?.send();
-    else if (this.#mayAskAgain) this.#askNext({ isHedge: this.#open.length > 0 });
+    if (this.#request === undefined) {
+      this.identity?.send();
+    } else if (this.#mayAskAgain && !this.#isTooLateForRound(nowMs)) {
+      this.#askNext({ isHedge: this.#open.length > 0 });
+    }
   }
 
   /** Sends the call to the new leader, without waiting for its open attempts. */
@@ -299,6 +302,16 @@ export class PendingCall {
   /** False if another attempt could take effect in addition to an open attempt. */
   get #mayAskAgain(): boolean {
     return this.#kind.effect !== "each time" || this.#open.length === 0;
+  }
+
+  /**
+   * True shortly before the deadline of a command that has certainly had no effect. An attempt that
+   * is open at the deadline would turn that certain failure into an unknown outcome.
+   */
+  #isTooLateForRound(nowMs: number): boolean {
+    if (this.#kind.effect === "none" || this.#isOutcomeUnknown) return false;
+    const reserveMs = Math.min(HEDGE_MS, (this.deadlineMs - this.startedAtMs) / 4);
+    return nowMs > this.deadlineMs - reserveMs;
   }
 
   #isOpenAt(endpoint: string): boolean {

@@ -111,17 +111,13 @@ test("a command that waits for the session of an earlier one ends at its own dea
 });
 
 test("a command is refused at once if there is no room for the call that opens its session", async () => {
-  await using client = connect<Shop>({
-    endpoints: ["tcp://a:1"],
-    dial: () => channel,
-    timeoutMs: 3000,
-  });
+  // This clock never moves, so the call cannot end at its deadline.
+  const clock = new VirtualClock();
+  await using client = connect<Shop>({ endpoints: ["tcp://a:1"], dial: () => channel, clock });
   for (let count = 1; count < 20_000; count += 1) client.read.counters.get("hits").catch(() => {});
-  const startMs = performance.now();
   await expect(client.call.counters.add({ name: "hits", by: 1 })).rejects.toMatchObject({
     code: "QUORATE_BUSY",
   });
-  expect(performance.now() - startMs).toBeLessThan(2000);
 });
 
 function abandonedClock(): WeakRef<VirtualClock> {
