@@ -2,6 +2,7 @@
 // file in reports/logs, and is printed only if the command fails.
 import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import { failure, nothing, type Result } from "./report.ts";
 import { type Command, run } from "./run.ts";
 
@@ -61,7 +62,7 @@ export class Progress {
     clearInterval(this.#reminder);
     for (const title of this.#failed) {
       this.#print(`\n── ${title}`);
-      this.#print(readFileSync(this.#logPath(title), "utf8").trimEnd());
+      this.#print(failuresIn(this.#logPath(title)));
     }
   }
 
@@ -72,4 +73,13 @@ export class Progress {
   #logPath(title: string): string {
     return join(this.#logFolder, `${title.replaceAll(/\W+/g, "-")}.log`);
   }
+}
+
+/**
+ * Returns the text of a log. If vitest has listed failures, it omits the lines before that list.
+ */
+function failuresIn(path: string): string {
+  const text = stripVTControlCharacters(readFileSync(path, "utf8")).trimEnd();
+  const start = text.search(/^⎯+ (?:Failed|Unhandled) /m);
+  return start === -1 ? text : `The whole output is in ${path}.\n${text.slice(start)}`;
 }

@@ -31,6 +31,16 @@ test("the output of a failed step follows the lines of all steps", async () => {
   ]);
 });
 
+test("of a failed run of vitest, only the failures are printed", async () => {
+  const { lines, progress } = setUp();
+  const output = ["✓ a green file", "⎯⎯⎯ Failed Tests 1 ⎯⎯⎯", "FAIL a red test"].join("\\n");
+  await progress.run({ title: "core", command: printAndExit(output, 1) });
+  progress.close();
+  expect(lines.at(-1)).toMatch(
+    /^The whole output is in .*core\.log\.\n⎯⎯⎯ Failed.*\nFAIL a red test$/,
+  );
+});
+
 test("a command that crashes after a green report fails, and its tests still count", async () => {
   const { progress } = setUp();
   const readResult = () => ({ ...nothing, passed: 3 });
