@@ -4,6 +4,7 @@
 import type { ClientCallOptions } from "@quorate/client";
 import { isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { type PlannedCalls, refusalOf, type State } from "@quorate/state";
+import { type Call, commandPlanners } from "@quorate/state/internal";
 import { connectClient } from "../cluster/client.ts";
 import type { ServiceDefinition } from "../service/start-service.ts";
 import type { Cli } from "./cli.ts";
@@ -18,9 +19,6 @@ export type WriteResult<Answer> = {
   readonly replayed: boolean;
   readonly idempotencyKey: string;
 };
-
-/** A call of a command of the state that was not sent yet. */
-type Plan = { readonly definition: string; readonly command: string; readonly input: unknown };
 
 type WriteOptions = Pick<ServiceDefinition<State>, "describeRefusal"> & {
   readonly idempotencyKey: string;
@@ -37,22 +35,16 @@ type Caller = (input: unknown, options: ClientCallOptions) => Promise<unknown>;
 export function planCall<S extends State>(
   state: S,
   makeCall: (call: PlannedCalls<S>) => unknown,
-): Plan {
-  const plans: Plan[] = [];
+): Call {
+  const planned: Call[] = [];
   let hasOptions = false;
-  const plannerOf = (definition: string, command: string) => (input: unknown, options: unknown) => {
-    const plan = { definition, command, input };
-    plans.push(plan);
+  const planners = commandPlanners(state, (call, options) => {
+    planned.push(call);
     hasOptions ||= options !== undefined;
-    return plan;
-  };
-  const definitions = Object.entries(state).map(([definition, { commands }]) => {
-    const planners = Object.keys(commands).map((name) => [name, plannerOf(definition, name)]);
-    return [definition, Object.fromEntries(planners)];
   });
-  const returned = makeCall(Object.fromEntries(definitions));
-  const [plan] = plans;
-  if (plan !== undefined && plans.length === 1 && returned === plan && !hasOptions) return plan;
+  const returned = makeCall(planners);
+  const [call] = planned;
+  if (call !== undefined && planned.length === 1 && returned === call && !hasOptions) return call;
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
     message: "write requires a function that returns exactly one call, without options",
@@ -63,7 +55,7 @@ export function planCall<S extends State>(
 /** Sends a call. Rejects with an error whose message and hint are for the user of the command. */
 export async function sendCall(
   cli: Cli,
-  { definition, command, input }: Plan,
+  { path, input }: Call,
   options: WriteOptions,
 ): Promise<WriteResult<unknown>> {
   const { idempotencyKey, describeRefusal } = options;
@@ -72,6 +64,7 @@ export async function sendCall(
     position = result;
   };
   await using client = connectClient(cli);
+  const [definition = "", command = ""] = path.split(".");
   // A client has a function for every name.
   const call = client.call[definition]?.[command] as Caller;
   try {

@@ -23,9 +23,19 @@ export function commandCallers<S extends State, Options>(
   return callers(state, "commands", invoke) as Calls<S, Options>;
 }
 
-/** Returns the commands of a state as functions that return calls for a batch. */
-export function commandPlanners<S extends State>(state: S): PlannedCalls<S> {
-  return callers(state, "commands", (call) => call) as PlannedCalls<S>;
+/**
+ * Returns the commands of a state as functions that return their call and send nothing, as for a
+ * batch. `onPlanned` sees each call, and any options that the caller has passed with it.
+ */
+export function commandPlanners<S extends State>(
+  state: S,
+  onPlanned?: Invoke<unknown, void>,
+): PlannedCalls<S> {
+  const plan = (call: Call, options: unknown): Call => {
+    onPlanned?.(call, options);
+    return call;
+  };
+  return callers(state, "commands", plan) as PlannedCalls<S>;
 }
 
 /** Returns the queries of a state as functions. */
