@@ -35,12 +35,12 @@ export const harmlessSignals: readonly Signal[] = existing(["SIGWINCH", "SIGURG"
  * debugger.
  */
 export class SignalCatcher {
-  /** The signal by which this process must end. */
-  fatal: Signal | undefined;
   readonly #interruption = new AbortController();
   readonly #received = new Set<Signal>();
   readonly #caught = new Set<Signal>();
   #forward: ((signal: Signal) => void) | undefined;
+  /** The signal that has interrupted the wait, or has killed the program. */
+  #ending: Signal | undefined;
 
   constructor() {
     this.#catch(endingSignals);
@@ -51,18 +51,27 @@ export class SignalCatcher {
     return this.#interruption.signal;
   }
 
+  /**
+   * The signal by which this process must end. The signal that killed the program counts if this
+   * process has received it too: a shell leaves a loop after Ctrl-C only if its command has died by
+   * SIGINT.
+   *
+   * Read it last. Ctrl-C reaches both processes at once, and Node may report the death of the
+   * program before its own signal.
+   */
+  get fatal(): Signal | undefined {
+    const ending = this.#ending;
+    return ending !== undefined && this.#received.has(ending) ? ending : undefined;
+  }
+
   /** From now on, passes the ending signals and the `further` signals to `forward`. */
   forwardTo(forward: (signal: Signal) => void, further: readonly Signal[]): void {
     this.#forward = forward;
     this.#catch(further);
   }
 
-  /**
-   * Makes the signal that killed the program fatal, if this process has received it too. A shell
-   * leaves a loop after Ctrl-C only if its command has died by SIGINT.
-   */
   onProgramKilled(signal: Signal): void {
-    if (this.#received.has(signal)) this.fatal = signal;
+    this.#ending = signal;
   }
 
   [Symbol.dispose](): void {
@@ -82,7 +91,7 @@ export class SignalCatcher {
       this.#forward(signal);
       return;
     }
-    this.fatal ??= signal;
+    this.#ending ??= signal;
     this.#interruption.abort();
   };
 }
