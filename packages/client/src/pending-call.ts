@@ -15,6 +15,7 @@ import {
   dependsOnRelease,
   errorOf,
   markRetry,
+  survivedTermAfter,
 } from "@quorate/state/internal";
 import {
   asNeverSent,
@@ -124,6 +125,8 @@ export class PendingCall {
   #mayHaveEffect = false;
   /** The number of ended attempts that a node may have received but has not answered. */
   #lostAttempts = 0;
+  /** See `CallName.survivedTerm`. */
+  #survivedTerm: number | undefined;
   /** The latest time at which the call had certainly not taken effect. */
   #withoutEffectAtMs = 0;
 
@@ -275,6 +278,7 @@ export class PendingCall {
     this.#failed.add(endpoint);
     this.#errors ??= new Map();
     this.#errors.set(endpoint, error);
+    this.#survivedTerm = survivedTermAfter(error, this.#survivedTerm);
     if (this.#kind.effect !== "none" && error.outcome === "unknown") this.#mayHaveEffect = true;
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
     if (this.#isFinal(error)) {
@@ -364,24 +368,30 @@ export class PendingCall {
     }
     const updated = this.identity?.updatedRequest?.();
     if (updated !== undefined) this.#request = encodeRequest(updated);
-    const { kind, content } = this.#request;
-    // The command may have crashed or blocked the node that did not respond. `markRetry` makes the
-    // next leader run the command under a time limit.
-    const unanswered = this.#lostAttempts + this.#open.length;
-    const wasLostTwice = unanswered + Number(this.#kind.isRetry === true) >= 2;
-    const isRetry = this.identity !== undefined && unanswered > 0;
-    const request = isRetry ? { kind, content: markRetry(content, wasLostTwice) } : this.#request;
+    const request = this.#markedIfRetry(this.#request);
     const attempt = new Attempt(this, endpoint);
     this.#attempts += 1;
     // Most calls have one attempt, and `push` would reserve room for 17 elements.
     this.#open = this.#open.length === 0 ? [attempt] : [...this.#open, attempt];
-    this.#wakeIn(HEDGE_MS + Math.floor(content.length / 1024), nowMs);
+    this.#wakeIn(HEDGE_MS + Math.floor(request.content.length / 1024), nowMs);
     try {
       attempt.sent = this.#calls.send(endpoint, request, attempt);
     } catch (error) {
       // The platform has no sockets.
       this.end(error);
     }
+  }
+
+  /**
+   * A command may have crashed or blocked a node that did not respond. The mark makes the next
+   * leader run the command under a time limit.
+   */
+  #markedIfRetry(request: EncodedRequest): EncodedRequest {
+    const unanswered = this.#lostAttempts + this.#open.length;
+    if (this.identity === undefined || unanswered === 0) return request;
+    const wasLostTwice = unanswered + Number(this.#kind.isRetry === true) >= 2;
+    const content = markRetry(request.content, { wasLostTwice, survivedTerm: this.#survivedTerm });
+    return { kind: request.kind, content };
   }
 
   /** Tries the next node. `isHedge` is true if an open attempt may still be answered. */

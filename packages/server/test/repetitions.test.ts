@@ -118,6 +118,24 @@ test("a connection that breaks during a call makes the next attempt a retry", as
   expect(calls.map(({ isRetry }) => isRetry)).toEqual([false, true]);
 });
 
+test("a retry takes effect although its leader hands over between its start and its run", async () => {
+  cluster = await Cluster.start();
+  const client = await warmClient("tcp");
+  const { raft } = cluster.member(cluster.leader).node;
+  const lose = () => {
+    cluster.connections.at(-1)?.cut("reset");
+    return new Promise(() => {});
+  };
+  const calls = intercept(cluster.leader, lose, lose, (run) => {
+    const running = run();
+    cluster.clock.defer(() => void raft.transferLeadership());
+    return running;
+  });
+  expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
+  expect(calls[2]).toMatchObject({ wasLostTwice: true });
+  expect(cluster.leader).not.toBe(raft.currentStatus().id);
+});
+
 test("with a session, an unknown command gets a new number and keeps the caller's key", async () => {
   cluster = await Cluster.start();
   const client = await warmClient("tcp");

@@ -37,6 +37,7 @@ export {
   isBundleRequest,
   keyShape,
   markRetry,
+  survivedTermAfter,
   type NumberedCall,
   type Request,
   type SessionName,

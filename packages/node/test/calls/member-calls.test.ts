@@ -183,6 +183,24 @@ test("a bundle that is lost with its leader is repeated call by call", async () 
   expect(await cluster.settle(Promise.all(calls))).toEqual(calls.map((_, at) => at + 1));
 });
 
+test("a retry takes effect although its leader hands over between its start and its run", async () => {
+  const { leader, follower } = await started();
+  let attempts = 0;
+  cluster.isLost = (message) => {
+    if (message.type !== "callRequest" || message.data[0] !== callTypes.requests) return false;
+    attempts += 1;
+    return attempts <= 2;
+  };
+  // The first entry after the two lost attempts is the start of the third attempt.
+  cluster.onSend = (message) => {
+    if (attempts < 3 || message.type !== "appendRequest" || message.entries.length === 0) return;
+    cluster.onSend = () => {};
+    void leader.raft.transferLeadership(follower.id);
+  };
+  expect(await cluster.settle(follower.call.counters.add(hit, { timeoutMs: 15_000 }))).toBe(1);
+  expect(cluster.leader).toBe(follower.id);
+});
+
 test("the calls of a bundle with large answers all end, in several batches", async () => {
   const { leader } = await started(wordy);
   const calls = Array.from({ length: 8 }, () =>

@@ -175,7 +175,11 @@ export class Callers {
   #repeat(member: Member, request: NamedRequest): Promise<void> {
     this.#records.count("duplicate");
     const { bytes } = request;
-    return this.#send(member, request, member.random() < 0.3 ? markRetry(bytes, true) : bytes);
+    return this.#send(
+      member,
+      request,
+      member.random() < 0.3 ? markRetry(bytes, { wasLostTwice: true }) : bytes,
+    );
   }
 
   #send(member: Member, request: NamedRequest, bytes: Uint8Array): Promise<void> {

@@ -1,9 +1,11 @@
 // The requests that callers send to the leader, and their bytes. Requests are not written to the
 // log. The parts in brackets are optional.
 //
-//   call      kind and flags · engine · [session · secret · sequence · acknowledged] · [key] · body
+//   call      kind and flags · [survived term] · engine · [number] · [key] · body
+//   number    session · secret · sequence · acknowledged
 //   session   kind · [session · secret] · [acknowledged]
 
+import type { QuorateError } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";
 import { DataReader } from "../data/reader.ts";
 import { bytesOf, type DataWriter } from "../data/writer.ts";
@@ -36,6 +38,11 @@ export type CallName = {
    * it.
    */
   readonly wasLostTwice?: boolean;
+  /**
+   * The highest `details.survivedTerm` in the errors of earlier attempts. The leader of that term
+   * has responded to the call, so the call is not abandoned for having stopped it.
+   */
+  readonly survivedTerm?: number | undefined;
 };
 
 /** A request to run a call. Only the engine with the number `engine` reads `body`. */
@@ -60,7 +67,15 @@ const MAX_KEY_BYTES = 128;
 
 const kinds = { call: 0x40, openSession: 0x20, keepSession: 0x21, closeSession: 0x22 } as const;
 /** The bits that are added to the kind of a call. */
-const flags = { numbered: 1, keyed: 2, retry: 4, bundle: 8, lostTwice: 16, all: 31 } as const;
+const flags = {
+  numbered: 1,
+  keyed: 2,
+  retry: 4,
+  bundle: 8,
+  lostTwice: 16,
+  survived: 32,
+  all: 63,
+} as const;
 
 const utf8 = new TextEncoder();
 
@@ -109,14 +124,29 @@ export function isBundleRequest(bytes: Uint8Array): boolean {
 }
 
 /**
- * Returns the bytes of the same call, marked as a retry. A session request is returned unchanged.
+ * Returns the bytes of the same call, marked as a retry. The call must have no `survivedTerm` yet.
+ * A session request is returned unchanged.
  */
-export function markRetry(bytes: Uint8Array, wasLostTwice: boolean): Uint8Array {
+export function markRetry(
+  bytes: Uint8Array,
+  history: Pick<CallName, "wasLostTwice" | "survivedTerm">,
+): Uint8Array {
   const [first = 0] = bytes;
   if (!isCall(first)) return bytes;
-  const marked = new Uint8Array(bytes);
-  marked[0] = first | flags.retry | (wasLostTwice ? flags.lostTwice : 0);
-  return marked;
+  return bytesOf((writer) => {
+    writeFlags(writer, first | flags.retry, history);
+    writer.raw(bytes.subarray(1));
+  });
+}
+
+/** Returns the `survivedTerm` of a call after one more of its attempts has failed with `error`. */
+export function survivedTermAfter(
+  error: QuorateError,
+  before: number | undefined,
+): number | undefined {
+  const term = error.details["survivedTerm"];
+  const isLater = typeof term === "number" && Number.isSafeInteger(term) && term > (before ?? 0);
+  return isLater ? term : before;
 }
 
 export function encodeRequest(request: Request): Uint8Array {
@@ -152,9 +182,8 @@ function writeCallHeader(
   if (numbered !== undefined) first |= flags.numbered;
   if (key !== undefined) first |= flags.keyed;
   if (isRetry) first |= flags.retry;
-  if (name.wasLostTwice === true) first |= flags.lostTwice;
   if (isBundle) first |= flags.bundle;
-  writer.byte(first);
+  writeFlags(writer, first, name);
   writer.value(engine);
   if (numbered !== undefined) {
     writer.values(numbered.session, numbered.secret, numbered.sequence, numbered.acknowledgedBelow);
@@ -162,7 +191,21 @@ function writeCallHeader(
   if (key !== undefined) writer.value(key);
 }
 
+/** Writes the first byte of a call, with what its earlier attempts have shown. */
+function writeFlags(
+  writer: DataWriter,
+  otherFlags: number,
+  { wasLostTwice, survivedTerm }: CallName,
+): void {
+  let first = otherFlags;
+  if (wasLostTwice === true) first |= flags.lostTwice;
+  if (survivedTerm !== undefined) first |= flags.survived;
+  writer.byte(first);
+  if (survivedTerm !== undefined) writer.value(survivedTerm);
+}
+
 function readCallRequest(reader: DataReader, first: number): CallRequest {
+  const survivedTerm = (first & flags.survived) === 0 ? undefined : reader.wholeNumber(1);
   const engine = reader.wholeNumber(0);
   const numbered = (first & flags.numbered) === 0 ? undefined : readNumber(reader);
   const key = (first & flags.keyed) === 0 ? undefined : reader.string();
@@ -173,7 +216,17 @@ function readCallRequest(reader: DataReader, first: number): CallRequest {
   const isBundle = (first & flags.bundle) !== 0;
   const wasLostTwice = (first & flags.lostTwice) !== 0;
   const body = reader.rest();
-  return { type: "call", engine, numbered, key, isRetry, wasLostTwice, isBundle, body };
+  return {
+    type: "call",
+    engine,
+    numbered,
+    key,
+    isRetry,
+    wasLostTwice,
+    survivedTerm,
+    isBundle,
+    body,
+  };
 }
 
 function readNumber(reader: DataReader): NumberedCall {

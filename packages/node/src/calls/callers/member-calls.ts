@@ -195,7 +195,18 @@ export class MemberCalls implements CallOwner {
     // A task that is a retry from its start comes from a bundle that has already lost one leader.
     const lostBefore = task.isRetry === true ? 1 : 0;
     const wasLostTwice = call.lostAttempts + lostBefore >= 2;
-    return { type: "call", engine, body, key, numbered, isRetry, wasLostTwice, isBundle };
+    const { survivedTerm } = call;
+    return {
+      type: "call",
+      engine,
+      body,
+      key,
+      numbered,
+      isRetry,
+      wasLostTwice,
+      survivedTerm,
+      isBundle,
+    };
   }
 
   #onSessionLost(call: OutgoingCall, error: QuorateError): void {

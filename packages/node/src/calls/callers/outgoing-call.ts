@@ -2,12 +2,13 @@
 // effect, which decides the `outcome` of its error. member-calls.ts decides when to repeat it.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
-import type {
-  CallerSession,
-  CallRequest,
-  CallResult,
-  NumberedCall,
-  Request,
+import {
+  type CallerSession,
+  type CallRequest,
+  type CallResult,
+  type NumberedCall,
+  type Request,
+  survivedTermAfter,
 } from "@quorate/state/internal";
 import { aborted, outcomeUnknown } from "../../errors.ts";
 import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../raft/repeat.ts";
@@ -44,6 +45,8 @@ export class OutgoingCall implements Wakeable {
   /** The number of failed attempts. */
   failures = 0;
   lastError: QuorateError | undefined;
+  /** See `CallName.survivedTerm`. */
+  survivedTerm: number | undefined;
   readonly #owner: CallOwner;
   readonly #resolve: (result: CallResult) => void;
   readonly #reject: (error: unknown) => void;
@@ -121,6 +124,7 @@ export class OutgoingCall implements Wakeable {
   }
 
   onFailure(attempt: Attempt, error: QuorateError): void {
+    this.survivedTerm = survivedTermAfter(error, this.survivedTerm);
     // The leader may be slow and not lost, so the next attempt waits longer for its response.
     if (!attempt.isAnswered) this.#attemptMs = Math.min(2 * this.#attemptMs, MAX_ATTEMPT_MS);
     if (this.isCurrent(attempt)) this.#owner.onFailure(this, error);

@@ -16,7 +16,7 @@ import type { Log } from "../log.ts";
 import { type Submission, SubmissionQueue } from "../submission.ts";
 import { nextLoggingMs } from "./idle-time.ts";
 import { Pipeline, type PipelineDependencies } from "./pipeline.ts";
-import { Retries } from "./retries.ts";
+import { reportingSurvival, Retries } from "./retries.ts";
 import { BatchProposer, type WaitingCallers } from "./sealed-batches.ts";
 import { TIME_LIMIT_MS } from "./time-limit.ts";
 import { TurnTimer } from "./turn-timer.ts";
@@ -201,7 +201,9 @@ export class Leader {
       const hasTimedOut = submission === this.#timedOut;
       if (submission.isAbandoned && !hasTimedOut) continue;
       const result = pipeline.run(submission, elapsedMs, hasTimedOut);
-      if (result === "needsStart") this.#retries.add(submission, clock.now());
+      if (result === "needsStart") {
+        this.#retries.add(reportingSurvival(submission, this.term), clock.now());
+      }
       if (result === "timedOut") {
         this.undo();
         this.#timedOut = submission;

@@ -18,6 +18,7 @@ import { type BatchName, isSameName } from "../format/entries.ts";
 import type { Submission } from "../submission.ts";
 import { Deduplicator, type Lookup } from "./deduplicator.ts";
 import { hashOfRequest } from "./request-hash.ts";
+import { mayHaveStopped } from "./retries.ts";
 import { RunningBundle } from "./running-bundle.ts";
 import type { WaitingCaller } from "./sealed-batches.ts";
 import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
@@ -259,13 +260,12 @@ export class Pipeline {
   }
 
   /** True if this leader must commit the start of a retry before it runs the call. */
-  #needsStart({ isRetry, wasLostTwice }: CallRequest, started: CachedAnswer | undefined): boolean {
-    if (started === undefined) return isRetry === true;
+  #needsStart(request: CallRequest, started: CachedAnswer | undefined): boolean {
+    if (started === undefined) return request.isRetry === true;
     // The start is recorded, but not committed yet.
     if (started.index === 0) return true;
-    // An earlier leader started the call. Unless the caller has lost that leader too, the call did
-    // not stop it: it may have transferred its leadership. So the call gets another start.
-    return started.term !== this.#term && wasLostTwice !== true;
+    // If an earlier leader has started the call and has survived it, the call gets another start.
+    return started.term !== this.#term && !mayHaveStopped(request, started.term);
   }
 
   #beginBundle(call: Pick<RunningBundle, "submission" | "request" | "requestHash">): RunResult {

@@ -8,9 +8,15 @@
 // - An exhausted heap stops this leader too. The next leader finds a start without an answer. It
 //   abandons the call if the caller reports that it has lost two leaders.
 //
+// A start without an answer also remains if the leader hands its leadership over at that moment.
+// The caller cannot tell that from its own count, which includes attempts at slow followers. So a
+// leader that fails a retry names its term in the error, and the caller passes that term on.
+//
 // A healthy call that takes longer than an election timeout also causes an election. So the new
 // leader announces a pause to its followers before it runs a retry.
 
+import { QuorateError } from "@quorate/contracts";
+import type { CallRequest } from "@quorate/state/internal";
 import { type Submission, SubmissionQueue } from "../submission.ts";
 
 /**
@@ -80,4 +86,29 @@ export class Retries {
     this.#starting = undefined;
     return [...this.#started.takeAll(), ...starting, ...this.#waiting.takeAll()];
   }
+}
+
+/** True if the call may have stopped the leader that started it in `term`. */
+export function mayHaveStopped(request: CallRequest, term: number): boolean {
+  const { wasLostTwice = false, survivedTerm = 0 } = request;
+  return wasLostTwice && survivedTerm < term;
+}
+
+/** Returns the same submission, whose failure says that the leader of `term` has survived it. */
+export function reportingSurvival(submission: Submission, term: number): Submission {
+  return {
+    request: submission.request,
+    get isAbandoned() {
+      return submission.isAbandoned;
+    },
+    onRun: () => submission.onRun(),
+    onResult: (result) => submission.onResult(result),
+    onFailure(error) {
+      const { code, message, hint, retryable, outcome, cause } = error;
+      const details = { ...error.details, survivedTerm: term };
+      submission.onFailure(
+        new QuorateError({ code, message, hint, retryable, outcome, details, cause }),
+      );
+    },
+  };
 }
