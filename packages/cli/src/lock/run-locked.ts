@@ -43,7 +43,8 @@ async function runGuarded(
   [file = "", ...args]: readonly string[],
   { lock, ttlMs, signals, guard }: Holding & { readonly guard: Guard },
 ): Promise<number> {
-  signals.interrupted.throwIfAborted();
+  // The guard of a terminal does not forward Ctrl-C, so the program would miss an earlier one.
+  await signals.throwIfInterrupted();
   lock.signal.throwIfAborted();
   const env = { ...io.env, QUORATE_LOCK_TOKEN: String(lock.token) };
   let child: ChildProcess;

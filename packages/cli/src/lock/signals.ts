@@ -2,6 +2,7 @@
 // it has left the queue of the lock. While the program runs, signals are forwarded to the program.
 
 import { constants } from "node:os";
+import { setImmediate } from "node:timers/promises";
 
 type Signal = NodeJS.Signals;
 
@@ -56,12 +57,20 @@ export class SignalCatcher {
    * process has received it too: a shell leaves a loop after Ctrl-C only if its command has died by
    * SIGINT.
    *
-   * Read it last. Ctrl-C reaches both processes at once, and Node may report the death of the
-   * program before its own signal.
+   * The value can change after the program has ended: Ctrl-C reaches both processes at once, and
+   * Node may report the death of the program first.
    */
   get fatal(): Signal | undefined {
     const ending = this.#ending;
     return ending !== undefined && this.#received.has(ending) ? ending : undefined;
+  }
+
+  /** Throws if a signal has interrupted the command, even if Node has not reported it yet. */
+  async throwIfInterrupted(): Promise<void> {
+    // Node reports signals when its event loop polls. Between two immediates, it polls once.
+    await setImmediate();
+    await setImmediate();
+    this.interrupted.throwIfAborted();
   }
 
   /** From now on, passes the ending signals and the `further` signals to `forward`. */

@@ -10,6 +10,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { constants } from "node:os";
+import { QuorateError } from "@quorate/contracts";
 import type { Guard } from "./guard.ts";
 import { endingSignals } from "./signals.ts";
 
@@ -59,7 +60,10 @@ on_resume
 signal_all KILL
 `;
 
-/** Starts the helper shell. Resolves when the shell has installed its signal handlers. */
+/**
+ * Starts the helper shell. Resolves when the shell has installed its signal handlers. Rejects if
+ * the shell ends before that, because nothing could stop the program when the lock is lost.
+ */
 export async function terminalGuard(lock: { token: number; ttlMs: number }): Promise<Guard> {
   // A lock is renewed after a quarter of its time to live. So after a suspension of half that time,
   // the lock is still held.
@@ -78,6 +82,13 @@ export async function terminalGuard(lock: { token: number; ttlMs: number }): Pro
   });
   const closed = once(shell, "close");
   await Promise.race([once(shell.stdout, "data"), closed]);
+  if (output === "") {
+    throw new QuorateError({
+      code: "QUORATE_RUNTIME_UNSUPPORTED",
+      message: "the program was not started, because the shell that guards it has ended",
+      hint: "Check that /bin/sh works, and run the command again.",
+    });
+  }
   const send = (line: string): void => {
     shell.stdin.write(`${line}\n`);
   };

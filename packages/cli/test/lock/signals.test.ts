@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { SignalCatcher } from "../../src/lock/signals.ts";
 
 /** Calls only the newest listener, so that the test runner does not see the signal. */
-function receive(signal: NodeJS.Signals): void {
+function receive(signal: "SIGINT"): void {
   process.listeners(signal).at(-1)?.(signal);
 }
 
@@ -33,4 +33,10 @@ test("a signal that only the program gets, or that the program survives, is not 
   receive("SIGINT");
   signals.onProgramKilled("SIGTERM");
   expect(signals.fatal).toBeUndefined();
+});
+
+test("a signal that Node has not reported yet still interrupts the command", async () => {
+  using signals = new SignalCatcher();
+  process.kill(process.pid, "SIGUSR2");
+  await expect(signals.throwIfInterrupted()).rejects.toMatchObject({ name: "AbortError" });
 });
