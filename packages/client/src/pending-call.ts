@@ -15,7 +15,7 @@ import {
   dependsOnRelease,
   errorOf,
   markRetry,
-  survivedTermAfter,
+  survivalsAfter,
 } from "@quorate/state/internal";
 import {
   asNeverSent,
@@ -125,8 +125,8 @@ export class PendingCall {
   #mayHaveEffect = false;
   /** The number of ended attempts that a node may have received but has not answered. */
   #lostAttempts = 0;
-  /** See `CallName.survivedTerm`. */
-  #survivedTerm: number | undefined;
+  /** See `CallName.survivals`. */
+  #survivals = 0;
   /** The latest time at which the call had certainly not taken effect. */
   #withoutEffectAtMs = 0;
 
@@ -278,7 +278,7 @@ export class PendingCall {
     this.#failed.add(endpoint);
     this.#errors ??= new Map();
     this.#errors.set(endpoint, error);
-    this.#survivedTerm = survivedTermAfter(error, this.#survivedTerm);
+    this.#survivals = survivalsAfter(error, this.#survivals);
     if (this.#kind.effect !== "none" && error.outcome === "unknown") this.#mayHaveEffect = true;
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
     if (this.#isFinal(error)) {
@@ -351,6 +351,7 @@ export class PendingCall {
     this.#errors = new Map([[endpoint, refusal]]);
     this.#mayHaveEffect = false;
     this.#lostAttempts = 0;
+    this.#survivals = 0;
     const waitMs = backoffMs(this.#rounds, { ...PAUSE, random: this.#calls.random });
     this.#rounds += 1;
     // An attempt that is open at the deadline would turn a certain refusal into an unknown outcome.
@@ -388,9 +389,10 @@ export class PendingCall {
    */
   #markedIfRetry(request: EncodedRequest): EncodedRequest {
     const unanswered = this.#lostAttempts + this.#open.length;
-    if (this.identity === undefined || unanswered === 0) return request;
+    const isRetry = unanswered > 0 || this.#survivals > 0;
+    if (this.identity === undefined || !isRetry) return request;
     const wasLostTwice = unanswered + Number(this.#kind.isRetry === true) >= 2;
-    const content = markRetry(request.content, { wasLostTwice, survivedTerm: this.#survivedTerm });
+    const content = markRetry(request.content, { wasLostTwice, survivals: this.#survivals });
     return { kind: request.kind, content };
   }
 

@@ -37,7 +37,7 @@ export {
   isBundleRequest,
   keyShape,
   markRetry,
-  survivedTermAfter,
+  survivalsAfter,
   type NumberedCall,
   type Request,
   type SessionName,

@@ -84,26 +84,29 @@ test("a call is started again if the leader that started it has only transferred
   expect(await second.call(add(1), lostOnce)).toMatchObject({ answer: 1 });
 });
 
-test("a leader that fails a started retry names its term, and the next leader runs the call", async () => {
+test("a leader reports that it has survived a started retry, and the next leader runs the call", async () => {
   const log = new ScriptedLog();
   const first = await log.addLeader();
   const attempt = await first.send(add(1), retry);
   await log.commit();
   await log.reject("none");
-  expect(attempt.error?.details).toEqual({ survivedTerm: 1 });
+  expect(attempt.error?.details).toEqual({ survivals: 1 });
   log.proposals.length = 0;
   const second = await log.addLeader();
-  expect(await second.call(add(1), { ...retry, survivedTerm: 1 })).toMatchObject({ answer: 1 });
+  expect(await second.call(add(1), { ...retry, survivals: 1 })).toMatchObject({ answer: 1 });
 });
 
-test("a call that one leader has survived is still abandoned if it stops the next", async () => {
+test("a call that a leader has survived once is still abandoned if it then stops that leader", async () => {
   const log = new ScriptedLog();
-  const survived = { ...retry, survivedTerm: 1 };
-  await log.addLeader();
-  const second = await log.addLeader();
-  await second.send(add(1), survived);
+  const survived = { ...retry, survivals: 1 };
+  const first = await log.addLeader();
+  await first.send(add(1), retry);
+  await log.commit();
+  await log.reject("none");
+  await log.commitAll();
+  await first.send(add(1), survived);
   await log.commit();
   log.proposals.length = 0;
-  const third = await log.addLeader();
-  expect(await third.call(add(1), survived)).toMatchObject({ code: "QUORATE_COMMAND_ABANDONED" });
+  const second = await log.addLeader();
+  expect(await second.call(add(1), survived)).toMatchObject({ code: "QUORATE_COMMAND_ABANDONED" });
 });

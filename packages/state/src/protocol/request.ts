@@ -1,7 +1,7 @@
 // The requests that callers send to the leader, and their bytes. Requests are not written to the
 // log. The parts in brackets are optional.
 //
-//   call      kind and flags · [survived term] · engine · [number] · [key] · body
+//   call      kind and flags · [survivals] · engine · [number] · [key] · body
 //   number    session · secret · sequence · acknowledged
 //   session   kind · [session · secret] · [acknowledged]
 
@@ -39,10 +39,10 @@ export type CallName = {
    */
   readonly wasLostTwice?: boolean;
   /**
-   * The highest `details.survivedTerm` in the errors of earlier attempts. The leader of that term
-   * has responded to the call, so the call is not abandoned for having stopped it.
+   * How often a leader has survived a retry of this call: the highest `details.survivals` in the
+   * errors of earlier attempts. The call is not abandoned because of those retries.
    */
-  readonly survivedTerm?: number | undefined;
+  readonly survivals?: number;
 };
 
 /** A request to run a call. Only the engine with the number `engine` reads `body`. */
@@ -124,12 +124,12 @@ export function isBundleRequest(bytes: Uint8Array): boolean {
 }
 
 /**
- * Returns the bytes of the same call, marked as a retry. The call must have no `survivedTerm` yet.
- * A session request is returned unchanged.
+ * Returns the bytes of a call's first attempt, marked as a retry. A session request is returned
+ * unchanged.
  */
 export function markRetry(
   bytes: Uint8Array,
-  history: Pick<CallName, "wasLostTwice" | "survivedTerm">,
+  history: Pick<CallName, "wasLostTwice" | "survivals">,
 ): Uint8Array {
   const [first = 0] = bytes;
   if (!isCall(first)) return bytes;
@@ -139,14 +139,11 @@ export function markRetry(
   });
 }
 
-/** Returns the `survivedTerm` of a call after one more of its attempts has failed with `error`. */
-export function survivedTermAfter(
-  error: QuorateError,
-  before: number | undefined,
-): number | undefined {
-  const term = error.details["survivedTerm"];
-  const isLater = typeof term === "number" && Number.isSafeInteger(term) && term > (before ?? 0);
-  return isLater ? term : before;
+/** Returns the `survivals` of a call after one more of its attempts has failed with `error`. */
+export function survivalsAfter(error: QuorateError, before: number): number {
+  const { survivals } = error.details;
+  const isCount = typeof survivals === "number" && Number.isSafeInteger(survivals);
+  return isCount ? Math.max(before, survivals) : before;
 }
 
 export function encodeRequest(request: Request): Uint8Array {
@@ -195,17 +192,17 @@ function writeCallHeader(
 function writeFlags(
   writer: DataWriter,
   otherFlags: number,
-  { wasLostTwice, survivedTerm }: CallName,
+  { wasLostTwice, survivals = 0 }: CallName,
 ): void {
   let first = otherFlags;
   if (wasLostTwice === true) first |= flags.lostTwice;
-  if (survivedTerm !== undefined) first |= flags.survived;
+  if (survivals > 0) first |= flags.survived;
   writer.byte(first);
-  if (survivedTerm !== undefined) writer.value(survivedTerm);
+  if (survivals > 0) writer.value(survivals);
 }
 
 function readCallRequest(reader: DataReader, first: number): CallRequest {
-  const survivedTerm = (first & flags.survived) === 0 ? undefined : reader.wholeNumber(1);
+  const survivals = (first & flags.survived) === 0 ? 0 : reader.wholeNumber(1);
   const engine = reader.wholeNumber(0);
   const numbered = (first & flags.numbered) === 0 ? undefined : readNumber(reader);
   const key = (first & flags.keyed) === 0 ? undefined : reader.string();
@@ -223,7 +220,7 @@ function readCallRequest(reader: DataReader, first: number): CallRequest {
     key,
     isRetry,
     wasLostTwice,
-    survivedTerm,
+    survivals,
     isBundle,
     body,
   };

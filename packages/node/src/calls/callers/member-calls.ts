@@ -195,7 +195,7 @@ export class MemberCalls implements CallOwner {
     // A task that is a retry from its start comes from a bundle that has already lost one leader.
     const lostBefore = task.isRetry === true ? 1 : 0;
     const wasLostTwice = call.lostAttempts + lostBefore >= 2;
-    const { survivedTerm } = call;
+    const { survivals } = call;
     return {
       type: "call",
       engine,
@@ -204,7 +204,7 @@ export class MemberCalls implements CallOwner {
       numbered,
       isRetry,
       wasLostTwice,
-      survivedTerm,
+      survivals,
       isBundle,
     };
   }

@@ -8,7 +8,7 @@ import {
   type CallResult,
   type NumberedCall,
   type Request,
-  survivedTermAfter,
+  survivalsAfter,
 } from "@quorate/state/internal";
 import { aborted, outcomeUnknown } from "../../errors.ts";
 import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../raft/repeat.ts";
@@ -45,8 +45,8 @@ export class OutgoingCall implements Wakeable {
   /** The number of failed attempts. */
   failures = 0;
   lastError: QuorateError | undefined;
-  /** See `CallName.survivedTerm`. */
-  survivedTerm: number | undefined;
+  /** See `CallName.survivals`. */
+  survivals = 0;
   readonly #owner: CallOwner;
   readonly #resolve: (result: CallResult) => void;
   readonly #reject: (error: unknown) => void;
@@ -124,7 +124,7 @@ export class OutgoingCall implements Wakeable {
   }
 
   onFailure(attempt: Attempt, error: QuorateError): void {
-    this.survivedTerm = survivedTermAfter(error, this.survivedTerm);
+    this.survivals = survivalsAfter(error, this.survivals);
     // The leader may be slow and not lost, so the next attempt waits longer for its response.
     if (!attempt.isAnswered) this.#attemptMs = Math.min(2 * this.#attemptMs, MAX_ATTEMPT_MS);
     if (this.isCurrent(attempt)) this.#owner.onFailure(this, error);

@@ -9,6 +9,8 @@ export type CachedAnswer = {
   readonly requestHash: number;
   /** Undefined for a retry that is started but has not run. See leader/retries.ts. */
   readonly outcome: Uint8Array | undefined;
+  /** For a retry that is started, the `survivals` of its request. */
+  readonly survivals?: number;
   /** The index and term of the batch in the log. Both are 0 while the batch is pending. */
   index: number;
   term: number;
@@ -132,9 +134,10 @@ export function readOpened(reader: DataReader): OpenedSession {
   };
 }
 
-export function writeAnswer(writer: DataWriter, { requestHash, outcome }: CachedAnswer): void {
-  writer.value(requestHash);
-  writer.value(outcome);
+export function writeAnswer(writer: DataWriter, answer: CachedAnswer): void {
+  writer.value(answer.requestHash);
+  writer.value(answer.outcome);
+  if (answer.outcome === undefined) writer.value(answer.survivals ?? 0);
 }
 
 export function readAnswer(reader: DataReader): CachedAnswer {
@@ -142,7 +145,10 @@ export function readAnswer(reader: DataReader): CachedAnswer {
   // `value` copies the bytes. A view would keep the whole entry in memory while the answer is
   // cached.
   const outcome = reader.value();
-  if (outcome !== undefined && !(outcome instanceof Uint8Array)) reader.fail("an outcome expected");
+  if (outcome === undefined) {
+    return { requestHash, outcome, survivals: reader.wholeNumber(0), index: 0, term: 0 };
+  }
+  if (!(outcome instanceof Uint8Array)) reader.fail("an outcome expected");
   return { requestHash, outcome, index: 0, term: 0 };
 }
 

@@ -202,7 +202,7 @@ export class Leader {
       if (submission.isAbandoned && !hasTimedOut) continue;
       const result = pipeline.run(submission, elapsedMs, hasTimedOut);
       if (result === "needsStart") {
-        this.#retries.add(reportingSurvival(submission, this.term), clock.now());
+        this.#retries.add(reportingSurvival(submission), clock.now());
       }
       if (result === "timedOut") {
         this.undo();

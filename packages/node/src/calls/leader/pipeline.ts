@@ -18,7 +18,6 @@ import { type BatchName, isSameName } from "../format/entries.ts";
 import type { Submission } from "../submission.ts";
 import { Deduplicator, type Lookup } from "./deduplicator.ts";
 import { hashOfRequest } from "./request-hash.ts";
-import { mayHaveStopped } from "./retries.ts";
 import { RunningBundle } from "./running-bundle.ts";
 import type { WaitingCaller } from "./sealed-batches.ts";
 import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
@@ -169,7 +168,8 @@ export class Pipeline {
       this.#holdDuplicate(submission, request, lookup);
       return false;
     }
-    this.#save(request, { requestHash, outcome: undefined, index: 0, term: 0 }, false);
+    const { survivals = 0 } = request;
+    this.#save(request, { requestHash, outcome: undefined, survivals, index: 0, term: 0 }, false);
     this.mustSeal = true;
     return true;
   }
@@ -264,8 +264,11 @@ export class Pipeline {
     if (started === undefined) return request.isRetry === true;
     // The start is recorded, but not committed yet.
     if (started.index === 0) return true;
-    // If an earlier leader has started the call and has survived it, the call gets another start.
-    return started.term !== this.#term && !mayHaveStopped(request, started.term);
+    // The leader of this start has since responded with an error, so the call has not stopped it.
+    if ((request.survivals ?? 0) > (started.survivals ?? 0)) return true;
+    // An earlier leader started the call. Unless the caller has lost that leader too, the call gets
+    // another start.
+    return started.term !== this.#term && request.wasLostTwice !== true;
   }
 
   #beginBundle(call: Pick<RunningBundle, "submission" | "request" | "requestHash">): RunResult {

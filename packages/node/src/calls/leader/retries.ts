@@ -9,14 +9,14 @@
 //   abandons the call if the caller reports that it has lost two leaders.
 //
 // A start without an answer also remains if the leader hands its leadership over at that moment.
-// The caller cannot tell that from its own count, which includes attempts at slow followers. So a
-// leader that fails a retry names its term in the error, and the caller passes that term on.
+// The caller cannot tell that from its lost attempts, which include attempts at slow followers. So
+// the leader's error counts one more of the call's `survivals`, and the caller passes that count
+// on. A start with a lower count is void: the call is neither run nor abandoned, but started again.
 //
 // A healthy call that takes longer than an election timeout also causes an election. So the new
 // leader announces a pause to its followers before it runs a retry.
 
 import { QuorateError } from "@quorate/contracts";
-import type { CallRequest } from "@quorate/state/internal";
 import { type Submission, SubmissionQueue } from "../submission.ts";
 
 /**
@@ -88,16 +88,13 @@ export class Retries {
   }
 }
 
-/** True if the call may have stopped the leader that started it in `term`. */
-export function mayHaveStopped(request: CallRequest, term: number): boolean {
-  const { wasLostTwice = false, survivedTerm = 0 } = request;
-  return wasLostTwice && survivedTerm < term;
-}
-
-/** Returns the same submission, whose failure says that the leader of `term` has survived it. */
-export function reportingSurvival(submission: Submission, term: number): Submission {
+/** Wraps the submission of a retry, so that its error says that this leader has survived it. */
+export function reportingSurvival(submission: Submission): Submission {
+  const { request } = submission;
+  const before = request.type === "call" ? request.survivals : undefined;
+  const survivals = (before ?? 0) + 1;
   return {
-    request: submission.request,
+    request,
     get isAbandoned() {
       return submission.isAbandoned;
     },
@@ -105,7 +102,7 @@ export function reportingSurvival(submission: Submission, term: number): Submiss
     onResult: (result) => submission.onResult(result),
     onFailure(error) {
       const { code, message, hint, retryable, outcome, cause } = error;
-      const details = { ...error.details, survivedTerm: term };
+      const details = { ...error.details, survivals };
       submission.onFailure(
         new QuorateError({ code, message, hint, retryable, outcome, details, cause }),
       );
