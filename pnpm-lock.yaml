@@ -884,6 +884,34 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/sqlite:
+    dependencies:
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../contracts
+      '@quorate/node':
+        specifier: workspace:^
+        version: link:../node
+      '@quorate/state':
+        specifier: workspace:^
+        version: link:../state
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../storage-file
+      quorate:
+        specifier: workspace:^
+        version: link:../quorate
+    devDependencies:
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
+
   packages/state:
     dependencies:
       '@quorate/contracts':

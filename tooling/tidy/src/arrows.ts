@@ -83,6 +83,10 @@ const table: Readonly<Record<string, Arrows>> = {
     // The optional peers of the locks. Yarn passes a peer on only if each package declares it.
     outsideLibraries: 2,
   },
+  "packages/sqlite": {
+    mayImport: ["contracts", "node", "quorate", "state", "storage-file"],
+    testsMayImport: ["memory"],
+  },
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {
     mayImport: ["contracts"],
