@@ -72,7 +72,8 @@ export type SnapshotReader = {
    * snapshot ends earlier.
    *
    * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the stored bytes are damaged, and with
-   * `QUORATE_CLOSED` if the reader or the store is closed.
+   * `QUORATE_CLOSED` if the reader or the store is closed. A store that overwrites its snapshot in
+   * place rejects with `QUORATE_SNAPSHOT_STALE` if it could not keep the bytes for this reader.
    */
   read(offsetBytes: number, lengthBytes: number): Promise<Uint8Array>;
   /** Idempotent. */

@@ -2,7 +2,7 @@
 // entries before the start of the log. Thesis figure 5.3. window.ts decides which chunk is sent
 // next.
 
-import type { SnapshotReader, SnapshotStore } from "@quorate/contracts";
+import { codeOf, type SnapshotReader, type SnapshotStore } from "@quorate/contracts";
 import {
   encodeConfiguration,
   type NodeId,
@@ -140,7 +140,7 @@ export class SnapshotSender {
   }
 
   async #fillWindow(transfer: Transfer): Promise<void> {
-    const { clock, onStorageFailed } = this.#loop;
+    const { clock } = this.#loop;
     const { peer, content, window } = transfer;
     transfer.isReading = true;
     try {
@@ -156,10 +156,23 @@ export class SnapshotSender {
       }
     } catch (error) {
       // A reader that was closed because the transfer has ended may reject an earlier read.
-      if (this.#transfers.get(peer) === transfer) onStorageFailed(error);
+      if (this.#transfers.get(peer) === transfer) this.#onReadFailed(transfer, error);
     } finally {
       transfer.isReading = false;
     }
+  }
+
+  /**
+   * A store that overwrites its snapshot in place may have had no space to keep the old bytes for
+   * this transfer. The store is intact, so the peer gets the latest snapshot instead.
+   */
+  #onReadFailed(transfer: Transfer, error: unknown): void {
+    if (codeOf(error) !== "QUORATE_SNAPSHOT_STALE") {
+      this.#loop.onStorageFailed(error);
+      return;
+    }
+    this.#end(transfer.peer, transfer);
+    this.begin(transfer.peer);
   }
 
   #send(

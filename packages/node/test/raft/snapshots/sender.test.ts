@@ -9,6 +9,7 @@ import {
 import { expect, test } from "vitest";
 import type { Loop } from "../../../src/raft/loop.ts";
 import { SnapshotSender } from "../../../src/raft/snapshots/sender.ts";
+import { SnapshotLink } from "../../support/snapshot-link.ts";
 
 const closed = new QuorateError({ code: "QUORATE_CLOSED", message: "closed", hint: "none" });
 
@@ -50,4 +51,21 @@ test("a read that fails because its transfer has ended is not a failure of the d
   // The rejected read is settled after a few turns of the promise queue.
   for (let turn = 0; turn < 10; turn++) await Promise.resolve();
   expect(errors).toEqual([]);
+});
+
+test("a transfer whose snapshot was overwritten begins again with a new reader", async () => {
+  const stale = new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message: "overwritten" });
+  const events: string[] = [];
+  const overwritten = (reader: SnapshotReader): SnapshotReader => ({
+    snapshot: reader.snapshot,
+    read: (offset, length) => (offset > 0 ? Promise.reject(stale) : reader.read(offset, length)),
+    close: async () => void events.push("close"),
+  });
+  const link = await SnapshotLink.started({
+    reader: (reader) => (events.push("open") === 1 ? overwritten(reader) : reader),
+  });
+  await link.run(5000);
+  expect(link.errors).toEqual([]);
+  expect(events).toEqual(["open", "close", "open"]);
+  expect(link.isComplete).toBe(true);
 });
