@@ -1,6 +1,8 @@
-// Inspection of a directory, for Quorate's command line. These functions do not check their
-// arguments, and may change in any release.
+// Inspection of a directory, for the command line, and file operations, for `@quorate/sqlite`.
+// These functions do not check their arguments, and may change in any release.
 
+export { createFile, nodeFileSystem, numbersIn, readBytes, readFile } from "./disk/file-system.ts";
+export type { FileSystem, OpenFile, OpenMode, Place } from "./disk/file-system.ts";
 export { inspectFileLog, inspectFileSnapshots } from "./inspect.ts";
 export type {
   Damage,

@@ -17,6 +17,7 @@ type Inode = { durable: Uint8Array; current: Uint8Array; dropped?: Set<number> }
 type Operation =
   | "open"
   | "write"
+  | "truncate"
   | "sync"
   | "rename"
   | "remove"
@@ -164,6 +165,13 @@ export class TestDisk {
           for (const at of sectorsOf(position, position + bytes.length)) inode.dropped.delete(at);
         }
         written.push({ bytes: bytes.slice(), position });
+      },
+      truncate: async (sizeBytes) => {
+        this.#step("truncate", name);
+        inode.current = withBytes(inode.current, new Uint8Array(0), sizeBytes).slice(0, sizeBytes);
+        for (const at of inode.dropped ?? []) {
+          if (at + sectorBytes > sizeBytes) inode.dropped?.delete(at);
+        }
       },
       datasync: mode === "writeThrough" ? syncOwnWrites : sync,
       sync,

@@ -2,6 +2,7 @@
 // the order of calls, validation, checksums, and the handling of failures.
 
 import { codeOf, QuorateError } from "../errors.ts";
+import { serialQueue } from "../internal/serial-queue.ts";
 import * as shape from "../internal/shape.ts";
 import { isCount } from "../internal/whole-number.ts";
 import type {
@@ -279,16 +280,6 @@ function checkPosition({ clusterId, index, term, configuration }: SnapshotPositi
   if (new TextEncoder().encode(JSON.stringify(configuration)).length > maxConfigurationBytes) {
     throw writeRefused(`a configuration of more than ${maxConfigurationBytes} bytes`);
   }
-}
-
-/** Returns a function that runs each call after the previous call has settled. */
-function serialQueue(): <Result>(call: () => Promise<Result>) => Promise<Result> {
-  let last: Promise<unknown> = Promise.resolve();
-  return (call) => {
-    const result = last.then(call);
-    last = result.catch(() => undefined);
-    return result;
-  };
 }
 
 function describe({

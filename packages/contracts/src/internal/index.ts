@@ -4,7 +4,7 @@
 export { check, checkArgument } from "./shape.ts";
 export * as shape from "./shape.ts";
 export { type Consistency, consistencies, needsLeader } from "./consistency.ts";
-export { wholeNumbersOf } from "./whole-number.ts";
+export { isCount, wholeNumbersOf } from "./whole-number.ts";
 
 // Driving a state machine
 export { applyBatch, startBatch } from "./apply-batch.ts";
@@ -18,3 +18,7 @@ export { LeaseClock } from "./lease-clock.ts";
 export { BytePool } from "./byte-pool.ts";
 export { concatBytes } from "./bytes.ts";
 export { RecentMap } from "./recent-map.ts";
+
+// Stores that wrap other stores
+export { outOfRange } from "../adapter-kit/store-errors.ts";
+export { serialQueue } from "./serial-queue.ts";

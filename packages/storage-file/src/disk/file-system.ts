@@ -14,6 +14,8 @@ export type OpenFile = {
   /** Fills `target` from `position` on. Returns the number of bytes read. */
   read(target: Uint8Array, position: number): Promise<number>;
   write(bytes: Uint8Array, position: number): Promise<void>;
+  /** Cuts the file, or extends it with zeros. Like a write, this is durable after a sync. */
+  truncate(sizeBytes: number): Promise<void>;
   /** Makes the written data durable, with the metadata that is necessary to read it again. */
   datasync(): Promise<void>;
   /** Makes the written data and all metadata of the file durable. */
@@ -241,6 +243,7 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
         }
       }
     },
+    truncate: async (sizeBytes) => handle.truncate(sizeBytes),
     datasync: async () => {
       if (mode !== "writeThrough" || !writesThrough) await syncData();
     },

@@ -1,0 +1,274 @@
+// The snapshot store of a member with a database. It keeps the pages in an ordinary SQLite file, so
+// that a snapshot costs only the pages that have changed. All else goes to a wrapped store, whose
+// commit is the commit point. FORMAT.md has the order of writes.
+//
+// This file has the order of calls and the handling of failures.
+
+import {
+  codeOf,
+  isQuorateError,
+  QuorateError,
+  type SnapshotPosition,
+  type SnapshotReader,
+  type SnapshotStore,
+  type SnapshotWriter,
+  type StoredSnapshot,
+} from "@quorate/contracts";
+import {
+  asStorageFailure,
+  creationFailed,
+  StoreLifecycle,
+  storeClosed,
+  writeRefused,
+} from "@quorate/contracts/adapter-kit";
+import { isCount, outOfRange, serialQueue } from "@quorate/contracts/internal";
+import { type FileSystem, nodeFileSystem, type Place } from "@quorate/storage-file/internal";
+import type { StreamHeader } from "../pages/page-stream.ts";
+import { beginCheckpoint } from "./checkpoint.ts";
+import type { Draft, DraftContext } from "./draft.ts";
+import type { Generations } from "./generations.ts";
+import { beginWithoutDatabase } from "./no-database.ts";
+import { beginReceived } from "./received.ts";
+import { type Committed, loadCommitted, recover } from "./recovery.ts";
+import { StreamSplitter } from "./stream-splitter.ts";
+import { describeWhole, WholeStream } from "./whole-stream.ts";
+
+export type DatabaseStoreOptions = {
+  /** The directory of the database's files. `load` creates it. */
+  readonly directory: string;
+  /** The wrapped store. It is loaded and closed with this store. */
+  readonly store: SnapshotStore;
+  /** Default: the file system of the machine. */
+  readonly fileSystem?: FileSystem | undefined;
+};
+
+/**
+ * Returns a store whose writers accept the streams of page-stream.ts, and whose readers return the
+ * kind `whole`. Only one writer of the kind `changes` may be open at a time.
+ */
+export function databaseStore(options: DatabaseStoreOptions): SnapshotStore {
+  const { directory, store, fileSystem = nodeFileSystem } = options;
+  return new DatabaseStore({ directory, fileSystem }, store);
+}
+
+/** An open writer. */
+type Writing = {
+  readonly id: number;
+  readonly index: number;
+  readonly wrapped: SnapshotWriter;
+  readonly splitter: StreamSplitter;
+  readonly abort: () => Promise<void>;
+};
+
+class DatabaseStore implements SnapshotStore {
+  readonly #place: Place;
+  readonly #wrapped: SnapshotStore;
+  readonly #lifecycle: StoreLifecycle<Generations>;
+  /** Commits and the opening of readers never overlap, so no reader begins with a mix of pages. */
+  readonly #inTurn = serialQueue();
+  /** One function for each open writer and reader, which aborts or closes it. */
+  readonly #closers = new Set<() => Promise<void>>();
+  readonly #streams = new Set<WholeStream>();
+  #latest: Committed | undefined;
+  #lastId = 0;
+  /** The id of the open writer of the kind `changes`. */
+  #checkpointId: number | undefined;
+
+  constructor(place: Place, wrapped: SnapshotStore) {
+    this.#place = place;
+    this.#wrapped = wrapped;
+    this.#lifecycle = new StoreLifecycle(place.directory);
+  }
+
+  async load(): Promise<StoredSnapshot | undefined> {
+    await this.#lifecycle.load(async () => {
+      try {
+        this.#latest = await loadCommitted(this.#wrapped);
+        return await recover(this.#place, this.#latest);
+      } catch (error) {
+        await this.#wrapped.close();
+        throw error;
+      }
+    });
+    return this.#latest && describeWhole(this.#latest);
+  }
+
+  async create(position: SnapshotPosition): Promise<SnapshotWriter> {
+    this.#lifecycle.use();
+    const wrapped = await this.#wrapped.create(position).catch((error: unknown) => {
+      throw this.#noteFailure(error);
+    });
+    return this.#writer(position.index, wrapped);
+  }
+
+  openLatest(): Promise<SnapshotReader | undefined> {
+    return this.#inTurn(async () => {
+      const generations = this.#lifecycle.use();
+      const manifest = this.#latest?.manifest;
+      const wrapped = await this.#wrapped.openLatest();
+      if (wrapped === undefined) return undefined;
+      if (manifest === undefined) return this.#reader(wrapped);
+      const files = await generations.open(manifest.generation);
+      const id = this.#nextId();
+      const stream = new WholeStream({ place: this.#place, id, manifest, wrapped, files });
+      this.#streams.add(stream);
+      return this.#reader(stream, () => this.#streams.delete(stream));
+    });
+  }
+
+  async close(): Promise<void> {
+    await this.#lifecycle.close(async (generations) => {
+      // Wait for the calls that are already queued.
+      await this.#inTurn(async () => undefined);
+      // Aborting a writer waits for a commit that has begun.
+      await Promise.all([...this.#closers].map((close) => close()));
+      await generations.close();
+    });
+    await this.#wrapped.close();
+  }
+
+  #writer(index: number, wrapped: SnapshotWriter): SnapshotWriter {
+    const id = this.#nextId();
+    const inTurn = serialQueue();
+    const name = `The snapshot at index ${index} for ${this.#place.directory}`;
+    const begin = (header: StreamHeader | undefined) => this.#begin({ id, index }, header);
+    const splitter = new StreamSplitter({ name, wrapped, begin });
+    const abort = (): Promise<void> => inTurn(() => this.#discard(writing));
+    const writing: Writing = { id, index, wrapped, splitter, abort };
+    // Runs a call of the writer after its earlier calls. A failure ends the writer.
+    const step = <Result>(work: () => Promise<Result>): Promise<Result> =>
+      inTurn(async () => {
+        this.#lifecycle.use();
+        if (!this.#closers.has(abort)) throw storeClosed(this.#place.directory);
+        return work().catch((error: unknown) => this.#giveUp(writing, error));
+      });
+    this.#closers.add(abort);
+    return {
+      get sizeBytes() {
+        return splitter.sizeBytes;
+      },
+      write: (chunk) => step(() => splitter.write(chunk)),
+      commit: (expected) =>
+        step(async () => {
+          const draft = await splitter.end(expected);
+          await draft.sync();
+          // A draft that has published its files must remove them before the next commit begins.
+          const giveUp = (error: unknown) => this.#giveUp(writing, error);
+          return this.#inTurn(() => this.#commit(writing, draft).catch(giveUp));
+        }),
+      abort,
+    };
+  }
+
+  async #begin(writer: Pick<Writing, "id" | "index">, header: StreamHeader | undefined) {
+    const context: DraftContext = {
+      ...writer,
+      place: this.#place,
+      generations: this.#lifecycle.use(),
+      saveForReaders: async (generation, range) => {
+        for (const stream of this.#streams) await stream.save(generation, range);
+      },
+    };
+    if (header === undefined) return beginWithoutDatabase(context);
+    if (header.kind === "whole") return beginReceived(context, header);
+    if (this.#checkpointId !== undefined) throw writeRefused("another checkpoint is in progress");
+    this.#checkpointId = writer.id;
+    return beginCheckpoint(context, header);
+  }
+
+  async #commit(writing: Writing, draft: Draft): Promise<StoredSnapshot> {
+    if (this.#lifecycle.failure !== undefined) throw this.#lifecycle.failure;
+    this.#checkNotStale(writing.index);
+    await draft.publish();
+    const stored = await writing.wrapped.commit().catch((error: unknown) => {
+      // After any other error, the wrapped store may have committed all the same.
+      throw codeOf(error) === "QUORATE_STORAGE_FULL" ? error : this.#lifecycle.fail(error);
+    });
+    const committed = { stored, manifest: draft.manifest };
+    this.#latest = committed;
+    // There is no way back from here, even on a full disk. The next start finishes the work.
+    await draft.complete().catch((error: unknown) => {
+      throw this.#lifecycle.fail(error);
+    });
+    await this.#release(writing);
+    return describeWhole(committed);
+  }
+
+  async #giveUp(writing: Writing, cause: unknown): Promise<never> {
+    const facts = { action: "write a snapshot in", path: this.#place.directory, cause };
+    const error = this.#noteFailure(isQuorateError(cause) ? cause : creationFailed(facts));
+    await this.#discard(writing);
+    throw error;
+  }
+
+  async #discard(writing: Writing): Promise<void> {
+    if (!this.#closers.has(writing.abort)) return;
+    try {
+      await writing.wrapped.abort();
+      // After a failure, only the next start can tell whether the draft's files are needed.
+      if (this.#lifecycle.failure === undefined) await writing.splitter.draft?.discard();
+    } catch (error) {
+      this.#lifecycle.fail(error);
+    }
+    await this.#release(writing);
+  }
+
+  async #release({ id, splitter, abort }: Writing): Promise<void> {
+    await splitter.draft?.close();
+    if (this.#checkpointId === id) this.#checkpointId = undefined;
+    this.#closers.delete(abort);
+  }
+
+  #reader(source: SnapshotReader, onClosed?: () => void): SnapshotReader {
+    const { snapshot } = source;
+    const path = this.#place.directory;
+    const reads = new Set<Promise<unknown>>();
+    let closing: Promise<void> | undefined;
+    const release = async (): Promise<void> => {
+      await Promise.allSettled(reads);
+      await source.close().catch(() => undefined);
+      onClosed?.();
+      this.#closers.delete(close);
+    };
+    const close = (): Promise<void> => {
+      closing ??= release();
+      return closing;
+    };
+    const read: SnapshotReader["read"] = async (offsetBytes, lengthBytes) => {
+      this.#lifecycle.use();
+      if (closing !== undefined) throw storeClosed(path);
+      if (!isCount(offsetBytes) || !isCount(lengthBytes)) {
+        throw outOfRange(`${lengthBytes} bytes from ${offsetBytes} on of a snapshot`);
+      }
+      const insideBytes = Math.min(lengthBytes, snapshot.sizeBytes - offsetBytes);
+      if (insideBytes <= 0) return new Uint8Array(0);
+      const reading = source.read(offsetBytes, insideBytes).catch((error: unknown) => {
+        throw this.#noteFailure(asStorageFailure(error, { action: "read the snapshot in", path }));
+      });
+      reads.add(reading);
+      return reading.finally(() => reads.delete(reading));
+    };
+    this.#closers.add(close);
+    return { snapshot, read, close };
+  }
+
+  /** Returns the error. A failure of the disk ends the store; other errors end only their call. */
+  #noteFailure(error: unknown): unknown {
+    return codeOf(error) === "QUORATE_STORAGE_FAILED" ? this.#lifecycle.fail(error) : error;
+  }
+
+  #checkNotStale(index: number): void {
+    const latestIndex = this.#latest?.stored.index ?? 0;
+    if (index > latestIndex) return;
+    throw new QuorateError({
+      code: "QUORATE_SNAPSHOT_STALE",
+      message: `The latest snapshot, at index ${latestIndex}, already includes index ${index}.`,
+      details: { index, latestIndex },
+    });
+  }
+
+  #nextId(): number {
+    this.#lastId += 1;
+    return this.#lastId;
+  }
+}

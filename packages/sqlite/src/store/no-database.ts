@@ -1,0 +1,56 @@
+// A member without a snapshot, or whose snapshot is from a node without a database, has the empty
+// database in the files of generation 0.
+
+import { QuorateError } from "@quorate/contracts";
+import { createFile, type Place, readFile } from "@quorate/storage-file/internal";
+import { CHECKSUM_BYTES, checksumOf, emptyDatabase, PAGE_BYTES } from "../pages/page.ts";
+import { missingFiles, pathsOf } from "./directory.ts";
+import type { Draft, DraftContext } from "./draft.ts";
+
+/**
+ * Creates the missing files of generation 0 durably. Rejects with `QUORATE_STORAGE_MISMATCH`, and
+ * changes nothing, if that generation has data: the log would be applied to the wrong pages.
+ */
+export async function provideEmptyDatabase(place: Place): Promise<void> {
+  const { fileSystem } = place;
+  const paths = pathsOf(place, 0);
+  const missing = await missingFiles(place, 0);
+  const page = emptyDatabase();
+  const isNew = missing.includes(paths.pages);
+  if (!isNew) {
+    const found = await readFile(fileSystem, paths.pages, PAGE_BYTES);
+    if (Buffer.compare(found, page) !== 0) throw databaseWithoutSnapshot(paths.pages);
+  }
+  if (missing.length > 0) {
+    const checksum = Buffer.alloc(CHECKSUM_BYTES);
+    checksum.writeUInt32LE(checksumOf(page));
+    await createFile(fileSystem, paths.checksums, [checksum]);
+  }
+  if (isNew) await createFile(fileSystem, paths.pages, [page]);
+}
+
+/** The draft of a stream without a header, which the wrapped store keeps unchanged. */
+export function beginWithoutDatabase({ place, generations }: DraftContext): Draft {
+  const nothing = async (): Promise<void> => {};
+  return {
+    manifest: undefined,
+    add: nothing,
+    sync: nothing,
+    publish: () => provideEmptyDatabase(place),
+    complete: () => generations.onReceived(0),
+    discard: nothing,
+    close: nothing,
+  };
+}
+
+function databaseWithoutSnapshot(file: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STORAGE_MISMATCH",
+    message: `${file} contains a database, but this member has no snapshot that includes it.`,
+    hint:
+      "Put back the log and the snapshots that belong to this file. Or move the whole data " +
+      "directory away and start with an empty one: the member copies the database from the " +
+      "leader. To begin a new cluster with this data, pass a copy of the file as `from`.",
+    details: { file },
+  });
+}

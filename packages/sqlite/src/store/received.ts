@@ -1,0 +1,42 @@
+// Writes a stream of the kind `whole`, from the leader or a backup, into a new generation of files.
+// The files have temporary names until they are complete and durable.
+
+import type { StreamHeader } from "../pages/page-stream.ts";
+import { pathsOf, receivedPaths, remove } from "./directory.ts";
+import type { Draft, DraftContext } from "./draft.ts";
+import { NO_JOURNAL } from "./manifest.ts";
+import { PageFiles } from "./page-files.ts";
+import { runsIn, verifyPages } from "./records.ts";
+
+export async function beginReceived(context: DraftContext, header: StreamHeader): Promise<Draft> {
+  const { place, generations, index: generation } = context;
+  const { fileSystem, directory } = place;
+  const temporary = receivedPaths(place, context.id);
+  const final = pathsOf(place, generation);
+  const ownPaths = Object.values(temporary);
+  const discard = () => remove(place, ownPaths);
+  const files = await PageFiles.open(fileSystem, temporary, "create").catch(
+    async (error: unknown) => {
+      await discard();
+      throw error;
+    },
+  );
+  return {
+    manifest: { generation, pageCount: header.pageCount, journal: NO_JOURNAL },
+    async add(batch) {
+      verifyPages(batch, `The received snapshot at index ${context.index}`);
+      for (const run of runsIn(batch)) await files.write(run);
+    },
+    sync: () => files.sync(),
+    async publish() {
+      // Before this point, the final names may belong to another writer with the same index.
+      ownPaths.push(...Object.values(final));
+      await fileSystem.rename({ from: temporary.checksums, to: final.checksums });
+      await fileSystem.rename({ from: temporary.pages, to: final.pages });
+      await fileSystem.syncDirectory(directory);
+    },
+    complete: () => generations.onReceived(generation),
+    discard,
+    close: () => files.release(),
+  };
+}

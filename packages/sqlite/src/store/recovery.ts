@@ -1,0 +1,109 @@
+// Brings the files into the state of the latest snapshot when the store is loaded. Apart from the
+// redo of a journal, the work does not depend on the size of the database.
+
+import { basename } from "node:path";
+import { QuorateError, type SnapshotStore, type StoredSnapshot } from "@quorate/contracts";
+import type { Place } from "@quorate/storage-file/internal";
+import { decodeHeader, HEADER_BYTES } from "../pages/page-stream.ts";
+import {
+  journalName,
+  journalPath,
+  missingFiles,
+  pathsOf,
+  removeGenerationsExcept,
+  removeMatching,
+  temporaryName,
+  unusableFile,
+} from "./directory.ts";
+import { Generations } from "./generations.ts";
+import { redoJournal } from "./journal.ts";
+import { decodeManifest, MANIFEST_BYTES, type Manifest, NO_JOURNAL } from "./manifest.ts";
+import { provideEmptyDatabase } from "./no-database.ts";
+import { PageFiles } from "./page-files.ts";
+
+/** A snapshot as the wrapped store has it. The manifest is undefined without a database. */
+export type Committed = {
+  readonly stored: StoredSnapshot;
+  readonly manifest: Manifest | undefined;
+};
+
+const EMPTY: Manifest = { generation: 0, pageCount: 1, journal: NO_JOURNAL };
+
+/** Loads the wrapped store, which locks the data directory, and returns its latest snapshot. */
+export async function loadCommitted(store: SnapshotStore): Promise<Committed | undefined> {
+  await store.load();
+  const reader = await store.openLatest();
+  if (reader === undefined) return undefined;
+  try {
+    const start = await reader.read(0, Math.max(HEADER_BYTES, MANIFEST_BYTES));
+    if (decodeHeader(start) !== undefined) throw notUnpacked(reader.snapshot);
+    return { stored: reader.snapshot, manifest: decodeManifest(start) };
+  } finally {
+    await reader.close();
+  }
+}
+
+export async function recover(place: Place, latest: Committed | undefined): Promise<Generations> {
+  const { fileSystem, directory } = place;
+  await fileSystem.makeDirectory(directory);
+  if (latest?.manifest === undefined) await provideEmptyDatabase(place);
+  // A process may have crashed between creating generation 0 and syncing the directory.
+  await fileSystem.syncDirectory(directory);
+  const manifest = latest?.manifest ?? EMPTY;
+  const { generation } = manifest;
+  const [missing] = await missingFiles(place, generation);
+  if (missing !== undefined) throw unusableFile({ file: missing, problem: "it does not exist" });
+  const files = await PageFiles.open(fileSystem, pathsOf(place, generation), "write");
+  try {
+    await restoreSize(files, manifest);
+    await removeMatching(place, temporaryName);
+    // Without a manifest, other generations and their journals stay. The snapshots may be missing
+    // by mistake, and those files may be the only copy of the data.
+    if (latest?.manifest !== undefined) {
+      await finishCheckpoint(place, files, { index: latest.stored.index, manifest });
+      await removeGenerationsExcept(place, [generation]);
+    }
+    return new Generations(place, { generation, files });
+  } catch (error) {
+    await files.release();
+    throw error;
+  }
+}
+
+/** Files are longer after a checkpoint that grew before its commit, or was to shrink after it. */
+async function restoreSize(files: PageFiles, { pageCount }: Manifest): Promise<void> {
+  const counts = await files.pageCounts();
+  for (const part of ["pages", "checksums"] as const) {
+    if (counts[part] >= pageCount) continue;
+    const problem = `it ends after ${Math.floor(counts[part])} of ${pageCount} ${part}`;
+    throw unusableFile({ file: files.paths[part], problem });
+  }
+  if (counts.pages > pageCount || counts.checksums > pageCount) await files.resize(pageCount);
+}
+
+/** A journal is removed only after its pages are durable, so a missing journal needs no redo. */
+async function finishCheckpoint(
+  place: Place,
+  files: PageFiles,
+  { index, manifest }: { readonly index: number; readonly manifest: Manifest },
+): Promise<void> {
+  const path = journalPath(place, index);
+  const names = await place.fileSystem.list(place.directory);
+  if (manifest.journal.recordCount > 0 && names.includes(basename(path))) {
+    await redoJournal(place, { path, summary: manifest.journal, files });
+  }
+  await removeMatching(place, journalName);
+}
+
+function notUnpacked({ index }: StoredSnapshot): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STORAGE_MISMATCH",
+    message:
+      `The snapshot at index ${index} includes a SQLite database, ` +
+      "but it was stored by a program that does not use @quorate/sqlite.",
+    hint:
+      "Restore the backup again with @quorate/sqlite, into an empty data directory. " +
+      "If other members are running, start this member with an empty data directory.",
+    details: { index },
+  });
+}

@@ -1,0 +1,125 @@
+// Splits a written stream, whose chunks have arbitrary boundaries: the records go to a draft in
+// batches, and the manifest and the rest go to the wrapped store.
+
+import { crc32 } from "node:zlib";
+import type { QuorateError, SnapshotWriter } from "@quorate/contracts";
+import { snapshotCorrupt } from "@quorate/contracts/adapter-kit";
+import {
+  decodeHeader,
+  endOfRecords,
+  HEADER_BYTES,
+  RECORD_BYTES,
+  type StreamHeader,
+} from "../pages/page-stream.ts";
+import type { Draft } from "./draft.ts";
+import { encodeManifest, isManifest } from "./manifest.ts";
+import { BATCH_RECORDS, recordsIn } from "./records.ts";
+
+export type Expected = { readonly sizeBytes: number; readonly checksum: number };
+
+type Parts = {
+  /** Names the snapshot in errors. */
+  readonly name: string;
+  readonly wrapped: SnapshotWriter;
+  /** The header is undefined for a stream without a database. */
+  begin(header: StreamHeader | undefined): Promise<Draft>;
+};
+
+export class StreamSplitter {
+  sizeBytes = 0;
+  /** Undefined until the first bytes have shown the kind of the stream. */
+  draft: Draft | undefined;
+  readonly #parts: Parts;
+  #checksum = 0;
+  #header: StreamHeader | undefined;
+  /** Collects the header, then each batch. It is empty after the last record. */
+  #buffer = new Uint8Array(HEADER_BYTES);
+  #filledBytes = 0;
+  #lastPage = 0;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  async write(chunk: Uint8Array): Promise<void> {
+    this.#checksum = crc32(chunk, this.#checksum);
+    let rest = chunk;
+    while (rest.length > 0 && this.#buffer.length > 0) {
+      const part = rest.subarray(0, this.#buffer.length - this.#filledBytes);
+      rest = rest.subarray(part.length);
+      this.#buffer.set(part, this.#filledBytes);
+      this.#filledBytes += part.length;
+      this.sizeBytes += part.length;
+      if (this.#filledBytes === this.#buffer.length) await this.#flush();
+    }
+    if (rest.length > 0) await this.#parts.wrapped.write(rest);
+    this.sizeBytes += rest.length;
+  }
+
+  /** Returns the draft. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the stream is not complete. */
+  async end(expected: Expected | undefined): Promise<Draft> {
+    const found = describe({ sizeBytes: this.sizeBytes, checksum: this.#checksum });
+    if (expected !== undefined && describe(expected) !== found) {
+      throw this.#corrupt({ expected: describe(expected), found });
+    }
+    if (this.#missingBytes > 0) {
+      throw this.#corrupt({
+        expected: `${this.#missingBytes} more bytes of pages`,
+        found: "its end",
+      });
+    }
+    // A stream without a database may be shorter than a header.
+    return this.draft ?? this.#begin(this.#buffer.subarray(0, this.#filledBytes));
+  }
+
+  /** The bytes of records that have not arrived yet. */
+  get #missingBytes(): number {
+    if (this.#header === undefined) return 0;
+    return Math.max(0, endOfRecords(this.#header) - this.sizeBytes);
+  }
+
+  async #flush(): Promise<void> {
+    if (this.draft === undefined) {
+      await this.#begin(this.#buffer);
+    } else {
+      this.#checkPageNumbers(this.#buffer);
+      await this.draft.add(this.#buffer);
+    }
+    const nextBytes = Math.min(this.#missingBytes, BATCH_RECORDS * RECORD_BYTES);
+    if (nextBytes !== this.#buffer.length) this.#buffer = new Uint8Array(nextBytes);
+    this.#filledBytes = 0;
+    const manifest = nextBytes === 0 ? this.draft?.manifest : undefined;
+    if (manifest !== undefined) await this.#parts.wrapped.write(encodeManifest(manifest));
+  }
+
+  async #begin(start: Uint8Array): Promise<Draft> {
+    // Stored unchanged, these bytes would name files of this member at the next start.
+    if (isManifest(start)) {
+      throw this.#corrupt({ expected: "the pages of a database", found: "only their manifest" });
+    }
+    this.#header = decodeHeader(start);
+    this.draft = await this.#parts.begin(this.#header);
+    if (this.#header === undefined) await this.#parts.wrapped.write(start);
+    return this.draft;
+  }
+
+  /** A whole stream has as many records as pages, so this check also finds a missing page. */
+  #checkPageNumbers(batch: Uint8Array): void {
+    const pageCount = this.#header?.pageCount ?? 0;
+    for (const { pageNumber } of recordsIn(batch)) {
+      if (pageNumber <= this.#lastPage || pageNumber > pageCount) {
+        const expected = `one of ${pageCount} pages after page ${this.#lastPage}`;
+        throw this.#corrupt({ expected, found: `page ${pageNumber}` });
+      }
+      this.#lastPage = pageNumber;
+    }
+  }
+
+  #corrupt(facts: { readonly expected: string; readonly found: string }): QuorateError {
+    return snapshotCorrupt({ file: this.#parts.name, ...facts });
+  }
+}
+
+function describe({ sizeBytes, checksum }: Expected): string {
+  return `${sizeBytes} bytes with checksum ${checksum}`;
+}

@@ -1,0 +1,99 @@
+// Presents a committed snapshot as a stream of the kind `whole`, with random access: the header is
+// computed, the records come from the files, and the rest comes from the wrapped store.
+
+import type { SnapshotReader, StoredSnapshot } from "@quorate/contracts";
+import type { Place } from "@quorate/storage-file/internal";
+import {
+  encodeHeader,
+  endOfRecords,
+  HEADER_BYTES,
+  RECORD_BYTES,
+  type StreamHeader,
+} from "../pages/page-stream.ts";
+import { savedPath } from "./directory.ts";
+import { MANIFEST_BYTES, type Manifest } from "./manifest.ts";
+import type { PageFiles } from "./page-files.ts";
+import { batchesOf, type PageRange, verifyPages } from "./records.ts";
+import type { Committed } from "./recovery.ts";
+import { SavedPages } from "./saved-pages.ts";
+
+type Parts = {
+  readonly place: Place;
+  /** Distinguishes the temporary files of concurrent readers. */
+  readonly id: number;
+  readonly manifest: Manifest;
+  readonly wrapped: SnapshotReader;
+  readonly files: PageFiles;
+};
+
+/** Describes a snapshot as its readers see it. Its checksum is unknown without reading each page. */
+export function describeWhole({ stored, manifest }: Committed): StoredSnapshot {
+  if (manifest === undefined) return stored;
+  const { clusterId, index, term, configuration } = stored;
+  const sizeBytes = endOfRecords(headerOf(manifest)) + stored.sizeBytes - MANIFEST_BYTES;
+  return { clusterId, index, term, configuration, sizeBytes };
+}
+
+/** Takes over the closing of `wrapped` and the release of `files`. */
+export class WholeStream implements SnapshotReader {
+  readonly snapshot: StoredSnapshot;
+  readonly #parts: Parts;
+  readonly #header: StreamHeader;
+  readonly #saved: SavedPages;
+
+  constructor(parts: Parts) {
+    const { place, id, manifest, wrapped, files } = parts;
+    const { pageCount } = manifest;
+    this.snapshot = describeWhole({ stored: wrapped.snapshot, manifest });
+    this.#parts = parts;
+    this.#header = headerOf(manifest);
+    this.#saved = new SavedPages({ place, path: savedPath(place, id), files, pageCount });
+  }
+
+  /** The range must be inside the stream. */
+  async read(offsetBytes: number, lengthBytes: number): Promise<Uint8Array> {
+    const bytes = new Uint8Array(lengthBytes);
+    const endBytes = offsetBytes + lengthBytes;
+    /** Copies the requested part of a piece that begins at `startBytes` of the stream. */
+    const put = (piece: Uint8Array, startBytes: number): void => {
+      const part = piece.subarray(Math.max(0, offsetBytes - startBytes), endBytes - startBytes);
+      bytes.set(part, Math.max(0, startBytes - offsetBytes));
+    };
+    put(encodeHeader(this.#header), 0);
+    for (const range of batchesOf(this.#pagesBetween({ offsetBytes, endBytes }))) {
+      const records = await this.#saved.read(range);
+      verifyPages(records, this.#parts.files.paths.pages);
+      put(records, HEADER_BYTES + (range.firstPage - 1) * RECORD_BYTES);
+    }
+    const restOffset = endOfRecords(this.#header);
+    const startBytes = Math.max(offsetBytes, restOffset);
+    if (startBytes < endBytes) {
+      const wrappedOffset = MANIFEST_BYTES + startBytes - restOffset;
+      put(await this.#parts.wrapped.read(wrappedOffset, endBytes - startBytes), startBytes);
+    }
+    return bytes;
+  }
+
+  /** Saves pages that a checkpoint is about to overwrite or cut off. Never rejects. */
+  async save(generation: number, range: PageRange): Promise<void> {
+    if (generation === this.#header.generation) await this.#saved.save(range);
+  }
+
+  async close(): Promise<void> {
+    await this.#saved.close();
+    await this.#parts.files.release();
+    await this.#parts.wrapped.close();
+  }
+
+  /** Returns the pages whose records overlap these bytes of the stream. */
+  #pagesBetween(span: { readonly offsetBytes: number; readonly endBytes: number }): PageRange {
+    const before = Math.max(0, Math.floor((span.offsetBytes - HEADER_BYTES) / RECORD_BYTES));
+    const touched = Math.ceil((span.endBytes - HEADER_BYTES) / RECORD_BYTES);
+    const lastPage = Math.min(touched, this.#header.pageCount);
+    return { firstPage: before + 1, pageCount: Math.max(0, lastPage - before) };
+  }
+}
+
+function headerOf({ generation, pageCount }: Manifest): StreamHeader {
+  return { kind: "whole", pageCount, recordCount: pageCount, generation };
+}
