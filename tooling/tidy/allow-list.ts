@@ -9,6 +9,11 @@ export const allowList: readonly Allowance[] = [
     reason: "It is copied into a project that installs the published packages, and runs there.",
   })),
   {
+    rule: "importArrows",
+    path: "packages/sqlite/test/store/databases.ts",
+    reason: "It shares the crashing disk of the tests of storage-file, which is not published.",
+  },
+  {
     rule: "manifests",
     path: "packages/storage-sqlite/package.json",
     reason: "It needs Node 22.13: in 22.12, node:sqlite exists only behind a flag.",

@@ -1,11 +1,11 @@
 // Writes a stream of the kind `changes` into the files of its generation.
 //
-// Pages that the previous snapshot has go to the journal, and are overwritten only after the commit.
+// Pages of the previous snapshot go to the journal, and are overwritten only after the commit.
 // Pages beyond its end go straight into the files: no snapshot needs those bytes. So a bulk load is
 // written once, and a full disk shows before the commit, when the checkpoint can still be given up.
 
 import { RECORD_BYTES, type StreamHeader } from "../pages/page-stream.ts";
-import { journalName, journalPath, remove, removeMatching, unusableFile } from "./directory.ts";
+import { journalName, journalPath, remove, removeMatching } from "./directory.ts";
 import type { Draft, DraftContext } from "./draft.ts";
 import { JournalWriter, redoJournal } from "./journal.ts";
 import type { Manifest } from "./manifest.ts";
@@ -19,15 +19,12 @@ type Base = { readonly files: PageFiles; readonly pageCount: number };
 /** Only one checkpoint may be in progress, because two would write to the same end of the files. */
 export async function beginCheckpoint(context: DraftContext, header: StreamHeader): Promise<Draft> {
   const { generations } = context;
+  const pageCount = generations.pageCountOf(header.generation);
   const files = await generations.open(header.generation);
   try {
-    const counts = await files.pageCounts();
-    // The checkpoint would fill the missing part with zeros, and so hide the damage.
-    if (counts.pages !== counts.checksums) {
-      const problem = `it has ${counts.pages} pages for ${counts.checksums} checksums`;
-      throw unusableFile({ file: files.paths.pages, problem });
-    }
-    return new Checkpoint(context, header, { files, pageCount: counts.pages });
+    // A checkpoint that grows would fill a missing part with zeros, and so hide the damage.
+    await files.restoreSize(pageCount);
+    return new Checkpoint(context, header, { files, pageCount });
   } catch (error) {
     await files.release();
     throw error;
@@ -86,7 +83,7 @@ class Checkpoint implements Draft {
       await files.resize(pageCount);
     }
     await removeMatching(place, journalName);
-    await generations.onCheckpoint(generation);
+    await generations.onCheckpoint(this.#header);
   }
 
   async discard(): Promise<void> {

@@ -5,7 +5,8 @@ import { basename, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 import { numbersIn, type Place } from "@quorate/storage-file/internal";
 import { checksumsPath, databasePath } from "../pages/file-names.ts";
-import type { Paths } from "./page-files.ts";
+
+export type Paths = { readonly pages: string; readonly checksums: string };
 
 const generationName = /^database-(\d+)\.(?:sqlite|checksums)$/;
 export const journalName: RegExp = /^journal-\d+$/;

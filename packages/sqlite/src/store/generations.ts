@@ -12,6 +12,9 @@ import {
 } from "./directory.ts";
 import { PageFiles } from "./page-files.ts";
 
+/** A generation, and its size in the last snapshot that named it. */
+export type Extent = { readonly generation: number; readonly pageCount: number };
+
 export class Generations {
   readonly #place: Place;
   /**
@@ -20,13 +23,20 @@ export class Generations {
    */
   #latest: { readonly generation: number; readonly files: PageFiles };
   /** The generation of the last start or checkpoint, then those that were received since. */
-  #usable: readonly number[];
+  #usable: readonly Extent[];
 
-  /** Takes over the release of `latest.files`. */
-  constructor(place: Place, latest: { readonly generation: number; readonly files: PageFiles }) {
+  /** Takes over the release of `files`. */
+  constructor(place: Place, latest: Extent, files: PageFiles) {
     this.#place = place;
-    this.#latest = latest;
-    this.#usable = [latest.generation];
+    this.#latest = { generation: latest.generation, files };
+    this.#usable = [latest];
+  }
+
+  /** Throws `QUORATE_SNAPSHOT_STALE` for a generation that is no longer in use. */
+  pageCountOf(generation: number): number {
+    const extent = this.#usable.findLast((usable) => usable.generation === generation);
+    if (extent === undefined) throw replaced(pathsOf(this.#place, generation).pages);
+    return extent.pageCount;
   }
 
   /** Returns the files of a generation, which the caller must release. */
@@ -48,14 +58,13 @@ export class Generations {
     if (generation === this.#latest.generation) {
       throw unusableFile({ file, problem: "it was removed" });
     }
-    const message = `A later snapshot has replaced ${file}.`;
-    throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message, details: { file } });
+    throw replaced(file);
   }
 
   /** A checkpoint shows which generation the engine uses. All others are removed. */
-  async onCheckpoint(generation: number): Promise<void> {
-    await this.#setLatest(generation);
-    await this.#keepOnly([generation]);
+  async onCheckpoint(latest: Extent): Promise<void> {
+    await this.#setLatest(latest.generation);
+    await this.#keepOnly([latest]);
   }
 
   /**
@@ -64,12 +73,12 @@ export class Generations {
    * The engine removes its old generation after an install, so it uses the oldest generation that
    * exists. The previous generation stays too, because its install may be in progress.
    */
-  async onReceived(generation: number): Promise<void> {
-    const previous = this.#latest.generation;
-    await this.#setLatest(generation);
-    const existing = await listGenerations(this.#place);
-    const oldest = this.#usable.find((usable) => existing.has(usable)) ?? previous;
-    await this.#keepOnly([oldest, previous, generation]);
+  async onReceived(latest: Extent): Promise<void> {
+    await this.#setLatest(latest.generation);
+    const names = await listGenerations(this.#place);
+    const existing = this.#usable.filter(({ generation }) => names.has(generation));
+    const kept = existing.filter((_, at) => at === 0 || at === existing.length - 1);
+    await this.#keepOnly([...kept, latest]);
   }
 
   close(): Promise<void> {
@@ -83,8 +92,14 @@ export class Generations {
     await previous.files.release();
   }
 
-  #keepOnly(generations: readonly number[]): Promise<void> {
-    this.#usable = generations;
+  #keepOnly(usable: readonly Extent[]): Promise<void> {
+    this.#usable = usable;
+    const generations = usable.map(({ generation }) => generation);
     return removeGenerationsExcept(this.#place, generations);
   }
+}
+
+function replaced(file: string): QuorateError {
+  const message = `A later snapshot has replaced ${file}.`;
+  return new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message, details: { file } });
 }

@@ -6,6 +6,9 @@ import { createFile, type Place, readFile } from "@quorate/storage-file/internal
 import { CHECKSUM_BYTES, checksumOf, emptyDatabase, PAGE_BYTES } from "../pages/page.ts";
 import { missingFiles, pathsOf } from "./directory.ts";
 import type { Draft, DraftContext } from "./draft.ts";
+import type { Extent } from "./generations.ts";
+
+export const EMPTY_GENERATION: Extent = { generation: 0, pageCount: 1 };
 
 /**
  * Creates the missing files of generation 0 durably. Rejects with `QUORATE_STORAGE_MISMATCH`, and
@@ -37,7 +40,7 @@ export function beginWithoutDatabase({ place, generations }: DraftContext): Draf
     add: nothing,
     sync: nothing,
     publish: () => provideEmptyDatabase(place),
-    complete: () => generations.onReceived(0),
+    complete: () => generations.onReceived(EMPTY_GENERATION),
     discard: nothing,
     close: nothing,
   };

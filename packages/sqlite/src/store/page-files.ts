@@ -6,10 +6,9 @@
 import type { FileSystem, OpenFile, OpenMode } from "@quorate/storage-file/internal";
 import { CHECKSUM_BYTES, PAGE_BYTES } from "../pages/page.ts";
 import { RECORD_BYTES } from "../pages/page-stream.ts";
+import { type Paths, unusableFile } from "./directory.ts";
 import { type PageRange, recordsIn, type Run } from "./records.ts";
 import { together } from "./together.ts";
-
-export type Paths = { readonly pages: string; readonly checksums: string };
 
 /** A sync of gigabytes would delay the syncs of the log on the same disk by many seconds. */
 export const MAX_UNSYNCED_BYTES: number = 32 * 2 ** 20;
@@ -39,11 +38,18 @@ export class PageFiles {
     this.#checksums = files.checksums;
   }
 
-  /** Returns how many pages each file has room for. A part of a page counts as a fraction. */
-  async pageCounts(): Promise<Readonly<Record<keyof Paths, number>>> {
-    const pages = (await this.#pages.sizeBytes()) / PAGE_BYTES;
-    const checksums = (await this.#checksums.sizeBytes()) / CHECKSUM_BYTES;
-    return { pages, checksums };
+  /** Cuts files that are longer. Rejects with `QUORATE_SNAPSHOT_CORRUPT` if a file is shorter. */
+  async restoreSize(pageCount: number): Promise<void> {
+    const counts = {
+      pages: (await this.#pages.sizeBytes()) / PAGE_BYTES,
+      checksums: (await this.#checksums.sizeBytes()) / CHECKSUM_BYTES,
+    };
+    for (const part of ["pages", "checksums"] as const) {
+      if (counts[part] >= pageCount) continue;
+      const problem = `it ends after ${Math.floor(counts[part])} of ${pageCount} ${part}`;
+      throw unusableFile({ file: this.paths[part], problem });
+    }
+    if (counts.pages > pageCount || counts.checksums > pageCount) await this.resize(pageCount);
   }
 
   /** Returns the records of the pages, unverified. */

@@ -11,6 +11,7 @@ import { runsIn, verifyPages } from "./records.ts";
 export async function beginReceived(context: DraftContext, header: StreamHeader): Promise<Draft> {
   const { place, generations, index: generation } = context;
   const { fileSystem, directory } = place;
+  const { pageCount } = header;
   const temporary = receivedPaths(place, context.id);
   const final = pathsOf(place, generation);
   const ownPaths = Object.values(temporary);
@@ -22,7 +23,7 @@ export async function beginReceived(context: DraftContext, header: StreamHeader)
     },
   );
   return {
-    manifest: { generation, pageCount: header.pageCount, journal: NO_JOURNAL },
+    manifest: { generation, pageCount, journal: NO_JOURNAL },
     async add(batch) {
       verifyPages(batch, `The received snapshot at index ${context.index}`);
       for (const run of runsIn(batch)) await files.write(run);
@@ -35,7 +36,7 @@ export async function beginReceived(context: DraftContext, header: StreamHeader)
       await fileSystem.rename({ from: temporary.pages, to: final.pages });
       await fileSystem.syncDirectory(directory);
     },
-    complete: () => generations.onReceived(generation),
+    complete: () => generations.onReceived({ generation, pageCount }),
     discard,
     close: () => files.release(),
   };

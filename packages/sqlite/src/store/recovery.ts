@@ -17,8 +17,8 @@ import {
 } from "./directory.ts";
 import { Generations } from "./generations.ts";
 import { redoJournal } from "./journal.ts";
-import { decodeManifest, MANIFEST_BYTES, type Manifest, NO_JOURNAL } from "./manifest.ts";
-import { provideEmptyDatabase } from "./no-database.ts";
+import { decodeManifest, MANIFEST_BYTES, type Manifest } from "./manifest.ts";
+import { EMPTY_GENERATION, provideEmptyDatabase } from "./no-database.ts";
 import { PageFiles } from "./page-files.ts";
 
 /** A snapshot as the wrapped store has it. The manifest is undefined without a database. */
@@ -26,8 +26,6 @@ export type Committed = {
   readonly stored: StoredSnapshot;
   readonly manifest: Manifest | undefined;
 };
-
-const EMPTY: Manifest = { generation: 0, pageCount: 1, journal: NO_JOURNAL };
 
 /** Loads the wrapped store, which locks the data directory, and returns its latest snapshot. */
 export async function loadCommitted(store: SnapshotStore): Promise<Committed | undefined> {
@@ -49,36 +47,28 @@ export async function recover(place: Place, latest: Committed | undefined): Prom
   if (latest?.manifest === undefined) await provideEmptyDatabase(place);
   // A process may have crashed between creating generation 0 and syncing the directory.
   await fileSystem.syncDirectory(directory);
-  const manifest = latest?.manifest ?? EMPTY;
-  const { generation } = manifest;
+  const { generation, pageCount } = latest?.manifest ?? EMPTY_GENERATION;
   const [missing] = await missingFiles(place, generation);
   if (missing !== undefined) throw unusableFile({ file: missing, problem: "it does not exist" });
   const files = await PageFiles.open(fileSystem, pathsOf(place, generation), "write");
   try {
-    await restoreSize(files, manifest);
+    // The files are longer if a checkpoint grew before its commit, or was to shrink after it.
+    await files.restoreSize(pageCount);
     await removeMatching(place, temporaryName);
     // Without a manifest, other generations and their journals stay. The snapshots may be missing
     // by mistake, and those files may be the only copy of the data.
     if (latest?.manifest !== undefined) {
-      await finishCheckpoint(place, files, { index: latest.stored.index, manifest });
+      await finishCheckpoint(place, files, {
+        index: latest.stored.index,
+        manifest: latest.manifest,
+      });
       await removeGenerationsExcept(place, [generation]);
     }
-    return new Generations(place, { generation, files });
+    return new Generations(place, { generation, pageCount }, files);
   } catch (error) {
     await files.release();
     throw error;
   }
-}
-
-/** Files are longer after a checkpoint that grew before its commit, or was to shrink after it. */
-async function restoreSize(files: PageFiles, { pageCount }: Manifest): Promise<void> {
-  const counts = await files.pageCounts();
-  for (const part of ["pages", "checksums"] as const) {
-    if (counts[part] >= pageCount) continue;
-    const problem = `it ends after ${Math.floor(counts[part])} of ${pageCount} ${part}`;
-    throw unusableFile({ file: files.paths[part], problem });
-  }
-  if (counts.pages > pageCount || counts.checksums > pageCount) await files.resize(pageCount);
 }
 
 /** A journal is removed only after its pages are durable, so a missing journal needs no redo. */

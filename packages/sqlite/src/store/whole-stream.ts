@@ -26,7 +26,7 @@ type Parts = {
   readonly files: PageFiles;
 };
 
-/** Describes a snapshot as its readers see it. Its checksum is unknown without reading each page. */
+/** Describes a snapshot as its readers see it. A checksum would need a read of each page. */
 export function describeWhole({ stored, manifest }: Committed): StoredSnapshot {
   if (manifest === undefined) return stored;
   const { clusterId, index, term, configuration } = stored;

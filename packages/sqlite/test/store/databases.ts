@@ -9,6 +9,7 @@ import { checksumOf, emptyDatabase, PAGE_BYTES } from "../../src/pages/page.ts";
 import { encodeHeader, encodeRecord, type StreamHeader } from "../../src/pages/page-stream.ts";
 import { databaseStore } from "../../src/store/database-store.ts";
 
+export { temporaryDirectory } from "../../../storage-file/test/temporary-directory.ts";
 export { TestDisk };
 
 /** The state that a snapshot describes. */
@@ -108,7 +109,11 @@ export async function digestRead(reader: SnapshotReader | undefined) {
 
 export async function digestLatest(store: SnapshotStore) {
   const reader = await store.openLatest();
-  return digestRead(reader).finally(() => reader?.close());
+  try {
+    return await digestRead(reader);
+  } finally {
+    await reader?.close();
+  }
 }
 
 /** Returns a writer that has the whole stream. */

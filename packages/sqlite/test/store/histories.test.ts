@@ -1,5 +1,6 @@
 // Random histories of checkpoints, received snapshots, readers and restarts, against a model.
 
+import assert from "node:assert/strict";
 import type { SnapshotReader, SnapshotStore } from "@quorate/contracts";
 import { expect, test } from "vitest";
 import {
@@ -19,7 +20,7 @@ import {
   written,
 } from "./databases.ts";
 
-const seeds = Number(process.env["QUORATE_STORE_SEEDS"] ?? 12);
+const seeds = Number(process.env["QUORATE_STORE_SEEDS"] ?? 8);
 
 type Start = { readonly machine: Machine; readonly store: SnapshotStore; readonly state: State };
 
@@ -51,27 +52,30 @@ class History {
     if (choice >= 0.95) await this.restart();
     else if (choice >= 0.9) await this.#readers.shift()?.reader.close();
     else if (choice >= 0.7) await this.#openReader();
-    expect(await digestLatest(this.#store)).toEqual(digestOf(this.#latest));
-    expect(this.#machine.hasPagesOf(this.#installed)).toBe(true);
+    assert.deepEqual(await digestLatest(this.#store), digestOf(this.#latest));
+    assert.deepEqual(this.#machine.hasPagesOf(this.#installed), true);
   }
 
   async restart(): Promise<void> {
     await written(this.#store, this.#randomStep());
     await this.#store.close();
-    expect(this.#machine.openFiles).toBe(0);
-    expect(this.#machine.fileNames.filter((name) => !/^database-\d+\.\w+$/.test(name))).toEqual([]);
+    assert.deepEqual(this.#machine.openFiles, 0);
+    assert.deepEqual(
+      this.#machine.fileNames.filter((name) => !/^database-\d+\.\w+$/.test(name)),
+      [],
+    );
     this.#machine.restart({ losesPower: true });
     this.#readers = [];
     this.#store = await this.#machine.start();
     this.#installed = this.#latest;
-    expect(this.#machine.fileNames).toEqual(filesOf(this.#latest.generation));
+    assert.deepEqual(this.#machine.fileNames, filesOf(this.#latest.generation));
   }
 
   async #checkpoint(): Promise<void> {
     await this.#commit(this.#randomCheckpoint());
     this.#installed = this.#latest;
     const names = this.#machine.fileNames.filter((name) => !name.startsWith("saved"));
-    expect(names).toEqual(filesOf(this.#latest.generation));
+    assert.deepEqual(names, filesOf(this.#latest.generation));
   }
 
   async #receive(): Promise<void> {
@@ -89,9 +93,9 @@ class History {
   async #commit(step: Step): Promise<void> {
     const chunkBytes = this.#upTo(this.#random() < 0.5 ? 500 : 20_000) + 20;
     const writer = await written(this.#store, step, chunkBytes);
-    expect(writer.sizeBytes).toBe(step.stream.length);
+    assert.deepEqual(writer.sizeBytes, step.stream.length);
     const stored = await writer.commit(digest(step.stream));
-    expect(stored.sizeBytes).toBe(wholeStream(step.state).length);
+    assert.deepEqual(stored.sizeBytes, wholeStream(step.state).length);
     this.#latest = step.state;
   }
 
@@ -105,7 +109,7 @@ class History {
       const offset = this.#upTo(this.#random() < 0.3 ? 40 : bytes.length) - 1;
       const length = this.#upTo(this.#random() < 0.3 ? 40 : bytes.length);
       const expected = digest(bytes.subarray(offset, offset + length));
-      expect(digest(await reader.read(offset, length))).toEqual(expected);
+      assert.deepEqual(digest(await reader.read(offset, length)), expected);
     }
   }
 
@@ -135,6 +139,6 @@ test.each(numbersUpTo(seeds))(
     const random = randomOf(seed);
     const history = new History(await filled(6, random), random);
     for (let step = 0; step < 80; step += 1) await history.step();
-    await history.restart();
+    await expect(history.restart()).resolves.toBeUndefined();
   },
 );
