@@ -31,6 +31,12 @@ export type EngineRun = {
    * that runs another release might accept the same call.
    */
   readonly dependsOnRelease?: boolean;
+  /**
+   * True for a call that has no effect yet, such as a statement of an open transaction. Its caller
+   * receives the outcome at once. The outcome is not logged, so the engine must recognise a
+   * repetition of the call itself.
+   */
+  readonly isProvisional?: boolean;
 };
 
 /**
@@ -41,6 +47,13 @@ export type EngineRun = {
  * when that entry is committed. Followers pass the same effects to `apply`.
  */
 export type Engine<Query = never, Answer = unknown> = {
+  /**
+   * Returns true if a call must wait, for example for a write lock. The leader keeps such calls in
+   * their order, and meanwhile runs other calls.
+   */
+  isBlocked(request: Uint8Array): boolean;
+  /** True if a time limit may end `run` at an arbitrary point. */
+  readonly canBeInterrupted: boolean;
   /** Runs a call on top of all pending writes. A failure of the call is returned as its outcome. */
   run(request: Uint8Array, context: EngineContext): EngineRun;
   /**
@@ -62,8 +75,17 @@ export type Engine<Query = never, Answer = unknown> = {
   /**
    * Returns the effects since the last `seal`, or no bytes if there are none. The writes stay
    * pending until `confirm`.
+   *
+   * Returns undefined if the pending writes must not be replicated, for example because they rest
+   * on damaged data. The leader then calls `undo`.
    */
-  seal(): Uint8Array;
+  seal(): Uint8Array | undefined;
+  /**
+   * True while the effects of the last call need more than one further `seal`. The outcome of that
+   * call is logged with the last part, and only that part may make the effects visible. The engine
+   * blocks all calls until it has sealed that part.
+   */
+  readonly hasBacklog: boolean;
   /** Commits the oldest sealed effects, even if they are empty. */
   confirm(): void;
   /**

@@ -492,6 +492,16 @@ const descriptions = {
       "Read the state to see whether the call took effect.",
     "unknown",
   ),
+
+  // SQLite
+  QUORATE_SQL_REFUSED: permanent(
+    "The statement cannot run in a replicated database",
+    "Change the statement as the message says. It had no effect.",
+  ),
+  QUORATE_TRANSACTION_LOST: retryable(
+    "The transaction was rolled back",
+    "Run the whole transaction again.",
+  ),
 };
 
 /** The error codes of Quorate. */

@@ -194,8 +194,8 @@ export type SnapshotTuning = {
   readonly retainBytes?: number | undefined;
   /**
    * The most bytes of entries that stay in the log for a peer that is receiving an older snapshot.
-   * Beyond this size the log is compacted, and the peer needs a newer snapshot too. Default 256
-   * MiB.
+   * Beyond this size the log is compacted, and the peer needs a newer snapshot too. Default: 256
+   * MiB, or the size of the snapshot if that is larger.
    */
   readonly pinnedBytes?: number | undefined;
 };

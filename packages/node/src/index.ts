@@ -16,6 +16,7 @@ export type { RaftNodeOptions } from "./raft/options.ts";
 export type { NodeLimits, RaftTuning } from "./raft/core-options.ts";
 export {
   asStreaming,
+  type SnapshotParts,
   type StreamingStateMachine,
   withSnapshots,
 } from "./raft/snapshots/streaming-machine.ts";

@@ -11,6 +11,7 @@ import { listenShape, type PeersOptions } from "./members/peers/peer-options.ts"
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import { transportShape } from "./raft/arguments.ts";
 import { type AnyNodeOptions, sharedFields } from "./raft/options.ts";
+import type { Extension } from "./state/extension.ts";
 import type { RaftSetup, StateRaft } from "./state/state-raft.ts";
 
 /** The options that `startNode` takes over from `RaftNode.start`. */
@@ -86,15 +87,16 @@ export type StartNodeOptions<S extends State> = Pick<AnyNodeOptions, SharedOptio
   /** For a node without a disk, see `EphemeralNodeOptions`. */
   readonly ephemeral?: false | undefined;
   /**
-   * The simulator replaces parts of the node with it.
+   * Quorate's own packages add or replace parts of the node with it.
    *
    * @internal
    */
   readonly host?: NodeHost;
 };
 
-/** The parts of a node's environment that a simulator replaces. */
+/** The parts of a node that other packages of Quorate add, or that a simulator replaces. */
 export type NodeHost = {
+  readonly extension?: Extension;
   readonly startRaft?: (setup: RaftSetup) => Promise<StateRaft>;
   /** Wraps all code of the user: commands, queries, migrations and `onRestore`. */
   readonly around?: <T>(run: () => T) => T;

@@ -26,7 +26,6 @@ import { checkCoreOptions, coreRules } from "./raft/core-options.ts";
 import { printCommandFailure, printProblem } from "./raft/events.ts";
 import { checkOptionNames, tuningFields } from "./raft/options.ts";
 import { RaftNode } from "./raft/raft-node.ts";
-import { withSnapshots } from "./raft/snapshots/streaming-machine.ts";
 import { DEFAULT_CLOSE_TIMEOUT_MS } from "./state/closing.ts";
 import { logLimitsWithin, memoryOfProcess } from "./state/memory.ts";
 import { ReplicatedState } from "./state/replicated-state.ts";
@@ -213,6 +212,7 @@ function newMachine<S extends State>(
     random,
     timeLimit,
     isEphemeral: isEphemeral(options),
+    extension: host.extension,
     around: host.around,
     onCommandFailed: options.onCommandFailed ?? printCommandFailure,
     onWarning: ({ code, message, hint }) =>
@@ -256,10 +256,7 @@ function startRaft({ machine, snapshots, ...options }: RaftSetup) {
   // The options may be inherited, so they are not spread.
   const { store, everyEntries, retainEntries, retainBytes, pinnedBytes } = snapshots ?? {};
   const tuning = { everyEntries, retainEntries, retainBytes, pinnedBytes };
-  const durableStateMachine = withSnapshots(machine, {
-    store,
-    clock: options.clock ?? systemClock,
-  });
+  const durableStateMachine = machine.makeDurable({ store, clock: options.clock ?? systemClock });
   return RaftNode.start({ ...options, durableStateMachine, snapshots: tuning });
 }
 

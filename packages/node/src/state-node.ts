@@ -2,8 +2,13 @@
 // whichever member leads. It checks the arguments and passes the work to the layers below: calls to
 // calls/, reads to raft/, watches and closing to state/.
 
-import { type ChecksummedSnapshot, codeOf, type StoredSnapshot } from "@quorate/contracts";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import {
+  type ChecksummedSnapshot,
+  codeOf,
+  type QuorateError,
+  type StoredSnapshot,
+} from "@quorate/contracts";
+import { checkArgument, concatBytes, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { Batch, Calls, Changes, Reads, State, Watches } from "@quorate/state";
 import {
@@ -17,6 +22,7 @@ import {
   commandPlanners,
   copyCall,
   decodeRequest,
+  emptyQuery,
   encodeBody,
   keyShape,
   queryCallers,
@@ -41,6 +47,7 @@ import { ChecksumReader } from "./raft/snapshots/checksum.ts";
 import { DEFAULT_TIMEOUT_MS } from "./raft/waiting.ts";
 import type { SnapshotSource } from "./restore/new-cluster.ts";
 import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
+import { EXTENSION } from "./state/extension.ts";
 import type { Member } from "./state/member.ts";
 import type { ReplicatedState } from "./state/replicated-state.ts";
 import type { StateRaft } from "./state/state-raft.ts";
@@ -247,7 +254,51 @@ export class StateNode<S extends State> implements AsyncDisposable {
   async answer(data: Uint8Array): Promise<Uint8Array> {
     if (data[0] === callTypes.requests) return this.#calls.answer(data);
     if (data[0] === callTypes.migrationSteps) return ownSteps(this.#parts);
+    const { extension } = this.machine;
+    if (data[0] === callTypes.extension && extension) return extension.answer(data.subarray(1));
     return this.#reports.answer(data) ?? new Uint8Array(0);
+  }
+
+  /**
+   * Like `call`, for a request of the extension's engine. A refusal is a result too.
+   *
+   * @internal
+   */
+  callExtension(
+    request: { readonly body: Uint8Array; readonly travelsAlone: boolean },
+    options: StateCallOptions,
+  ): Promise<CallResult> {
+    const key = options.idempotencyKey;
+    return this.#calls.call({ type: "call", engine: EXTENSION, ...request, key }, options);
+  }
+
+  /**
+   * Sends a question to the extension of another member. A member without an extension responds
+   * with no bytes.
+   *
+   * @internal
+   */
+  askExtension(to: NodeId, question: Uint8Array, options: CallOptions): Promise<Uint8Array> {
+    const data = concatBytes([Uint8Array.of(callTypes.extension), question]);
+    return this.#parts.peers.call(to, data, options);
+  }
+
+  /**
+   * Reports a problem of the extension as the event `nodeWarning`.
+   *
+   * @internal
+   */
+  warn({ code, message, hint }: QuorateError): void {
+    this.#parts.onWarning({ type: "nodeWarning", code, detail: message, hint });
+  }
+
+  /**
+   * Resolves when this member's state is as recent as a read with these options requires.
+   *
+   * @internal
+   */
+  async catchUp(options: QueryOptions): Promise<void> {
+    await this.#read(emptyQuery, options);
   }
 
   /**

@@ -123,6 +123,11 @@ export class CallLayer {
     }
   }
 
+  /** Call it when an engine stops blocking calls for a reason other than a call or a batch. */
+  wake(): void {
+    this.#leader?.wake();
+  }
+
   /** Returns the committed answer to a call in this member's own session, if it is cached. */
   committedResult({ numbered }: CallRequest): EncodedResult | undefined {
     const session = numbered && this.#committed.answers.sessions.get(numbered.session);

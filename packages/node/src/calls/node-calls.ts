@@ -4,9 +4,9 @@
 //   runHere   a request of a client, tried once                      callers/client-requests.ts
 //   answer    the requests that a follower has forwarded             callers/forwarding.ts
 
-import { type Clock, isQuorateError, type Outcome, type QuorateError } from "@quorate/contracts";
+import { type Clock, isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import type { CallRequest, CallResult, Request } from "@quorate/state/internal";
+import { type CallRequest, type CallResult, type Request, TABLES } from "@quorate/state/internal";
 import type { CallOptions, Proposed } from "../api.ts";
 import { aborted, failureOf, notLeader, stopped } from "../errors.ts";
 import type { Operation } from "../monitor/measurements.ts";
@@ -97,6 +97,8 @@ export class NodeCalls {
   runHere(request: Request, options: CallOptions | undefined): Promise<Proposed<CallResult>> {
     if (this.#dependencies.ending.aborted) this.#refuse(this.#stopped("none"));
     if (options?.signal?.aborted === true) this.#refuse(aborted(options.signal.reason, "none"));
+    // Other engines trust their requests, because only members make them.
+    if (request.type === "call" && request.engine !== TABLES) this.#refuse(notForClients(request));
     return this.#clientRequests.submit(request, options);
   }
 
@@ -150,4 +152,9 @@ export class NodeCalls {
     this.#clientRequests.close((outcome) => this.#stopped(outcome));
     this.#dependencies.layer.setRole(undefined);
   }
+}
+
+function notForClients({ engine }: CallRequest): QuorateError {
+  const message = `clients can call only tables, but the request is for the engine ${engine}`;
+  return new QuorateError({ code: "QUORATE_BYTES_MALFORMED", message });
 }

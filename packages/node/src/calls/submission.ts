@@ -4,7 +4,7 @@
 import type { QuorateError } from "@quorate/contracts";
 import { bundleSize, type Place, type Request } from "@quorate/state/internal";
 
-/** A committed outcome, still as bytes. */
+/** A committed outcome, still as bytes. A provisional outcome has the index 0. */
 export type EncodedResult = Place & { readonly outcome: Uint8Array; readonly replayed: boolean };
 
 /** One attempt of a request. It ends with one call of `onResult` or `onFailure`. */
@@ -75,6 +75,7 @@ export class SubmissionQueue {
   }
 }
 
-function sizeOf({ request }: Submission): number {
+/** Returns the estimated memory of a waiting submission. */
+export function sizeOf({ request }: Submission): number {
   return OVERHEAD_BYTES + (request.type === "call" ? request.body.length : 0);
 }

@@ -33,6 +33,7 @@ export const callTypes = {
   leaderReport: 0x02,
   migrationSteps: 0x03,
   changes: 0x04,
+  extension: 0x05,
 } as const;
 
 /** The most outgoing calls that wait for a response, and the most incoming calls in progress. */

@@ -4,6 +4,7 @@
 import {
   type Clock,
   type CommittedCommand,
+  type DurableStateMachine,
   QuorateError,
   type Random,
   type StoredSnapshot,
@@ -21,7 +22,12 @@ import {
 import { CallLayer } from "../calls/call-layer.ts";
 import type { AnswersSize } from "../calls/committed/answer-cache.ts";
 import type { TimeLimit } from "../calls/leader/time-limit.ts";
-import type { StreamingStateMachine } from "../raft/snapshots/streaming-machine.ts";
+import {
+  type SnapshotParts,
+  type StreamingStateMachine,
+  withSnapshots,
+} from "../raft/snapshots/streaming-machine.ts";
+import type { Extension } from "./extension.ts";
 
 export type ReplicatedStateParts = {
   readonly limits: StateLimits;
@@ -30,6 +36,7 @@ export type ReplicatedStateParts = {
   readonly random: Random;
   readonly timeLimit: TimeLimit;
   readonly isEphemeral?: boolean;
+  readonly extension?: Extension | undefined;
   /** Wraps all code of the user. */
   readonly around?: (<T>(run: () => T) => T) | undefined;
   readonly onCommandFailed: (failure: CommandFailure) => void;
@@ -52,6 +59,7 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
   /** The limits of this member, which apply while it leads. */
   readonly limits: StateLimits;
   readonly tables: TableEngine;
+  readonly extension: Extension | undefined;
   readonly layer: CallLayer;
   /** Returns the cluster id, which cursors contain. The node sets it before the first watch. */
   clusterId = (): string | undefined => undefined;
@@ -70,7 +78,9 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
       onRun: (path, effectBytes) => this.#countRun(path, effectBytes),
       around: (run) => this.#runUserCode(around, run),
     });
-    this.layer = new CallLayer({ ...parts, engines: [this.tables] });
+    this.extension = parts.extension;
+    const engines = parts.extension ? [this.tables, parts.extension.engine] : [this.tables];
+    this.layer = new CallLayer({ ...parts, engines });
     const pages = new ChangePages(state, this.tables);
     this.#watches = new Watches({
       clock,
@@ -116,6 +126,11 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
     return this.#effects;
   }
 
+  /** Returns the machine that the Raft node drives. */
+  makeDurable(parts: SnapshotParts): DurableStateMachine<Call, unknown, undefined> {
+    return this.extension?.makeDurable(this, parts) ?? withSnapshots(this, parts);
+  }
+
   /** Returns undefined for each entry, because the call layer answers the callers itself. */
   apply(entries: readonly CommittedCommand[]): undefined[] | Promise<undefined[]> {
     if (this.#isInUserCode) return this.#applyLater(entries);
@@ -149,7 +164,9 @@ export class ReplicatedState implements StreamingStateMachine<Call, unknown, und
 
   /** Returns 16 hexadecimal digits that are equal on members with equal records. */
   stateHash(): string {
-    return this.tables.hash;
+    if (this.extension === undefined) return this.tables.hash;
+    const combined = BigInt(`0x${this.tables.hash}`) ^ BigInt(`0x${this.extension.engine.hash}`);
+    return combined.toString(16).padStart(16, "0");
   }
 
   size(): StateSize {

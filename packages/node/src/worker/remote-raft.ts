@@ -12,7 +12,6 @@ import { measure } from "../monitor/measurements.ts";
 import { changesShape, checkCommand, leavingShape, optionsOf } from "../raft/arguments.ts";
 import { Broadcast } from "../raft/events.ts";
 import type { NodeLimits } from "../raft/core-options.ts";
-import { withSnapshots } from "../raft/snapshots/streaming-machine.ts";
 import type { CommonSetup, StateRaft } from "../state/state-raft.ts";
 import { ActiveTime } from "./active-time.ts";
 import { Channel, type Port, scalarsOf, withOwnBuffer } from "./channel.ts";
@@ -58,7 +57,7 @@ export class RemoteRaft implements StateRaft {
       onError: (error) => this.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED")),
     });
     this.store = remoteStore(channel);
-    const machine = withSnapshots(setup.machine, { store: this.store, clock });
+    const machine = setup.machine.makeDurable({ store: this.store, clock });
     this.#setup = setup;
     this.#thread = thread;
     this.#channel = channel;

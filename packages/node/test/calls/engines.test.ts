@@ -10,6 +10,9 @@ import { add, ScriptedLog } from "../support/scripted-log.ts";
  * asynchronously.
  */
 class Tape implements Engine {
+  readonly canBeInterrupted = true;
+  readonly hasBacklog = false;
+  readonly isBlocked = (): boolean => false;
   readonly nextDueMs = Infinity;
   committed: number[] = [];
   #sealed: number[][] = [];

@@ -66,6 +66,18 @@ export class TableEngine implements Engine<Call> {
     this.#runner = new CommandRunner(this.#release, options);
   }
 
+  isBlocked(): boolean {
+    return false;
+  }
+
+  get canBeInterrupted(): boolean {
+    return true;
+  }
+
+  get hasBacklog(): boolean {
+    return false;
+  }
+
   run(request: Uint8Array, context: EngineContext): EngineRun {
     const { missing } = this.migrations;
     if (missing.length > 0) {

@@ -52,6 +52,11 @@ export type CallRequest = CallName & {
   readonly body: Uint8Array;
   /** True if `body` is a bundle of several calls, as `bundle.ts` describes. */
   readonly isBundle?: boolean | undefined;
+  /**
+   * True if a follower must forward the request in a message of its own, because the other
+   * requests may wait for it. This field is not sent.
+   */
+  readonly travelsAlone?: boolean | undefined;
 };
 
 export type Request =

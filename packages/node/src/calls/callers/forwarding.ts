@@ -13,6 +13,7 @@ import {
   decodeResult,
   encodeFailure,
   encodeRequest,
+  TABLES,
 } from "@quorate/state/internal";
 import { failureOf, outcomeUnknown } from "../../errors.ts";
 import { callTypes, type PeerCalls } from "../../raft/peer-calls.ts";
@@ -91,10 +92,12 @@ export class Forwarder {
       for (const submission of unsent) submission.onFailure(leader);
       return;
     }
-    for (const submissions of inMessages(unsent, this.#dependencies.limits)) {
-      writer.values(callTypes.requests, leader.term);
-      for (const { request } of submissions) writer.block(encodeRequest(request));
-      void this.#send(leader.id, writer.take(), submissions);
+    for (const group of Map.groupBy(unsent, groupOf).values()) {
+      for (const submissions of inMessages(group, this.#dependencies.limits)) {
+        writer.values(callTypes.requests, leader.term);
+        for (const { request } of submissions) writer.block(encodeRequest(request));
+        void this.#send(leader.id, writer.take(), submissions);
+      }
     }
   }
 
@@ -161,6 +164,16 @@ function submissionOf(request: Submission["request"], onReply: (reply: Reply) =>
 
 function ignore(): void {}
 
+/**
+ * Returns a value that is equal for the submissions that may share a message. The response waits
+ * for all its requests, so a call that one engine blocks would delay the calls of other engines.
+ */
+function groupOf(submission: Submission): unknown {
+  const { request } = submission;
+  if (request.type !== "call") return TABLES;
+  return request.travelsAlone === true ? submission : request.engine;
+}
+
 /** Splits the submissions into groups that each fit one message. */
 function* inMessages(
   submissions: readonly ForwardedSubmission[],
@@ -191,8 +204,10 @@ function writeReply(reply: Reply, { payloadBytes }: MessageLimits): void {
   }
   const { index, term, replayed, outcome } = reply;
   // A transport would drop a response that is too large. The follower finds the omitted outcome in
-  // its own cache when it has applied the batch.
-  if (outcome.length > SHORT_OUTCOME_BYTES && writer.length + outcome.length > payloadBytes) {
+  // its own cache when it has applied the batch. A provisional outcome is in no batch, so its
+  // engine limits its size.
+  const canOmit = index > 0 && outcome.length > SHORT_OUTCOME_BYTES;
+  if (canOmit && writer.length + outcome.length > payloadBytes) {
     writer.byte(kinds.readFromLog);
     return;
   }
@@ -205,7 +220,7 @@ function readReply(reader: DataReader): Reply {
   if (kind === kinds.failure) return readFailure(reader.block());
   if (kind === kinds.readFromLog) return outcomeUnknown("this member has not received the answer");
   return {
-    index: reader.wholeNumber(1),
+    index: reader.wholeNumber(0),
     term: reader.wholeNumber(1),
     replayed: reader.value() === true,
     outcome: reader.block(),

@@ -190,7 +190,7 @@ export class MemberCalls implements CallOwner {
       call.reject(busy("calls of this member"));
       return undefined;
     }
-    const { engine, body, key, isBundle } = task;
+    const { engine, body, key, isBundle, travelsAlone } = task;
     const isRetry = task.isRetry === true || call.isRetry;
     // A task that is a retry from its start comes from a bundle that has already lost one leader.
     const lostBefore = task.isRetry === true ? 1 : 0;
@@ -206,6 +206,7 @@ export class MemberCalls implements CallOwner {
       wasLostTwice,
       survivals,
       isBundle,
+      travelsAlone,
     };
   }
 

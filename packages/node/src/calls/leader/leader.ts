@@ -6,6 +6,7 @@
 //   pipeline.ts         runs requests, and holds the pending batches
 //   deduplicator.ts     finds the first answer to a repeated call
 //   sealed-batches.ts   proposes batches, and answers their callers
+//   blocked-calls.ts    keeps the calls that wait for an engine, for example for its write lock
 //   retries.ts          protects the leader from a call that may have stopped its predecessor
 
 import { type Clock, messageOf, QuorateError } from "@quorate/contracts";
@@ -14,6 +15,7 @@ import type { Batch } from "../format/batch.ts";
 import { type BatchName, encodeEntry, isSameName } from "../format/entries.ts";
 import type { Log } from "../log.ts";
 import { type Submission, SubmissionQueue } from "../submission.ts";
+import { BlockedCalls } from "./blocked-calls.ts";
 import { nextLoggingMs } from "./idle-time.ts";
 import { Pipeline, type PipelineDependencies } from "./pipeline.ts";
 import { reportingSurvival, Retries } from "./retries.ts";
@@ -64,6 +66,7 @@ export class Leader {
   readonly #turns: TurnTimer;
   readonly #queue = new SubmissionQueue();
   readonly #retries = new Retries();
+  readonly #blocked: BlockedCalls;
   #phase: Phase = { type: "needsBarrier" };
   /** The counter of the next batch or barrier. */
   #counter = 1;
@@ -79,6 +82,7 @@ export class Leader {
   constructor(dependencies: LeaderDependencies, term: number) {
     this.term = term;
     this.#dependencies = dependencies;
+    this.#blocked = new BlockedCalls(dependencies.committed.engines);
     this.#turns = new TurnTimer(dependencies.clock, () => this.#turn(), dependencies.log.fail);
     this.#turns.runSoon();
   }
@@ -110,6 +114,11 @@ export class Leader {
       return;
     }
     this.#queue.add(submission);
+    this.#turns.runSoon();
+  }
+
+  /** Runs a turn, because an engine may no longer block its calls. */
+  wake(): void {
     this.#turns.runSoon();
   }
 
@@ -146,7 +155,8 @@ export class Leader {
     if (phase.type !== "running") return;
     this.#phase = { type: "needsBarrier" };
     for (const engine of this.#dependencies.committed.engines) engine.undo();
-    this.#queue.putBack([...phase.pipeline.unsealed, ...this.#retries.takeAll()]);
+    const waiting = [...this.#retries.takeAll(), ...this.#blocked.takeAll()];
+    this.#queue.putBack([...phase.pipeline.unsealed, ...waiting]);
     phase.proposer.close();
     this.#turns.runSoon();
   }
@@ -179,6 +189,8 @@ export class Leader {
       pipeline.start(submission, elapsedMs),
     );
     if (pipeline.canSeal) this.#seal(phase);
+    // An engine that rejects its pending writes causes an undo too.
+    if (this.#phase !== phase) return;
     // If the pipeline is full, `onConfirmed` plans the next turn.
     if (pipeline.hasRoom) this.#planNextTurn(pipeline);
     // Keep the followers from starting an election while a slow step blocks this event loop.
@@ -194,13 +206,14 @@ export class Leader {
         pipeline.continueBundle(elapsedMs);
         continue;
       }
-      const submission = this.#retries.takeStarted() ?? this.#queue.take();
+      const submission = this.#retries.takeStarted() ?? this.#blocked.take() ?? this.#queue.take();
       if (submission === undefined) return;
       // A timeout is recorded even if the caller has given up. Otherwise each repetition of the
       // call would block the leader for another second.
       const hasTimedOut = submission === this.#timedOut;
       if (submission.isAbandoned && !hasTimedOut) continue;
       const result = pipeline.run(submission, elapsedMs, hasTimedOut);
+      if (result === "blocked") this.#block(submission);
       if (result === "needsStart") {
         this.#retries.add(reportingSurvival(submission), clock.now());
       }
@@ -211,6 +224,16 @@ export class Leader {
         return;
       }
     }
+  }
+
+  /**
+   * Blocked calls have a limit of their own. If they filled the queue, the leader would refuse the
+   * call that ends their wait.
+   */
+  #block(submission: Submission): void {
+    const isFull = this.#blocked.sizeBytes >= this.#dependencies.log.maxUncommittedBytes;
+    if (isFull) submission.onFailure(busy("calls"));
+    else this.#blocked.add(submission);
   }
 
   /** Runs the work that time alone causes: the expiry of records, sessions and keys. */
@@ -225,8 +248,8 @@ export class Leader {
   }
 
   #planNextTurn(pipeline: Pipeline): void {
-    const hasWork = pipeline.isInBundle || this.#queue.size > 0 || this.#retries.hasStarted;
-    if (hasWork) {
+    const hasCalls = this.#queue.size > 0 || this.#retries.hasStarted || this.#blocked.canContinue;
+    if (hasCalls || pipeline.isInBundle || pipeline.canSeal) {
       this.#turns.runSoon();
       return;
     }
@@ -261,7 +284,12 @@ export class Leader {
   }
 
   #seal({ pipeline, proposer }: Running): void {
-    const { batch, callers } = pipeline.seal(this.#counter, this.#now());
+    const sealed = pipeline.seal(this.#counter, this.#now());
+    if (sealed === undefined) {
+      this.undo();
+      return;
+    }
+    const { batch, callers } = sealed;
     this.#counter += 1;
     this.#dependencies.callers.add(batch.name, callers);
     proposer.send(batch);

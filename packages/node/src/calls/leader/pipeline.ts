@@ -33,16 +33,28 @@ export type PipelineDependencies = {
 
 /**
  * - `held`: the request has run, and its caller waits for the batch.
+ * - `answered`: the call is provisional, and its caller has received the outcome.
+ * - `blocked`: the engine cannot run the call yet. See blocked-calls.ts.
  * - `needsStart`: the call is a retry. The leader must first commit a record that it starts this
  *   call. See retries.ts.
  * - `timedOut`: a retry was interrupted, and left the engines in an arbitrary state. Undo it.
  */
-export type RunResult = "held" | "needsStart" | "timedOut";
+export type RunResult = "held" | "answered" | "blocked" | "needsStart" | "timedOut";
+
+type SealedBatch = { readonly batch: Batch; readonly callers: readonly WaitingCaller[] };
 
 type CallEffect = {
   readonly requestHash: number;
   readonly outcome: Uint8Array;
   readonly dependsOnRelease?: boolean | undefined;
+};
+
+/** A call whose effects are spread over several batches. */
+type LargeCall = {
+  readonly submission: Submission;
+  readonly request: CallRequest;
+  readonly effect: CallEffect;
+  readonly engine: Engine;
 };
 
 /**
@@ -69,6 +81,7 @@ export class Pipeline {
   #callers: WaitingCaller[] = [];
   #callersBytes = 0;
   #bundle: RunningBundle | undefined;
+  #largeCalls: readonly LargeCall[] = [];
   #revision: number;
   #endsRestore = false;
 
@@ -109,7 +122,7 @@ export class Pipeline {
    */
   get unsealed(): Submission[] {
     const running = this.#bundle === undefined ? [] : [this.#bundle];
-    return [...this.#callers, ...running].map(({ submission }) => submission);
+    return [...this.#callers, ...this.#largeCalls, ...running].map(({ submission }) => submission);
   }
 
   get #openBytes(): number {
@@ -192,9 +205,15 @@ export class Pipeline {
     this.mustSeal = true;
   }
 
-  /** Closes the open batch, and returns it with the callers that wait for it. */
-  seal(counter: number, elapsedMs: number): { batch: Batch; callers: readonly WaitingCaller[] } {
+  /**
+   * Closes the open batch, and returns it with the callers that wait for it. Returns undefined if
+   * an engine rejects its pending writes. Undo the pipeline then.
+   */
+  seal(counter: number, elapsedMs: number): SealedBatch | undefined {
     const { committed } = this.#dependencies;
+    this.#finishLargeCalls();
+    const sections = committed.engines.map((engine) => engine.seal());
+    if (!sections.every((section) => section !== undefined)) return undefined;
     const batch: Batch = {
       name: { term: this.#term, counter },
       predecessor: this.#inFlight.at(-1)?.name ?? committed.lastBatch,
@@ -202,14 +221,14 @@ export class Pipeline {
       revision: this.#revision,
       endsRestore: this.#endsRestore,
       answers: this.deduplicator.seal(),
-      sections: committed.engines.map((engine) => engine.seal()),
+      sections,
     };
     const callers = this.#callers;
     this.#inFlight = [...this.#inFlight, batch];
     this.#callers = [];
     this.#callersBytes = 0;
     this.#endsRestore = false;
-    this.mustSeal = false;
+    this.mustSeal = this.#largeCalls.length > 0;
     return { batch, callers };
   }
 
@@ -241,6 +260,7 @@ export class Pipeline {
     const requestHash = hashOfRequest(request);
     const lookup = this.deduplicator.lookUp(request, requestHash, elapsedMs);
     if (lookup.type !== "new") return this.#holdDuplicate(submission, request, lookup);
+    if (engine.isBlocked(body)) return "blocked";
     if (request.isBundle) return this.#beginBundle({ submission, request, requestHash });
     const { started } = lookup;
     if (this.#needsStart(request, started)) return "needsStart";
@@ -252,11 +272,38 @@ export class Pipeline {
       // The retry has exceeded its time limit here, or the leader that started it was lost too.
       run = { outcome: encodeOutcome(abandoned(hasTimedOut)), revisions: 0 };
     } else {
-      run = this.#dependencies.timeLimit(() => this.#execute(engine, body, elapsedMs));
+      const execute = () => this.#execute(engine, body, elapsedMs);
+      run = engine.canBeInterrupted ? this.#dependencies.timeLimit(execute) : execute();
     }
     if (run === undefined) return "timedOut";
     const { outcome, dependsOnRelease } = run;
-    return this.#finish(submission, request, { requestHash, outcome, dependsOnRelease });
+    if (run.isProvisional === true) {
+      submission.onResult({ index: 0, term: this.#term, outcome, replayed: false });
+      return "answered";
+    }
+    const effect = { requestHash, outcome, dependsOnRelease };
+    if (engine.hasBacklog) return this.#beginLargeCall({ submission, request, effect, engine });
+    return this.#finish(submission, request, effect);
+  }
+
+  /**
+   * Keeps the outcome of a call out of the open batch. If an early batch had the outcome and the
+   * last part were lost, a repetition would report a success that has no effect.
+   */
+  #beginLargeCall(call: LargeCall): RunResult {
+    call.submission.onRun();
+    this.#largeCalls = [...this.#largeCalls, call];
+    this.mustSeal = true;
+    return "held";
+  }
+
+  /** Adds each large call to the open batch if that batch gets the last part of its effects. */
+  #finishLargeCalls(): void {
+    if (this.#largeCalls.length === 0) return;
+    for (const { submission, request, effect, engine } of this.#largeCalls) {
+      if (!engine.hasBacklog) this.#finish(submission, request, effect);
+    }
+    this.#largeCalls = this.#largeCalls.filter(({ engine }) => engine.hasBacklog);
   }
 
   /** True if this leader must commit the start of a retry before it runs the call. */

@@ -118,7 +118,7 @@ export class SnapshotWork {
     const {
       retainEntries = Math.max(10_000, Math.floor(stateBytes / STATE_BYTES_PER_RETAINED_ENTRY)),
       retainBytes = Math.max(32 * MiB, stateBytes),
-      pinnedBytes = 256 * MiB,
+      pinnedBytes = Math.max(256 * MiB, stateBytes),
     } = options;
     const indexBeforeTail = Math.max(
       snapshotIndex - retainEntries,

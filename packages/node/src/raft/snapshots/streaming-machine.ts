@@ -42,14 +42,15 @@ export type StreamingStateMachine<Query, Answer, Result> = {
   restore(chunks: AsyncIterable<Uint8Array>, snapshot: StoredSnapshot): Promise<void>;
 };
 
-type Parts = {
+/** The second argument of `withSnapshots`. */
+export type SnapshotParts = {
   /** Undefined to keep no snapshots. The node loads and closes the store. */
   readonly store: SnapshotStore | undefined;
   /** Its `defer` lets other work run between two slices. */
   readonly clock: Clock;
 };
 
-const partsShape = shape.object<Parts>({
+const partsShape = shape.object<SnapshotParts>({
   store: shape.optional(snapshotStoreShape),
   clock: clockShape,
 });
@@ -62,7 +63,7 @@ const partsShape = shape.object<Parts>({
  */
 export function withSnapshots<Query, Answer, Result>(
   machine: StreamingStateMachine<Query, Answer, Result>,
-  parts: Parts,
+  parts: SnapshotParts,
 ): DurableStateMachine<Query, Answer, Result> {
   checkArgument(stateMachineShape, "machine", machine);
   checkArgument(partsShape, "parts", parts);
@@ -110,7 +111,10 @@ class SnapshottingMachine<Query, Answer, Result>
   /** The slices of the `persist` in progress. */
   #persisting: SnapshotSlices | undefined;
 
-  constructor(machine: StreamingStateMachine<Query, Answer, Result>, { store, clock }: Parts) {
+  constructor(
+    machine: StreamingStateMachine<Query, Answer, Result>,
+    { store, clock }: SnapshotParts,
+  ) {
     this.snapshots = store;
     this.#machine = machine;
     this.#clock = clock;

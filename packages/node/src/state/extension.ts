@@ -1,0 +1,20 @@
+// A second engine beside the tables, such as that of `@quorate/sqlite`. It shares the log, the
+// sessions and the snapshots of the tables.
+
+import type { DurableStateMachine, Engine } from "@quorate/contracts";
+import type { Call } from "@quorate/state/internal";
+import type { SnapshotParts, StreamingStateMachine } from "../raft/snapshots/streaming-machine.ts";
+
+/** The number of the extension's engine in requests, batches and snapshots. */
+export const EXTENSION = 1;
+
+export type Extension = {
+  readonly engine: Engine;
+  /** Replaces `withSnapshots`, so that the engine can keep its data in files of its own. */
+  makeDurable(
+    machine: StreamingStateMachine<Call, unknown, undefined>,
+    parts: SnapshotParts,
+  ): DurableStateMachine<Call, unknown, undefined>;
+  /** Answers `askExtension` of another member. Must not throw. */
+  answer(question: Uint8Array): Uint8Array;
+};
