@@ -1,3 +1,17 @@
-// Your SQLite, in your process, on three machines.
+// Your SQLite, in your process, on three machines. Begin with `openDatabase`.
+//
+//   open-database.ts, database.ts   the interface for applications
+//   start/         starts a member, and creates or imports the database
+//   calls/         the caller's side: where a statement runs, and open transactions
+//   engine/        the leader's write lock, the writer and the reader. See sql-engine.ts first.
+//   sql/           one connection of SQLite, and the statements that it refuses
+//   replication/   from changed pages to the log, and back
+//   wal/           the files that the engine shares with SQLite
+//   store/         checkpoints and transfers of the database file, in the worker thread
+//   pages/         the formats that the engine and the store share
 
-export { PAGE_BYTES } from "./pages/page.ts";
+export type { BatchStatement, BatchTag, Database, Transaction } from "./database.ts";
+export { openDatabase } from "./open-database.ts";
+export type { DatabaseOptions } from "./options.ts";
+export type { Executed, Queries } from "./queries.ts";
+export type { SqlArguments, SqlInput, SqlRow, SqlValue } from "./values.ts";

@@ -1,0 +1,72 @@
+// Writes the pages of the latest snapshot to an ordinary SQLite file.
+
+import { randomUUID } from "node:crypto";
+import { type FileHandle, open, realpath, rename, rm } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { isQuorateError, messageOf, QuorateError, type SnapshotReader } from "@quorate/contracts";
+import { setJournalMode } from "./pages/page.ts";
+import { decodeHeader, decodeRecord, HEADER_BYTES, RECORD_BYTES } from "./pages/page-stream.ts";
+import type { SqlExtension } from "./start/extension.ts";
+
+const PAGES_PER_READ = 256;
+/** One large sync would stall the writes of the log, if both are on the same disk. */
+const PAGES_PER_SYNC = 16 * PAGES_PER_READ;
+
+export async function writeBackup(
+  extension: SqlExtension,
+  path: string,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const unfinished = `${path}.${randomUUID()}.tmp`;
+  try {
+    await checkTarget(path, extension.directory);
+    await using file = await open(unfinished, "wx", 0o600);
+    const reader = await extension.openSnapshot();
+    await copyPages(reader, file, signal).finally(() => reader.close());
+    await file.sync();
+    await rename(unfinished, path);
+    await using directory = await open(dirname(path));
+    await directory.sync();
+  } catch (cause) {
+    await rm(unfinished, { force: true }).catch(() => {});
+    throw isQuorateError(cause) ? cause : backupFailed(path, cause, signal);
+  }
+}
+
+async function checkTarget(path: string, ownDirectory: string): Promise<void> {
+  const directory = await realpath(dirname(resolve(path)));
+  if (directory === (await realpath(ownDirectory))) {
+    throw invalidPath(`${path} is among the files of the running database`);
+  }
+  // SQLite would apply the old journal to the new file, and damage it.
+  const journal = [`${path}-wal`, `${path}-journal`].find((each) => existsSync(each));
+  if (journal !== undefined) throw invalidPath(`${journal} exists, so ${path} may be in use`);
+}
+
+async function copyPages(reader: SnapshotReader, file: FileHandle, signal?: AbortSignal) {
+  const { pageCount = 0 } = decodeHeader(await reader.read(0, HEADER_BYTES)) ?? {};
+  for (let done = 0; done < pageCount; done += PAGES_PER_READ) {
+    signal?.throwIfAborted();
+    const count = Math.min(PAGES_PER_READ, pageCount - done);
+    const records = await reader.read(HEADER_BYTES + done * RECORD_BYTES, count * RECORD_BYTES);
+    const pageAt = (at: number) => decodeRecord(records.subarray(at * RECORD_BYTES)).page;
+    const pages = Buffer.concat(Array.from({ length: count }, (_, at) => pageAt(at)));
+    // A database in WAL mode cannot be opened in a read-only directory.
+    if (done === 0) setJournalMode(pages, "rollback");
+    await file.writeFile(pages);
+    if (done > 0 && done % PAGES_PER_SYNC === 0) await file.datasync();
+  }
+}
+
+function invalidPath(message: string): QuorateError {
+  const hint = "choose another path for the backup";
+  return new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message, hint });
+}
+
+function backupFailed(path: string, cause: unknown, signal?: AbortSignal): QuorateError {
+  const code = signal?.aborted === true ? "QUORATE_ABORTED" : "QUORATE_SNAPSHOT_FAILED";
+  const message = `the backup ${path} was not written: ${messageOf(cause)}`;
+  const hint = "check that its directory exists, is writable, and has space for the database";
+  return new QuorateError({ code, message, hint, outcome: "none", cause });
+}

@@ -1,0 +1,129 @@
+// Decides where statements run: reads on this member's file, and writes on the leader. It works
+// with the exact values of SQLite. `Database` and the libsql client are thin layers on top of it.
+
+import { AsyncLocalStorage } from "node:async_hooks";
+import { type Clock, codeOf, type Random } from "@quorate/contracts";
+import type { CallOptions, StateCallOptions } from "@quorate/node";
+import { encodePayload, type Work } from "../engine/requests.ts";
+import type { SqlEngine } from "../engine/sql-engine.ts";
+import { refused } from "../sql/errors.ts";
+import { keywordOf, type Result, type Statement } from "../sql/statement.ts";
+import type { LeaderLink } from "./leader-link.ts";
+import { LockSession } from "./lock-session.ts";
+import { OpenTransaction } from "./open-transaction.ts";
+
+type Parts = {
+  readonly link: LeaderLink;
+  readonly engine: SqlEngine;
+  readonly clock: Clock;
+  readonly random: Random;
+};
+
+/** Statements with these first words skip the attempt on this member's file. */
+const writingKeywords = new Set(
+  "insert replace update delete create drop alter vacuum analyze reindex savepoint".split(" "),
+);
+
+export class Driver {
+  readonly link: LeaderLink;
+  readonly #engine: SqlEngine;
+  readonly #clock: Clock;
+  /** The transaction in whose callback the present code runs. */
+  readonly #inCallback = new AsyncLocalStorage<OpenTransaction>();
+  /** Differs between the runs of a member, so that the ids of its sessions never repeat. */
+  readonly #run: string;
+  #sessions = 0;
+  /** The confirmation of the leader that the reads of this turn share. */
+  #nextCatchUp: Promise<void> | undefined;
+
+  constructor({ link, engine, clock, random }: Parts) {
+    this.link = link;
+    this.#engine = engine;
+    this.#clock = clock;
+    this.#run = Math.floor(random() * 2 ** 48).toString(36);
+  }
+
+  /** Runs statements atomically and linearizably, whether they read or write. */
+  run(work: Work, options: StateCallOptions = {}): Promise<readonly Result[]> {
+    const mayOnlyRead = work.place !== "migration" && !work.statements.some(beginsLikeWrite);
+    return mayOnlyRead ? this.#readOrWrite(work, options) : this.#write(work, options);
+  }
+
+  /** Reads linearizably. Rejects with `SQLITE_READONLY` for a statement that writes. */
+  async read(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
+    await this.catchUp(options);
+    return this.#engine.read(statements);
+  }
+
+  /** Reads this member's committed state, which includes its own writes. */
+  async readStale(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
+    const { link } = this;
+    const minIndex = link.unappliedIndex;
+    // The `await` is needed in any case: the caller may be a function inside a running statement.
+    await (minIndex && link.node.catchUp({ consistency: "stale", minIndex, ...options }));
+    if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;
+    return this.#engine.read(statements);
+  }
+
+  /** Resolves when this member has every write that was acknowledged before the call. */
+  catchUp(options: CallOptions = {}): Promise<void> {
+    const { link } = this;
+    if (options.timeoutMs !== undefined || options.signal !== undefined) {
+      return link.node.catchUp(link.boundsOf(options));
+    }
+    // A read must not join a confirmation that was requested before that read began.
+    this.#nextCatchUp ??= new Promise<void>((resolve) => this.#clock.defer(resolve)).then(() => {
+      this.#nextCatchUp = undefined;
+      return link.node.catchUp(link.boundsOf({}));
+    });
+    return this.#nextCatchUp;
+  }
+
+  /** Returns a transaction. It sends nothing until its first statement. */
+  begin(options: CallOptions = {}): OpenTransaction {
+    return new OpenTransaction(this.newLockSession(), options);
+  }
+
+  /** Calls `callback`, in which other writes of this driver are refused while `open` is open. */
+  during<Value>(open: OpenTransaction, callback: () => Value): Value {
+    return this.#inCallback.run(open, callback);
+  }
+
+  newLockSession(): LockSession {
+    this.#checkOutsideOfCallback();
+    this.#sessions += 1;
+    return new LockSession(this.link, `${this.link.node.id} ${this.#run}-${this.#sessions}`);
+  }
+
+  async #readOrWrite(work: Work, options: StateCallOptions): Promise<readonly Result[]> {
+    try {
+      return await this.read(work.statements, options);
+    } catch (error) {
+      if (codeOf(error) !== "SQLITE_READONLY") throw error;
+    }
+    return this.#write(work, options);
+  }
+
+  async #write(work: Work, options: StateCallOptions): Promise<readonly Result[]> {
+    this.#checkOutsideOfCallback();
+    const payload = encodePayload(work);
+    const results =
+      payload.length <= this.link.sliceBytes
+        ? await this.link.send({ type: "write", ticket: undefined, payload }, options)
+        : await this.newLockSession().send("write", payload, options);
+    // The engine answers a write with its results.
+    return results as Result[];
+  }
+
+  #checkOutsideOfCallback(): void {
+    if (this.#inCallback.getStore()?.isOpen !== true) return;
+    throw refused(
+      "a write inside the callback of transaction would wait for that transaction forever",
+      "write with the argument of the callback, or write after the transaction",
+    );
+  }
+}
+
+function beginsLikeWrite({ sql }: Statement): boolean {
+  return writingKeywords.has(keywordOf(sql));
+}

@@ -1,0 +1,58 @@
+// Sends requests to the engine on the leader. The node forwards and repeats them, so that each
+// takes effect once.
+
+import type { CallOptions, StateCallOptions, StateNode } from "@quorate/node";
+import type { State } from "@quorate/state";
+import { answerOf } from "../engine/outcomes.ts";
+import { encodeRequest, OVERHEAD_BYTES, type SqlRequest } from "../engine/requests.ts";
+
+/** The part of a node that a database uses. It does not depend on the node's tables. */
+export type DatabaseNode = Omit<
+  StateNode<State>,
+  "call" | "batch" | "read" | "watch" | "changes" | "state"
+>;
+
+/** A larger message would delay the messages of Raft behind it. */
+const MAX_SLICE_BYTES = 512 * 1024;
+
+export class LeaderLink {
+  readonly node: DatabaseNode;
+  /** The most bytes of a payload or of an answer in one message. */
+  readonly sliceBytes: number;
+  /** The index of this member's latest write, while this member has not applied it. */
+  unappliedIndex: number | undefined;
+  readonly #timeoutMs: number;
+
+  constructor(node: DatabaseNode, timeoutMs: number) {
+    const roomBytes = node.raft.limits.maxCommandBytes - OVERHEAD_BYTES;
+    this.node = node;
+    this.sliceBytes = Math.max(1, Math.min(MAX_SLICE_BYTES, roomBytes));
+    this.#timeoutMs = timeoutMs;
+  }
+
+  /** Returns the options of a call with the default timeout. */
+  boundsOf({ timeoutMs = this.#timeoutMs, signal }: CallOptions): CallOptions {
+    return signal === undefined ? { timeoutMs } : { timeoutMs, signal };
+  }
+
+  /** Resolves with the answer, or rejects with the error of the request. */
+  async send(request: SqlRequest, options: StateCallOptions): Promise<unknown> {
+    const bounds = this.boundsOf(options);
+    // Other requests may wait for the write lock, so they must not share a message with its holder.
+    const call = { body: encodeRequest(request), travelsAlone: request.ticket !== undefined };
+    const result = await this.node.callExtension(call, { ...options, ...bounds });
+    if (result.index > 0) await this.#untilApplied(result.index, bounds);
+    return answerOf(result);
+  }
+
+  /** Waits until stale reads of this member include the write. */
+  async #untilApplied(minIndex: number, bounds: CallOptions): Promise<void> {
+    if (this.node.machine.layer.leadingTerm !== undefined) return;
+    try {
+      await this.node.catchUp({ consistency: "stale", minIndex, ...bounds });
+    } catch {
+      // The write is committed, so its call must not fail. The next stale read waits instead.
+      this.unappliedIndex = Math.max(minIndex, this.unappliedIndex ?? 0);
+    }
+  }
+}

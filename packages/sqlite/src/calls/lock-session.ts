@@ -1,0 +1,109 @@
+// The caller's side of one use of the write lock. Its first request takes the lock, and its last
+// request releases it. See engine/requests.ts.
+
+import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import { concatBytes } from "@quorate/contracts/internal";
+import type { CallOptions, StateCallOptions } from "@quorate/node";
+import type { RequestType, Step, Ticket } from "../engine/requests.ts";
+import { transactionLost } from "../sql/errors.ts";
+import type { LeaderLink } from "./leader-link.ts";
+
+const nothing = new Uint8Array(0);
+
+/** Await each call of a method before the next one. */
+export class LockSession {
+  readonly #link: LeaderLink;
+  readonly #id: string;
+  #token = 0;
+  #step = 0;
+  #failure: QuorateError | undefined;
+
+  constructor(link: LeaderLink, id: string) {
+    this.#link = link;
+    this.#id = id;
+  }
+
+  /** True once a request was sent. */
+  get hasBegun(): boolean {
+    return this.#step > 0;
+  }
+
+  /** Takes the lock. Other methods do that too. */
+  async begin(options: CallOptions): Promise<void> {
+    await this.#sendStep("upload", nothing, options);
+  }
+
+  /** Runs statements in the open transaction. Resolves with the bytes of their outcome. */
+  async execute(payload: Uint8Array, options: CallOptions): Promise<Uint8Array> {
+    const lastSlice = await this.#upload(payload, options);
+    let step = await this.#sendStep("execute", lastSlice, options);
+    if (!step.hasMore) return step.bytes;
+    const slices = [step.bytes];
+    while (step.hasMore) {
+      step = await this.#sendStep("download", nothing, options);
+      slices.push(step.bytes);
+    }
+    return concatBytes(slices);
+  }
+
+  /** Sends a request that is logged. Resolves with its answer when it is committed. */
+  async send(type: RequestType, payload: Uint8Array, options: StateCallOptions): Promise<unknown> {
+    const lastSlice = await this.#upload(payload, options);
+    if (this.#failure !== undefined) throw this.#failure;
+    try {
+      return await this.#link.send({ type, ticket: this.#ticket(), payload: lastSlice }, options);
+    } catch (error) {
+      this.#releaseLock();
+      throw error;
+    }
+  }
+
+  /** Sends all slices of a payload except the last, and resolves with that slice. */
+  async #upload(payload: Uint8Array, options: CallOptions): Promise<Uint8Array> {
+    const { sliceBytes } = this.#link;
+    let rest = payload;
+    while (rest.length > sliceBytes) {
+      await this.#sendStep("upload", rest.subarray(0, sliceBytes), options);
+      rest = rest.subarray(sliceBytes);
+    }
+    return rest;
+  }
+
+  /** A failure ends the session, because the statement may or may not have run. */
+  async #sendStep(type: RequestType, payload: Uint8Array, options: CallOptions): Promise<Step> {
+    if (this.#failure !== undefined) throw this.#failure;
+    const request = { type, ticket: this.#ticket(), payload };
+    this.#step += 1;
+    try {
+      // The engine answers every provisional request with a `Step`.
+      const step = (await this.#link.send(request, this.#link.boundsOf(options))) as Step;
+      this.#token = step.token;
+      return step;
+    } catch (error) {
+      const isLost = isQuorateError(error) && error.code === "QUORATE_TRANSACTION_LOST";
+      this.#failure = isLost ? error : failedStatement(error);
+      this.#releaseLock();
+      throw this.#failure;
+    }
+  }
+
+  /** If this request fails too, the leader ends the idle transaction by itself. */
+  #releaseLock(): void {
+    const request = { type: "rollback", ticket: this.#ticket(), payload: nothing } as const;
+    this.#link.send(request, {}).catch(() => {});
+  }
+
+  #ticket(): Ticket {
+    const { sliceBytes } = this.#link;
+    return { id: this.#id, token: this.#token, step: this.#step, sliceBytes };
+  }
+}
+
+/** The transaction can no longer commit, so the outcome is `none` whatever the cause says. */
+function failedStatement(cause: unknown): QuorateError {
+  const isCallersWish = ["QUORATE_ABORTED", "QUORATE_CLOSED"].includes(codeOf(cause) ?? "");
+  if (isCallersWish && isQuorateError(cause)) {
+    return new QuorateError({ code: cause.code, message: cause.message, outcome: "none", cause });
+  }
+  return transactionLost(`a request to the leader has failed: ${messageOf(cause)}`, cause);
+}

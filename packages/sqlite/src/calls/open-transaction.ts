@@ -1,0 +1,77 @@
+// An interactive transaction. Its statements run on the leader, one after the other, under the
+// write lock. Their rows are provisional: they may rest on writes that are not committed yet.
+
+import { QuorateError } from "@quorate/contracts";
+import type { CallOptions } from "@quorate/node";
+import { decodeOutcome } from "@quorate/state/internal";
+import { answerOf } from "../engine/outcomes.ts";
+import { encodePayload } from "../engine/requests.ts";
+import type { Result, Statement } from "../sql/statement.ts";
+import type { LockSession } from "./lock-session.ts";
+
+export class OpenTransaction {
+  readonly #session: LockSession;
+  readonly #options: CallOptions;
+  #previous: Promise<unknown> = Promise.resolve();
+  #isOpen = true;
+
+  /** The options apply to each statement, and to the commit. */
+  constructor(session: LockSession, options: CallOptions) {
+    this.#session = session;
+    this.#options = options;
+  }
+
+  /** False from the call of `commit` or `rollback` on. */
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  /**
+   * Runs statements until one fails. The transaction can continue after an error of SQLite, but not
+   * after `QUORATE_TRANSACTION_LOST`. The first call takes the write lock.
+   */
+  async execute(statements: readonly Statement[]): Promise<readonly Result[]> {
+    this.#checkOpen();
+    const payload = encodePayload(statements);
+    const outcome = await this.#inOrder(() => this.#session.execute(payload, this.#options));
+    // The engine answers these statements with their results.
+    return answerOf(decodeOutcome(outcome)) as Result[];
+  }
+
+  /** Resolves when a majority has the writes. After an error, the transaction is over too. */
+  commit(): Promise<void> {
+    return this.#end("commit", this.#options);
+  }
+
+  /**
+   * Resolves when everything that the transaction has read is committed. If it rejects, those rows
+   * may never have existed.
+   */
+  rollback(): Promise<void> {
+    const { signal: _signal, ...withoutSignal } = this.#options;
+    return this.#end("rollback", withoutSignal);
+  }
+
+  async #end(type: "commit" | "rollback", options: CallOptions): Promise<void> {
+    this.#checkOpen();
+    this.#isOpen = false;
+    await this.#inOrder(async () => {
+      if (this.#session.hasBegun) await this.#session.send(type, new Uint8Array(0), options);
+    });
+  }
+
+  #inOrder<Value>(send: () => Promise<Value>): Promise<Value> {
+    const sent = this.#previous.then(send);
+    this.#previous = sent.catch(() => {});
+    return sent;
+  }
+
+  #checkOpen(): void {
+    if (this.#isOpen) return;
+    throw new QuorateError({
+      code: "QUORATE_CLOSED",
+      message: "the transaction has already ended",
+      hint: "await every statement before the transaction ends",
+    });
+  }
+}

@@ -1,0 +1,198 @@
+// The object that `openDatabase` returns. It checks the arguments, and passes the work to the
+// driver in calls/.
+
+import { crc32 } from "node:zlib";
+import { codeOf, messageOf } from "@quorate/contracts";
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { CallOptions, StateCallOptions, StateNode } from "@quorate/node";
+import type { State } from "@quorate/state";
+import { keyShape } from "@quorate/state/internal";
+import { writeBackup } from "./backup.ts";
+import type { Driver } from "./calls/driver.ts";
+import type { OpenTransaction } from "./calls/open-transaction.ts";
+import { checkUnchanged } from "./engine/migration.ts";
+import {
+  type Executed,
+  executedOf,
+  fromString,
+  fromTemplate,
+  type Queries,
+  queriesOf,
+} from "./queries.ts";
+import { transactionLost } from "./sql/errors.ts";
+import type { Statement } from "./sql/statement.ts";
+import type { SqlExtension } from "./start/extension.ts";
+import type { SqlArguments, SqlInput, SqlRow } from "./values.ts";
+
+/** A statement of a batch: the result of its tag `sql`, or a string with values. */
+export type BatchStatement = { readonly sql: string; readonly values?: SqlArguments };
+
+/** Describes a statement of a batch without running it. */
+export type BatchTag = (
+  strings: TemplateStringsArray,
+  ...values: readonly SqlInput[]
+) => BatchStatement;
+
+/** The statements of one transaction. They see its earlier writes. */
+export type Transaction = Queries;
+
+const boundFields = {
+  timeoutMs: shape.optional(shape.duration),
+  signal: shape.optional(shape.signal),
+};
+const bounds = shape.optional(shape.exactObject<CallOptions>(boundFields));
+const writeOptions = shape.optional(
+  shape.exactObject<StateCallOptions>({ ...boundFields, idempotencyKey: shape.optional(keyShape) }),
+);
+const batchStatements = shape.listOf(
+  shape.exactObject<BatchStatement>({ sql: shape.string, values: () => undefined }),
+);
+
+/**
+ * A SQLite database that every member of a cluster holds. All methods work on every member.
+ *
+ * A call rejects with a `QuorateError`. An error of SQLite keeps its name as the code, such as
+ * `SQLITE_CONSTRAINT_UNIQUE`. The `outcome` of an error says whether a write may have taken effect.
+ */
+export class Database<S extends State = State>
+  implements Queries<StateCallOptions>, AsyncDisposable
+{
+  /**
+   * Runs a statement, and resolves with its rows. Each `${value}` is a parameter.
+   *
+   * A write resolves when a majority has it on disk. It takes effect once, even if the leader fails
+   * meanwhile. A read runs on this member's file, and sees every write that ended before it began.
+   */
+  readonly sql: Queries["sql"];
+  /** Like `sql`, for a statement that is a string. It also resolves with the number of changes. */
+  readonly execute: Queries<StateCallOptions>["execute"];
+  /** Reads without the network. It may miss recent writes, but not those of this member. */
+  readonly stale: Queries;
+  /** The member underneath: for the status, for `serve`, and for the tables and locks of `state`. */
+  readonly node: StateNode<S>;
+  /** @internal */
+  readonly driver: Driver;
+  /** @internal */
+  readonly extension: SqlExtension;
+
+  /** @internal */
+  constructor(node: StateNode<S>, driver: Driver, extension: SqlExtension) {
+    const queries = queriesOf<StateCallOptions>((statement, options) => {
+      checkArgument(writeOptions, "options", options);
+      return driver.run({ place: "alone", statements: [statement] }, options);
+    });
+    this.sql = queries.sql;
+    this.execute = queries.execute;
+    this.stale = queriesOf((statement) => driver.readStale([statement]));
+    this.node = node;
+    this.driver = driver;
+    this.extension = extension;
+  }
+
+  /** Keeps Vue from wrapping this object in a proxy, which has no private fields. */
+  get [Symbol.toStringTag](): string {
+    return "Database";
+  }
+
+  /**
+   * Runs statements as one transaction, in one round trip. Resolves with a result for each. If one
+   * fails, none takes effect, and `details.statementIndex` of the error names it.
+   *
+   * @example
+   * await db.batch((sql) => [sql`delete from cart where id = ${id}`, sql`insert into …`]);
+   */
+  async batch<Row = SqlRow>(
+    build: (sql: BatchTag) => readonly BatchStatement[],
+    options?: StateCallOptions,
+  ): Promise<Executed<Row>[]> {
+    checkArgument(shape.callback, "build", build);
+    checkArgument(writeOptions, "options", options);
+    const built = build((strings, ...values) => ({ sql: fromTemplate(strings, []).sql, values }));
+    checkArgument(batchStatements, "the result of build", built);
+    const statements = built.map(({ sql, values }) => fromString(sql, values));
+    const results = await this.driver.run({ place: "transaction", statements }, options);
+    return results.map((result) => executedOf(result));
+  }
+
+  /**
+   * Runs `callback` in a transaction. Commits when it resolves, and rolls back when it rejects. All
+   * other writes of the cluster wait meanwhile. The options apply to each statement.
+   *
+   * Rejects with `QUORATE_TRANSACTION_LOST` if the leader changes, or if the callback runs no
+   * statement for 5 s. The transaction then has no effect, and the callback is not repeated.
+   */
+  async transaction<Value>(
+    callback: (tx: Transaction) => Value | Promise<Value>,
+    options?: CallOptions,
+  ): Promise<Value> {
+    checkArgument(shape.callback, "callback", callback);
+    checkArgument(bounds, "options", options);
+    const open = this.driver.begin(options);
+    const tx = queriesOf((statement) => open.execute([statement]));
+    let value: Value;
+    try {
+      value = await this.driver.during(open, () => callback(tx));
+    } catch (error) {
+      throw await rollBack(open, error);
+    }
+    await open.commit();
+    return value;
+  }
+
+  /**
+   * Runs the steps that this database has not run yet, each as one transaction. A step is a script
+   * of one or more statements. Every member may call this at every start: each step runs once.
+   *
+   * Foreign keys are checked at the end of each step. `PRAGMA user_version` counts the steps. Waits
+   * without limit, unless `timeoutMs` is given. Rejects with `QUORATE_SQL_REFUSED` if a step that
+   * has run was changed.
+   */
+  async migrate(steps: readonly string[], options?: CallOptions): Promise<void> {
+    checkArgument(shape.listOf(shape.string), "steps", steps);
+    checkArgument(bounds, "options", options);
+    const patient = { timeoutMs: Infinity, ...options };
+    const [version] = await this.driver.read([{ sql: "pragma user_version" }], patient);
+    const stepsRun = Number(version?.rows[0]?.[0]);
+    for (const [index, sql] of steps.entries()) {
+      // A formatter may change the white space of a step.
+      const step = { number: index + 1, checksum: crc32(sql.replaceAll(/\s/g, "")) };
+      const statements: Statement[] = [{ sql, isScript: true }];
+      if (index < stepsRun) checkUnchanged(this.extension.engine.summary.catalog, step);
+      else await this.driver.run({ place: "migration", statements, step }, patient);
+    }
+  }
+
+  /**
+   * Writes the database to an ordinary SQLite file, which replaces any file at `path` in one step.
+   * It contains every write that ended before the call. Writes continue meanwhile.
+   */
+  async backup(path: string, options?: CallOptions): Promise<void> {
+    checkArgument(shape.text, "path", path);
+    checkArgument(bounds, "options", options);
+    await this.driver.catchUp(options);
+    await writeBackup(this.extension, path, options?.signal);
+  }
+
+  /** Hands over the leadership and stops this member, like `close` of its node. Idempotent. */
+  close(options?: { readonly timeoutMs?: number }): Promise<void> {
+    return this.node.close(options);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+}
+
+/**
+ * Returns the error for the caller. The callback may have thrown because of rows that it has read,
+ * such as an empty stock. Its error is true only if those rows are committed.
+ */
+async function rollBack(open: OpenTransaction, thrown: unknown): Promise<unknown> {
+  try {
+    await open.rollback();
+    return thrown;
+  } catch (failure) {
+    if (failure === thrown || codeOf(thrown) === "QUORATE_TRANSACTION_LOST") return thrown;
+    return transactionLost(`its reads were not confirmed: ${messageOf(failure)}`, thrown);
+  }
+}

@@ -1,0 +1,76 @@
+// Joins the engine to the snapshots of its node. A snapshot begins with pages, which only the store
+// of src/store reads and writes. The call layer and the tables get the bytes after those pages.
+
+import type { DurableStateMachine, SnapshotReader, SnapshotStore } from "@quorate/contracts";
+import { snapshotPieces } from "@quorate/contracts/internal";
+import { type SnapshotParts, type StreamingStateMachine, withSnapshots } from "@quorate/node";
+import { decodeHeader, endOfRecords, HEADER_BYTES } from "../pages/page-stream.ts";
+import type { Checkpoint } from "../replication/checkpoints.ts";
+import { concatenated } from "../replication/pieces.ts";
+import type { SqlEngine } from "./sql-engine.ts";
+
+/** Like `withSnapshots`, for a machine that contains `engine`. Each snapshot is a checkpoint. */
+export function withDatabase<Query, Answer, Result>(
+  machine: StreamingStateMachine<Query, Answer, Result>,
+  engine: SqlEngine,
+  { store, clock }: SnapshotParts,
+): DurableStateMachine<Query, Answer, Result> {
+  if (store === undefined) throw new Error("a database needs a snapshot store");
+  let checkpoint: Checkpoint | undefined;
+  const withPages: typeof machine = {
+    apply: (batch) => machine.apply(batch),
+    query: (query) => machine.query(query),
+    snapshot() {
+      checkpoint = engine.beginCheckpoint();
+      return concatenated([checkpoint.pieces, snapshotPieces(machine.snapshot())]);
+    },
+    restore: (chunks, snapshot) => machine.restore(chunks, snapshot),
+  };
+  const durable = withSnapshots(withPages, { store: skippingPages(store, engine), clock });
+  return {
+    snapshots: store,
+    apply: (batch) => durable.apply(batch),
+    query: (query) => durable.query(query),
+    install: (snapshot) => durable.install(snapshot),
+    async persist(position) {
+      let isStored = false;
+      try {
+        const stored = await durable.persist(position);
+        isStored = true;
+        return stored;
+      } finally {
+        checkpoint?.end(isStored);
+        checkpoint = undefined;
+      }
+    },
+  };
+}
+
+/** Returns the store as `install` needs it. That step must not read the whole database. */
+function skippingPages(store: SnapshotStore, engine: SqlEngine): SnapshotStore {
+  return {
+    load: () => store.load(),
+    create: (position) => store.create(position),
+    close: () => store.close(),
+    async openLatest() {
+      const reader = await store.openLatest();
+      if (reader === undefined) return undefined;
+      try {
+        const header = decodeHeader(await reader.read(0, HEADER_BYTES));
+        engine.generation = header?.generation ?? 0;
+        return header === undefined ? reader : after(endOfRecords(header), reader);
+      } catch (error) {
+        await reader.close();
+        throw error;
+      }
+    },
+  };
+}
+
+function after(skippedBytes: number, reader: SnapshotReader): SnapshotReader {
+  return {
+    snapshot: { ...reader.snapshot, sizeBytes: reader.snapshot.sizeBytes - skippedBytes },
+    read: (offsetBytes, lengthBytes) => reader.read(skippedBytes + offsetBytes, lengthBytes),
+    close: () => reader.close(),
+  };
+}

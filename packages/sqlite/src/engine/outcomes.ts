@@ -1,0 +1,27 @@
+// The outcome of a request as the call layer carries it: an answer, or an error as a refusal.
+
+import { QuorateError } from "@quorate/contracts";
+import type { Data } from "@quorate/state";
+import { type CallOutcome, encodeOutcome, rejection } from "@quorate/state/internal";
+
+type Facts = Pick<QuorateError, "hint" | "outcome"> & { readonly details: Record<string, Data> };
+
+export function answered(answer: Data | undefined): Uint8Array {
+  return encodeOutcome({ type: "answered", answer });
+}
+
+export function failed({ code, message, hint, outcome, details }: QuorateError): Uint8Array {
+  const scalars = Object.entries(details).filter(([, value]) => Object(value) !== value);
+  // The filter has left only strings, numbers and the like.
+  const facts: Facts = { hint, outcome, details: Object.fromEntries(scalars) as Facts["details"] };
+  return encodeOutcome(rejection(code, message, facts));
+}
+
+/** Returns the answer, or throws the error that `failed` has encoded. */
+export function answerOf(outcome: CallOutcome): unknown {
+  if (outcome.type === "answered") return outcome.answer;
+  const { code, message = code } = outcome;
+  // A refusal by the call layer has other facts, and gets the hint of its code.
+  const facts: Partial<Facts> = Object(outcome.facts);
+  throw new QuorateError({ ...facts, code, message });
+}

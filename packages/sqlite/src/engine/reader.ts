@@ -1,0 +1,50 @@
+// Runs reading SQL on any member. It sees the committed version, and never a pending write.
+
+import { PAGE_BYTES } from "../pages/page.ts";
+import type { Versions } from "../replication/versions.ts";
+import { Connection, type Setup } from "../sql/connection.ts";
+import type { Result, Statement } from "../sql/statement.ts";
+import type { WalHeader } from "../wal/wal-index.ts";
+
+/** The bytes of page 1 from the number of the schema up to the encoding of strings. */
+const SCHEMA_FIELDS = [40, 60] as const;
+
+const firstPage = Buffer.alloc(PAGE_BYTES);
+
+export class Reader {
+  readonly #versions: Versions;
+  readonly #setup: Setup | undefined;
+  #connection: Connection | undefined;
+  /** The version that the last read has seen. */
+  #header: WalHeader | undefined;
+  #schema = "";
+
+  constructor(versions: Versions, setup: Setup | undefined) {
+    this.#versions = versions;
+    this.#setup = setup;
+  }
+
+  /** All statements see the same version. Throws `SQLITE_READONLY` for a statement that writes. */
+  read(statements: readonly Statement[]): Result[] {
+    const { files, committed } = this.#versions;
+    if (committed.header !== this.#header) this.#closeIfSchemaChanged();
+    this.#header = committed.header;
+    files.index.show(committed.header);
+    this.#connection ??= new Connection(files, "reader", this.#setup);
+    return this.#connection.runAll(statements, "read");
+  }
+
+  close(): void {
+    this.#connection?.close();
+    this.#connection = undefined;
+  }
+
+  /** The cached statements of the connection would keep the columns of the old schema. */
+  #closeIfSchemaChanged(): void {
+    const version = this.#versions.findCommitted(1);
+    if (version !== undefined) this.#versions.files.read(version, firstPage);
+    const schema = firstPage.toString("hex", ...SCHEMA_FIELDS);
+    if (schema !== this.#schema) this.close();
+    this.#schema = schema;
+  }
+}

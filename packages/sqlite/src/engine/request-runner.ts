@@ -1,0 +1,155 @@
+// Runs the requests of requests.ts on the leader, under the rules of the write lock.
+
+import { type EngineRun, QuorateError, type Random } from "@quorate/contracts";
+import { concatBytes } from "@quorate/contracts/internal";
+import type { ReplicatedPages } from "../replication/replicated-pages.ts";
+import type { Setup } from "../sql/connection.ts";
+import { sqlErrorOf, transactionLost } from "../sql/errors.ts";
+import type { Result, Statement } from "../sql/statement.ts";
+import { create, importPages } from "./importer.ts";
+import { answered, failed } from "./outcomes.ts";
+import { decodePayload, type SqlRequest, type Step, type Ticket, type Work } from "./requests.ts";
+import { type Holder, IDLE_LIMIT_MS, WriteLock } from "./write-lock.ts";
+import { Writer } from "./writer.ts";
+
+export type RunnerSettings = {
+  readonly setup: Setup | undefined;
+  readonly random: Random;
+  /** Limits the results of a `write`, which the log carries and every member keeps in memory. */
+  readonly maxResultBytes: number;
+};
+
+const ENDED_BY_CALLER = "its caller has ended it";
+const ABORTED = "an earlier statement has failed with a rollback";
+
+export class RequestRunner {
+  readonly lock: WriteLock;
+  readonly #pages: ReplicatedPages;
+  readonly #writer: Writer;
+  readonly #maxResultBytes: number;
+
+  constructor(pages: ReplicatedPages, { setup, random, maxResultBytes }: RunnerSettings) {
+    this.lock = new WriteLock(random);
+    this.#pages = pages;
+    this.#writer = new Writer(pages, setup);
+    this.#maxResultBytes = maxResultBytes;
+  }
+
+  /** If the request needs the write lock, the lock must be free. */
+  run(request: SqlRequest, elapsedMs: number): EngineRun {
+    const { type, ticket } = request;
+    const isProvisional = type === "upload" || type === "execute" || type === "download";
+    try {
+      const outcome =
+        isProvisional && ticket !== undefined
+          ? this.#runStep(request, ticket, this.lock.use(ticket, elapsedMs))
+          : this.#runLogged(request, elapsedMs);
+      return { outcome, revisions: 0, isProvisional };
+    } catch (error) {
+      return { outcome: failed(sqlErrorOf(error)), revisions: 0, isProvisional };
+    }
+  }
+
+  /** Rolls back the transaction of a holder that has sent nothing for too long. */
+  expire(): void {
+    this.abort(`it ran no statement for ${IDLE_LIMIT_MS} ms`);
+  }
+
+  /** Takes the lock from its holder, and rolls its transaction back. */
+  abort(reason: string): void {
+    const { holder } = this.lock;
+    if (holder !== undefined) this.#release(holder.id, reason);
+  }
+
+  /** Ends the use of the pending version. A later request opens a new connection. */
+  reset(): void {
+    this.#writer.close();
+    this.abort("the leader has changed");
+  }
+
+  /** Runs a provisional request once, however often it arrives. */
+  #runStep(request: SqlRequest, ticket: Ticket, holder: Holder): Uint8Array {
+    const { step } = ticket;
+    if (holder.last !== undefined && step <= holder.last.step) return holder.last.outcome;
+    if (request.type === "upload") holder.uploaded.push(request.payload);
+    if (request.type === "execute") holder.undelivered = this.#execute(request, holder);
+    const outcome = answered(nextSlice(holder, ticket.sliceBytes));
+    holder.last = { step, outcome };
+    return outcome;
+  }
+
+  /** Returns the results or the error. A transaction can continue after a failed statement. */
+  #execute(request: SqlRequest, holder: Holder): Uint8Array {
+    const statements = decodePayload<Statement[]>(payloadOf(request, holder));
+    // The statement would otherwise commit by itself.
+    if (holder.transaction === "aborted") return failed(transactionLost(ABORTED));
+    try {
+      if (holder.transaction === "none") this.#writer.begin();
+      return answered(this.#writer.execute(statements));
+    } catch (error) {
+      return failed(sqlErrorOf(error));
+    } finally {
+      holder.transaction = this.#writer.isInTransaction ? "open" : "aborted";
+    }
+  }
+
+  #runLogged(request: SqlRequest, elapsedMs: number): Uint8Array {
+    const { type, ticket } = request;
+    if (ticket === undefined) return this.#change(request, undefined);
+    try {
+      return this.#change(request, this.lock.use(ticket, elapsedMs));
+    } finally {
+      if (type !== "import") this.#release(ticket.id, ENDED_BY_CALLER);
+    }
+  }
+
+  #change(request: SqlRequest, holder: Holder | undefined): Uint8Array {
+    const payload = payloadOf(request, holder);
+    switch (request.type) {
+      case "write":
+        return this.#writer.write(decodePayload<Work>(payload), (results) => this.#encode(results));
+      case "commit":
+        if (holder?.transaction === "aborted") throw transactionLost(ABORTED);
+        if (holder?.transaction === "open") this.#writer.commit();
+        return answered(undefined);
+      case "import":
+        return answered(importPages(this.#pages, decodePayload(payload)));
+      case "create":
+        return answered(create(this.#pages, payload));
+      case "rollback":
+      case "upload":
+      case "execute":
+      case "download":
+        return answered(undefined);
+    }
+  }
+
+  #release(id: string, reason: string): void {
+    if (this.lock.holder?.id === id) this.#writer.rollback();
+    this.lock.end(id, reason);
+  }
+
+  #encode(results: readonly Result[]): Uint8Array {
+    const outcome = answered(results);
+    const limitBytes = this.#maxResultBytes;
+    if (outcome.length <= limitBytes) return outcome;
+    throw new QuorateError({
+      code: "QUORATE_TOO_LARGE",
+      message: `the rows of a write have ${outcome.length} bytes, the limit is ${limitBytes}`,
+      hint: "return fewer rows, or use transaction, whose rows do not pass through the log",
+      details: { sizeBytes: outcome.length, limitBytes },
+    });
+  }
+}
+
+/** Returns the payload of a request, after the slices that its caller has uploaded. */
+function payloadOf({ payload }: SqlRequest, holder: Holder | undefined): Uint8Array {
+  const slices = holder?.uploaded.splice(0) ?? [];
+  return slices.length === 0 ? payload : concatBytes([...slices, payload]);
+}
+
+function nextSlice(holder: Holder, sliceBytes: number): Step {
+  const bytes = holder.undelivered.subarray(0, sliceBytes);
+  holder.undelivered = holder.undelivered.subarray(bytes.length);
+  return { token: holder.token, bytes, hasMore: holder.undelivered.length > 0 };
+}

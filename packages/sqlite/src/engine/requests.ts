@@ -1,0 +1,109 @@
+// The requests that members send to the engine on the leader, and their bytes.
+//
+//   request   type · [id · token · step, if the caller has or wants the write lock] · payload
+//
+// A request and its answer must each fit a message. The holder of the lock sends a larger payload
+// in slices with `upload`, and fetches the rest of a larger answer with `download`.
+
+import type { Data } from "@quorate/state";
+import { DataReader, DataWriter } from "@quorate/state/internal";
+import type { Statement } from "../sql/statement.ts";
+
+/**
+ * | Type       | Payload         | Answer      | The lock afterwards |
+ * | ---------- | --------------- | ----------- | ------------------- |
+ * | `upload`   | a slice         | `Step`      | kept                |
+ * | `execute`  | statements      | `Step`      | kept                |
+ * | `download` |                 | `Step`      | kept                |
+ * | `write`    | `Work`          | results     | released            |
+ * | `commit`   |                 |             | released            |
+ * | `rollback` |                 |             | released            |
+ * | `import`   | `ImportedPages` |             | kept                |
+ * | `create`   | page 1, or none |             | released            |
+ *
+ * The first three types are provisional: they are answered at once, and are not logged.
+ */
+const types = [
+  "upload",
+  "execute",
+  "download",
+  "write",
+  "commit",
+  "rollback",
+  "import",
+  "create",
+] as const;
+
+export type RequestType = (typeof types)[number];
+
+/** Names one use of the write lock. */
+export type Ticket = {
+  /** The id of the caller's member, a space, and a string that is unique on that member. */
+  readonly id: string;
+  /** The leader's token from the answer to step 0, which takes the lock. 0 before that answer. */
+  readonly token: number;
+  /** Counts the provisional requests, from 0. */
+  readonly step: number;
+  /** The most bytes of an answer that one response can carry to the caller. */
+  readonly sliceBytes: number;
+};
+
+export type SqlRequest = {
+  readonly type: RequestType;
+  readonly ticket: Ticket | undefined;
+  readonly payload: Uint8Array;
+};
+
+/** The answer to a provisional request. `bytes` is a slice of an encoded outcome. */
+export type Step = {
+  readonly token: number;
+  readonly bytes: Uint8Array;
+  readonly hasMore: boolean;
+};
+
+/** Statements that commit together. */
+export type Work = {
+  readonly place: "alone" | "transaction" | "migration";
+  readonly statements: readonly Statement[];
+  /** For a step of `migrate`. Its number counts from 1. */
+  readonly step?: { readonly number: number; readonly checksum: number };
+};
+
+export type ImportedPages = { readonly firstPage: number; readonly bytes: Uint8Array };
+
+/** The room for the type and the ticket of a request, and for the fields around an answer. */
+export const OVERHEAD_BYTES = 512;
+
+const writer = new DataWriter();
+
+export function encodeRequest({ type, ticket, payload }: SqlRequest): Uint8Array {
+  writer.values(types.indexOf(type), ticket?.id);
+  if (ticket !== undefined) writer.values(ticket.token, ticket.step, ticket.sliceBytes);
+  writer.raw(payload);
+  return writer.takePooled();
+}
+
+/** The payload shares the memory of `bytes`. Throws `QUORATE_BYTES_MALFORMED`. */
+export function decodeRequest(bytes: Uint8Array): SqlRequest {
+  const reader: DataReader = new DataReader(bytes);
+  const type = types[reader.byte()] ?? reader.fail("an unknown request for the database");
+  const id = reader.value();
+  if (typeof id !== "string") return { type, ticket: undefined, payload: reader.rest() };
+  const ticket = {
+    id,
+    token: reader.wholeNumber(0),
+    step: reader.wholeNumber(0),
+    sliceBytes: reader.wholeNumber(1),
+  };
+  return { type, ticket, payload: reader.rest() };
+}
+
+export function encodePayload(value: Data): Uint8Array {
+  writer.value(value);
+  return writer.takePooled();
+}
+
+/** Only members send requests, so the value has the type that the type of the request implies. */
+export function decodePayload<Payload>(bytes: Uint8Array): Payload {
+  return new DataReader(bytes).data() as Payload;
+}

@@ -1,0 +1,276 @@
+// The engine for SQLite: the second engine of a node's call layer, beside the tables. Start reading
+// here.
+//
+// The path of a write:
+//
+// 1. Run. The leader runs the SQL as a real transaction of SQLite (request-runner.ts, writer.ts).
+//    Its commit only appends pages to the WAL. Later writes see them, but reads do not.
+// 2. Seal. The changed bytes of those pages are the effects of a batch (replication/capture.ts).
+// 3. Confirm. When the batch is committed, the leader shows those pages to reads (reader.ts).
+// 4. Apply. A follower appends the same pages to its own WAL (replication/patch.ts).
+//
+// An undo forgets the pending pages, and later pages overwrite them. Forwarding, sessions and the
+// holding of answers are the work of the call layer.
+
+import {
+  type Clock,
+  type Engine,
+  type EngineContext,
+  type EngineRun,
+  QuorateError,
+} from "@quorate/contracts";
+import type { Checkpoint } from "../replication/checkpoints.ts";
+import { decodePart, type Part } from "../replication/effects.ts";
+import { summaryOfSnapshot } from "../replication/replicated-pages.ts";
+import { emptySummary, type Summary } from "../replication/summary.ts";
+import type { Result, Statement } from "../sql/statement.ts";
+import { isDiskFull } from "../wal/open-file.ts";
+import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
+import { decodeRequest } from "./requests.ts";
+
+export type EngineSettings = ReplicaSettings & {
+  readonly directory: string;
+  readonly clock: Clock;
+  /** Called after each change of the committed version while a checkpoint is due. */
+  readonly onCheckpointDue: () => void;
+  /** Called when a call that `isBlocked` has refused may be able to run. */
+  readonly onUnblocked: () => void;
+  readonly onWarning: (warning: QuorateError) => void;
+};
+
+/** The pause before a committed change is applied again, after the disk had no space for it. */
+const RETRY_WHEN_FULL_MS = 1000;
+
+export class SqlEngine implements Engine {
+  /** `node:sqlite` cannot interrupt a statement. A time limit would only discard finished work. */
+  readonly canBeInterrupted = false;
+  /** The files that the next `restore` opens. */
+  generation = 0;
+  readonly #settings: EngineSettings;
+  #replica: OpenReplica | undefined;
+  #isClosed = false;
+  #isApplying = false;
+  /** Ends the pause of an `apply` early. */
+  #resume = (): void => {};
+
+  constructor(settings: EngineSettings) {
+    this.#settings = settings;
+  }
+
+  /** Describes the committed version. */
+  get summary(): Summary {
+    return this.#replica?.pages.versions.committed.summary ?? emptySummary();
+  }
+
+  get hash(): string {
+    return this.summary.hash;
+  }
+
+  get isCheckpointDue(): boolean {
+    return this.#replica?.pages.checkpoints.isDue === true;
+  }
+
+  /** The files are opened at their first use, because the node must have locked them first. */
+  get #open(): OpenReplica {
+    this.#replica ??= this.#openFiles(emptySummary());
+    this.#checkNotClosed();
+    return this.#replica;
+  }
+
+  // The leader
+
+  isBlocked(request: Uint8Array): boolean {
+    const { pages, runner } = this.#open;
+    if (pages.writes.isSpreading) return true;
+    const isLockFree = runner.lock.holder === undefined && !pages.checkpoints.isOverloaded;
+    return !isLockFree && runner.lock.isNeededBy(decodeRequest(request).ticket);
+  }
+
+  run(request: Uint8Array, { elapsedMs }: EngineContext): EngineRun {
+    this.#trimWal();
+    return this.#open.runner.run(decodeRequest(request), elapsedMs);
+  }
+
+  get nextDueMs(): number {
+    return this.#replica?.runner.lock.holder?.deadlineMs ?? Infinity;
+  }
+
+  runDue(): number {
+    this.#open.runner.expire();
+    return 0;
+  }
+
+  /** Rolls back the open transaction of a member that has disconnected. */
+  abortTransactionOf(member: string): void {
+    const runner = this.#replica?.runner;
+    if (runner?.lock.holder?.id.startsWith(`${member} `) !== true) return;
+    runner.abort("its member was disconnected from the leader");
+    this.#settings.onUnblocked();
+  }
+
+  runRestore(): number {
+    return 0;
+  }
+
+  get unsealedBytes(): number {
+    return this.#replica?.pages.writes.unsealedBytes ?? 0;
+  }
+
+  get hasBacklog(): boolean {
+    return this.#replica?.pages.writes.hasBacklog === true;
+  }
+
+  seal(): Uint8Array | undefined {
+    return this.#open.pages.seal();
+  }
+
+  confirm(): void {
+    this.#open.pages.confirm();
+    if (this.isCheckpointDue) this.#settings.onCheckpointDue();
+  }
+
+  undo(): void {
+    if (this.#isClosed) return;
+    this.#replica?.runner.reset();
+    this.#replica?.pages.undo();
+  }
+
+  // Every member
+
+  apply(effects: Uint8Array): Promise<void> | undefined {
+    const { pages } = this.#open;
+    const part = decodePart(effects);
+    if (!part.isLast) {
+      pages.keepPart(effects);
+      return undefined;
+    }
+    const mustWait = part.position > 0 || pages.checkpoints.isOverloaded;
+    return mustWait || !this.#applyAtOnce(part) ? this.#applyPatiently(effects) : undefined;
+  }
+
+  /** Runs statements on the committed version. Throws their error. */
+  read(statements: readonly Statement[]): Result[] {
+    return this.#open.reader.read(statements);
+  }
+
+  /** Begins a checkpoint. The snapshot that it belongs to must be taken at the same moment. */
+  beginCheckpoint(): Checkpoint {
+    this.#trimWal();
+    const { pieces, end } = this.#open.pages.checkpoints.begin();
+    const endAndTrim = (isStored: boolean): void => {
+      end(isStored);
+      if (this.#isClosed) return;
+      this.#trimWal();
+      this.#resume();
+      this.#settings.onUnblocked();
+    };
+    return { pieces, end: endAndTrim };
+  }
+
+  snapshot(): Iterable<Uint8Array> {
+    return this.#open.pages.snapshot();
+  }
+
+  /** Switches to the files of `generation`, which the store has made equal to this snapshot. */
+  async restore(pieces: AsyncIterable<Uint8Array>): Promise<void> {
+    let hasSummary = false;
+    for await (const piece of pieces) {
+      if (hasSummary) this.#open.pages.keepPart(piece);
+      else this.#switchFiles(summaryOfSnapshot(piece));
+      hasSummary = true;
+    }
+    // The cluster had only tables when this snapshot was taken.
+    if (!hasSummary) this.#switchFiles(emptySummary());
+  }
+
+  /** Closes the files. The node must have stopped. Idempotent. */
+  close(): void {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#replica?.close();
+    this.#resume();
+  }
+
+  /** Returns false if the disk is full. */
+  #applyAtOnce(part: Part): boolean {
+    try {
+      this.#open.pages.apply(part).next();
+    } catch (error) {
+      if (isDiskFull(error)) return false;
+      throw error;
+    }
+    if (this.isCheckpointDue) this.#settings.onCheckpointDue();
+    return true;
+  }
+
+  /** Waits for a slow checkpoint and for space on the disk, and lets other work run meanwhile. */
+  async #applyPatiently(effects: Uint8Array): Promise<void> {
+    const { directory, onWarning, onCheckpointDue } = this.#settings;
+    while (this.#open.pages.checkpoints.isOverloaded) await this.#pause();
+    for (let attempts = 0; !(await this.#applyInTurns(decodePart(effects))); attempts += 1) {
+      if (attempts === 0) onWarning(diskFull(directory));
+      await this.#pause();
+    }
+    if (this.isCheckpointDue) onCheckpointDue();
+  }
+
+  /** Returns false if the disk is full. */
+  async #applyInTurns(last: Part): Promise<boolean> {
+    this.#isApplying = true;
+    try {
+      for (const _ of this.#open.pages.apply(last)) {
+        await new Promise<void>((resolve) => this.#settings.clock.defer(resolve));
+        this.#checkNotClosed();
+      }
+      return true;
+    } catch (error) {
+      if (isDiskFull(error)) return false;
+      throw error;
+    } finally {
+      this.#isApplying = false;
+      if (!this.#isClosed) this.#trimWal();
+    }
+  }
+
+  async #pause(): Promise<void> {
+    const { clock } = this.#settings;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const cancelTimer = clock.schedule(clock.now() + RETRY_WHEN_FULL_MS, resolve);
+    this.#resume = resolve;
+    await promise;
+    cancelTimer();
+  }
+
+  /** Drops the frames that a checkpoint has stored, unless work in progress refers to frames. */
+  #trimWal(): void {
+    const { pages, runner } = this.#open;
+    const isInUse =
+      this.#isApplying || pages.writes.isSpreading || runner.lock.holder !== undefined;
+    if (!isInUse) pages.checkpoints.trim();
+  }
+
+  #switchFiles(summary: Summary): void {
+    const old = this.#replica;
+    this.#checkNotClosed();
+    old?.close();
+    this.#replica = this.#openFiles(summary);
+    if (old !== undefined && old.files.name.generation !== this.generation) old.files.remove();
+  }
+
+  #openFiles(summary: Summary): OpenReplica {
+    const settings = this.#settings;
+    this.#checkNotClosed();
+    const name = { directory: settings.directory, generation: this.generation };
+    return new OpenReplica(name, summary, settings);
+  }
+
+  #checkNotClosed(): void {
+    if (!this.#isClosed) return;
+    throw new QuorateError({ code: "QUORATE_CLOSED", message: "the database is closed" });
+  }
+}
+
+function diskFull(directory: string): QuorateError {
+  const message = `the disk of ${directory} is full, so this member cannot apply further writes`;
+  return new QuorateError({ code: "QUORATE_STORAGE_FULL", message });
+}

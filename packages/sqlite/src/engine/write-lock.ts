@@ -1,0 +1,74 @@
+// The leader's write lock. SQLite has one writer, so an open transaction keeps all other writes
+// waiting. The lock is not replicated: it ends with its leader.
+
+import type { Random } from "@quorate/contracts";
+import { transactionLost } from "../sql/errors.ts";
+import type { Ticket } from "./requests.ts";
+
+/** A holder that sends no request for this long loses the lock. */
+export const IDLE_LIMIT_MS = 5000;
+/** The number of ended holders that are remembered. */
+const MAX_ENDED = 4096;
+
+export type Holder = {
+  readonly id: string;
+  /**
+   * Step 0 can run twice, on two leaders, and read different rows each time. The token makes the
+   * later steps continue only the run whose rows the caller has received.
+   */
+  readonly token: number;
+  /** The `elapsedMs` at which the holder loses the lock. */
+  deadlineMs: number;
+  /** The last provisional request. A repetition gets this outcome. */
+  last?: { readonly step: number; readonly outcome: Uint8Array };
+  /** The slices of a payload that is not complete yet. */
+  uploaded: Uint8Array[];
+  /** The rest of the last answer. */
+  undelivered: Uint8Array;
+  /** `aborted` if a failed statement has made SQLite roll the transaction back. */
+  transaction: "none" | "open" | "aborted";
+};
+
+export class WriteLock {
+  #holder: Holder | undefined;
+  readonly #random: Random;
+  /** Why each recent holder has lost the lock. A late copy of its step 0 must not take it again. */
+  readonly #ended = new Map<string, string>();
+
+  constructor(random: Random) {
+    this.#random = random;
+  }
+
+  get holder(): Holder | undefined {
+    return this.#holder;
+  }
+
+  /** True if a request can run only while no other caller has the lock. */
+  isNeededBy(ticket: Ticket | undefined): boolean {
+    if (ticket === undefined) return true;
+    return ticket.step === 0 && ticket.id !== this.#holder?.id && !this.#ended.has(ticket.id);
+  }
+
+  /** Takes or keeps the lock for a request. Throws `QUORATE_TRANSACTION_LOST`. */
+  use(ticket: Ticket, elapsedMs: number): Holder {
+    if (this.#holder === undefined && this.isNeededBy(ticket)) {
+      const token = 1 + Math.floor(this.#random() * 2 ** 48);
+      const empty = { uploaded: [], undelivered: new Uint8Array(0), transaction: "none" as const };
+      this.#holder = { id: ticket.id, token, deadlineMs: 0, ...empty };
+    }
+    const holder = this.#holder;
+    if (holder?.id !== ticket.id || (ticket.token !== 0 && ticket.token !== holder.token)) {
+      throw transactionLost(this.#ended.get(ticket.id) ?? "the leader has changed");
+    }
+    holder.deadlineMs = elapsedMs + IDLE_LIMIT_MS;
+    return holder;
+  }
+
+  /** Frees the lock if `id` has it, and keeps `id` from taking it later. */
+  end(id: string, reason: string): void {
+    if (this.#holder?.id === id) this.#holder = undefined;
+    if (this.#ended.has(id)) return;
+    this.#ended.set(id, reason);
+    if (this.#ended.size > MAX_ENDED) this.#ended.delete(this.#ended.keys().next().value ?? id);
+  }
+}

@@ -1,0 +1,152 @@
+// Runs writing SQL on the leader, on top of all pending writes. Each commit of SQLite appends frames
+// to the WAL, and becomes the new pending version.
+
+import { QuorateError } from "@quorate/contracts";
+import type { ReplicatedPages } from "../replication/replicated-pages.ts";
+import type { Catalog } from "../replication/summary.ts";
+import { Connection, type Setup } from "../sql/connection.ts";
+import { refused, sqlErrorOf } from "../sql/errors.ts";
+import type { Result, Statement } from "../sql/statement.ts";
+import { migrate } from "./migration.ts";
+import type { Work } from "./requests.ts";
+
+export class Writer {
+  readonly #pages: ReplicatedPages;
+  readonly #setup: Setup | undefined;
+  #connection: Connection | undefined;
+
+  constructor(pages: ReplicatedPages, setup: Setup | undefined) {
+    this.#pages = pages;
+    this.#setup = setup;
+  }
+
+  get isInTransaction(): boolean {
+    return this.#connection?.isInTransaction === true;
+  }
+
+  /**
+   * Runs and commits statements, and returns what `encode` makes of their results. If this method
+   * throws, nothing was written, unless the error has the outcome `unknown`.
+   */
+  write(work: Work, encode: (results: readonly Result[]) => Uint8Array): Uint8Array {
+    const { pending } = this.#pages.versions;
+    const connection = this.#connect();
+    let done: { readonly results: readonly Result[]; readonly catalog?: Catalog };
+    try {
+      done =
+        work.place === "migration"
+          ? migrate(connection, work, pending.catalog)
+          : { results: this.#runWork(connection, work) };
+    } catch (error) {
+      throw this.#afterFailure(error);
+    }
+    try {
+      this.#checkTemporaryObjects(connection);
+      const encoded = encode(done.results);
+      this.#addPending(done.catalog);
+      return encoded;
+    } catch (error) {
+      this.#discardCommit();
+      throw error;
+    }
+  }
+
+  begin(): void {
+    this.#connect().runOwn("begin immediate");
+  }
+
+  /** Runs statements in the open transaction. */
+  execute(statements: readonly Statement[]): Result[] {
+    return this.#connect().runAll(statements, "transaction");
+  }
+
+  /** Commits the open transaction. If this method throws, the transaction is rolled back. */
+  commit(): void {
+    const connection = this.#connect();
+    try {
+      this.#checkTemporaryObjects(connection);
+      connection.runOwn("commit");
+    } catch (error) {
+      throw this.#afterFailure(error);
+    }
+    this.#addPending();
+  }
+
+  rollback(): void {
+    if (this.isInTransaction) this.#connect().runOwn("rollback");
+  }
+
+  /**
+   * Closes the connection. Call it before the pending version changes by other means than SQL.
+   *
+   * The connection would notice the new pages, but not a new schema with the number of the schema
+   * that it has cached. That happens when an undone `create table` is followed by another one.
+   */
+  close(): void {
+    if (this.#connection === undefined) return;
+    this.#showPending();
+    this.#connection.close();
+    this.#connection = undefined;
+  }
+
+  #connect(): Connection {
+    this.#showPending();
+    this.#connection ??= new Connection(this.#pages.versions.files, "writer", this.#setup);
+    return this.#connection;
+  }
+
+  #showPending(): void {
+    const { files, pending } = this.#pages.versions;
+    files.index.show(pending.header);
+  }
+
+  #runWork(connection: Connection, { place, statements }: Work): Result[] {
+    // `VACUUM` cannot run in a transaction.
+    if (place === "alone") return connection.runAll(statements, place);
+    connection.runOwn("begin immediate");
+    const results = connection.runAll(statements, place);
+    connection.runOwn("commit");
+    return results;
+  }
+
+  /** Returns true if SQLite has written pages. */
+  #addPending(catalog?: Catalog): boolean {
+    const { files, pending } = this.#pages.versions;
+    const header = files.index.readHeader();
+    this.#pages.writes.add({ header, catalog: catalog ?? pending.catalog });
+    return header !== pending.header;
+  }
+
+  /** Rolls back, and returns the error for the caller. */
+  #afterFailure(cause: unknown): QuorateError {
+    const error = sqlErrorOf(cause);
+    if (this.isInTransaction) this.#connection?.runOwn("rollback");
+    // `INSERT OR FAIL` and a script outside of a transaction keep their work before the failure.
+    const hasWritten = this.#addPending();
+    if (this.#connection?.hasUsedTemporaryObject) this.close();
+    if (!hasWritten) return error;
+    const { code, message, hint, details } = error;
+    return new QuorateError({ code, message, hint, details, outcome: "unknown" });
+  }
+
+  /** Takes back what SQLite has just committed. No other transaction has seen it. */
+  #discardCommit(): void {
+    const { versions } = this.#pages;
+    versions.files.index.readHeader();
+    versions.rewindTo(versions.pending);
+    this.close();
+  }
+
+  #checkTemporaryObjects(connection: Connection): void {
+    if (!connection.hasUsedTemporaryObject) return;
+    const [[name] = []] = connection.runOwn("select name from temp.sqlite_schema limit 1");
+    if (name === undefined) {
+      connection.hasUsedTemporaryObject = false;
+      return;
+    }
+    throw refused(
+      `the temporary object ${String(name)} would outlive its transaction, on only one member`,
+      "create, use and drop it in one batch or transaction",
+    );
+  }
+}

@@ -1,0 +1,74 @@
+// `openDatabase`, which calls `start` of the package `quorate` with a worker thread and the engine
+// for SQLite.
+
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { QuorateError, systemClock } from "@quorate/contracts";
+import type { AdapterModule } from "@quorate/node";
+import { secureRandom } from "@quorate/node/internal";
+import type { State } from "@quorate/state";
+import { start } from "quorate";
+import type { Database } from "./database.ts";
+import { checkOptions, type DatabaseOptions } from "./options.ts";
+import { checkPlatform } from "./start/platform.ts";
+import { startDatabase } from "./start/start-database.ts";
+
+/**
+ * Starts a member of a cluster with a SQLite database. Without `peers` and `members` it runs alone
+ * and opens no port, and its data can later grow into a cluster.
+ *
+ * Resolves when the cluster has a leader and this member has caught up. It waits for that without
+ * limit, unless `signal` aborts. Rejects with `QUORATE_RUNTIME_UNSUPPORTED` if Node, SQLite or the
+ * file system cannot replicate a database, and otherwise like `start` of the package `quorate`.
+ *
+ * @example
+ * const { PEERS: peers, SECRET: secret } = process.env;
+ * await using db = await openDatabase({ data: "./data", peers, secret });
+ * await db.migrate(["create table orders (id integer primary key, item text)"]);
+ * const [order] = await db.sql`insert into orders (item) values (${item}) returning *`;
+ */
+export async function openDatabase<S extends State = Record<never, never>>(
+  options: DatabaseOptions<S> = {},
+): Promise<Database<S>> {
+  checkOptions(options);
+  const { data = "./data", from, setup, timeoutMs, signal, onStarted, ...others } = options;
+  const { pageLimits, ...ofStart } = others;
+  const { store, ...tuning } = options.snapshots ?? {};
+  const directory = join(resolve(data), "sqlite");
+  const stores = options.storage ?? inWorker("files", resolve(data));
+  const composed = {
+    ...ofStart,
+    // Without the option, `S` has no definitions.
+    state: options.state ?? ({} as S),
+    worker: options.worker ?? true,
+    storage: inWorker("storesWithDatabase", { directory, stores, store }),
+    snapshots: tuning,
+  };
+  checkPlatform(directory, setup);
+  return startDatabase({
+    directory,
+    from: from === undefined ? undefined : resolve(from),
+    setup,
+    timeoutMs,
+    signal,
+    onStarted,
+    clock: systemClock,
+    random: secureRandom,
+    limits: pageLimits,
+    startNode: (extension) => start({ ...composed, host: { extension } }),
+  });
+}
+
+/** Names an export of worker-stores.ts, so that the worker thread can import and call it. */
+function inWorker(name: "files" | "storesWithDatabase", options: unknown): AdapterModule {
+  // The URL of this file is missing in a CommonJS bundle.
+  const meta: { readonly url?: string } = import.meta;
+  const url = meta.url ?? "";
+  const module = url.replace(/\/open-database\.([jt]s)(\?.*)?$/, "/start/worker-stores.$1");
+  if (module !== url && existsSync(new URL(module))) return { module, export: name, options };
+  throw new QuorateError({
+    code: "QUORATE_WORKER_MISSING",
+    message: "the files of the worker thread are missing, probably because of a bundler",
+    hint: "keep the package external, as with --external:@quorate/sqlite of esbuild",
+  });
+}

@@ -1,0 +1,76 @@
+// The options of `openDatabase`, and the check of those that `start` does not have.
+
+import type { DatabaseSync } from "node:sqlite";
+import { check, shape } from "@quorate/contracts/internal";
+import type { AdapterModule, SnapshotTuning, StateNode, WorkerOptions } from "@quorate/node";
+import type { State } from "@quorate/state";
+import type { StartOptions } from "quorate";
+import type { PageLimits } from "./replication/replicated-pages.ts";
+
+type OwnOptions<S extends State> = {
+  /** The directory of this member. The database is in its folder `sqlite`. Default `./data`. */
+  readonly data?: string | undefined;
+  /**
+   * A SQLite file with which a new cluster begins. One member needs the file, which is only read.
+   * The option has no effect once the cluster has a database.
+   */
+  readonly from?: string | undefined;
+  /**
+   * Registers functions and extensions, and sets pragmas such as `cache_size`. It is called for
+   * every new connection of every member. It must not write, and must not keep the connection.
+   */
+  readonly setup?: ((connection: DatabaseSync) => void) | undefined;
+  /** The time after which a call is rejected, in milliseconds. Default 30 000. */
+  readonly timeoutMs?: number | undefined;
+  /** Ends the wait of `openDatabase` for its cluster, and closes the member. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called before that wait, for example to serve the status of a member that catches up. */
+  readonly onStarted?: ((node: StateNode<S>) => void) | undefined;
+  /** Tables, locks and jobs in the same cluster, as for `start`. Default: none. */
+  readonly state?: S | undefined;
+  /** The settings of the worker thread. With a database, Raft always runs in a worker. */
+  readonly worker?: true | WorkerOptions | undefined;
+  /** Replaces the files of the log and of the snapshots, but not those of the database. */
+  readonly storage?: AdapterModule | undefined;
+  readonly snapshots?: (SnapshotTuning & { readonly store?: AdapterModule }) | undefined;
+  /** Replaces TCP. */
+  readonly transport?: AdapterModule | undefined;
+  /** Replaces msgpack. */
+  readonly codec?: AdapterModule | undefined;
+  /** A database needs a disk. */
+  readonly ephemeral?: false | undefined;
+  /**
+   * Tests use small limits.
+   *
+   * @internal
+   */
+  readonly pageLimits?: Partial<PageLimits>;
+};
+
+/** The options of `openDatabase`: its own, and those of `start`. */
+export type DatabaseOptions<S extends State = State> = OwnOptions<S> &
+  Omit<StartOptions<S>, keyof OwnOptions<S> | "clock" | "random" | "host">;
+
+const { callback, duration, is, object, optional, text } = shape;
+
+const adapter = optional(object({ module: is("a URL", (value) => value !== undefined) }));
+const ownOptions = object({
+  data: optional(text),
+  from: optional(text),
+  setup: optional(callback),
+  timeoutMs: optional(duration),
+  signal: optional(shape.signal),
+  onStarted: optional(callback),
+  worker: is(
+    "absent, true or an object, because Raft runs in a worker",
+    (value) => value !== false,
+  ),
+  storage: adapter,
+  snapshots: optional(object({ store: adapter })),
+  ephemeral: is("absent or false, because a database needs a disk", (value) => !value),
+});
+
+/** Throws `QUORATE_OPTIONS_INVALID`. `start` checks all other options. */
+export function checkOptions(options: unknown): void {
+  check(ownOptions, { name: "", value: options, hint: "correct this option of openDatabase" });
+}

@@ -1,0 +1,85 @@
+// The engine's half of a checkpoint. It passes the committed pages of the WAL to the store, which
+// copies them to the database file. Writes continue meanwhile. Afterwards, the engine drops those
+// frames from the front of the WAL.
+
+import { PAGE_BYTES } from "../pages/page.ts";
+import { encodeHeader, encodeRecord } from "../pages/page-stream.ts";
+import type { Versions } from "./versions.ts";
+
+export type Checkpoint = {
+  /** The header and the records of a snapshot. The pages are read on demand. */
+  readonly pieces: Iterable<Uint8Array>;
+  /** Call it once, when the store has committed the snapshot or has failed. */
+  end(isStored: boolean): void;
+};
+
+/** Writes wait for a checkpoint in progress if the WAL has this many times its usual size. */
+const OVERLOAD_FACTOR = 4;
+
+export class Checkpoints {
+  readonly #versions: Versions;
+  readonly #dueFrames: number;
+  /** The first frames of the WAL, whose pages are in the database file too. */
+  #storedFrames = 0;
+  #isInProgress = false;
+
+  /** A checkpoint is due when it would store `dueFrames` frames. */
+  constructor(versions: Versions, dueFrames: number) {
+    this.#versions = versions;
+    this.#dueFrames = dueFrames;
+  }
+
+  get isDue(): boolean {
+    const { frameCount } = this.#versions.committed.header;
+    return !this.#isInProgress && frameCount - this.#storedFrames >= this.#dueFrames;
+  }
+
+  /** True if writes must wait. Otherwise the WAL on a slow disk would grow without limit. */
+  get isOverloaded(): boolean {
+    const { frameCount } = this.#versions.pending.header;
+    return this.#isInProgress && frameCount >= OVERLOAD_FACTOR * this.#dueFrames;
+  }
+
+  /** Begins a checkpoint of the committed version. */
+  begin(): Checkpoint {
+    const { files, committed } = this.#versions;
+    const { frameCount, pageCount } = committed.header;
+    const changed = [...committed.pages.values()]
+      .filter(({ frame }) => frame > this.#storedFrames)
+      .toSorted((one, other) => one.pageNumber - other.pageNumber);
+    function* pieces(): Generator<Uint8Array> {
+      const { generation } = files.name;
+      yield encodeHeader({ kind: "changes", pageCount, recordCount: changed.length, generation });
+      const page = new Uint8Array(PAGE_BYTES);
+      for (const version of changed) {
+        files.read(version, page);
+        yield encodeRecord({ ...version, page });
+      }
+    }
+    this.#isInProgress = true;
+    const end = (isStored: boolean): void => {
+      this.#isInProgress = false;
+      if (isStored) this.#storedFrames = frameCount;
+    };
+    return { pieces: pieces(), end };
+  }
+
+  /**
+   * Drops the stored frames from the WAL, if there are any. This renumbers the other frames, so no
+   * transaction, capture or patch may be in progress.
+   */
+  trim(): void {
+    const dropped = this.#storedFrames;
+    if (dropped === 0 || this.#isInProgress) return;
+    const { files, pending } = this.#versions;
+    const kept = pending.header.frameCount - dropped;
+    // Moving the frames of a large transaction would block the thread. The next checkpoint is
+    // already due, and it leaves fewer frames.
+    const maxFrames = OVERLOAD_FACTOR * this.#dueFrames;
+    if (kept > maxFrames) return;
+    this.#versions.dropFrames(dropped);
+    this.#storedFrames = 0;
+    // A WAL of the usual size keeps its space, because overwriting is faster than appending.
+    if (dropped > maxFrames) files.shrinkWal(kept);
+  }
+}

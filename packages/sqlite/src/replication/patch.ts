@@ -1,0 +1,69 @@
+// The follower's half of replication: applies the differences of a change to the committed pages,
+// and appends the results to the WAL. Readers see none of them until the last part is added.
+
+import { QuorateError } from "@quorate/contracts";
+import { checksumOf } from "../pages/page.ts";
+import { applyDifference } from "../pages/page-diff.ts";
+import { PageHash } from "../pages/page-hash.ts";
+import { NewFrames } from "../wal/database-files.ts";
+import type { ChangedPage, Part } from "./effects.ts";
+import { readSummary, type Summary } from "./summary.ts";
+import type { FrameVersion, Versions } from "./versions.ts";
+
+export class Patch {
+  /** The pages whose result does not match the leader's checksum. */
+  readonly damaged: number[] = [];
+  readonly #versions: Versions;
+  readonly #hash: PageHash;
+  readonly #pages = new Map<number, FrameVersion>();
+  #frameCount: number;
+
+  /** There must be no pending writes. */
+  constructor(versions: Versions) {
+    this.#versions = versions;
+    this.#hash = new PageHash(versions.committed.summary.hash);
+    this.#frameCount = versions.committed.header.frameCount;
+  }
+
+  /** If this throws, the committed version is unchanged, and a new `Patch` can begin again. */
+  add({ pages, isLast, rest }: Part): void {
+    const frames = new NewFrames(Uint32Array.from(pages, ({ pageNumber }) => pageNumber));
+    const afterFrames = this.#frameCount;
+    for (const [position, page] of pages.entries()) this.#patch(page, frames.page(position));
+    this.#versions.files.addFrames(afterFrames, frames);
+    if (isLast) this.#publish(readSummary(rest, this.#versions.committed.summary));
+  }
+
+  /** `target` contains zeros, which are the previous version of a new page. */
+  #patch({ pageNumber, checksum, difference }: ChangedPage, target: Uint8Array): void {
+    const previous = this.#versions.findCommitted(pageNumber);
+    if (previous !== undefined) {
+      this.#versions.files.read(previous, target);
+      this.#hash.toggle(pageNumber, previous.checksum);
+    }
+    applyDifference(target, difference);
+    if (checksumOf(target) !== checksum) this.damaged.push(pageNumber);
+    this.#hash.toggle(pageNumber, checksum);
+    this.#frameCount += 1;
+    this.#pages.set(pageNumber, { pageNumber, frame: this.#frameCount, checksum });
+  }
+
+  #publish(summary: Summary): void {
+    const versions = this.#versions;
+    const { pageCount } = summary;
+    versions.truncateHash(this.#hash, pageCount);
+    if (this.#hash.toString() !== summary.hash) throw checksumsDamaged(versions);
+    const header = versions.files.index.newHeader({ frameCount: this.#frameCount, pageCount });
+    versions.addSealed({ header, summary, pages: this.#pages });
+    versions.confirm();
+    versions.pending = { header, catalog: summary.catalog };
+  }
+}
+
+function checksumsDamaged({ files }: Versions): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STATE_CORRUPT",
+    message: `the checksums of the database in ${files.name.directory} differ from the leader's`,
+    hint: "check the disk, and start this member with an empty directory: it copies the database",
+  });
+}

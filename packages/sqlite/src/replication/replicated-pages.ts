@@ -1,0 +1,133 @@
+// The pages of one member's database, with the steps of the port `Engine`. No SQL runs here.
+//
+//   versions.ts         where each version of each page is
+//   pending-writes.ts   on the leader: which transactions form a batch
+//   capture.ts          on the leader: from frames to effects
+//   patch.ts            on a follower: from effects to frames
+//   spool.ts            the parts of a large transaction that is not complete yet
+//   checkpoints.ts      from frames to the database file
+
+import { DataReader, DataWriter } from "@quorate/state/internal";
+import type { DatabaseFiles } from "../wal/database-files.ts";
+import { Checkpoints } from "./checkpoints.ts";
+import { checkFormat, decodePart, type Part, writeFormat } from "./effects.ts";
+import { concatenated } from "./pieces.ts";
+import { Patch } from "./patch.ts";
+import { type BatchLimits, PendingWrites } from "./pending-writes.ts";
+import { Spool } from "./spool.ts";
+import { emptySummary, readSummary, type Summary, writeSummary } from "./summary.ts";
+import { Versions } from "./versions.ts";
+
+export type PageLimits = BatchLimits & {
+  /** A checkpoint is due when the WAL has this many frames. */
+  readonly checkpointFrames: number;
+};
+
+type Parts = {
+  readonly files: DatabaseFiles;
+  readonly limits: PageLimits;
+  /** Called for a page whose bytes do not match its checksum. */
+  readonly onDamage: (pageNumber: number) => void;
+};
+
+type Sealed = { readonly effects: Uint8Array; readonly isLast: boolean };
+
+const noEffects = new Uint8Array(0);
+
+export class ReplicatedPages {
+  readonly versions: Versions;
+  readonly writes: PendingWrites;
+  readonly checkpoints: Checkpoints;
+  readonly #parts: Parts;
+  /** One element for each batch in flight, oldest first; undefined for a batch without effects. */
+  #inFlight: (Sealed | undefined)[] = [];
+  #spool: Spool;
+
+  /** `summary` describes the database file. */
+  constructor(parts: Parts, summary: Summary) {
+    this.#parts = parts;
+    this.versions = new Versions(parts.files, summary);
+    this.writes = new PendingWrites(this.versions, parts.limits);
+    this.checkpoints = new Checkpoints(this.versions, parts.limits.checkpointFrames);
+    this.#spool = new Spool(parts.files.name.directory);
+  }
+
+  /** See `Engine.seal`. */
+  seal(): Uint8Array | undefined {
+    const captured = this.writes.seal();
+    if (captured?.type === "damaged") {
+      this.#parts.onDamage(captured.pageNumber);
+      return undefined;
+    }
+    this.#inFlight.push(captured);
+    return captured?.effects ?? noEffects;
+  }
+
+  confirm(): void {
+    const sealed = this.#inFlight.shift();
+    if (sealed === undefined) return;
+    if (sealed.isLast) {
+      this.versions.confirm();
+      this.#discardParts();
+    } else {
+      // The leader needs the parts too: after an undo, it applies the last part like a follower.
+      this.keepPart(sealed.effects);
+    }
+  }
+
+  undo(): void {
+    this.#inFlight = [];
+    this.writes.undo();
+  }
+
+  /** Stores a committed part that is not the last part of its transaction. */
+  keepPart(effects: Uint8Array): void {
+    // A first part ends an earlier transaction whose leader was lost.
+    if (decodePart(effects).position === 0) this.#discardParts();
+    this.#spool.add(effects);
+  }
+
+  /**
+   * Applies the change that ends with `last`. Yields between its parts, so that the caller can let
+   * other work run. If it throws, the committed version is unchanged.
+   */
+  *apply(last: Part): Generator<undefined, void> {
+    const patch = new Patch(this.versions);
+    if (last.position > this.#spool.count) throw new Error("a part of a transaction is missing");
+    for (const effects of this.#spool.read(last.position)) {
+      patch.add(decodePart(effects));
+      yield;
+    }
+    patch.add(last);
+    this.#discardParts();
+    for (const pageNumber of patch.damaged) this.#parts.onDamage(pageNumber);
+  }
+
+  /** Returns the summary, and then the parts that wait. The pages themselves are in the file. */
+  snapshot(): Iterable<Uint8Array> {
+    const spool = this.#spool;
+    const writer = new DataWriter();
+    writeFormat(writer);
+    writeSummary(writer, this.versions.committed.summary);
+    spool.retain();
+    return concatenated([[writer.take()], spool.read(spool.count)], () => spool.release());
+  }
+
+  close(): void {
+    this.#spool.release();
+    this.#parts.files.close();
+  }
+
+  #discardParts(): void {
+    if (this.#spool.count === 0) return;
+    this.#spool.release();
+    this.#spool = new Spool(this.#parts.files.name.directory);
+  }
+}
+
+/** Reads the first piece of `ReplicatedPages.snapshot`. */
+export function summaryOfSnapshot(piece: Uint8Array): Summary {
+  const reader = new DataReader(piece);
+  checkFormat(reader);
+  return readSummary(reader, emptySummary());
+}

@@ -1,0 +1,43 @@
+// The replicated facts about a database that are not in its pages. They stay out of the user's
+// file, because schema tools offer to drop a table that they do not know.
+
+import type { DataReader, DataWriter } from "@quorate/state/internal";
+import { checksumOf, emptyDatabase } from "../pages/page.ts";
+import { PageHash } from "../pages/page-hash.ts";
+
+export type Catalog = {
+  /** False until a member has created or imported the database. No SQL runs before that. */
+  readonly isCreated: boolean;
+  /** The checksum of each step of `migrate`, or null for a step that ran before an import. */
+  readonly steps: readonly (number | null)[];
+};
+
+/** Describes one state of the database. */
+export type Summary = {
+  readonly pageCount: number;
+  /** The digits of a `PageHash`. */
+  readonly hash: string;
+  readonly catalog: Catalog;
+};
+
+/** Returns the summary of `emptyDatabase`. */
+export function emptySummary(): Summary {
+  const hash = new PageHash();
+  hash.toggle(1, checksumOf(emptyDatabase()));
+  return { pageCount: 1, hash: hash.toString(), catalog: { isCreated: false, steps: [] } };
+}
+
+/** Omits the catalog if it is that of `previous`. */
+export function writeSummary(writer: DataWriter, summary: Summary, previous?: Summary): void {
+  const { pageCount, hash, catalog } = summary;
+  writer.values(pageCount, hash, catalog === previous?.catalog ? undefined : catalog);
+}
+
+export function readSummary(reader: DataReader, previous: Summary): Summary {
+  return {
+    pageCount: reader.wholeNumber(1),
+    hash: reader.string(),
+    // `writeSummary` has written this value.
+    catalog: (reader.value() as Catalog | undefined) ?? previous.catalog,
+  };
+}

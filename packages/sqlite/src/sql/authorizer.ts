@@ -1,0 +1,146 @@
+// Decides which statements may run. SQLite calls the authorizer while it compiles a statement.
+//
+// A statement runs on one of several connections, on one of several members. So it must not change
+// the state of its connection, and must not touch files other than the database.
+
+import { constants } from "node:sqlite";
+import type { QuorateError } from "@quorate/contracts";
+import { refused } from "./errors.ts";
+
+/** The properties of a compiled statement that decide where it may run. */
+export type Traits = {
+  /** The reason for which the statement may run nowhere. */
+  refusal?: QuorateError;
+  /** `BEGIN`, `COMMIT` or `ROLLBACK`. It was compiled to nothing. */
+  controlsTransaction?: true;
+  /** `PRAGMA foreign_keys = …`. It was compiled to nothing. */
+  setsForeignKeys?: "on" | "off";
+  usesSavepoint?: true;
+  usesTemporaryObject?: true;
+  /** The name of a function that reports on the previous write of the connection. */
+  reportsOnWrite?: string;
+  isPragma?: true;
+};
+
+/** The pragmas whose argument selects something to read, or is stored in the database. */
+const pragmasWithArgument = wordsOf(
+  "application_id user_version optimize incremental_vacuum defer_foreign_keys foreign_key_check " +
+    "foreign_key_list index_info index_list index_xinfo integrity_check quick_check table_info " +
+    "table_list table_xinfo",
+);
+/** The pragmas on which replication depends. Not even `setup` may set them. */
+const reservedPragmas = wordsOf(
+  "journal_mode journal_size_limit locking_mode mmap_size page_size query_only schema_version " +
+    "synchronous wal_autocheckpoint writable_schema",
+);
+const functionsOnWrite = wordsOf("changes last_insert_rowid total_changes");
+
+const { SQLITE_OK, SQLITE_DENY, SQLITE_IGNORE } = constants;
+
+type Action = {
+  readonly code: number;
+  readonly first: string | null;
+  readonly second: string | null;
+  readonly database: string | null;
+};
+
+export class Authorizer {
+  /** Undefined while a statement runs. SQLite then compiles statements of its own. */
+  #traits: Traits | undefined;
+  #isInSetup = false;
+
+  /** The argument of `setAuthorizer`. */
+  readonly callback = (code: number, ...names: (string | null)[]): number => {
+    const [first = null, second = null, database = null] = names;
+    const traits = this.#traits;
+    if (traits !== undefined) return this.#decide({ code, first, second, database }, traits);
+    // `VACUUM` attaches a temporary database without a name. `VACUUM INTO` would write any file.
+    return code === constants.SQLITE_ATTACH && first !== "" ? SQLITE_DENY : SQLITE_OK;
+  };
+
+  /** Returns the result of `compile`, and the traits of the statement that it has compiled. */
+  inspect<Compiled>(compile: () => Compiled): { compiled: Compiled; traits: Traits } {
+    const traits: Traits = {};
+    this.#traits = traits;
+    try {
+      return { compiled: compile(), traits };
+    } catch (error) {
+      throw traits.refusal ?? error;
+    } finally {
+      this.#traits = undefined;
+    }
+  }
+
+  /** Runs the user's `setup`. It runs on every connection, so it may change their state. */
+  duringSetup(setup: () => void): void {
+    this.#isInSetup = true;
+    try {
+      this.inspect(setup);
+    } finally {
+      this.#isInSetup = false;
+    }
+  }
+
+  #decide({ code, first, second, database }: Action, traits: Traits): number {
+    switch (code) {
+      case constants.SQLITE_ATTACH:
+      case constants.SQLITE_DETACH:
+        traits.refusal = refused(
+          "ATTACH and DETACH are not supported, because only one file is replicated",
+          "keep all tables in one database",
+        );
+        return SQLITE_DENY;
+      case constants.SQLITE_PRAGMA:
+        return this.#decidePragma(first?.toLowerCase() ?? "", second?.toLowerCase(), traits);
+      case constants.SQLITE_TRANSACTION:
+        traits.controlsTransaction = true;
+        return SQLITE_IGNORE;
+      case constants.SQLITE_SAVEPOINT:
+        traits.usesSavepoint = true;
+        return SQLITE_OK;
+      case constants.SQLITE_FUNCTION:
+        if (second !== null && functionsOnWrite.has(second)) traits.reportsOnWrite = second;
+        return SQLITE_OK;
+      default:
+        if (database === "temp") traits.usesTemporaryObject = true;
+        return SQLITE_OK;
+    }
+  }
+
+  #decidePragma(name: string, argument: string | undefined, traits: Traits): number {
+    traits.isPragma = true;
+    if (name === "wal_checkpoint") {
+      traits.refusal = refused(
+        "PRAGMA wal_checkpoint is not supported, because it would store uncommitted writes",
+        "remove the statement: each member makes its own checkpoints",
+      );
+      return SQLITE_DENY;
+    }
+    // Many tools begin with this statement, which changes nothing here.
+    const selectsWal = name === "journal_mode" && argument === "wal";
+    if (argument === undefined || selectsWal || pragmasWithArgument.has(name)) return SQLITE_OK;
+    if (name === "foreign_keys") {
+      if (this.#isInSetup) return SQLITE_OK;
+      traits.setsForeignKeys = ["1", "on", "true", "yes"].includes(argument) ? "on" : "off";
+      return SQLITE_IGNORE;
+    }
+    if (this.#isInSetup && !reservedPragmas.has(name)) return SQLITE_OK;
+    traits.refusal = pragmaRefused(name);
+    return SQLITE_DENY;
+  }
+}
+
+function pragmaRefused(name: string): QuorateError {
+  if (reservedPragmas.has(name)) {
+    const message = `PRAGMA ${name} cannot be set, because replication depends on its value`;
+    return refused(message, "remove the statement: a write is durable when its call resolves");
+  }
+  return refused(
+    `PRAGMA ${name} cannot be set, because it would change only one connection of one member`,
+    "set it in the option setup of openDatabase, which runs for every connection",
+  );
+}
+
+function wordsOf(words: string): ReadonlySet<string> {
+  return new Set(words.split(" "));
+}

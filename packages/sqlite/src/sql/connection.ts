@@ -1,0 +1,204 @@
+// One connection to the database. It compiles, caches and runs the user's statements.
+
+import type { DatabaseSync, SQLInputValue, StatementSync } from "node:sqlite";
+import type { DatabaseFiles } from "../wal/database-files.ts";
+import { Authorizer, type Traits } from "./authorizer.ts";
+import { inBatch, refused, sqlErrorOf } from "./errors.ts";
+import { checkPlace, type Place } from "./places.ts";
+import {
+  isBlank,
+  keywordOf,
+  noResult,
+  type Result,
+  type Statement,
+  type Value,
+} from "./statement.ts";
+
+/** Registers functions and extensions, and sets pragmas. It is called for every new connection. */
+export type Setup = (connection: DatabaseSync) => void;
+
+type Compiled = {
+  readonly statement: StatementSync;
+  readonly traits: Traits;
+  readonly keyword: string;
+  readonly columns: Pick<Result, "columns" | "types">;
+};
+
+const MAX_CACHED_STATEMENTS = 500;
+const MAX_CACHED_SQL_LENGTH = 20_000;
+const CACHE_KIB = 16 * 1024;
+const schemaKeywords = new Set(["create", "drop", "alter"]);
+const rowKeywords = new Set(["insert", "replace", "update", "delete", "with"]);
+
+export class Connection {
+  /** True if a statement has used a temporary object since this was last set to false. */
+  hasUsedTemporaryObject = false;
+  readonly #database: DatabaseSync;
+  readonly #authorizer = new Authorizer();
+  readonly #cache = new Map<string, Compiled>();
+  readonly #own = new Map<string, StatementSync>();
+  /** True if a rollback could still change the columns of a statement. */
+  #hasUncommittedSchema = false;
+
+  constructor(files: DatabaseFiles, role: "reader" | "writer", setup: Setup | undefined) {
+    const readOnly = role === "reader";
+    const database = files.connect({
+      readOnly,
+      defensive: true,
+      allowExtension: setup !== undefined,
+    });
+    this.#database = database;
+    try {
+      // The log of Raft is the only synced write, and the engine makes the checkpoints.
+      database.exec("pragma synchronous = off; pragma wal_autocheckpoint = 0");
+      database.exec(`pragma cache_size = -${CACHE_KIB}; pragma query_only = on`);
+      database.setAuthorizer(this.#authorizer.callback);
+      if (setup !== undefined) this.#runSetup(setup);
+      if (!readOnly) database.exec("pragma query_only = off");
+    } catch (error) {
+      database.close();
+      throw error;
+    }
+  }
+
+  get isInTransaction(): boolean {
+    return this.#database.isTransaction;
+  }
+
+  /** Runs the user's statements in order. Throws a `QuorateError` for the first that fails. */
+  runAll(statements: readonly Statement[], place: Place): Result[] {
+    return statements.map((statement, position) => {
+      try {
+        return statement.isScript ? this.#runScript(statement, place) : this.#run(statement, place);
+      } catch (error) {
+        throw inBatch(sqlErrorOf(error), position);
+      }
+    });
+  }
+
+  /** Runs a statement of this package, which the authorizer does not check. Returns its rows. */
+  runOwn(sql: string): Value[][] {
+    const cached = this.#own.get(sql);
+    const statement = cached ?? this.#prepare(sql);
+    // SQLite runs a pragma while it compiles it.
+    if (cached === undefined && !sql.startsWith("pragma")) this.#own.set(sql, statement);
+    return rowsOf(statement, []);
+  }
+
+  /** Rolls an open transaction back. */
+  close(): void {
+    this.#database.close();
+  }
+
+  #runSetup(setup: Setup): void {
+    this.#authorizer.duringSetup(() => setup(this.#database));
+    this.#database.setAuthorizer(this.#authorizer.callback);
+    // Otherwise the function `load_extension` would let any statement run native code.
+    this.#database.enableLoadExtension(false);
+  }
+
+  #run({ sql, args = [] }: Statement, place: Place): Result {
+    if (!this.#database.isTransaction) this.#hasUncommittedSchema = false;
+    const compiled = this.#cache.get(sql) ?? this.#compileSingle(sql);
+    return compiled === undefined ? noResult : this.#execute(compiled, args, place);
+  }
+
+  #runScript({ sql }: Statement, place: Place): Result {
+    for (let rest = sql; !isBlank(rest); ) {
+      const compiled = this.#compile(rest);
+      this.#execute(compiled, [], place);
+      rest = rest.slice(compiled.statement.sourceSQL.length);
+    }
+    return noResult;
+  }
+
+  /** Returns undefined if `sql` has no statement. */
+  #compileSingle(sql: string): Compiled | undefined {
+    if (isBlank(sql)) return undefined;
+    const compiled = this.#compile(sql);
+    // `node:sqlite` would silently ignore the later statements.
+    if (!isBlank(sql.slice(compiled.statement.sourceSQL.length))) {
+      throw refused("the string has more than one statement", "use batch, or migrate for a script");
+    }
+    const mayChange = this.#hasUncommittedSchema || compiled.traits.isPragma === true;
+    if (mayChange || sql.length > MAX_CACHED_SQL_LENGTH) return compiled;
+    if (this.#cache.size >= MAX_CACHED_STATEMENTS) this.#cache.clear();
+    this.#cache.set(sql, compiled);
+    return compiled;
+  }
+
+  #compile(sql: string): Compiled {
+    // SQLite would end the statement at this character, and could so lose its `where`.
+    if (sql.includes("\0")) {
+      throw refused("the statement contains a NUL character", "pass such a string as a value");
+    }
+    const { compiled: statement, traits } = this.#authorizer.inspect(() => this.#prepare(sql));
+    const described = statement.columns();
+    const columns = {
+      columns: described.map(({ name }) => name),
+      types: described.map(({ type }) => type),
+    };
+    return { statement, traits, keyword: keywordOf(sql), columns };
+  }
+
+  #prepare(sql: string): StatementSync {
+    const statement = this.#database.prepare(sql);
+    statement.setReadBigInts(true);
+    statement.setReturnArrays(true);
+    return statement;
+  }
+
+  #execute(compiled: Compiled, args: NonNullable<Statement["args"]>, place: Place): Result {
+    const { statement, traits, keyword, columns } = compiled;
+    if (checkPlace(traits, place) === "skip") return noResult;
+    if (traits.usesTemporaryObject) this.hasUsedTemporaryObject = true;
+    // A cached `select *` would keep its old columns.
+    if (schemaKeywords.has(keyword)) {
+      this.#cache.clear();
+      this.#hasUncommittedSchema = true;
+    }
+    if (place === "read" || !rowKeywords.has(keyword)) {
+      const rows = rowsOf(statement, args);
+      if (place === "read" && traits.reportsOnWrite) throw notOnReader(traits.reportsOnWrite);
+      return { ...noResult, ...columns, rows };
+    }
+    if (columns.columns.length === 0) {
+      const { changes, lastInsertRowid } = statement.run(...parametersOf(args));
+      return { ...noResult, ...changesOf(keyword, [changes, lastInsertRowid]) };
+    }
+    const [before] = this.runOwn("select total_changes()")[0] ?? [];
+    const rows = rowsOf(statement, args);
+    const [after, ...counts] = this.runOwn(COUNTS)[0] ?? [];
+    // `with` may begin a query, after which SQLite still reports the previous write.
+    return { ...noResult, ...columns, rows, ...(after !== before && changesOf(keyword, counts)) };
+  }
+}
+
+const COUNTS = "select total_changes(), changes(), last_insert_rowid()";
+
+function changesOf(keyword: string, [count, rowid]: readonly Value[]) {
+  const changes = Number(count);
+  // Otherwise the rowid would be that of another caller's statement.
+  const mayHaveInserted = changes > 0 && keyword !== "update" && keyword !== "delete";
+  const lastInsertRowid = mayHaveInserted && typeof rowid === "bigint" ? rowid : null;
+  return { changes, lastInsertRowid };
+}
+
+function rowsOf(statement: StatementSync, args: NonNullable<Statement["args"]>): Value[][] {
+  const rows: unknown = statement.all(...parametersOf(args));
+  // The statement returns arrays, which the types of Node do not express.
+  return rows as Value[][];
+}
+
+/** `node:sqlite` takes named parameters as an object in the first position. */
+function parametersOf(args: NonNullable<Statement["args"]>): SQLInputValue[] {
+  const parameters: unknown = Array.isArray(args) ? args : [args];
+  return parameters as SQLInputValue[];
+}
+
+function notOnReader(name: string): Error {
+  return refused(
+    `${name}() reports on the previous write of a connection, and a read has another connection`,
+    "use RETURNING or the result of execute, or run both statements in one transaction",
+  );
+}

@@ -1,0 +1,54 @@
+// The errors of statements. An error of SQLite keeps its extended result code, by name.
+
+import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+
+/** By primary result code, from 1. See "Result and Error Codes". */
+const primaryNames = (
+  "ERROR INTERNAL PERM ABORT BUSY LOCKED NOMEM READONLY INTERRUPT IOERR CORRUPT NOTFOUND FULL " +
+  "CANTOPEN PROTOCOL EMPTY SCHEMA TOOBIG CONSTRAINT MISMATCH MISUSE NOLFS AUTH FORMAT RANGE NOTADB"
+).split(" ");
+/** The extended codes of `SQLITE_CONSTRAINT`, from 1. Programs rarely act on the other ones. */
+const constraintNames =
+  "CHECK COMMITHOOK FOREIGNKEY FUNCTION NOTNULL PRIMARYKEY TRIGGER UNIQUE VTAB ROWID PINNED DATATYPE".split(
+    " ",
+  );
+
+const hints: Readonly<Record<string, string>> = {
+  SQLITE_FULL: "free space on the leader's disk; a restart is not necessary",
+  SQLITE_IOERR: "check the disk of the member that ran the statement",
+  SQLITE_CORRUPT: "check the disk of the member that ran the statement",
+};
+
+/** Returns the error for a statement that cannot run in a replicated database. */
+export function refused(message: string, hint: string): QuorateError {
+  return new QuorateError({ code: "QUORATE_SQL_REFUSED", message, hint });
+}
+
+/** Returns the error for a transaction that has ended without its caller's request. */
+export function transactionLost(reason: string, cause?: unknown): QuorateError {
+  const message = `the transaction was rolled back, because ${reason}`;
+  return new QuorateError({ code: "QUORATE_TRANSACTION_LOST", message, cause });
+}
+
+/** Returns a coded error for anything that `node:sqlite` or a function of the user has thrown. */
+export function sqlErrorOf(cause: unknown): QuorateError {
+  if (cause instanceof QuorateError || isQuorateError(cause)) return cause;
+  const { errcode = 1 }: { readonly errcode?: number } = Object(cause);
+  const isOfSqlite = codeOf(cause) === "ERR_SQLITE_ERROR";
+  const code = nameOf(isOfSqlite ? errcode : 1);
+  const hint = hints[code] ?? "correct the statement or its values";
+  return new QuorateError({ code, message: messageOf(cause), hint, details: { errcode }, cause });
+}
+
+/** Adds the position of the failed statement in its batch to an error. */
+export function inBatch(error: QuorateError, statementIndex: number): QuorateError {
+  const { code, message, hint, cause } = error;
+  const details = { ...error.details, statementIndex };
+  return new QuorateError({ code, message, hint, details, cause });
+}
+
+function nameOf(errcode: number): string {
+  const primary = primaryNames[(errcode & 0xff) - 1] ?? "ERROR";
+  const constraint = primary === "CONSTRAINT" ? constraintNames[(errcode >> 8) - 1] : undefined;
+  return constraint === undefined ? `SQLITE_${primary}` : `SQLITE_CONSTRAINT_${constraint}`;
+}

@@ -1,0 +1,35 @@
+// The places in which a statement can run, and the statements that each place refuses.
+
+import type { Traits } from "./authorizer.ts";
+import { refused } from "./errors.ts";
+
+/**
+ * - `read`: on the read-only connection of any member.
+ * - `alone`: on the leader, as a transaction of its own.
+ * - `transaction`: on the leader, in a batch or an open transaction.
+ * - `migration`: like `transaction`, with foreign keys checked only at the end.
+ */
+export type Place = "read" | "alone" | "transaction" | "migration";
+
+/** Returns `skip` for a statement that has no meaning here. Throws `QUORATE_SQL_REFUSED`. */
+export function checkPlace(traits: Traits, place: Place): "run" | "skip" {
+  const { controlsTransaction, setsForeignKeys, usesSavepoint } = traits;
+  // The scripts of schema tools contain these statements, and a migration does their work itself.
+  if (place === "migration" && (controlsTransaction || setsForeignKeys)) return "skip";
+  if (controlsTransaction) {
+    throw refused(
+      "BEGIN, COMMIT and ROLLBACK cannot run as statements, because all callers share a connection",
+      "use transaction or batch",
+    );
+  }
+  if (setsForeignKeys === "off") {
+    throw refused(
+      "PRAGMA foreign_keys = OFF would have no effect, so dropping a table would delete its children",
+      "run these statements with migrate, which switches foreign keys off",
+    );
+  }
+  if (usesSavepoint && (place === "read" || place === "alone")) {
+    throw refused("a savepoint cannot be used outside of a transaction", "use transaction");
+  }
+  return setsForeignKeys === "on" ? "skip" : "run";
+}

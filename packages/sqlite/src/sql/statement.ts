@@ -1,0 +1,53 @@
+// Statements and their results as plain data, with the exact types of SQLite.
+
+/** A value of SQLite. An INTEGER is a `bigint`, and a REAL is a `number`. */
+export type Value = null | bigint | number | string | Uint8Array;
+
+export type Statement = {
+  readonly sql: string;
+  /** The values of `?`, or of named parameters. Default: none. */
+  readonly args?: readonly Value[] | Readonly<Record<string, Value>>;
+  /** True if `sql` may have several statements. Their rows are discarded. */
+  readonly isScript?: boolean;
+};
+
+export type Result = {
+  readonly columns: readonly string[];
+  /** The declared type of each column, or null for an expression. */
+  readonly types: readonly (string | null)[];
+  readonly rows: readonly (readonly Value[])[];
+  /** The rows that the statement has inserted, updated or deleted. */
+  readonly changes: number;
+  /** Null unless the statement has inserted rows. */
+  readonly lastInsertRowid: bigint | null;
+};
+
+export const noResult: Result = {
+  columns: [],
+  types: [],
+  rows: [],
+  changes: 0,
+  lastInsertRowid: null,
+};
+
+/** White space, comments and empty statements. */
+const BLANKS = /(?:[\s;]+|--[^\n]*|\/\*[^]*?(?:\*\/|$))/y;
+const WORD = /[a-z]*/iy;
+
+/** Returns the first word of a statement in lower case, such as `select`. */
+export function keywordOf(sql: string): string {
+  WORD.lastIndex = endOfBlanks(sql);
+  return WORD.exec(sql)?.[0].toLowerCase() ?? "";
+}
+
+/** True if the string contains no statement. */
+export function isBlank(sql: string): boolean {
+  return endOfBlanks(sql) === sql.length;
+}
+
+function endOfBlanks(sql: string): number {
+  let end = 0;
+  BLANKS.lastIndex = 0;
+  while (BLANKS.test(sql)) end = BLANKS.lastIndex;
+  return end;
+}

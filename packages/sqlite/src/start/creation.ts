@@ -1,0 +1,94 @@
+// Creates the database of a new cluster, once. Afterwards the option `from` has no effect, so it can
+// stay in the configuration.
+//
+// If any member has that option, only a member that has the file creates the database. Otherwise
+// the fastest member would create an empty one, and the data would silently be missing.
+
+import { existsSync } from "node:fs";
+import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
+import type { CallOptions } from "@quorate/node";
+import type { Driver } from "../calls/driver.ts";
+import type { DatabaseNode } from "../calls/leader-link.ts";
+import type { ExtensionSettings, SqlExtension } from "./extension.ts";
+import { importFile } from "./import-file.ts";
+import { type Origin, originOf } from "./origin.ts";
+
+type Parts = ExtensionSettings & { readonly driver: Driver; readonly extension: SqlExtension };
+
+const PAUSE_MS = 200;
+/** The members of a new cluster start at about the same time, so a short wait is normal. */
+const WARN_AFTER_MS = 3000;
+
+const obstacles: Readonly<Partial<Record<Origin, string>>> = {
+  file: "has the option from, and has not imported its file yet",
+  noDatabase: "runs a release without openDatabase",
+  silent: "does not respond",
+};
+
+/** Resolves when the database exists, and this member has caught up with it. */
+export async function untilCreated(parts: Parts, options: CallOptions): Promise<void> {
+  const { driver, extension, clock } = parts;
+  const warnAtMs = clock.now() + WARN_AFTER_MS;
+  let reported: string | undefined;
+  for (;;) {
+    await driver.catchUp(options);
+    if (extension.engine.summary.catalog.isCreated) return;
+    const obstacle = await tryToCreate(parts, options);
+    if (obstacle === undefined) continue;
+    if (obstacle !== reported && clock.now() >= warnAtMs) {
+      driver.link.node.warn(notCreated(obstacle));
+      reported = obstacle;
+    }
+    await pause(clock);
+  }
+}
+
+/** Returns the reason for which this member cannot create the database now, if there is one. */
+async function tryToCreate(parts: Parts, options: CallOptions): Promise<string | undefined> {
+  const { driver, from } = parts;
+  const { node } = driver.link;
+  if (from !== undefined && !existsSync(from)) {
+    if (othersOf(node).length === 0) throw fileMissing(from);
+    return `${from} does not exist here, and no other member has imported it yet`;
+  }
+  for (const member of othersOf(node)) {
+    const origin = await originOf(node, member);
+    const obstacle = origin === "file" && from !== undefined ? undefined : obstacles[origin];
+    if (obstacle !== undefined) return `${member} ${obstacle}`;
+  }
+  try {
+    const empty = { type: "create", ticket: undefined, payload: new Uint8Array(0) } as const;
+    if (from === undefined) await driver.link.send(empty, options);
+    else await importFile(from, parts, options);
+    return undefined;
+  } catch (error) {
+    if (isQuorateError(error) && error.retryable) return error.message;
+    throw error;
+  }
+}
+
+function othersOf(node: DatabaseNode): string[] {
+  const { voters, learners } = node.raft.currentStatus().configuration;
+  return [...voters, ...learners].filter((member) => member !== node.id);
+}
+
+function pause(clock: Clock): Promise<void> {
+  return new Promise((resolve) => void clock.schedule(clock.now() + PAUSE_MS, resolve));
+}
+
+function notCreated(obstacle: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_NOT_FORMED",
+    message: `the database is not created yet: ${obstacle}`,
+    hint: "start every member with openDatabase. With from, one member needs that file",
+  });
+}
+
+function fileMissing(from: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `the cluster has no database yet, and the file ${from} of the option from is missing`,
+    hint: "correct the path, or remove from to begin with an empty database",
+    details: { option: "from" },
+  });
+}

@@ -1,0 +1,139 @@
+// Adds the engine for SQLite to a node, and does the work that the engine needs from that node:
+// checkpoints, warnings, and the end of the transactions of lost members.
+
+import {
+  type Clock,
+  codeOf,
+  isQuorateError,
+  messageOf,
+  QuorateError,
+  type Random,
+  type SnapshotReader,
+  type SnapshotStore,
+} from "@quorate/contracts";
+import type { Extension } from "@quorate/node/internal";
+import type { DatabaseNode } from "../calls/leader-link.ts";
+import { withDatabase } from "../engine/durable-machine.ts";
+import { SqlEngine } from "../engine/sql-engine.ts";
+import type { PageLimits } from "../replication/replicated-pages.ts";
+import type { Setup } from "../sql/connection.ts";
+import { encodeOrigin } from "./origin.ts";
+
+export type ExtensionSettings = {
+  /** The directory of the database's files. The store of the node must have the same one. */
+  readonly directory: string;
+  /** The file from which a new cluster takes its database. */
+  readonly from?: string | undefined;
+  readonly setup?: Setup | undefined;
+  readonly clock: Clock;
+  readonly random: Random;
+  /** Tests use small limits. */
+  readonly limits?: Partial<PageLimits> | undefined;
+};
+
+/** 32 MiB, 8 MiB and 1 MiB. */
+const defaultLimits: PageLimits = { checkpointFrames: 8192, largeFrames: 2048, partPages: 256 };
+const MAX_RESULT_BYTES = 16 * 2 ** 20;
+/** The pause before the next checkpoint, after the disk had no space for one. */
+const RETRY_WHEN_FULL_MS = 10_000;
+
+export class SqlExtension implements Extension {
+  readonly engine: SqlEngine;
+  readonly directory: string;
+  readonly #settings: ExtensionSettings;
+  /** The node applies its log before its start resolves, so the engine may need it earlier. */
+  readonly #started = Promise.withResolvers<DatabaseNode>();
+  #node: DatabaseNode | undefined;
+  #store: SnapshotStore | undefined;
+  #isCheckpointRequested = false;
+  #cancelRetry = (): void => {};
+
+  constructor(settings: ExtensionSettings) {
+    this.#settings = settings;
+    this.directory = settings.directory;
+    this.engine = new SqlEngine({
+      ...settings,
+      setup: settings.setup,
+      limits: { ...defaultLimits, ...settings.limits },
+      maxResultBytes: MAX_RESULT_BYTES,
+      onCheckpointDue: () => void this.#checkpoint(),
+      onUnblocked: () => this.#node?.machine.layer.wake(),
+      onWarning: (warning) => void this.#started.promise.then((node) => node.warn(warning)),
+      onDamage: (pageNumber) => this.#onDamage(pageNumber),
+    });
+  }
+
+  readonly makeDurable: Extension["makeDurable"] = (machine, parts) => {
+    this.#store = parts.store;
+    return withDatabase(machine, this.engine, parts);
+  };
+
+  answer(): Uint8Array {
+    return encodeOrigin(this.#settings.from);
+  }
+
+  /** Call it once, when the node has started. The engine then closes with the node. */
+  attach(node: DatabaseNode): void {
+    const unsubscribe = node.monitor.history.subscribe((event) => {
+      if (event.type === "peerDisconnected") this.engine.abortTransactionOf(event.peer);
+    });
+    const close = (): void => {
+      unsubscribe();
+      this.#cancelRetry();
+      this.engine.close();
+    };
+    if (node.signal.aborted) close();
+    node.signal.addEventListener("abort", close);
+    this.#node = node;
+    this.#started.resolve(node);
+  }
+
+  /** Makes a checkpoint of the committed version, and opens it. The caller closes the reader. */
+  async openSnapshot(): Promise<SnapshotReader> {
+    const node = await this.#started.promise;
+    await node.raft.takeSnapshot();
+    const reader = await this.#store?.openLatest();
+    if (reader === undefined) throw new Error("the store has no snapshot after takeSnapshot");
+    return reader;
+  }
+
+  async #checkpoint(): Promise<void> {
+    if (this.#isCheckpointRequested) return;
+    this.#isCheckpointRequested = true;
+    const node = await this.#started.promise;
+    try {
+      let isStored = true;
+      while (isStored && this.engine.isCheckpointDue) {
+        isStored = (await node.raft.takeSnapshot()) !== undefined;
+      }
+      this.#isCheckpointRequested = false;
+    } catch (error) {
+      if (!node.signal.aborted) this.#onCheckpointFailed(node, error);
+    }
+  }
+
+  /** A full disk only postpones the checkpoint. Every other error of the store stops the node. */
+  #onCheckpointFailed(node: DatabaseNode, cause: unknown): void {
+    const { clock } = this.#settings;
+    const message = `the checkpoint of the database has failed: ${messageOf(cause)}`;
+    if (codeOf(cause) !== "QUORATE_STORAGE_FULL") {
+      const code = isQuorateError(cause) ? cause.code : "QUORATE_STORAGE_FAILED";
+      node.raft.fail(new QuorateError({ code, message, cause }));
+      return;
+    }
+    node.warn(new QuorateError({ code: "QUORATE_STORAGE_FULL", message }));
+    this.#cancelRetry = clock.schedule(clock.now() + RETRY_WHEN_FULL_MS, () => {
+      this.#isCheckpointRequested = false;
+      void this.#checkpoint();
+    });
+  }
+
+  #onDamage(pageNumber: number): void {
+    const failure = new QuorateError({
+      code: "QUORATE_STATE_CORRUPT",
+      message: `page ${pageNumber} of the database in ${this.directory} is damaged`,
+      hint: "check the disk, and start this member with an empty directory: it copies the database",
+    });
+    void this.#started.promise.then((node) => node.raft.fail(failure));
+  }
+}

@@ -1,0 +1,75 @@
+// Sends an existing SQLite file to the leader, page by page. The file itself is only read.
+
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { backup, DatabaseSync } from "node:sqlite";
+import { messageOf, QuorateError } from "@quorate/contracts";
+import type { CallOptions } from "@quorate/node";
+import type { Driver } from "../calls/driver.ts";
+import { encodePayload } from "../engine/requests.ts";
+import { PAGE_BYTES, setJournalMode } from "../pages/page.ts";
+import { OpenFile } from "../wal/open-file.ts";
+import type { ExtensionSettings } from "./extension.ts";
+
+type Parts = ExtensionSettings & { readonly driver: Driver };
+
+/** One page less than a slice, so that a request is one message. */
+const PAGES_PER_REQUEST = 127;
+const PAGES_PER_STEP_OF_COPY = 4096;
+
+/** Does nothing if another member has created the database meanwhile. */
+export async function importFile(from: string, parts: Parts, options: CallOptions): Promise<void> {
+  const path = join(parts.directory, "scratch-import");
+  const removeCopy = (): void => {
+    for (const suffix of ["", "-wal", "-shm", "-journal"]) rmSync(path + suffix, { force: true });
+  };
+  removeCopy();
+  try {
+    await copyDatabase({ from, to: path }, parts);
+    const copy = new OpenFile(path, "existing");
+    await sendPages(copy, parts.driver, options).finally(() => copy.close());
+  } finally {
+    removeCopy();
+  }
+}
+
+/** The file may have a WAL or another size of pages, so SQLite makes a plain copy first. */
+async function copyDatabase({ from, to }: { from: string; to: string }, { setup }: Parts) {
+  try {
+    using source = new DatabaseSync(from, { readOnly: true, allowExtension: true });
+    const { page_size: pageBytes } = source.prepare("pragma page_size").get() ?? {};
+    const { page_count: pageCount } = source.prepare("pragma page_count").get() ?? {};
+    if (pageBytes === PAGE_BYTES && pageCount !== 0) {
+      await backup(source, to, { rate: PAGES_PER_STEP_OF_COPY });
+      return;
+    }
+    // Rebuilding an index may need the user's functions.
+    setup?.(source);
+    source.exec(`pragma page_size = ${PAGE_BYTES}`);
+    source.prepare("vacuum into ?").run(to);
+  } catch (cause) {
+    throw new QuorateError({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: `the file ${from} of the option from cannot be copied: ${messageOf(cause)}`,
+      hint: "name an intact SQLite file, and check that the data directory has space for a copy",
+      details: { option: "from" },
+      cause,
+    });
+  }
+}
+
+async function sendPages(copy: OpenFile, driver: Driver, options: CallOptions): Promise<void> {
+  const firstPage = Buffer.alloc(PAGE_BYTES);
+  copy.read(firstPage, 0);
+  setJournalMode(firstPage, "wal");
+  const pageCount = firstPage.readUInt32BE(28);
+  const session = driver.newLockSession();
+  await session.begin(options);
+  let isWanted: unknown = true;
+  for (let next = 2; next <= pageCount && isWanted === true; next += PAGES_PER_REQUEST) {
+    const bytes = new Uint8Array(Math.min(PAGES_PER_REQUEST, pageCount - next + 1) * PAGE_BYTES);
+    copy.read(bytes, (next - 1) * PAGE_BYTES);
+    isWanted = await session.send("import", encodePayload({ firstPage: next, bytes }), options);
+  }
+  await session.send("create", firstPage, options);
+}

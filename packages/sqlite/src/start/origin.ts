@@ -1,0 +1,27 @@
+// The question that a member asks the others before it creates the database: do they run
+// `openDatabase`, and do they have the option `from`?
+
+import type { DatabaseNode } from "../calls/leader-link.ts";
+
+/**
+ * - `empty`: the member has no option `from`.
+ * - `file`: the member has the option `from`.
+ * - `noDatabase`: the member runs only tables. A write to the database would stop it.
+ * - `silent`: the member has not responded.
+ */
+export type Origin = "empty" | "file" | "noDatabase" | "silent";
+
+const TIMEOUT_MS = 1000;
+
+/** Returns this member's response. */
+export function encodeOrigin(from: string | undefined): Uint8Array {
+  return Uint8Array.of(from === undefined ? 0 : 1);
+}
+
+export async function originOf(node: DatabaseNode, member: string): Promise<Origin> {
+  const asked = node.askExtension(member, new Uint8Array(0), { timeoutMs: TIMEOUT_MS });
+  const response = await asked.catch(() => undefined);
+  if (response === undefined) return "silent";
+  if (response.length === 0) return "noDatabase";
+  return response[0] === 0 ? "empty" : "file";
+}

@@ -1,0 +1,46 @@
+// Starts a member with a database. `openDatabase` calls this with a worker thread and real adapters,
+// and simulations call it with their own.
+
+import type { StateNode } from "@quorate/node";
+import type { State } from "@quorate/state";
+import { Driver } from "../calls/driver.ts";
+import { LeaderLink } from "../calls/leader-link.ts";
+import { Database } from "../database.ts";
+import { untilCreated } from "./creation.ts";
+import { type ExtensionSettings, SqlExtension } from "./extension.ts";
+
+type StartSettings<S extends State> = ExtensionSettings & {
+  /** Starts the node. Its snapshot store must be a `databaseStore` in `directory`. */
+  readonly startNode: (extension: SqlExtension) => Promise<StateNode<S>>;
+  readonly timeoutMs?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
+  readonly onStarted?: ((node: StateNode<S>) => void) | undefined;
+};
+
+/** A write may wait for other transactions, and for an election. */
+const DEFAULT_TIMEOUT_MS = 30_000;
+
+/** Resolves when the member has caught up. A failed start closes the node. */
+export async function startDatabase<S extends State>(
+  settings: StartSettings<S>,
+): Promise<Database<S>> {
+  const { clock, random, signal, timeoutMs = DEFAULT_TIMEOUT_MS } = settings;
+  const extension = new SqlExtension(settings);
+  const { engine } = extension;
+  let node: StateNode<S> | undefined;
+  try {
+    node = await settings.startNode(extension);
+    extension.attach(node);
+    settings.onStarted?.(node);
+    const driver = new Driver({ link: new LeaderLink(node, timeoutMs), engine, clock, random });
+    const patient = { timeoutMs: Infinity, ...(signal !== undefined && { signal }) };
+    // The file is as old as the last checkpoint. A stale read could otherwise miss a whole table.
+    await node.ready(patient);
+    await untilCreated({ ...settings, driver, extension }, patient);
+    return new Database(node, driver, extension);
+  } catch (error) {
+    await node?.close({ timeoutMs: 0 });
+    engine.close();
+    throw error;
+  }
+}

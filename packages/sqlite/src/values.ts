@@ -1,0 +1,83 @@
+// Converts between the values of JavaScript programs and the exact values of SQLite.
+
+import { isUint8Array } from "node:util/types";
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { Result, Statement, Value } from "./sql/statement.ts";
+
+/**
+ * The value of a parameter. A whole number is bound as an INTEGER, and a boolean as 1 or 0. A
+ * `bigint` must fit 64 bits.
+ */
+export type SqlInput = null | boolean | number | bigint | string | Uint8Array;
+
+/** The value of a column. An INTEGER is a `number`, unless it is too large for one. */
+export type SqlValue = null | number | bigint | string | Uint8Array;
+
+/** The values of `?` in their order, or those of `:name`, `@name` and `$name` by name. */
+export type SqlArguments = readonly SqlInput[] | Readonly<Record<string, SqlInput>>;
+
+export type SqlRow = Record<string, SqlValue>;
+
+const MIN_SAFE = BigInt(Number.MIN_SAFE_INTEGER);
+const MAX_SAFE = BigInt(Number.MAX_SAFE_INTEGER);
+
+const input = shape.is(
+  "null, a boolean, a number other than NaN, a 64-bit bigint, a string or bytes",
+  (value) => toValue(value) !== undefined,
+);
+const plainObject = shape.is(
+  "an array or a plain object",
+  (value) => Object.prototype.toString.call(value) === "[object Object]",
+);
+
+/** Returns a statement with copies of its values. Throws `QUORATE_ARGUMENT_INVALID`. */
+export function statementOf(sql: string, args: SqlArguments): Statement {
+  if (isList(args)) return { sql, args: Array.from(args, (arg, at) => checked(arg, at)) };
+  checkArgument(plainObject, "values", args);
+  const named = Object.entries(args).map(([name, arg]) => [name, checked(arg, name)]);
+  return { sql, args: Object.fromEntries(named) };
+}
+
+/** Returns the rows as objects. If two columns have the same name, the last one counts. */
+export function rowsOf<Row>({ columns, rows }: Result): Row[] {
+  const objects = rows.map((values) => {
+    const row: SqlRow = {};
+    for (const [at, name] of columns.entries()) setColumn(row, name, fromValue(values[at] ?? null));
+    return row;
+  });
+  // The caller states the type of its rows. Nothing checks it.
+  return objects as Row[];
+}
+
+export function fromValue<Exact extends Value>(value: Exact): Exact | number {
+  const isSafe = typeof value === "bigint" && value >= MIN_SAFE && value <= MAX_SAFE;
+  return isSafe ? Number(value) : value;
+}
+
+function checked(arg: unknown, key: number | string): Value {
+  const value = toValue(arg);
+  if (value === undefined) checkArgument(input, `values[${JSON.stringify(key)}]`, arg);
+  return value ?? null;
+}
+
+/** Returns undefined for a value that SQLite cannot store. */
+function toValue(arg: unknown): Value | undefined {
+  if (typeof arg === "string") return arg.toWellFormed();
+  // `node:sqlite` would bind 1 as 1.0, which a TEXT column stores as "1.0".
+  if (Number.isSafeInteger(arg) || typeof arg === "boolean") return BigInt(Number(arg));
+  if (typeof arg === "number") return Number.isNaN(arg) ? undefined : arg;
+  if (typeof arg === "bigint") return BigInt.asIntN(64, arg) === arg ? arg : undefined;
+  if (isUint8Array(arg)) return new Uint8Array(arg);
+  return arg === null ? null : undefined;
+}
+
+/** An assignment to `__proto__` would not create a property. */
+function setColumn(row: SqlRow, name: string, value: SqlValue): void {
+  const property = { value, enumerable: true, writable: true, configurable: true };
+  if (name === "__proto__") Object.defineProperty(row, name, property);
+  else row[name] = value;
+}
+
+function isList(args: SqlArguments): args is readonly SqlInput[] {
+  return Array.isArray(args);
+}

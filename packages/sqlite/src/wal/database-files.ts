@@ -1,0 +1,157 @@
+// The open files of a database: the database file and its checksums, the WAL and its index.
+//
+// Only the store writes checkpoints to the database file. SQLite would also copy the WAL into that
+// file when its last connection closes, and so would any other program that opens the file after a
+// crash. Both would copy writes that were never committed.
+//
+// So SQLite opens the file through a hard link, which is removed at once. It makes no checkpoint of
+// a file that has moved, and other programs do not find a WAL that is named after the link.
+
+import { linkSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync, type DatabaseSyncOptions } from "node:sqlite";
+import { checksumsPath, databasePath, type FilesName } from "../pages/file-names.ts";
+import { CHECKSUM_BYTES, PAGE_BYTES } from "../pages/page.ts";
+import { OpenFile } from "./open-file.ts";
+import { WalIndex } from "./wal-index.ts";
+
+/** "Database File Format", section 4.1. */
+const WAL_HEADER_BYTES = 32;
+const FRAME_HEADER_BYTES = 24;
+export const FRAME_BYTES: number = FRAME_HEADER_BYTES + PAGE_BYTES;
+/** The most frames that are in memory while they move within the WAL. */
+const MOVED_FRAMES = 256;
+
+/** A version of a page: in a frame of the WAL, counted from 1, or else in the database file. */
+export type PagePlace = { readonly pageNumber: number; readonly frame: number | undefined };
+
+export class DatabaseFiles {
+  readonly name: FilesName;
+  readonly index: WalIndex;
+  readonly #link: string;
+  readonly #database: OpenFile;
+  readonly #checksums: OpenFile;
+  readonly #wal: OpenFile;
+  readonly #checksum = Buffer.alloc(CHECKSUM_BYTES);
+  readonly #opened: { close(): void }[] = [];
+
+  /** Begins with an empty WAL. The log of Raft has everything after the last checkpoint. */
+  constructor(name: FilesName) {
+    this.name = name;
+    this.#link = join(name.directory, "open");
+    try {
+      this.#removeScratchFiles();
+      this.#database = this.#own(new OpenFile(databasePath(name), "existing"));
+      this.#checksums = this.#own(new OpenFile(checksumsPath(name), "existing"));
+      this.#wal = this.#own(new OpenFile(`${this.#link}-wal`, "create"));
+      // SQLite rebuilds the index when its first connection opens. This idle connection keeps every
+      // later connection from being the first.
+      this.#own(this.connect({ readOnly: true }));
+      this.index = this.#own(new WalIndex(`${this.#link}-shm`));
+    } catch (error) {
+      this.close();
+      throw error;
+    }
+  }
+
+  /** Opens a connection. The caller closes it before these files. */
+  connect(options: DatabaseSyncOptions): DatabaseSync {
+    linkSync(databasePath(this.name), this.#link);
+    let connection: DatabaseSync | undefined;
+    try {
+      connection = new DatabaseSync(this.#link, options);
+      // The first read opens the WAL.
+      connection.exec("pragma schema_version");
+      return connection;
+    } catch (error) {
+      rmSync(this.#link);
+      connection?.close();
+      throw error;
+    } finally {
+      rmSync(this.#link, { force: true });
+    }
+  }
+
+  read({ pageNumber, frame }: PagePlace, target: Uint8Array): void {
+    if (frame === undefined) this.#database.read(target, (pageNumber - 1) * PAGE_BYTES);
+    else this.#wal.read(target, endOfFrames(frame) - PAGE_BYTES);
+  }
+
+  /** Returns the checksum that a page had at the last checkpoint. */
+  storedChecksum(pageNumber: number): number {
+    this.#checksums.read(this.#checksum, (pageNumber - 1) * CHECKSUM_BYTES);
+    return this.#checksum.readUInt32LE(0);
+  }
+
+  /**
+   * Writes frames after the first `after` frames. They are invisible until a header includes them.
+   *
+   * The header of each frame stays empty. SQLite reads it only to recover from a crash, and the
+   * next start deletes this WAL instead.
+   */
+  addFrames(after: number, { pageNumbers, bytes }: NewFrames): void {
+    this.#wal.write(bytes, endOfFrames(after));
+    this.index.add(after, pageNumbers);
+  }
+
+  /** Removes the first `dropped` frames, and moves the `kept` frames after them to the front. */
+  dropFrames({ dropped, kept }: { readonly dropped: number; readonly kept: number }): void {
+    const pageNumbers = this.index.pageNumbers(dropped, kept);
+    const buffer = Buffer.allocUnsafe(Math.min(kept, MOVED_FRAMES) * FRAME_BYTES);
+    for (let moved = 0; moved < kept; moved += MOVED_FRAMES) {
+      const frames = buffer.subarray(0, (kept - moved) * FRAME_BYTES);
+      this.#wal.read(frames, endOfFrames(dropped + moved));
+      this.#wal.write(frames, endOfFrames(moved));
+    }
+    this.index.add(0, pageNumbers);
+  }
+
+  /** Returns the space beyond this many frames to the file system. */
+  shrinkWal(frameCount: number): void {
+    this.#wal.truncate(endOfFrames(frameCount));
+  }
+
+  /** Idempotent. */
+  close(): void {
+    if (this.#opened.length === 0) return;
+    for (const resource of this.#opened.splice(0).toReversed()) resource.close();
+    this.#removeScratchFiles();
+  }
+
+  /** Deletes the database file and its checksums, after a later generation has replaced them. */
+  remove(): void {
+    this.close();
+    rmSync(databasePath(this.name), { force: true });
+    rmSync(checksumsPath(this.name), { force: true });
+  }
+
+  #own<Resource extends { close(): void }>(resource: Resource): Resource {
+    this.#opened.push(resource);
+    return resource;
+  }
+
+  #removeScratchFiles(): void {
+    for (const suffix of ["", "-wal", "-shm"]) rmSync(this.#link + suffix, { force: true });
+  }
+}
+
+/** Frames that the engine writes itself, instead of SQLite. */
+export class NewFrames {
+  readonly pageNumbers: Uint32Array;
+  readonly bytes: Uint8Array;
+
+  constructor(pageNumbers: Uint32Array) {
+    this.pageNumbers = pageNumbers;
+    this.bytes = new Uint8Array(pageNumbers.length * FRAME_BYTES);
+  }
+
+  /** Returns the memory of the page in one of the frames, counted from 0. */
+  page(position: number): Uint8Array {
+    const end = (position + 1) * FRAME_BYTES;
+    return this.bytes.subarray(end - PAGE_BYTES, end);
+  }
+}
+
+function endOfFrames(frameCount: number): number {
+  return WAL_HEADER_BYTES + frameCount * FRAME_BYTES;
+}

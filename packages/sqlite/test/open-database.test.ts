@@ -1,0 +1,39 @@
+// `openDatabase` with its worker thread and real files, on one member.
+
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { describe, expect, it } from "vitest";
+import { openDatabase } from "../src/index.ts";
+import { temporaryDirectory } from "./support/directories.ts";
+
+const steps = ["create table orders (id integer primary key, item text)"];
+
+describe("a member that runs alone", () => {
+  it("keeps its rows across a restart", async () => {
+    const data = temporaryDirectory();
+    const first = await openDatabase({ data });
+    await first.migrate(steps);
+    await first.sql`insert into orders (item) values (${"tea"})`;
+    await first.close();
+
+    await using second = await openDatabase({ data });
+    await second.migrate(steps);
+
+    expect(await second.stale.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
+  });
+
+  it("writes a backup that SQLite opens, and that begins a new cluster", async () => {
+    const backup = join(temporaryDirectory(), "shop.db");
+    await using old = await openDatabase({ data: temporaryDirectory() });
+    await old.migrate(steps);
+    await old.sql`insert into orders (item) values (${"tea"})`;
+
+    await old.backup(backup);
+
+    using plain = new DatabaseSync(backup, { readOnly: true });
+    expect(plain.prepare("select item from orders").all()).toEqual([{ item: "tea" }]);
+    await using restored = await openDatabase({ data: temporaryDirectory(), from: backup });
+    await restored.migrate(steps);
+    expect(await restored.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
+  });
+});

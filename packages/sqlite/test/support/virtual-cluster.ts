@@ -1,0 +1,186 @@
+// Three members with real databases in virtual time. The log and the network are in memory, and
+// Raft runs in the test's thread.
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Message, Transport } from "@quorate/contracts";
+import {
+  type MemoryDisk,
+  memoryDisk,
+  memoryLogStorage,
+  memoryNetwork,
+  memorySnapshotStore,
+  VirtualClock,
+} from "@quorate/memory";
+import {
+  type NodeEvent,
+  type SnapshotTuning,
+  startNode,
+  type StartNodeOptions,
+} from "@quorate/node";
+import type { State } from "@quorate/state";
+import { onTestFinished } from "vitest";
+import type { Database } from "../../src/database.ts";
+import { databasePath } from "../../src/pages/file-names.ts";
+import type { ExtensionSettings } from "../../src/start/extension.ts";
+import { startDatabase } from "../../src/start/start-database.ts";
+import { databaseStore } from "../../src/store/database-store.ts";
+import { temporaryDirectory } from "./directories.ts";
+import { immediateFileSystem } from "./immediate-file-system.ts";
+
+export type MemberOptions = Pick<ExtensionSettings, "from" | "setup" | "limits"> & {
+  readonly node?: Partial<Omit<StartNodeOptions<State>, "snapshots">> & {
+    snapshots?: SnapshotTuning;
+  };
+  readonly timeoutMs?: number;
+};
+
+export const members = ["a", "b", "c"];
+
+export class VirtualCluster {
+  readonly clock = new VirtualClock();
+  readonly network = memoryNetwork();
+  /** The members whose start has resolved, and that were not stopped. */
+  readonly running = new Map<string, Database>();
+  /** The events `failed` and `nodeWarning` of all members. */
+  readonly problems: (NodeEvent & { readonly member: string })[] = [];
+  isLost = (_message: Message): boolean => false;
+  readonly #options: MemberOptions;
+  readonly #places = new Map<string, { readonly disk: MemoryDisk; readonly directory: string }>();
+  readonly #root = temporaryDirectory();
+  readonly #closers: (() => Promise<void>)[] = [];
+  #directories = 0;
+  #seed = 1;
+
+  /** The options apply to every member. All members are closed when the test ends. */
+  constructor(options: MemberOptions = {}) {
+    this.#options = options;
+    onTestFinished(async () => {
+      await Promise.all(this.#closers.map((close) => close()));
+    });
+  }
+
+  /** Starts all members, and runs the steps of `migrate`. */
+  static async start(steps: readonly string[] = [], options: MemberOptions = {}) {
+    const cluster = new VirtualCluster(options);
+    await cluster.settle(Promise.all(members.map((id) => cluster.start(id))));
+    await cluster.settle(cluster.leader.migrate(steps));
+    return cluster;
+  }
+
+  /** Resolves when the member has caught up. Time must pass for that: see `settle`. */
+  async start(id: string, own: MemberOptions = {}): Promise<Database> {
+    const { node, ...options } = { ...this.#options, ...own };
+    const { disk, directory } = this.#placeOf(id);
+    const { clock } = this;
+    const random = () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647;
+    const wrapped = memorySnapshotStore(disk);
+    const store = databaseStore({ directory, store: wrapped, fileSystem: immediateFileSystem });
+    const database = await startDatabase({
+      ...options,
+      directory,
+      clock,
+      random,
+      onStarted: (started) => this.#closers.push(() => started.close()),
+      startNode: (extension) =>
+        startNode({
+          cluster: "shop",
+          id,
+          members: Object.fromEntries(members.map((member) => [member, member])),
+          state: {},
+          storage: memoryLogStorage(disk),
+          transport: this.#transport(id),
+          onEvent: (event) => {
+            const isProblem = event.type === "failed" || event.type === "nodeWarning";
+            if (isProblem) this.problems.push({ ...event, member: id });
+          },
+          // Time stands still while a test awaits `close()`, which stands for a crash there.
+          closeTimeoutMs: 0,
+          clock,
+          wallClock: () => 1_700_000_000_000 + clock.now(),
+          random,
+          ...node,
+          snapshots: { ...node?.snapshots, store },
+          host: { extension },
+        }),
+    });
+    this.running.set(id, database);
+    return database;
+  }
+
+  /** Stops a member without a hand-over. */
+  async crash(id: string): Promise<void> {
+    const database = this.member(id);
+    this.running.delete(id);
+    await this.settle(database.close());
+  }
+
+  /** Replaces the disk of a member that does not run by an empty one. */
+  loseDisk(id: string): void {
+    this.#places.delete(id);
+  }
+
+  /** Cuts all links from and to a member, until `network.heal()`. */
+  isolate(id: string): void {
+    for (const other of members) {
+      this.network.cut({ from: id, to: other });
+      this.network.cut({ from: other, to: id });
+    }
+  }
+
+  /** Lets time pass until the promise is settled. */
+  settle<Value>(promise: Promise<Value>): Promise<Value> {
+    return this.clock.settle(promise);
+  }
+
+  member(id: string): Database {
+    const database = this.running.get(id);
+    if (database === undefined) throw new Error(`${id} does not run`);
+    return database;
+  }
+
+  /** The leader of the latest term. */
+  get leader(): Database {
+    const statuses = [...this.running.values()].map(({ node }) => node.raft.currentStatus());
+    const leaders = statuses.filter(({ role }) => role === "leader");
+    return this.member(leaders.toSorted((a, b) => b.term - a.term)[0]?.id ?? "the leader");
+  }
+
+  get follower(): Database {
+    const { leader } = this;
+    return [...this.running.values()].find((database) => database !== leader) ?? leader;
+  }
+
+  /** Makes a checkpoint on each running member, and returns the bytes of their database files. */
+  async files(): Promise<Buffer[]> {
+    const files: Buffer[] = [];
+    for (const { node, driver, extension } of this.running.values()) {
+      await this.settle(driver.catchUp());
+      await this.settle(node.takeSnapshot());
+      const { directory, engine } = extension;
+      files.push(readFileSync(databasePath({ directory, generation: engine.generation })));
+    }
+    return files;
+  }
+
+  #placeOf(id: string): { readonly disk: MemoryDisk; readonly directory: string } {
+    this.#directories += 1;
+    const fresh = { disk: memoryDisk(), directory: join(this.#root, `${id}-${this.#directories}`) };
+    const place = this.#places.get(id) ?? fresh;
+    this.#places.set(id, place);
+    return place;
+  }
+
+  #transport(id: string): Transport {
+    const transport = this.network.transport(id);
+    return {
+      maxMessageBytes: transport.maxMessageBytes,
+      start: (receiver) => transport.start(receiver),
+      setPeers: (peers) => transport.setPeers(peers),
+      send: (message) => {
+        if (!this.isLost(message)) transport.send(message);
+      },
+      close: () => transport.close(),
+    };
+  }
+}
