@@ -40,6 +40,19 @@ export const exactGarbageCollection: ViteUserConfig["test"] = {
 };
 
 /**
+ * Overrides that let all files but the `isolated` ones share their processes. Loading the sources
+ * again takes longer than the tests of most files. `overrides` apply to both kinds of file.
+ */
+export function sharedProcessesExcept(
+  isolated: string[],
+  overrides: ViteUserConfig["test"] = {},
+): ViteUserConfig["test"] {
+  const shared = packageTests({ ...overrides, name: "shared", exclude: isolated, isolate: false });
+  const alone = packageTests({ ...overrides, name: "isolated", include: isolated });
+  return { projects: [shared, alone].map((project) => ({ ...project, extends: false })) };
+}
+
+/**
  * Returns the configuration for tests that only compute. They have no time limit, so a slow machine
  * cannot fail them. `overrides` go into vitest's `test` section.
  */
