@@ -9,6 +9,7 @@ catalog:
   "@biomejs/biome": 2.6.8
   "@changesets/cli": 3.0.3
   "@hono/node-server": 2.1.8
+  "@libsql/client": 0.18.0
   "@nats-io/transport-node": ^3.4.0
   "@nestjs/common": 12.7.2
   "@nestjs/core": 12.7.0
@@ -24,10 +25,12 @@ catalog:
   commander: ^15.1.0
   cron: 4.4.0
   croner: 11.2.0
+  drizzle-orm: 0.45.4
   fast-check: ^4.10.2
   hono: ^4.13.19
   ioredis: 6.2.0
   knip: 6.56.0
+  kysely: 0.29.10
   leven: ^4.1.0
   msgpackr: ^2.1.3
   node-cron: 4.6.0

@@ -47,6 +47,11 @@ export function inBatch(error: QuorateError, statementIndex: number): QuorateErr
   return new QuorateError({ code, message, hint, details, cause });
 }
 
+/** Returns `SQLITE_CONSTRAINT` for `SQLITE_CONSTRAINT_UNIQUE`. Other codes stay as they are. */
+export function primaryCodeOf(code: string): string {
+  return /^SQLITE_[A-Z]+/.exec(code)?.[0] ?? code;
+}
+
 function nameOf(errcode: number): string {
   const primary = primaryNames[(errcode & 0xff) - 1] ?? "ERROR";
   const constraint = primary === "CONSTRAINT" ? constraintNames[(errcode >> 8) - 1] : undefined;

@@ -1,0 +1,45 @@
+// The interface of `@libsql/client` for a database in this process. Drizzle, Kysely and other tools
+// accept it in place of that client.
+
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { State } from "@quorate/state";
+import type { Database } from "../database.ts";
+import { LibsqlClient } from "./client.ts";
+import type { Client, IntMode } from "./types.ts";
+
+export type { LibsqlError } from "./errors.ts";
+export type {
+  Client,
+  InArgs,
+  InStatement,
+  IntMode,
+  InValue,
+  ResultSet,
+  Row,
+  Transaction,
+  TransactionMode,
+  Value,
+} from "./types.ts";
+
+export type LibsqlOptions = {
+  /** The type of an INTEGER in a row. Default: `number`. */
+  readonly intMode?: IntMode | undefined;
+};
+
+const databaseShape = shape.port("the result of openDatabase", "migrate", "backup");
+const optionsShape = shape.exactObject<LibsqlOptions>({
+  intMode: shape.optional(shape.oneOf("number", "bigint", "string")),
+});
+
+/**
+ * Returns a client with the interface of `@libsql/client`. It works on every member, with the
+ * guarantees of the database. Closing it does not close the database.
+ *
+ * @example
+ * const orm = drizzle({ client: libsql(db) });
+ */
+export function libsql<S extends State>(db: Database<S>, options: LibsqlOptions = {}): Client {
+  checkArgument(databaseShape, "db", db);
+  checkArgument(optionsShape, "options", options);
+  return new LibsqlClient(db.driver, options.intMode ?? "number");
+}

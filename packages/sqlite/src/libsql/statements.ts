@@ -1,0 +1,62 @@
+// Checks the statements of the libsql client, and converts their values to those of SQLite.
+
+import { isArrayBuffer, isDate, isUint8Array } from "node:util/types";
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { Statement, Value } from "../sql/statement.ts";
+import type { InArgs, InStatement } from "./types.ts";
+
+type Listed = InStatement | readonly [string, InArgs?];
+
+const inStatement = shape.is(
+  "a string, or an object with the string sql",
+  (value) => typeof value === "string" || typeof Object(value).sql === "string",
+);
+const inArgs = shape.is("an array or a plain object", (value) => {
+  return Array.isArray(value) || Object.prototype.toString.call(value) === "[object Object]";
+});
+const inValue = shape.is(
+  "null, a boolean, a finite number, a 64-bit bigint, a string, bytes or a valid Date",
+  (value) => toValue(value) !== undefined,
+);
+const list = shape.is("an array", Array.isArray);
+
+/** Returns a statement with copies of its values. Throws `QUORATE_ARGUMENT_INVALID`. */
+export function statementOf(statement: InStatement, separateArgs?: InArgs): Statement {
+  checkArgument(inStatement, "statement", statement);
+  const sql = typeof statement === "string" ? statement : statement.sql;
+  const args = (typeof statement === "string" ? separateArgs : statement.args) ?? [];
+  checkArgument(inArgs, "args", args);
+  if (Array.isArray(args)) return { sql, args: Array.from(args, (arg, at) => checked(arg, at)) };
+  const named = Object.entries(args).map(([name, arg]) => [name, checked(arg, name)]);
+  return { sql, args: Object.fromEntries(named) };
+}
+
+export function statementsOf(statements: readonly Listed[]): Statement[] {
+  checkArgument(list, "statements", statements);
+  return Array.from(statements, (listed) => {
+    return isTuple(listed) ? statementOf(listed[0], listed[1]) : statementOf(listed);
+  });
+}
+
+function checked(arg: unknown, key: number | string): Value {
+  const value = toValue(arg);
+  if (value === undefined) checkArgument(inValue, `args[${JSON.stringify(key)}]`, arg);
+  return value ?? null;
+}
+
+/** Returns undefined for a value that SQLite cannot store. */
+function toValue(arg: unknown): Value | undefined {
+  if (typeof arg === "string") return arg.toWellFormed();
+  // Unlike `db.sql`, libsql binds a whole number as a REAL. Programs rely on that in `n / ?`.
+  if (typeof arg === "number") return Number.isFinite(arg) ? arg : undefined;
+  if (typeof arg === "bigint") return BigInt.asIntN(64, arg) === arg ? arg : undefined;
+  if (typeof arg === "boolean") return BigInt(arg);
+  if (isDate(arg)) return toValue(arg.getTime());
+  if (isUint8Array(arg)) return new Uint8Array(arg);
+  if (isArrayBuffer(arg)) return new Uint8Array(arg.slice(0));
+  return arg === null ? null : undefined;
+}
+
+function isTuple(listed: Listed): listed is readonly [string, InArgs?] {
+  return Array.isArray(listed);
+}

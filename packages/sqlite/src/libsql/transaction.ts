@@ -1,0 +1,58 @@
+// A transaction of the libsql client: a session that ends with its transaction.
+
+import { checkArgument, shape } from "@quorate/contracts/internal";
+import type { Session } from "../sessions/session.ts";
+import { rethrow, rethrowOfBatch, transactionClosed } from "./errors.ts";
+import { LibsqlResultSet } from "./result-set.ts";
+import { statementOf, statementsOf } from "./statements.ts";
+import type { InArgs, InStatement, IntMode, ResultSet, Transaction } from "./types.ts";
+
+export class LibsqlTransaction implements Transaction {
+  readonly #session: Session;
+  readonly #intMode: IntMode;
+
+  constructor(session: Session, intMode: IntMode) {
+    this.#session = session;
+    this.#intMode = intMode;
+  }
+
+  get closed(): boolean {
+    return !this.#session.isInTransaction;
+  }
+
+  async execute(statement: InStatement, args?: InArgs): Promise<ResultSet> {
+    this.#checkOpen();
+    const result = await this.#session.execute(statementOf(statement, args)).catch(rethrow);
+    return new LibsqlResultSet(result, this.#intMode);
+  }
+
+  async batch(statements: Parameters<Transaction["batch"]>[0]): Promise<ResultSet[]> {
+    this.#checkOpen();
+    const results = await this.#session.run(statementsOf(statements)).catch(rethrowOfBatch);
+    return results.map((result) => new LibsqlResultSet(result, this.#intMode));
+  }
+
+  async executeMultiple(sql: string): Promise<void> {
+    this.#checkOpen();
+    checkArgument(shape.string, "sql", sql);
+    await this.#session.executeScript(sql).catch(rethrow);
+  }
+
+  async commit(): Promise<void> {
+    this.#checkOpen();
+    await this.#session.end("commit").catch(rethrow);
+  }
+
+  /** Tools roll back after a failed commit. An error here would hide the outcome of that commit. */
+  async rollback(): Promise<void> {
+    if (!this.closed) await this.#session.end("rollback").catch(rethrow);
+  }
+
+  close(): void {
+    this.#session.close();
+  }
+
+  #checkOpen(): void {
+    if (this.closed) throw transactionClosed();
+  }
+}
