@@ -6,6 +6,7 @@ import { describe, expect, test } from "vitest";
 import { directedMutants } from "./mutants/call-mutants.ts";
 import { failingTests } from "./mutants/directed.ts";
 import { hunt } from "./mutants/hunt.ts";
+import { huntKnownSeedFirst } from "./mutants/known-seeds.ts";
 import { mutants } from "./mutants/mutants.ts";
 import { mutate, mutatedSources } from "./mutants/mutate.ts";
 
@@ -15,7 +16,7 @@ describe("mistakes are found", () => {
   test.each(mutants.filter(({ isFast }) => isWhole || isFast))(
     "a server that $name is found",
     async (mutant) => {
-      const finding = await hunt(mutant, { seeds: isWhole ? 2_000 : 400 });
+      const finding = await huntKnownSeedFirst(mutant, isWhole ? 2_000 : 400);
       expect(finding).toMatchObject({ found: true });
       expect(finding).not.toMatchObject({ property: "unexpected stop" });
     },

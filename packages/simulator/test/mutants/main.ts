@@ -1,9 +1,10 @@
 // The program behind `pnpm mutants`. It hunts every mutant and prints a table. The exit code is 1
-// if a mutant survives.
+// if a mutant survives. It writes the seed that detects each mutant to `known-seeds.json`.
 //
 // Arguments: the number of seeds for each mutant (default 2000), and a part of a name to select
 // mutants.
 import { hunt } from "./hunt.ts";
+import { rememberSeed } from "./known-seeds.ts";
 import { mutants } from "./mutants.ts";
 
 const [seeds = "2000", part = ""] = process.argv.slice(2);
@@ -18,6 +19,7 @@ for (const mutant of chosen) {
   // A mutant that only stops the node does not test the checkers. It must be rewritten.
   const isBroken = finding.found && finding.property === "unexpected stop";
   if (!finding.found || isBroken) survivors += 1;
+  else rememberSeed(mutant, finding.seed);
   if (finding.found) row(mutant.name, finding.property, String(finding.seeds));
   else row(mutant.name, "**nothing**", `> ${finding.seeds}`);
 }
