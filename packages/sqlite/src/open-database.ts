@@ -44,7 +44,7 @@ export async function openDatabase<S extends State = Record<never, never>>(
     storage: inWorker("storesWithDatabase", { directory, stores, store }),
     snapshots: tuning,
   };
-  checkPlatform(directory, setup);
+  await checkPlatform(directory, setup);
   return startDatabase({
     directory,
     from: from === undefined ? undefined : resolve(from),

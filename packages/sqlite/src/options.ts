@@ -1,8 +1,16 @@
 // The options of `openDatabase`, and the check of those that `start` does not have.
 
 import type { DatabaseSync } from "node:sqlite";
+import { QuorateError } from "@quorate/contracts";
 import { check, shape } from "@quorate/contracts/internal";
-import type { AdapterModule, SnapshotTuning, StateNode, WorkerOptions } from "@quorate/node";
+import type {
+  AdapterModule,
+  SnapshotTuning,
+  StartNodeOptions,
+  StateNode,
+  WorkerOptions,
+} from "@quorate/node";
+import { optionNames } from "@quorate/node/internal";
 import type { State } from "@quorate/state";
 import type { StartOptions } from "quorate";
 import type { PageLimits } from "./replication/replicated-pages.ts";
@@ -17,7 +25,8 @@ type OwnOptions<S extends State> = {
   readonly from?: string | undefined;
   /**
    * Registers functions and extensions, and sets pragmas such as `cache_size`. It is called for
-   * every new connection of every member. It must not write, and must not keep the connection.
+   * every new connection of every member. It must be synchronous, must not write, and must not
+   * keep the connection.
    */
   readonly setup?: ((connection: DatabaseSync) => void) | undefined;
   /** The time after which a call is rejected, in milliseconds. Default 30 000. */
@@ -54,7 +63,7 @@ export type DatabaseOptions<S extends State = State> = OwnOptions<S> &
 const { callback, duration, is, object, optional, text } = shape;
 
 const adapter = optional(object({ module: is("a URL", (value) => value !== undefined) }));
-const ownOptions = object({
+const ownShapes = {
   data: optional(text),
   from: optional(text),
   setup: optional(callback),
@@ -68,9 +77,41 @@ const ownOptions = object({
   storage: adapter,
   snapshots: optional(object({ store: adapter })),
   ephemeral: is("absent or false, because a database needs a disk", (value) => !value),
-});
+};
+
+type NameOfStart = Exclude<
+  keyof DatabaseOptions,
+  keyof typeof ownShapes | keyof StartNodeOptions<State> | "pageLimits"
+>;
+/** The options that `start` adds to those of `startNode`. The type keeps this list complete. */
+const addedByStart: Readonly<Record<NameOfStart, true>> = { secret: true, codec: true };
+/** The options of `startNode` that `openDatabase` sets itself. */
+const reserved = new Set(["clock", "random", "host"]);
 
 /** Throws `QUORATE_OPTIONS_INVALID`. `start` checks all other options. */
 export function checkOptions(options: unknown): void {
-  check(ownOptions, { name: "", value: options, hint: "correct this option of openDatabase" });
+  const hint = "correct this option of openDatabase";
+  check(object(ownShapes), { name: "", value: options, hint });
+  const { names, groups } = optionNames();
+  const all = [...Object.keys({ ...ownShapes, ...addedByStart }), ...names];
+  const { pageLimits: _internal, ...given }: Record<string, unknown> = Object(options);
+  checkNames(
+    given,
+    all.filter((name) => !reserved.has(name)),
+    "",
+  );
+  for (const [group, known] of Object.entries(groups)) checkNames(given[group], known, `${group}.`);
+}
+
+/** `start` would reject these names too, but with its own name and its own list. */
+function checkNames(group: unknown, known: readonly string[], prefix: string): void {
+  if (typeof group !== "object" || group === null) return;
+  const unknown = Object.keys(group).find((name) => !known.includes(name));
+  if (unknown === undefined) return;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `openDatabase has no option ${prefix}${unknown}`,
+    hint: `use one of ${[...new Set(known)].toSorted().join(", ")}`,
+    details: { option: prefix + unknown },
+  });
 }

@@ -3,7 +3,6 @@
 // A statement runs on one of several connections, on one of several members. So it must not change
 // the state of its connection, and must not touch files other than the database.
 
-import { constants } from "node:sqlite";
 import type { QuorateError } from "@quorate/contracts";
 import { refused } from "./errors.ts";
 
@@ -35,7 +34,16 @@ const reservedPragmas = wordsOf(
 );
 const functionsOnWrite = wordsOf("changes last_insert_rowid total_changes");
 
-const { SQLITE_OK, SQLITE_DENY, SQLITE_IGNORE } = constants;
+/** The constants of sqlite3.h. They are repeated here, because `node:sqlite` is loaded lazily. */
+const SQLITE_OK = 0;
+const SQLITE_DENY = 1;
+const SQLITE_IGNORE = 2;
+const SQLITE_PRAGMA = 19;
+const SQLITE_TRANSACTION = 22;
+const SQLITE_ATTACH = 24;
+const SQLITE_DETACH = 25;
+const SQLITE_FUNCTION = 31;
+const SQLITE_SAVEPOINT = 32;
 
 type Action = {
   readonly code: number;
@@ -55,7 +63,7 @@ export class Authorizer {
     const traits = this.#traits;
     if (traits !== undefined) return this.#decide({ code, first, second, database }, traits);
     // `VACUUM` attaches a temporary database without a name. `VACUUM INTO` would write any file.
-    return code === constants.SQLITE_ATTACH && first !== "" ? SQLITE_DENY : SQLITE_OK;
+    return code === SQLITE_ATTACH && first !== "" ? SQLITE_DENY : SQLITE_OK;
   };
 
   /** Returns the result of `compile`, and the traits of the statement that it has compiled. */
@@ -83,22 +91,22 @@ export class Authorizer {
 
   #decide({ code, first, second, database }: Action, traits: Traits): number {
     switch (code) {
-      case constants.SQLITE_ATTACH:
-      case constants.SQLITE_DETACH:
+      case SQLITE_ATTACH:
+      case SQLITE_DETACH:
         traits.refusal = refused(
           "ATTACH and DETACH are not supported, because only one file is replicated",
           "keep all tables in one database",
         );
         return SQLITE_DENY;
-      case constants.SQLITE_PRAGMA:
+      case SQLITE_PRAGMA:
         return this.#decidePragma(first?.toLowerCase() ?? "", second?.toLowerCase(), traits);
-      case constants.SQLITE_TRANSACTION:
+      case SQLITE_TRANSACTION:
         traits.controlsTransaction = true;
         return SQLITE_IGNORE;
-      case constants.SQLITE_SAVEPOINT:
+      case SQLITE_SAVEPOINT:
         traits.usesSavepoint = true;
         return SQLITE_OK;
-      case constants.SQLITE_FUNCTION:
+      case SQLITE_FUNCTION:
         if (second !== null && functionsOnWrite.has(second)) traits.reportsOnWrite = second;
         return SQLITE_OK;
       default:

@@ -1,9 +1,10 @@
 // One connection to the database. It compiles, caches and runs the user's statements.
 
 import type { DatabaseSync, SQLInputValue, StatementSync } from "node:sqlite";
+import { isPromise } from "node:util/types";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 import { Authorizer, type Traits } from "./authorizer.ts";
-import { inBatch, refused, sqlErrorOf } from "./errors.ts";
+import { inBatch, refused, setupFailed, sqlErrorOf } from "./errors.ts";
 import { checkPlace, type Place } from "./places.ts";
 import {
   isBlank,
@@ -56,7 +57,7 @@ export class Connection {
       if (setup !== undefined) this.#runSetup(setup);
       if (!readOnly) database.exec("pragma query_only = off");
     } catch (error) {
-      database.close();
+      if (database.isOpen) database.close();
       throw error;
     }
   }
@@ -91,7 +92,12 @@ export class Connection {
   }
 
   #runSetup(setup: Setup): void {
-    this.#authorizer.duringSetup(() => setup(this.#database));
+    try {
+      this.#authorizer.duringSetup(() => callSetup(setup, this.#database));
+      if (this.isInTransaction) throw new Error("it has left a savepoint open");
+    } catch (cause) {
+      throw setupFailed(cause);
+    }
     this.#database.setAuthorizer(this.#authorizer.callback);
     // Otherwise the function `load_extension` would let any statement run native code.
     this.#database.enableLoadExtension(false);
@@ -172,6 +178,14 @@ export class Connection {
     // `with` may begin a query, after which SQLite still reports the previous write.
     return { ...noResult, ...columns, rows, ...(after !== before && changesOf(keyword, counts)) };
   }
+}
+
+function callSetup(setup: Setup, database: DatabaseSync): void {
+  const returned: unknown = setup(database);
+  if (!isPromise(returned)) return;
+  // Its rest fails on the closed connection, and that rejection would end the process.
+  returned.catch(() => {});
+  throw new Error("it has returned a promise, but statements cannot wait for it");
 }
 
 const COUNTS = "select total_changes(), changes(), last_insert_rowid()";

@@ -30,6 +30,17 @@ export function transactionLost(reason: string, cause?: unknown): QuorateError {
   return new QuorateError({ code: "QUORATE_TRANSACTION_LOST", message, cause });
 }
 
+/** Returns the error for a `setup` that has thrown `cause`. */
+export function setupFailed(cause: unknown): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `the option setup has failed: ${messageOf(cause)}`,
+    hint: "setup must be synchronous, must work on an empty database, and must not write",
+    details: { option: "setup" },
+    cause,
+  });
+}
+
 /** Returns a coded error for anything that `node:sqlite` or a function of the user has thrown. */
 export function sqlErrorOf(cause: unknown): QuorateError {
   if (cause instanceof QuorateError || isQuorateError(cause)) return cause;

@@ -2,12 +2,12 @@
 
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { backup, DatabaseSync } from "node:sqlite";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/node";
 import type { Driver } from "../calls/driver.ts";
 import { encodePayload } from "../engine/requests.ts";
 import { PAGE_BYTES, setJournalMode } from "../pages/page.ts";
+import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "../wal/open-file.ts";
 import type { ExtensionSettings } from "./extension.ts";
 
@@ -35,6 +35,7 @@ export async function importFile(from: string, parts: Parts, options: CallOption
 
 /** The file may have a WAL or another size of pages, so SQLite makes a plain copy first. */
 async function copyDatabase({ from, to }: { from: string; to: string }, { setup }: Parts) {
+  const { backup, DatabaseSync } = nodeSqlite();
   try {
     using source = new DatabaseSync(from, { readOnly: true, allowExtension: true });
     const { page_size: pageBytes } = source.prepare("pragma page_size").get() ?? {};

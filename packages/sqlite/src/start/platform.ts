@@ -1,5 +1,152 @@
 // Refuses a version of Node or SQLite, or a file system, on which a database cannot be replicated.
+// These checks run before the node opens any of its files.
 
+import { mkdtempSync, rmSync, statfsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { asStorageFailure } from "@quorate/contracts/adapter-kit";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import type { Setup } from "../sql/connection.ts";
+import { nodeSqlite } from "../sql/node-sqlite.ts";
+import { rehearse } from "./rehearsal.ts";
 
-export function checkPlatform(_directory: string, _setup: Setup | undefined): void {}
+/** The facts about this process on which replication depends. */
+export type Runtime = {
+  readonly platform: string;
+  readonly nodeVersion: string;
+  /** Undefined if `node:sqlite` is missing. */
+  readonly sqlite: { readonly version: string; readonly lacks: readonly string[] } | undefined;
+};
+
+const MIN_NODE = "24";
+/** Earlier versions have a race in their WAL that can damage a database. */
+const MIN_SQLITE = "3.51.3";
+const UPDATE_NODE = "use the latest release of Node 24, or a later Node";
+const USE_LOCAL_DISK = "set data to a directory on a local disk, such as ext4, XFS, ZFS or APFS";
+
+/** By the type that `statfs` returns on Linux. SQLite's WAL mode needs shared memory. */
+const networkFileSystems = new Map([
+  [0x6969, "NFS"],
+  [0x517b, "SMB"],
+  [0xff534d42, "SMB"],
+  [0xfe534d42, "SMB"],
+  [0x01021997, "9p"],
+  [0x00c36400, "CephFS"],
+  [0x5346414f, "AFS"],
+  [0x6b414653, "AFS"],
+  [0x0bd00bd0, "Lustre"],
+  [0x786f4256, "vboxsf"],
+]);
+
+/** The results of `link` on a file system without hard links. */
+const noHardLinks = new Set(["EPERM", "ENOTSUP", "ENOSYS", "EMLINK", "EXDEV"]);
+/** The errors of SQLite that describe the state of a disk, and not its kind. */
+const diskErrors = new Set(["SQLITE_FULL", "SQLITE_IOERR", "SQLITE_CANTOPEN"]);
+
+/**
+ * Creates `directory`, and rehearses replication and the user's `setup` in it. Rejects with
+ * `QUORATE_RUNTIME_UNSUPPORTED`, with the error of `setup`, or with `QUORATE_STORAGE_FAILED`.
+ */
+export async function checkPlatform(directory: string, setup: Setup | undefined): Promise<void> {
+  checkRuntime(thisRuntime());
+  try {
+    await nodeFileSystem.makeDirectory(directory);
+    checkIsLocal(directory);
+    // Another process may run in this directory, which is not locked yet.
+    const scratch = mkdtempSync(join(directory, "scratch-check-"));
+    try {
+      checkFileSystem(scratch, setup);
+    } finally {
+      rmSync(scratch, { recursive: true, force: true });
+    }
+  } catch (error) {
+    throw asStorageFailure(error, { action: "open", path: dirname(directory) });
+  }
+}
+
+/** Throws `QUORATE_RUNTIME_UNSUPPORTED`. */
+export function checkRuntime({ platform, nodeVersion, sqlite }: Runtime): void {
+  if (isOlder(nodeVersion, { than: MIN_NODE })) {
+    throw unsupported(`it needs Node ${MIN_NODE}, and this is Node ${nodeVersion}`, UPDATE_NODE);
+  }
+  if (sqlite === undefined) {
+    const hint = "use an official build of Node, without the flag --no-experimental-sqlite";
+    throw unsupported("this runtime has no module node:sqlite", hint);
+  }
+  if (sqlite.lacks.length > 0) {
+    const reason = `node:sqlite of Node ${nodeVersion} lacks ${sqlite.lacks.join(", ")}`;
+    throw unsupported(reason, UPDATE_NODE);
+  }
+  if (isOlder(sqlite.version, { than: MIN_SQLITE })) {
+    const reason = `it needs SQLite ${MIN_SQLITE}, and Node ${nodeVersion} has ${sqlite.version}`;
+    throw unsupported(reason, UPDATE_NODE);
+  }
+  if (platform === "win32") {
+    const hint = "use a Linux container, or WSL 2 with data in its own file system";
+    throw unsupported("Windows cannot remove the name of a file that SQLite has open", hint);
+  }
+}
+
+function thisRuntime(): Runtime {
+  const { platform, versions } = process;
+  const hasSqlite = process.getBuiltinModule?.("node:sqlite") !== undefined;
+  return { platform, nodeVersion: versions.node, sqlite: hasSqlite ? describeSqlite() : undefined };
+}
+
+function describeSqlite(): Runtime["sqlite"] {
+  const sqlite = nodeSqlite();
+  const database = new sqlite.DatabaseSync(":memory:");
+  const statement = database.prepare("select sqlite_version() as version");
+  const lacks = [
+    ...missingIn(sqlite, ["backup"]),
+    ...missingIn(database, ["isTransaction", "setAuthorizer", "enableDefensive"]),
+    ...missingIn(statement, ["columns", "setReturnArrays"]),
+  ];
+  const version = String(statement.get()?.["version"]);
+  database.close();
+  return { version, lacks };
+}
+
+function missingIn(object: object, names: readonly string[]): string[] {
+  return names.filter((name) => !(name in object));
+}
+
+function isOlder(version: string, { than }: { readonly than: string }): boolean {
+  const parts = version.split(".").map((part) => Number.parseInt(part));
+  const differences = than.split(".").map((part, at) => (parts[at] ?? 0) - Number(part));
+  return (differences.find((difference) => difference !== 0) ?? 0) < 0;
+}
+
+function checkIsLocal(directory: string): void {
+  if (process.platform !== "linux") return;
+  // A system with 32 bits reports the larger types as negative numbers.
+  const type = BigInt.asUintN(32, statfsSync(directory, { bigint: true }).type);
+  const name = networkFileSystems.get(Number(type));
+  if (name === undefined) return;
+  throw unsupported(`${directory} is on the network file system ${name}`, USE_LOCAL_DISK);
+}
+
+function checkFileSystem(scratch: string, setup: Setup | undefined): void {
+  try {
+    rehearse(scratch, setup);
+  } catch (cause) {
+    const code = codeOf(cause) ?? "";
+    const { syscall }: { readonly syscall?: string } = Object(cause);
+    const place = `the file system of ${dirname(scratch)}`;
+    if (syscall === "link" && noHardLinks.has(code)) {
+      throw unsupported(`${place} has no hard links`, USE_LOCAL_DISK, cause);
+    }
+    if (syscall !== undefined || diskErrors.has(code) || code === "QUORATE_OPTIONS_INVALID") {
+      throw cause;
+    }
+    const reason =
+      `a test of replication has failed: ${messageOf(cause)}. ` +
+      `Probably ${place} does not keep mapped memory equal to its files`;
+    throw unsupported(reason, USE_LOCAL_DISK, cause);
+  }
+}
+
+function unsupported(reason: string, hint: string, cause?: unknown): QuorateError {
+  const message = `a replicated database cannot run here: ${reason}`;
+  return new QuorateError({ code: "QUORATE_RUNTIME_UNSUPPORTED", message, hint, cause });
+}

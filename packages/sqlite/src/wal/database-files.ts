@@ -9,9 +9,10 @@
 
 import { linkSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { DatabaseSync, type DatabaseSyncOptions } from "node:sqlite";
+import type { DatabaseSync, DatabaseSyncOptions } from "node:sqlite";
 import { checksumsPath, databasePath, type FilesName } from "../pages/file-names.ts";
 import { CHECKSUM_BYTES, PAGE_BYTES } from "../pages/page.ts";
+import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "./open-file.ts";
 import { WalIndex } from "./wal-index.ts";
 
@@ -59,7 +60,7 @@ export class DatabaseFiles {
     linkSync(databasePath(this.name), this.#link);
     let connection: DatabaseSync | undefined;
     try {
-      connection = new DatabaseSync(this.#link, options);
+      connection = new (nodeSqlite().DatabaseSync)(this.#link, options);
       // The first read opens the WAL.
       connection.exec("pragma schema_version");
       return connection;

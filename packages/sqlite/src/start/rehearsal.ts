@@ -1,0 +1,69 @@
+// Runs capture, undo and apply once on a scratch database. These steps depend on two file formats of
+// SQLite, and on a file system whose mapped memory shows the writes to a file at once. Where one of
+// those assumptions is false, a member would otherwise serve wrong rows.
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { Reader } from "../engine/reader.ts";
+import { Writer } from "../engine/writer.ts";
+import { checksumsPath, databasePath } from "../pages/file-names.ts";
+import { CHECKSUM_BYTES, checksumOf, emptyDatabase } from "../pages/page.ts";
+import { decodePart } from "../replication/effects.ts";
+import { ReplicatedPages } from "../replication/replicated-pages.ts";
+import { emptySummary } from "../replication/summary.ts";
+import { Connection, type Setup } from "../sql/connection.ts";
+import { DatabaseFiles } from "../wal/database-files.ts";
+
+const limits = { checkpointFrames: Infinity, largeFrames: Infinity, partPages: Infinity };
+
+/** Throws if a step has the wrong result, or if `setup` fails. `directory` must be empty. */
+export function rehearse(directory: string, setup: Setup | undefined): void {
+  const name = { directory, generation: 0 };
+  const checksum = Buffer.alloc(CHECKSUM_BYTES);
+  checksum.writeUInt32LE(checksumOf(emptyDatabase()));
+  writeFileSync(databasePath(name), emptyDatabase());
+  writeFileSync(checksumsPath(name), checksum);
+  const files = new DatabaseFiles(name);
+  try {
+    replicate(new ReplicatedPages({ files, limits, onDamage }, emptySummary()));
+    if (setup !== undefined) new Connection(files, "writer", setup).close();
+  } finally {
+    files.close();
+  }
+  if (!readFileSync(databasePath(name)).equals(emptyDatabase())) {
+    throw new Error("SQLite has made a checkpoint of its own");
+  }
+}
+
+function replicate(pages: ReplicatedPages): void {
+  const writer = new Writer(pages, undefined);
+  const reader = new Reader(pages.versions, undefined);
+  const write = (sql: string): Uint8Array => {
+    writer.write({ place: "alone", statements: [{ sql }] }, () => new Uint8Array(0));
+    return pages.seal() ?? new Uint8Array(0);
+  };
+  const expectText = (expected: string, step: string): void => {
+    const text = reader.read([{ sql: "select text from steps" }])[0]?.rows[0]?.[0];
+    if (text !== expected) throw new Error(`after ${step}, a read has returned ${String(text)}`);
+  };
+  try {
+    write("create table steps as select 'a' as text");
+    pages.confirm();
+    const effects = write("update steps set text = text || 'b'");
+    write("update steps set text = text || 'x'");
+    expectText("a", "the capture of a write");
+    writer.close();
+    pages.undo();
+    pages.apply(decodePart(effects)).next();
+    expectText("ab", "an undo and an apply");
+    write("update steps set text = text || 'c'");
+    pages.confirm();
+    expectText("abc", "a write on top of an applied write");
+  } finally {
+    writer.close();
+    reader.close();
+  }
+}
+
+function onDamage(pageNumber: number): never {
+  throw new Error(`page ${pageNumber} does not match its checksum`);
+}

@@ -1,0 +1,169 @@
+// The checks with which `openDatabase` begins: its options, the runtime, the file system, `setup`.
+
+import { execFile } from "node:child_process";
+import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { join } from "node:path";
+import type { DatabaseSync } from "node:sqlite";
+import { promisify } from "node:util";
+import { start } from "quorate";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { openDatabase } from "../src/index.ts";
+import { checkPlatform, checkRuntime, type Runtime } from "../src/start/platform.ts";
+import { temporaryDirectory } from "./support/directories.ts";
+
+const unsupported = (reason: string) =>
+  expect.objectContaining({
+    code: "QUORATE_RUNTIME_UNSUPPORTED",
+    message: expect.stringContaining(reason),
+  });
+
+describe("the runtime", () => {
+  const sqlite = { version: "3.51.3", lacks: [] };
+  const oldest: Runtime = { platform: "linux", nodeVersion: "24.15.0", sqlite };
+
+  it.each<Partial<Runtime>>([
+    {},
+    { platform: "darwin", nodeVersion: "100.0.0-pre" },
+    { sqlite: { ...sqlite, version: "3.100.0" } },
+  ])("is accepted with %j", (facts) => {
+    expect(() => checkRuntime({ ...oldest, ...facts })).not.toThrow();
+  });
+
+  it.each<[string, Partial<Runtime>]>([
+    ["this is Node 22.24.0", { nodeVersion: "22.24.0" }],
+    ["lacks setAuthorizer", { sqlite: { ...sqlite, lacks: ["setAuthorizer"] } }],
+    ["has 3.51.2", { sqlite: { ...sqlite, version: "3.51.2" } }],
+    ["has 3.9.9", { sqlite: { ...sqlite, version: "3.9.9" } }],
+    ["Windows", { platform: "win32" }],
+  ])("is refused with the reason: %s", (reason, facts) => {
+    expect(() => checkRuntime({ ...oldest, ...facts })).toThrow(unsupported(reason));
+  });
+
+  it("without node:sqlite can import the package, and is refused before a file is made", async () => {
+    const cwd = temporaryDirectory();
+    const program = `
+      const { openDatabase } = await import("${new URL("../src/index.ts", import.meta.url).href}");
+      await openDatabase().catch((error) => console.log(error.code, error.message));`;
+    const flags = ["--no-experimental-sqlite", "--conditions=quorate-source"];
+
+    const { stdout } = await promisify(execFile)(process.execPath, [...flags, "-e", program], {
+      cwd,
+    });
+
+    expect(stdout).toMatch(/^QUORATE_RUNTIME_UNSUPPORTED .* no module node:sqlite/);
+    expect(fs.readdirSync(cwd)).toEqual([]);
+  });
+});
+
+describe("the file system", () => {
+  it("keeps no file of the check, and the files of a running member are not touched", async () => {
+    const directory = temporaryDirectory();
+    fs.writeFileSync(join(directory, "open-wal"), "frames");
+
+    await checkPlatform(directory, undefined);
+
+    expect(fs.readdirSync(directory)).toEqual(["open-wal"]);
+    expect(fs.readFileSync(join(directory, "open-wal"), "utf8")).toBe("frames");
+  });
+
+  it.runIf(process.platform === "linux").each([
+    ["NFS", 0x6969n],
+    ["SMB", BigInt.asIntN(32, 0xff534d42n)],
+    ["9p", 0x01021997n],
+  ])("is refused if it is %s", async (name, type) => {
+    replace("statfsSync", () => ({ type }));
+
+    const opened = openDatabase({ data: temporaryDirectory() });
+
+    await expect(opened).rejects.toEqual(unsupported(`network file system ${name}`));
+  });
+
+  it("is refused if it has no hard links", async () => {
+    const data = temporaryDirectory();
+    replace("linkSync", () => {
+      throw Object.assign(new Error("not permitted"), { code: "EPERM", syscall: "link" });
+    });
+
+    await expect(openDatabase({ data })).rejects.toEqual(unsupported("has no hard links"));
+
+    expect(fs.readdirSync(data, { recursive: true })).toEqual(["sqlite"]);
+  });
+
+  it("is refused if mapped memory does not show the writes to a file", async () => {
+    const { writeSync } = fs;
+    const WAL_INDEX_HEADER_BYTES = 96;
+    replace("writeSync", (...args: [number, Uint8Array, number, number, number]) =>
+      args[3] === WAL_INDEX_HEADER_BYTES ? args[3] : writeSync(...args),
+    );
+
+    const opened = openDatabase({ data: temporaryDirectory() });
+
+    await expect(opened).rejects.toEqual(unsupported("mapped memory"));
+  });
+
+  it("reports a directory that cannot be created like start", async () => {
+    const parent = temporaryDirectory();
+    fs.writeFileSync(join(parent, "file"), "");
+    const data = join(parent, "file", "data");
+    const { code, message, hint } = await start({ state: {}, data }).catch((error) => error);
+
+    await expect(openDatabase({ data })).rejects.toMatchObject({ code, message, hint });
+  });
+});
+
+describe("a setup", () => {
+  it.each<[string, (connection: DatabaseSync) => unknown, string]>([
+    ["throws", () => JSON.parse("{"), "JSON"],
+    ["is async", async (connection) => connection.exec(await Promise.resolve("")), "a promise"],
+    ["writes", (connection) => connection.exec("create table t (a)"), "readonly"],
+    ["changes the journal", (connection) => connection.exec("pragma journal_mode=off"), "journal"],
+    ["attaches a file", (connection) => connection.exec("attach ':memory:' as m"), "ATTACH"],
+    ["leaves a savepoint open", (connection) => connection.exec("savepoint s"), "savepoint"],
+    ["closes the connection", (connection) => connection.close(), "not open"],
+  ])("that %s fails the start", async (_title, setup, reason) => {
+    const data = temporaryDirectory();
+
+    await expect(openDatabase({ data, setup })).rejects.toMatchObject({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: expect.stringMatching(`^the option setup has failed: .*${reason}`),
+    });
+
+    expect(fs.readdirSync(data, { recursive: true })).toEqual(["sqlite"]);
+  });
+});
+
+describe("an option", () => {
+  it.each([
+    ["form", { form: "shop.db" }, /data, .*from, .*peers, .*secret, setup/],
+    ["clock", { clock: {} }, /cluster, codec/],
+    ["limits.size", { limits: { size: 1 } }, /maxCommandBytes/],
+  ])("with the unknown name %s is reported with the known names", async (name, options, hint) => {
+    await expect(openDatabase(options as never)).rejects.toMatchObject({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: `openDatabase has no option ${name}`,
+      hint: expect.stringMatching(hint),
+    });
+  });
+
+  it.each([{ worker: false }, { ephemeral: true }, { from: "" }, { setup: 1 }, { storage: {} }])(
+    "with a wrong value is refused: %j",
+    async (options) => {
+      await expect(openDatabase(options as never)).rejects.toMatchObject({
+        code: "QUORATE_OPTIONS_INVALID",
+        hint: "correct this option of openDatabase",
+      });
+    },
+  );
+});
+
+/** Replaces a function of `node:fs` until the test ends. */
+function replace(name: keyof typeof fs, replacement: unknown): void {
+  const assign = (value: unknown): void => {
+    Reflect.set(fs, name, value);
+    syncBuiltinESMExports();
+  };
+  const original = fs[name];
+  assign(replacement);
+  onTestFinished(() => assign(original));
+}
