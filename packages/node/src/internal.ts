@@ -13,3 +13,4 @@ export { optionNames } from "./start-node.ts";
 export type { Extension } from "./state/extension.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";
+export { LongWork } from "./worker/long-work.ts";

@@ -32,7 +32,7 @@ export async function openDatabase<S extends State = Record<never, never>>(
 ): Promise<Database<S>> {
   checkOptions(options);
   const { data = "./data", from, setup, timeoutMs, signal, onStarted, ...others } = options;
-  const { pageLimits, ...ofStart } = others;
+  const { pageLimits, statementHangMs, ...ofStart } = others;
   const { store, ...tuning } = options.snapshots ?? {};
   const directory = join(resolve(data), "sqlite");
   const stores = options.storage ?? inWorker("files", resolve(data));
@@ -50,6 +50,7 @@ export async function openDatabase<S extends State = Record<never, never>>(
     from: from === undefined ? undefined : resolve(from),
     setup,
     timeoutMs,
+    statementHangMs,
     signal,
     onStarted,
     clock: systemClock,

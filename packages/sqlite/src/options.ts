@@ -31,6 +31,11 @@ type OwnOptions<S extends State> = {
   readonly setup?: ((connection: DatabaseSync) => void) | undefined;
   /** The time after which a call is rejected, in milliseconds. Default 30 000. */
   readonly timeoutMs?: number | undefined;
+  /**
+   * If SQL blocks the leader's thread for this many milliseconds, the leader transfers its
+   * leadership. Other code has the limit `worker.hangMs`. Default 60 000.
+   */
+  readonly statementHangMs?: number | undefined;
   /** Ends the wait of `openDatabase` for its cluster, and closes the member. */
   readonly signal?: AbortSignal | undefined;
   /** Called before that wait, for example to serve the status of a member that catches up. */
@@ -68,6 +73,7 @@ const ownShapes = {
   from: optional(text),
   setup: optional(callback),
   timeoutMs: optional(duration),
+  statementHangMs: optional(shape.wholeNumber({ from: 1 })),
   signal: optional(shape.signal),
   onStarted: optional(callback),
   worker: is(

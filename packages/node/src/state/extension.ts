@@ -4,12 +4,15 @@
 import type { DurableStateMachine, Engine } from "@quorate/contracts";
 import type { Call } from "@quorate/state/internal";
 import type { SnapshotParts, StreamingStateMachine } from "../raft/snapshots/streaming-machine.ts";
+import type { LongWork } from "../worker/long-work.ts";
 
 /** The number of the extension's engine in requests, batches and snapshots. */
 export const EXTENSION = 1;
 
 export type Extension = {
   readonly engine: Engine;
+  /** Marks the statements for which the watchdog of a worker waits longer. */
+  readonly longWork?: LongWork;
   /** Replaces `withSnapshots`, so that the engine can keep its data in files of its own. */
   makeDurable(
     machine: StreamingStateMachine<Call, unknown, undefined>,

@@ -22,6 +22,11 @@ export class Mirror {
   readonly statuses: StatusFeed = new StatusFeed(() => this.status());
   readonly #parts: MirrorParts;
   #report: Report | undefined;
+  /**
+   * True if `status` has returned no leader because the report was old. After a long statement this
+   * member still leads, so no event would wake the callers that wait for a leader.
+   */
+  #hasHiddenLeader = false;
 
   constructor(parts: MirrorParts) {
     this.#parts = parts;
@@ -41,11 +46,12 @@ export class Mirror {
   update(report: Report): void {
     const before = this.#report?.status;
     const { lastApplied, role } = report.status;
+    const hasHiddenLeader = this.#hasHiddenLeader;
     this.#report = report;
+    this.#hasHiddenLeader = false;
     if (this.state !== "running") return;
-    if (report.hasEvents || lastApplied !== before?.lastApplied || role !== before.role) {
-      this.statuses.onChange();
-    }
+    const hasChanged = lastApplied !== before?.lastApplied || role !== before.role;
+    if (report.hasEvents || hasChanged || hasHiddenLeader) this.statuses.onChange();
     this.statuses.onAwaitingVoters(report.status.isAwaitingVoters);
   }
 
@@ -59,9 +65,10 @@ export class Mirror {
       lastApplied: Math.max(status.lastApplied, lastApplied()),
       stateAgeMs: status.stateAgeMs === undefined ? undefined : status.stateAgeMs + reportAgeMs,
     };
-    // After a block of this length, the watchdog has transferred the leadership. The report of that
-    // transfer still waits in the channel.
+    // After a block of this length, the watchdog may have transferred the leadership. The report of
+    // that transfer still waits in the channel.
     const isOutdatedLeader = status.role === "leader" && reportAgeMs > Math.max(hangMs, 1000);
+    if (isOutdatedLeader) this.#hasHiddenLeader = true;
     return this.state !== "running" || isOutdatedLeader ? withoutLeader(current) : current;
   }
 

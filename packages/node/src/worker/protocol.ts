@@ -15,6 +15,7 @@ import type { PeersOptions } from "../members/peers/peer-options.ts";
 import type { NodeMonitor, Observation } from "../monitor/monitor.ts";
 import type { AnyNodeOptions } from "../raft/options.ts";
 import type { NodeLimits } from "../raft/core-options.ts";
+import type { SharedLongWork } from "./long-work.ts";
 import type { StoreMethods } from "./remote-store.ts";
 import type { EncodedError } from "./thrown.ts";
 
@@ -32,6 +33,7 @@ export type HostSettings = Pick<
 > & {
   readonly snapshots: api.SnapshotTuning;
   readonly hangMs: number;
+  readonly longWork: SharedLongWork | undefined;
   /** How far the option `wallClock` is ahead of the system's. */
   readonly wallClockAheadMs: number;
 };

@@ -91,7 +91,7 @@ export class RaftHost {
   }
 
   async #start(settings: protocol.HostSettings): Promise<protocol.Started> {
-    const { hangMs, wallClockAheadMs, ...options } = settings;
+    const { hangMs, longWork, wallClockAheadMs, ...options } = settings;
     const { clock, random } = this.#parts;
     const { storage, store, transport } = await this.#parts.loadAdapters();
     const channel = this.#channel;
@@ -118,6 +118,7 @@ export class RaftHost {
       raft,
       clock,
       hangMs,
+      longWork,
       // A longer silence would count as a pause: see active-time.ts.
       pingEveryMs: Math.min(electionTimeoutMs[1] / 2, MAX_PING_INTERVAL_MS),
       sendPing: () => channel.notify("ping", undefined),

@@ -231,6 +231,7 @@ export class RemoteRaft implements StateRaft {
       limits: setup.limits ?? {},
       snapshots: setup.snapshots,
       hangMs: setup.hangMs,
+      longWork: setup.machine.extension?.longWork?.shared,
       wallClockAheadMs: wallClock() - clock.wallTime(),
     });
     this.#limits = started.limits;

@@ -5,6 +5,7 @@ import type { Clock, Transport } from "@quorate/contracts";
 import type { NodeWarning } from "../api.ts";
 import type { RaftNode } from "../raft/raft-node.ts";
 import { respondingVoters } from "../raft/status.ts";
+import { runningStatement, type SharedLongWork } from "./long-work.ts";
 
 type WatchdogParts = {
   readonly raft: Pick<
@@ -13,18 +14,27 @@ type WatchdogParts = {
   >;
   readonly clock: Clock;
   readonly hangMs: number;
+  readonly longWork: SharedLongWork | undefined;
   readonly pingEveryMs: number;
   readonly sendPing: () => void;
   readonly onWarning: (warning: NodeWarning) => void;
 };
 
+/** The time since the unanswered ping, in `activeMs`. A pause of the whole process is no hang. */
+type Silence = {
+  /** The time of the latest tick, and the statement that was running then. */
+  readonly atMs: number;
+  readonly statement: number | undefined;
+  /** The time in statements that lasted from one tick to the next. */
+  readonly statementsMs: number;
+  /** All other time. An endless loop of short statements counts here. */
+  readonly otherMs: number;
+};
+
 export class Watchdog {
   isHanging = false;
   readonly #parts: WatchdogParts;
-  /**
-   * When the unanswered ping was sent, in `activeMs`. A pause of the whole process is not a hang.
-   */
-  #pingAtMs: number | undefined;
+  #silence: Silence | undefined;
   #transfers = 0;
   #cancelTimer = (): void => {};
 
@@ -34,7 +44,7 @@ export class Watchdog {
   }
 
   onPong(): void {
-    this.#pingAtMs = undefined;
+    this.#silence = undefined;
     this.isHanging = false;
   }
 
@@ -43,17 +53,28 @@ export class Watchdog {
   }
 
   #tick(): void {
-    const { raft, clock, hangMs, pingEveryMs, sendPing, onWarning } = this.#parts;
+    const { raft, clock, longWork, pingEveryMs, sendPing, onWarning } = this.#parts;
     this.#cancelTimer = clock.schedule(clock.now() + pingEveryMs, () => this.#tick());
-    if (this.#pingAtMs === undefined) {
-      this.#pingAtMs = raft.activeMs();
+    const now = { atMs: raft.activeMs(), statement: longWork && runningStatement(longWork) };
+    if (this.#silence === undefined) {
+      this.#silence = { ...now, statementsMs: 0, otherMs: 0 };
       sendPing();
       return;
     }
-    if (raft.activeMs() - this.#pingAtMs < hangMs) return;
-    if (!this.isHanging) onWarning(hangWarning(raft.currentStatus().id, hangMs));
+    this.#silence = extended(this.#silence, now);
+    const warning = this.#warningAfter(this.#silence);
+    if (warning === undefined) return;
+    if (!this.isHanging) onWarning(warning);
     this.isHanging = true;
     this.#transferLeadership();
+  }
+
+  /** Returns undefined while the silence is within both limits. */
+  #warningAfter({ statementsMs, otherMs }: Silence): NodeWarning | undefined {
+    const { raft, hangMs, longWork } = this.#parts;
+    if (otherMs >= hangMs) return hangWarning(raft.currentStatus().id, hangMs);
+    if (longWork === undefined || statementsMs < longWork.hangMs) return undefined;
+    return statementWarning(raft.currentStatus().id, longWork.hangMs);
   }
 
   #transferLeadership(): void {
@@ -91,6 +112,24 @@ export function refusingTransfers(transport: Transport, isHanging: () => boolean
     setPeers: (peers) => transport.setPeers(peers),
     send: (message) => transport.send(message),
     close: () => transport.close(),
+  };
+}
+
+function extended(silence: Silence, now: Pick<Silence, "atMs" | "statement">): Silence {
+  const { statementsMs, otherMs } = silence;
+  const passedMs = now.atMs - silence.atMs;
+  const isSameStatement = now.statement !== undefined && now.statement === silence.statement;
+  return isSameStatement
+    ? { ...now, statementsMs: statementsMs + passedMs, otherMs }
+    : { ...now, statementsMs, otherMs: otherMs + passedMs };
+}
+
+function statementWarning(id: string, hangMs: number): NodeWarning {
+  return {
+    type: "nodeWarning",
+    code: "QUORATE_LOOP_SLOW",
+    detail: `statements blocked the thread of ${id} for ${hangMs} ms, so ${id} must not lead`,
+    hint: "split the statement or add an index, or raise the option statementHangMs",
   };
 }
 

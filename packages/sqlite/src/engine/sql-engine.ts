@@ -19,6 +19,7 @@ import {
   type EngineRun,
   QuorateError,
 } from "@quorate/contracts";
+import type { LongWork } from "@quorate/node/internal";
 import type { Checkpoint } from "../replication/checkpoints.ts";
 import { decodePart, type Part } from "../replication/effects.ts";
 import { summaryOfSnapshot } from "../replication/replicated-pages.ts";
@@ -31,6 +32,8 @@ import { decodeRequest } from "./requests.ts";
 export type EngineSettings = ReplicaSettings & {
   readonly directory: string;
   readonly clock: Clock;
+  /** Marks the work whose duration depends on the statements of the application. */
+  readonly longWork: LongWork;
   /** Called after each change of the committed version while a checkpoint is due. */
   readonly onCheckpointDue: () => void;
   /** Called when a call that `isBlocked` has refused may be able to run. */
@@ -88,7 +91,8 @@ export class SqlEngine implements Engine {
 
   run(request: Uint8Array, { elapsedMs }: EngineContext): EngineRun {
     this.#trimWal();
-    return this.#open.runner.run(decodeRequest(request), elapsedMs);
+    const { runner } = this.#open;
+    return this.#settings.longWork.run(() => runner.run(decodeRequest(request), elapsedMs));
   }
 
   get nextDueMs(): number {
@@ -121,11 +125,11 @@ export class SqlEngine implements Engine {
   }
 
   seal(): Uint8Array | undefined {
-    return this.#open.pages.seal();
+    return this.#settings.longWork.run(() => this.#open.pages.seal());
   }
 
   confirm(): void {
-    this.#open.pages.confirm();
+    this.#settings.longWork.run(() => this.#open.pages.confirm());
     if (this.isCheckpointDue) this.#settings.onCheckpointDue();
   }
 
@@ -150,7 +154,7 @@ export class SqlEngine implements Engine {
 
   /** Runs statements on the committed version. Throws their error. */
   read(statements: readonly Statement[]): Result[] {
-    return this.#open.reader.read(statements);
+    return this.#settings.longWork.run(() => this.#open.reader.read(statements));
   }
 
   /** Begins a checkpoint. The snapshot that it belongs to must be taken at the same moment. */

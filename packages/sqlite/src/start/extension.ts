@@ -11,7 +11,7 @@ import {
   type SnapshotReader,
   type SnapshotStore,
 } from "@quorate/contracts";
-import type { Extension } from "@quorate/node/internal";
+import { type Extension, LongWork } from "@quorate/node/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { withDatabase } from "../engine/durable-machine.ts";
 import { SqlEngine } from "../engine/sql-engine.ts";
@@ -25,6 +25,7 @@ export type ExtensionSettings = {
   /** The file from which a new cluster takes its database. */
   readonly from?: string | undefined;
   readonly setup?: Setup | undefined;
+  readonly statementHangMs?: number | undefined;
   readonly clock: Clock;
   readonly random: Random;
   /** Tests use small limits. */
@@ -33,6 +34,7 @@ export type ExtensionSettings = {
 
 /** 32 MiB, 8 MiB and 1 MiB. */
 const defaultLimits: PageLimits = { checkpointFrames: 8192, largeFrames: 2048, partPages: 256 };
+const DEFAULT_STATEMENT_HANG_MS = 60_000;
 const MAX_RESULT_BYTES = 16 * 2 ** 20;
 /** The pause before the next checkpoint, after the disk had no space for one. */
 const RETRY_WHEN_FULL_MS = 10_000;
@@ -40,6 +42,7 @@ const RETRY_WHEN_FULL_MS = 10_000;
 export class SqlExtension implements Extension {
   readonly engine: SqlEngine;
   readonly directory: string;
+  readonly longWork: LongWork;
   readonly #settings: ExtensionSettings;
   /** The node applies its log before its start resolves, so the engine may need it earlier. */
   readonly #started = Promise.withResolvers<DatabaseNode>();
@@ -51,10 +54,12 @@ export class SqlExtension implements Extension {
   constructor(settings: ExtensionSettings) {
     this.#settings = settings;
     this.directory = settings.directory;
+    this.longWork = new LongWork(settings.statementHangMs ?? DEFAULT_STATEMENT_HANG_MS);
     this.engine = new SqlEngine({
       ...settings,
       setup: settings.setup,
       limits: { ...defaultLimits, ...settings.limits },
+      longWork: this.longWork,
       maxResultBytes: MAX_RESULT_BYTES,
       onCheckpointDue: () => void this.#checkpoint(),
       onUnblocked: () => this.#node?.machine.layer.wake(),

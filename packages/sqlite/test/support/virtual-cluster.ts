@@ -18,6 +18,7 @@ import {
   startNode,
   type StartNodeOptions,
 } from "@quorate/node";
+import { VirtualThread } from "@quorate/node/test/support/threads.ts";
 import type { State } from "@quorate/state";
 import { onTestFinished } from "vitest";
 import type { Database } from "../../src/database.ts";
@@ -28,11 +29,15 @@ import { databaseStore } from "../../src/store/database-store.ts";
 import { temporaryDirectory } from "./directories.ts";
 import { immediateFileSystem } from "./immediate-file-system.ts";
 
-export type MemberOptions = Pick<ExtensionSettings, "from" | "setup" | "limits"> & {
+type OfExtension = Pick<ExtensionSettings, "from" | "setup" | "limits" | "statementHangMs">;
+
+export type MemberOptions = OfExtension & {
   readonly node?: Partial<Omit<StartNodeOptions<State>, "snapshots">> & {
     snapshots?: SnapshotTuning;
   };
   readonly timeoutMs?: number;
+  /** Puts Raft behind a port, as in a worker. A test can then block either side: see `threads`. */
+  readonly hasWorker?: boolean;
 };
 
 export const members = ["a", "b", "c"];
@@ -44,6 +49,7 @@ export class VirtualCluster {
   readonly running = new Map<string, Database>();
   /** The events `failed` and `nodeWarning` of all members. */
   readonly problems: (NodeEvent & { readonly member: string })[] = [];
+  readonly threads = new Map<string, VirtualThread>();
   isLost = (_message: Message): boolean => false;
   readonly #options: MemberOptions;
   readonly #places = new Map<string, { readonly disk: MemoryDisk; readonly directory: string }>();
@@ -56,7 +62,10 @@ export class VirtualCluster {
   constructor(options: MemberOptions = {}) {
     this.#options = options;
     onTestFinished(async () => {
-      await Promise.all(this.#closers.map((close) => close()));
+      for (const { application } of this.threads.values()) application.resume();
+      const closing = Promise.all(this.#closers.map((close) => close()));
+      // The messages between the threads need virtual time.
+      await (this.threads.size === 0 ? closing : this.settle(closing));
     });
   }
 
@@ -70,9 +79,11 @@ export class VirtualCluster {
 
   /** Resolves when the member has caught up. Time must pass for that: see `settle`. */
   async start(id: string, own: MemberOptions = {}): Promise<Database> {
-    const { node, ...options } = { ...this.#options, ...own };
+    const { node, hasWorker, ...options } = { ...this.#options, ...own };
     const { disk, directory } = this.#placeOf(id);
-    const { clock } = this;
+    const thread = hasWorker === true ? new VirtualThread(this.clock) : undefined;
+    if (thread !== undefined) this.threads.set(id, thread);
+    const clock = thread?.application ?? this.clock;
     const random = () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647;
     const wrapped = memorySnapshotStore(disk);
     const store = databaseStore({ directory, store: wrapped, fileSystem: immediateFileSystem });
@@ -101,7 +112,7 @@ export class VirtualCluster {
           random,
           ...node,
           snapshots: { ...node?.snapshots, store },
-          host: { extension },
+          host: { extension, ...(thread && { startRaft: (setup) => thread.start(setup) }) },
         }),
     });
     this.running.set(id, database);
