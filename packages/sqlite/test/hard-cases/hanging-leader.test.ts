@@ -172,10 +172,15 @@ describe("The leader's application hangs", () => {
     const { slow, cluster, leader, id } = await SlowCluster.start();
     const reading = leader.stale.sql`select slow()`;
     await cluster.clock.run(10_000);
-    const statuses = leader.node.raft.status()[Symbol.asyncIterator]();
-    expect((await statuses.next()).value).toMatchObject({ leaderId: undefined });
+    const leaders: (string | undefined)[] = [];
+    const watch = async () => {
+      for await (const { leaderId } of leader.node.raft.status()) leaders.push(leaderId);
+    };
+    void watch();
+    await cluster.clock.run(1);
     slow.finish(id);
-    const [next] = await cluster.settle(Promise.all([statuses.next(), reading]));
-    expect(next.value).toMatchObject({ leaderId: id });
+    await cluster.settle(reading);
+    await cluster.clock.run(10);
+    expect([leaders[0], leaders.at(-1)]).toEqual([undefined, id]);
   });
 });
