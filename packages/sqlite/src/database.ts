@@ -150,7 +150,7 @@ export class Database<S extends State = State>
   async migrate(steps: readonly string[], options?: CallOptions): Promise<void> {
     checkArgument(shape.listOf(shape.string), "steps", steps);
     checkArgument(bounds, "options", options);
-    const patient = { timeoutMs: Infinity, ...options };
+    const patient = { ...options, timeoutMs: options?.timeoutMs ?? Infinity };
     const [version] = await this.driver.read([{ sql: "pragma user_version" }], patient);
     const stepsRun = Number(version?.rows[0]?.[0]);
     for (const [index, sql] of steps.entries()) {

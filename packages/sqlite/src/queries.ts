@@ -17,7 +17,10 @@ export type Executed<Row = SqlRow> = {
   readonly rows: Row[];
   /** The number of rows that the statement has inserted, updated or deleted. */
   readonly changes: number;
-  /** The rowid of the last inserted row; undefined if the statement has inserted none. */
+  /**
+   * The rowid of the last inserted row; undefined if the statement has inserted none. As in SQLite,
+   * it is meaningless after an upsert that has updated, and for a table `WITHOUT ROWID`.
+   */
   readonly lastInsertRowid: number | bigint | undefined;
 };
 

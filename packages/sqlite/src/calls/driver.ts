@@ -2,7 +2,7 @@
 // with the exact values of SQLite. `Database` and the libsql client are thin layers on top of it.
 
 import { AsyncLocalStorage } from "node:async_hooks";
-import { type Clock, codeOf, type Random } from "@quorate/contracts";
+import { type Clock, codeOf, QuorateError, type Random } from "@quorate/contracts";
 import type { CallOptions, StateCallOptions } from "@quorate/node";
 import { encodePayload, type Work } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
@@ -107,8 +107,12 @@ export class Driver {
   async #write(work: Work, options: StateCallOptions): Promise<readonly Result[]> {
     this.#checkOutsideOfCallback();
     const payload = encodePayload(work);
+    const { sliceBytes } = this.link;
+    if (payload.length > sliceBytes && options.idempotencyKey !== undefined) {
+      throw tooLargeForKey({ sizeBytes: payload.length, limitBytes: sliceBytes });
+    }
     const results =
-      payload.length <= this.link.sliceBytes
+      payload.length <= sliceBytes
         ? await this.link.send({ type: "write", ticket: undefined, payload }, options)
         : await this.newLockSession().send("write", payload, options);
     // The engine answers a write with its results.
@@ -122,6 +126,17 @@ export class Driver {
       "write with the argument of the callback, or write after the transaction",
     );
   }
+}
+
+/** The slices of each attempt have another ticket, so the leader would not recognise a repetition. */
+function tooLargeForKey(details: { sizeBytes: number; limitBytes: number }): QuorateError {
+  const { sizeBytes, limitBytes } = details;
+  return new QuorateError({
+    code: "QUORATE_TOO_LARGE",
+    message: `a write with an idempotencyKey has ${sizeBytes} bytes, the limit is ${limitBytes}`,
+    hint: "split the write, or store the key in a column with a UNIQUE constraint",
+    details,
+  });
 }
 
 function beginsLikeWrite({ sql }: Statement): boolean {

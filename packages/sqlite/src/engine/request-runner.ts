@@ -1,6 +1,6 @@
 // Runs the requests of requests.ts on the leader, under the rules of the write lock.
 
-import { type EngineRun, QuorateError, type Random } from "@quorate/contracts";
+import { type Clock, type EngineRun, QuorateError, type Random } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/internal";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Setup } from "../sql/connection.ts";
@@ -15,6 +15,7 @@ import { Writer } from "./writer.ts";
 export type RunnerSettings = {
   readonly setup: Setup | undefined;
   readonly random: Random;
+  readonly clock: Clock;
   /** Limits the results of a `write`, which the log carries and every member keeps in memory. */
   readonly maxResultBytes: number;
 };
@@ -26,12 +27,14 @@ export class RequestRunner {
   readonly lock: WriteLock;
   readonly #pages: ReplicatedPages;
   readonly #writer: Writer;
+  readonly #clock: Clock;
   readonly #maxResultBytes: number;
 
-  constructor(pages: ReplicatedPages, { setup, random, maxResultBytes }: RunnerSettings) {
+  constructor(pages: ReplicatedPages, { setup, random, clock, maxResultBytes }: RunnerSettings) {
     this.lock = new WriteLock(random);
     this.#pages = pages;
     this.#writer = new Writer(pages, setup);
+    this.#clock = clock;
     this.#maxResultBytes = maxResultBytes;
   }
 
@@ -51,8 +54,12 @@ export class RequestRunner {
   }
 
   /** Rolls back the transaction of a holder that has sent nothing for too long. */
-  expire(): void {
-    this.abort(`it ran no statement for ${IDLE_LIMIT_MS} ms`);
+  expire(elapsedMs: number): void {
+    const { holder } = this.lock;
+    // The deadline counts from the start of the last statement, which may itself have taken long.
+    const leftMs = (holder?.idleSinceMs ?? -Infinity) + IDLE_LIMIT_MS - this.#clock.now();
+    if (holder !== undefined && leftMs >= 1) holder.deadlineMs = elapsedMs + Math.floor(leftMs);
+    else this.abort(`it ran no statement for ${IDLE_LIMIT_MS} ms`);
   }
 
   /** Takes the lock from its holder, and rolls its transaction back. */
@@ -75,6 +82,7 @@ export class RequestRunner {
     if (request.type === "execute") holder.undelivered = this.#execute(request, holder);
     const outcome = answered(nextSlice(holder, ticket.sliceBytes));
     holder.last = { step, outcome };
+    holder.idleSinceMs = this.#clock.now();
     return outcome;
   }
 

@@ -99,8 +99,8 @@ export class SqlEngine implements Engine {
     return this.#replica?.runner.lock.holder?.deadlineMs ?? Infinity;
   }
 
-  runDue(): number {
-    this.#open.runner.expire();
+  runDue({ elapsedMs }: EngineContext): number {
+    this.#open.runner.expire(elapsedMs);
     return 0;
   }
 

@@ -19,6 +19,8 @@ export type Holder = {
   readonly token: number;
   /** The `elapsedMs` at which the holder loses the lock. */
   deadlineMs: number;
+  /** The time of the member's clock at which the last provisional request has ended. */
+  idleSinceMs?: number;
   /** The last provisional request. A repetition gets this outcome. */
   last?: { readonly step: number; readonly outcome: Uint8Array };
   /** The slices of a payload that is not complete yet. */

@@ -11,13 +11,15 @@ export type Traits = {
   /** The reason for which the statement may run nowhere. */
   refusal?: QuorateError;
   /** `BEGIN`, `COMMIT` or `ROLLBACK`. It was compiled to nothing. */
-  controlsTransaction?: true;
+  controlsTransaction?: string;
   /** `PRAGMA foreign_keys = …`. It was compiled to nothing. */
   setsForeignKeys?: "on" | "off";
   usesSavepoint?: true;
   usesTemporaryObject?: true;
   /** The name of a function that reports on the previous write of the connection. */
   reportsOnWrite?: string;
+  /** The statement itself inserts, and not only its triggers. */
+  inserts?: true;
   isPragma?: true;
 };
 
@@ -32,12 +34,15 @@ const reservedPragmas = wordsOf(
   "journal_mode journal_size_limit locking_mode mmap_size page_size query_only schema_version " +
     "synchronous wal_autocheckpoint writable_schema",
 );
+/** The pragmas that choose the format of the file. */
+const formatPragmas = wordsOf("auto_vacuum encoding");
 const functionsOnWrite = wordsOf("changes last_insert_rowid total_changes");
 
 /** The constants of sqlite3.h. They are repeated here, because `node:sqlite` is loaded lazily. */
 const SQLITE_OK = 0;
 const SQLITE_DENY = 1;
 const SQLITE_IGNORE = 2;
+const SQLITE_INSERT = 18;
 const SQLITE_PRAGMA = 19;
 const SQLITE_TRANSACTION = 22;
 const SQLITE_ATTACH = 24;
@@ -50,21 +55,37 @@ type Action = {
   readonly first: string | null;
   readonly second: string | null;
   readonly database: string | null;
+  /** The trigger, view or common table expression that contains the action. */
+  readonly inside: string | null;
 };
 
 export class Authorizer {
   /** Undefined while a statement runs. SQLite then compiles statements of its own. */
   #traits: Traits | undefined;
   #isInSetup = false;
+  #refusalWhileRunning: QuorateError | undefined;
 
   /** The argument of `setAuthorizer`. */
   readonly callback = (code: number, ...names: (string | null)[]): number => {
-    const [first = null, second = null, database = null] = names;
+    const [first = null, second = null, database = null, inside = null] = names;
     const traits = this.#traits;
-    if (traits !== undefined) return this.#decide({ code, first, second, database }, traits);
+    if (traits !== undefined)
+      return this.#decide({ code, first, second, database, inside }, traits);
     // `VACUUM` attaches a temporary database without a name. `VACUUM INTO` would write any file.
-    return code === SQLITE_ATTACH && first !== "" ? SQLITE_DENY : SQLITE_OK;
+    if (code !== SQLITE_ATTACH || first === "") return SQLITE_OK;
+    this.#refusalWhileRunning = refused(
+      "VACUUM INTO is not supported, because it would write a file on whichever member leads",
+      "use backup",
+    );
+    return SQLITE_DENY;
   };
+
+  /** Returns the reason for which a running statement was denied, once. SQLite gives none. */
+  takeRefusal(): QuorateError | undefined {
+    const refusal = this.#refusalWhileRunning;
+    this.#refusalWhileRunning = undefined;
+    return refusal;
+  }
 
   /** Returns the result of `compile`, and the traits of the statement that it has compiled. */
   inspect<Compiled>(compile: () => Compiled): { compiled: Compiled; traits: Traits } {
@@ -89,7 +110,7 @@ export class Authorizer {
     }
   }
 
-  #decide({ code, first, second, database }: Action, traits: Traits): number {
+  #decide({ code, first, second, database, inside }: Action, traits: Traits): number {
     switch (code) {
       case SQLITE_ATTACH:
       case SQLITE_DETACH:
@@ -101,15 +122,19 @@ export class Authorizer {
       case SQLITE_PRAGMA:
         return this.#decidePragma(first?.toLowerCase() ?? "", second?.toLowerCase(), traits);
       case SQLITE_TRANSACTION:
-        traits.controlsTransaction = true;
+        traits.controlsTransaction = first ?? "";
         return SQLITE_IGNORE;
       case SQLITE_SAVEPOINT:
         traits.usesSavepoint = true;
         return SQLITE_OK;
       case SQLITE_FUNCTION:
-        if (second !== null && functionsOnWrite.has(second)) traits.reportsOnWrite = second;
+        // In a trigger, these functions report on the statement that has fired it.
+        if (inside === null && second !== null && functionsOnWrite.has(second)) {
+          traits.reportsOnWrite = second;
+        }
         return SQLITE_OK;
       default:
+        if (code === SQLITE_INSERT && inside === null) traits.inserts = true;
         if (database === "temp") traits.usesTemporaryObject = true;
         return SQLITE_OK;
     }
@@ -132,13 +157,18 @@ export class Authorizer {
       traits.setsForeignKeys = ["1", "on", "true", "yes"].includes(argument) ? "on" : "off";
       return SQLITE_IGNORE;
     }
-    if (this.#isInSetup && !reservedPragmas.has(name)) return SQLITE_OK;
+    const isFixed = reservedPragmas.has(name) || formatPragmas.has(name);
+    if (this.#isInSetup && !isFixed) return SQLITE_OK;
     traits.refusal = pragmaRefused(name);
     return SQLITE_DENY;
   }
 }
 
 function pragmaRefused(name: string): QuorateError {
+  if (formatPragmas.has(name)) {
+    const message = `PRAGMA ${name} cannot be set, because it is chosen when a file is created`;
+    return refused(message, "create a SQLite file with this setting, and pass it as from");
+  }
   if (reservedPragmas.has(name)) {
     const message = `PRAGMA ${name} cannot be set, because replication depends on its value`;
     return refused(message, "remove the statement: a write is durable when its call resolves");

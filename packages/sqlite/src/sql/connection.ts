@@ -5,7 +5,7 @@ import { isPromise } from "node:util/types";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 import { Authorizer, type Traits } from "./authorizer.ts";
 import { inBatch, refused, setupFailed, sqlErrorOf } from "./errors.ts";
-import { checkPlace, type Place } from "./places.ts";
+import { checkPlace, noPreviousWrite, type Place } from "./places.ts";
 import {
   isBlank,
   keywordOf,
@@ -27,6 +27,7 @@ type Compiled = {
 
 const MAX_CACHED_STATEMENTS = 500;
 const MAX_CACHED_SQL_LENGTH = 20_000;
+const SCRIPT_WINDOW_LENGTH = 4096;
 const CACHE_KIB = 16 * 1024;
 const schemaKeywords = new Set(["create", "drop", "alter"]);
 const rowKeywords = new Set(["insert", "replace", "update", "delete", "with"]);
@@ -72,13 +73,14 @@ export class Connection {
       try {
         return statement.isScript ? this.#runScript(statement, place) : this.#run(statement, place);
       } catch (error) {
-        throw inBatch(sqlErrorOf(error), position);
+        throw inBatch(this.#authorizer.takeRefusal() ?? sqlErrorOf(error), position);
       }
     });
   }
 
   /** Runs a statement of this package, which the authorizer does not check. Returns its rows. */
   runOwn(sql: string): Value[][] {
+    this.#noteEndOfTransaction();
     const cached = this.#own.get(sql);
     const statement = cached ?? this.#prepare(sql);
     // SQLite runs a pragma while it compiles it.
@@ -104,18 +106,39 @@ export class Connection {
   }
 
   #run({ sql, args = [] }: Statement, place: Place): Result {
-    if (!this.#database.isTransaction) this.#hasUncommittedSchema = false;
+    this.#noteEndOfTransaction();
     const compiled = this.#cache.get(sql) ?? this.#compileSingle(sql);
     return compiled === undefined ? noResult : this.#execute(compiled, args, place);
   }
 
+  #noteEndOfTransaction(): void {
+    this.#hasUncommittedSchema &&= this.#database.isTransaction;
+  }
+
   #runScript({ sql }: Statement, place: Place): Result {
     for (let rest = sql; !isBlank(rest); ) {
-      const compiled = this.#compile(rest);
+      const compiled = this.#compileFirst(rest);
       this.#execute(compiled, [], place);
       rest = rest.slice(compiled.statement.sourceSQL.length);
     }
     return noResult;
+  }
+
+  /**
+   * Compiles the first statement of a script. `node:sqlite` copies the whole string, so the time of
+   * a dump would grow with the square of its length if each statement got all the rest.
+   */
+  #compileFirst(script: string): Compiled {
+    // A cut directly after a semicolon splits no name, so a pragma cannot run with half a value.
+    const start = script.slice(0, script.indexOf(";", SCRIPT_WINDOW_LENGTH) + 1);
+    if (isBlank(start)) return this.#compile(script);
+    try {
+      const compiled = this.#compile(start);
+      if (compiled.statement.sourceSQL.length < start.length) return compiled;
+    } catch {
+      // The cut may be inside the first statement. Otherwise the error is thrown again below.
+    }
+    return this.#compile(script);
   }
 
   /** Returns undefined if `sql` has no statement. */
@@ -165,18 +188,18 @@ export class Connection {
     }
     if (place === "read" || !rowKeywords.has(keyword)) {
       const rows = rowsOf(statement, args);
-      if (place === "read" && traits.reportsOnWrite) throw notOnReader(traits.reportsOnWrite);
+      if (place === "read" && traits.reportsOnWrite) throw noPreviousWrite(traits.reportsOnWrite);
       return { ...noResult, ...columns, rows };
     }
     if (columns.columns.length === 0) {
       const { changes, lastInsertRowid } = statement.run(...parametersOf(args));
-      return { ...noResult, ...changesOf(keyword, [changes, lastInsertRowid]) };
+      return { ...noResult, ...changesOf(traits, [changes, lastInsertRowid]) };
     }
     const [before] = this.runOwn("select total_changes()")[0] ?? [];
     const rows = rowsOf(statement, args);
     const [after, ...counts] = this.runOwn(COUNTS)[0] ?? [];
     // `with` may begin a query, after which SQLite still reports the previous write.
-    return { ...noResult, ...columns, rows, ...(after !== before && changesOf(keyword, counts)) };
+    return { ...noResult, ...columns, rows, ...(after !== before && changesOf(traits, counts)) };
   }
 }
 
@@ -190,10 +213,10 @@ function callSetup(setup: Setup, database: DatabaseSync): void {
 
 const COUNTS = "select total_changes(), changes(), last_insert_rowid()";
 
-function changesOf(keyword: string, [count, rowid]: readonly Value[]) {
+function changesOf({ inserts }: Traits, [count, rowid]: readonly Value[]) {
   const changes = Number(count);
   // Otherwise the rowid would be that of another caller's statement.
-  const mayHaveInserted = changes > 0 && keyword !== "update" && keyword !== "delete";
+  const mayHaveInserted = changes > 0 && inserts === true;
   const lastInsertRowid = mayHaveInserted && typeof rowid === "bigint" ? rowid : null;
   return { changes, lastInsertRowid };
 }
@@ -208,11 +231,4 @@ function rowsOf(statement: StatementSync, args: NonNullable<Statement["args"]>):
 function parametersOf(args: NonNullable<Statement["args"]>): SQLInputValue[] {
   const parameters: unknown = Array.isArray(args) ? args : [args];
   return parameters as SQLInputValue[];
-}
-
-function notOnReader(name: string): Error {
-  return refused(
-    `${name}() reports on the previous write of a connection, and a read has another connection`,
-    "use RETURNING or the result of execute, or run both statements in one transaction",
-  );
 }

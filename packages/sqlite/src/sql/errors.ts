@@ -14,6 +14,7 @@ const constraintNames =
   );
 
 const hints: Readonly<Record<string, string>> = {
+  SQLITE_READONLY: "stale and other read-only calls cannot write: use sql, batch or transaction",
   SQLITE_FULL: "free space on the leader's disk; a restart is not necessary",
   SQLITE_IOERR: "check the disk of the member that ran the statement",
   SQLITE_CORRUPT: "check the disk of the member that ran the statement",

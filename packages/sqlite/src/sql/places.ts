@@ -1,5 +1,6 @@
 // The places in which a statement can run, and the statements that each place refuses.
 
+import type { QuorateError } from "@quorate/contracts";
 import type { Traits } from "./authorizer.ts";
 import { refused } from "./errors.ts";
 
@@ -13,7 +14,13 @@ export type Place = "read" | "alone" | "transaction" | "migration";
 
 /** Returns `skip` for a statement that has no meaning here. Throws `QUORATE_SQL_REFUSED`. */
 export function checkPlace(traits: Traits, place: Place): "run" | "skip" {
-  const { controlsTransaction, setsForeignKeys, usesSavepoint } = traits;
+  const { controlsTransaction, setsForeignKeys, usesSavepoint, reportsOnWrite } = traits;
+  if (place === "migration" && controlsTransaction === "ROLLBACK") {
+    throw refused(
+      "a migration cannot contain ROLLBACK",
+      "remove the statements that it would undo",
+    );
+  }
   // The scripts of schema tools contain these statements, and a migration does their work itself.
   if (place === "migration" && (controlsTransaction || setsForeignKeys)) return "skip";
   if (controlsTransaction) {
@@ -31,5 +38,14 @@ export function checkPlace(traits: Traits, place: Place): "run" | "skip" {
   if (usesSavepoint && (place === "read" || place === "alone")) {
     throw refused("a savepoint cannot be used outside of a transaction", "use transaction");
   }
+  if (reportsOnWrite !== undefined && place === "alone") throw noPreviousWrite(reportsOnWrite);
   return setsForeignKeys === "on" ? "skip" : "run";
+}
+
+/** Returns the error for a function such as `last_insert_rowid` outside of a transaction. */
+export function noPreviousWrite(name: string): QuorateError {
+  return refused(
+    `${name}() reports on the previous write of a connection, and all callers share connections`,
+    "use RETURNING or the result of execute, or run both statements in one batch or transaction",
+  );
 }

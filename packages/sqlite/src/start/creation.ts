@@ -10,7 +10,7 @@ import type { CallOptions } from "@quorate/node";
 import type { Driver } from "../calls/driver.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { ExtensionSettings, SqlExtension } from "./extension.ts";
-import { importFile } from "./import-file.ts";
+import { importFile, removeCopy } from "./import-file.ts";
 import { type Origin, originOf } from "./origin.ts";
 
 type Parts = ExtensionSettings & { readonly driver: Driver; readonly extension: SqlExtension };
@@ -30,6 +30,7 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
   const { driver, extension, clock } = parts;
   const warnAtMs = clock.now() + WARN_AFTER_MS;
   let reported: string | undefined;
+  removeCopy(parts.directory);
   for (;;) {
     await driver.catchUp(options);
     if (extension.engine.summary.catalog.isCreated) return;

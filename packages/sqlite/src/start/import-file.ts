@@ -1,53 +1,59 @@
 // Sends an existing SQLite file to the leader, page by page. The file itself is only read.
 
-import { rmSync } from "node:fs";
+import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
+import type { DatabaseSync } from "node:sqlite";
+import { pathToFileURL } from "node:url";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/node";
 import type { Driver } from "../calls/driver.ts";
 import { encodePayload } from "../engine/requests.ts";
 import { PAGE_BYTES, setJournalMode } from "../pages/page.ts";
+import type { Setup } from "../sql/connection.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "../wal/open-file.ts";
 import type { ExtensionSettings } from "./extension.ts";
 
 type Parts = ExtensionSettings & { readonly driver: Driver };
 
+const COPY_NAME = "scratch-import";
 /** One page less than a slice, so that a request is one message. */
 const PAGES_PER_REQUEST = 127;
 const PAGES_PER_STEP_OF_COPY = 4096;
 
 /** Does nothing if another member has created the database meanwhile. */
 export async function importFile(from: string, parts: Parts, options: CallOptions): Promise<void> {
-  const path = join(parts.directory, "scratch-import");
-  const removeCopy = (): void => {
-    for (const suffix of ["", "-wal", "-shm", "-journal"]) rmSync(path + suffix, { force: true });
-  };
-  removeCopy();
+  const path = join(parts.directory, COPY_NAME);
   try {
     await copyDatabase({ from, to: path }, parts);
     const copy = new OpenFile(path, "existing");
     await sendPages(copy, parts.driver, options).finally(() => copy.close());
   } finally {
-    removeCopy();
+    removeCopy(parts.directory);
+  }
+}
+
+/** Removes the copy of an import. A process that was killed may have left one. */
+export function removeCopy(directory: string): void {
+  for (const suffix of ["", "-wal", "-shm", "-journal"]) {
+    rmSync(join(directory, COPY_NAME + suffix), { force: true });
   }
 }
 
 /** The file may have a WAL or another size of pages, so SQLite makes a plain copy first. */
 async function copyDatabase({ from, to }: { from: string; to: string }, { setup }: Parts) {
-  const { backup, DatabaseSync } = nodeSqlite();
   try {
-    using source = new DatabaseSync(from, { readOnly: true, allowExtension: true });
-    const { page_size: pageBytes } = source.prepare("pragma page_size").get() ?? {};
-    const { page_count: pageCount } = source.prepare("pragma page_count").get() ?? {};
-    if (pageBytes === PAGE_BYTES && pageCount !== 0) {
-      await backup(source, to, { rate: PAGES_PER_STEP_OF_COPY });
-      return;
+    const before = statSync(from);
+    const isImmutable = canOpenAsImmutable(from);
+    const location = isImmutable ? new URL("?immutable=1", pathToFileURL(from)) : from;
+    using source = new (nodeSqlite().DatabaseSync)(location, {
+      readOnly: true,
+      allowExtension: true,
+    });
+    await writeCopy(source, to, setup);
+    if (isImmutable && statSync(from).mtimeMs !== before.mtimeMs) {
+      throw new Error("another program has changed it during the copy");
     }
-    // Rebuilding an index may need the user's functions.
-    setup?.(source);
-    source.exec(`pragma page_size = ${PAGE_BYTES}`);
-    source.prepare("vacuum into ?").run(to);
   } catch (cause) {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
@@ -59,9 +65,41 @@ async function copyDatabase({ from, to }: { from: string; to: string }, { setup 
   }
 }
 
+async function writeCopy(source: DatabaseSync, to: string, setup: Setup | undefined) {
+  const { page_size: pageBytes } = source.prepare("pragma page_size").get() ?? {};
+  const { page_count: pageCount } = source.prepare("pragma page_count").get() ?? {};
+  if (pageBytes === PAGE_BYTES && pageCount !== 0) {
+    await nodeSqlite().backup(source, to, { rate: PAGES_PER_STEP_OF_COPY });
+    return;
+  }
+  // Rebuilding an index may need the user's functions.
+  setup?.(source);
+  source.exec(`pragma page_size = ${PAGE_BYTES}`);
+  source.prepare("vacuum into ?").run(to);
+}
+
+/**
+ * SQLite would create a WAL beside a closed file in WAL mode, and fail on a read-only volume. It
+ * does neither for an immutable file, but it cannot copy such a file to another size of pages.
+ */
+function canOpenAsImmutable(path: string): boolean {
+  if (existsSync(`${realpathSync(path)}-wal`)) return false;
+  // "Database File Format", section 1.3.
+  const header = Buffer.alloc(20);
+  const descriptor = openSync(path, "r");
+  try {
+    readSync(descriptor, header);
+  } finally {
+    closeSync(descriptor);
+  }
+  const isInWalMode = header[19] === 2;
+  return isInWalMode && header.readUInt16BE(16) === PAGE_BYTES;
+}
+
 async function sendPages(copy: OpenFile, driver: Driver, options: CallOptions): Promise<void> {
   const firstPage = Buffer.alloc(PAGE_BYTES);
   copy.read(firstPage, 0);
+  if (firstPage.readUInt16BE(16) !== PAGE_BYTES) throw new Error("the copy has another page size");
   setJournalMode(firstPage, "wal");
   const pageCount = firstPage.readUInt32BE(28);
   const session = driver.newLockSession();
