@@ -22,6 +22,29 @@ describe("a member that runs alone", () => {
     expect(await second.stale.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
   });
 
+  it("is not disturbed by a second start in its directory", async () => {
+    const data = temporaryDirectory();
+    await using db = await openDatabase({ data });
+    await db.migrate(steps);
+
+    await expect(openDatabase({ data })).rejects.toMatchObject({ code: "QUORATE_DATA_LOCKED" });
+
+    await db.sql`insert into orders (item) values (${"tea"})`;
+    expect(await db.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
+  });
+
+  it("frees its directory if the signal aborts its start", async () => {
+    const data = temporaryDirectory();
+    const controller = new AbortController();
+    const { signal } = controller;
+
+    const aborted = openDatabase({ data, signal, onStarted: () => controller.abort() });
+
+    await expect(aborted).rejects.toMatchObject({ code: "QUORATE_ABORTED" });
+    await using db = await openDatabase({ data });
+    await db.migrate(steps);
+  });
+
   it("writes a backup that SQLite opens, and that begins a new cluster", async () => {
     const backup = join(temporaryDirectory(), "shop.db");
     await using old = await openDatabase({ data: temporaryDirectory() });

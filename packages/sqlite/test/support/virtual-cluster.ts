@@ -17,6 +17,7 @@ import {
   type SnapshotTuning,
   startNode,
   type StartNodeOptions,
+  type StateNode,
 } from "@quorate/node";
 import { VirtualThread } from "@quorate/node/test/support/threads.ts";
 import type { State } from "@quorate/state";
@@ -49,6 +50,8 @@ export class VirtualCluster {
   readonly running = new Map<string, Database>();
   /** The events `failed` and `nodeWarning` of all members. */
   readonly problems: (NodeEvent & { readonly member: string })[] = [];
+  /** The latest node of each member, even if its start has not resolved. */
+  readonly nodes = new Map<string, StateNode<State>>();
   readonly threads = new Map<string, VirtualThread>();
   isLost = (_message: Message): boolean => false;
   readonly #options: MemberOptions;
@@ -92,7 +95,7 @@ export class VirtualCluster {
       directory,
       clock,
       random,
-      onStarted: (started) => this.#closers.push(() => started.close()),
+      onStarted: (started) => this.#own(started),
       startNode: (extension) =>
         startNode({
           cluster: "shop",
@@ -117,6 +120,26 @@ export class VirtualCluster {
     });
     this.running.set(id, database);
     return database;
+  }
+
+  /** Starts a member of a release that has only tables. */
+  async startWithoutDatabase<S extends State>(id: string, state: S): Promise<StateNode<S>> {
+    const { disk } = this.#placeOf(id);
+    const node = await startNode({
+      cluster: "shop",
+      id,
+      members: Object.fromEntries(members.map((member) => [member, member])),
+      state,
+      storage: memoryLogStorage(disk),
+      snapshots: { store: memorySnapshotStore(disk) },
+      transport: this.#transport(id),
+      closeTimeoutMs: 0,
+      clock: this.clock,
+      wallClock: () => 1_700_000_000_000 + this.clock.now(),
+      random: () => (this.#seed = (this.#seed * 16_807) % 2_147_483_647) / 2_147_483_647,
+    });
+    this.#closers.push(() => node.close());
+    return node;
   }
 
   /** Stops a member without a hand-over. */
@@ -172,6 +195,11 @@ export class VirtualCluster {
       files.push(readFileSync(databasePath({ directory, generation: engine.generation })));
     }
     return files;
+  }
+
+  #own(node: StateNode<State>): void {
+    this.nodes.set(node.id, node);
+    this.#closers.push(() => node.close());
   }
 
   #placeOf(id: string): { readonly disk: MemoryDisk; readonly directory: string } {

@@ -1,0 +1,58 @@
+// The way out: `backup`.
+
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { openDatabase } from "../../src/index.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+import { queryFile } from "../support/plain-sqlite.ts";
+import { smallLimits } from "../support/steps.ts";
+
+async function openAlone() {
+  const db = await openDatabase({ data: temporaryDirectory(), pageLimits: smallLimits });
+  onTestFinished(() => db.close());
+  await db.migrate(["create table t (id integer primary key, a)"]);
+  return db;
+}
+
+describe("backup", () => {
+  it("contains every earlier write, while writes, checkpoints and other backups run", async () => {
+    const db = await openAlone();
+    const directory = temporaryDirectory();
+    const writeAndBackUp = async (caller: number): Promise<void> => {
+      const path = join(directory, `${caller}.db`);
+      for (let round = 0; round < 4; round += 1) {
+        const rows = await db.sql`insert into t (a) values (randomblob(50000)) returning id`;
+        await db.backup(path);
+        expect(queryFile(path, "select id from t")).toContainEqual(rows[0]);
+        expect(queryFile(path, "pragma integrity_check")).toEqual([{ integrity_check: "ok" }]);
+      }
+    };
+
+    await Promise.all([1, 2, 3].map(writeAndBackUp));
+
+    expect(readdirSync(directory).toSorted()).toEqual(["1.db", "2.db", "3.db"]);
+  });
+
+  it("names the reason for which it cannot use a path, and leaves no file", async () => {
+    const db = await openAlone();
+    const directory = temporaryDirectory();
+    writeFileSync(join(directory, "used.db-wal"), "");
+    mkdirSync(join(directory, "folder"));
+
+    const settled = await Promise.allSettled([
+      db.backup(join(directory, "missing", "shop.db")),
+      db.backup(join(directory, "folder")),
+      db.backup(join(directory, "used.db")),
+      db.backup(join(db.extension.directory, "database-0.sqlite")),
+    ]);
+
+    expect(settled).toMatchObject([
+      { reason: { code: "QUORATE_SNAPSHOT_FAILED", message: expect.stringContaining("ENOENT") } },
+      { reason: { code: "QUORATE_SNAPSHOT_FAILED", message: expect.stringContaining("EISDIR") } },
+      { reason: { code: "QUORATE_ARGUMENT_INVALID", message: expect.stringContaining("in use") } },
+      { reason: { code: "QUORATE_ARGUMENT_INVALID", message: expect.stringContaining("running") } },
+    ]);
+    expect(readdirSync(directory).toSorted()).toEqual(["folder", "used.db-wal"]);
+  });
+});

@@ -1,0 +1,108 @@
+// `migrate` through the releases of an application.
+
+import { describe, expect, it } from "vitest";
+import { sqliteFile } from "../support/plain-sqlite.ts";
+import { expectEverywhere } from "../support/steps.ts";
+import { VirtualCluster } from "../support/virtual-cluster.ts";
+
+const first = "create table t (a); insert into t values (1)";
+const second = "insert into t values (2)";
+const bothRows = [{ a: 1 }, { a: 2 }];
+
+describe("migrate", () => {
+  it("runs each step once if all members call it at once", async () => {
+    const cluster = await VirtualCluster.start();
+    const databases = [...cluster.running.values()];
+
+    await cluster.settle(Promise.all(databases.map((db) => db.migrate([first, second]))));
+
+    await expectEverywhere(cluster, "select * from t", bothRows);
+    await expectEverywhere(cluster, "pragma user_version", [{ user_version: 2 }]);
+  });
+
+  it("of an older release changes nothing", async () => {
+    const cluster = await VirtualCluster.start([first, second]);
+
+    await cluster.settle(cluster.follower.migrate([first]));
+    await cluster.settle(cluster.follower.migrate([first, second]));
+
+    await expectEverywhere(cluster, "select * from t", bothRows);
+  });
+
+  it("refuses a changed step before it runs a new one, but allows other white space", async () => {
+    const cluster = await VirtualCluster.start([first]);
+    const db = cluster.follower;
+
+    const changed = cluster.settle(db.migrate([first.replace("1", "3"), second]));
+
+    await expect(changed).rejects.toThrow("step 1 of migrate differs");
+    await expectEverywhere(cluster, "select * from t", [{ a: 1 }]);
+    await cluster.settle(db.migrate([first.replaceAll(" ", "\n  "), second]));
+  });
+
+  it("lets only one of two releases have the same new step", async () => {
+    const cluster = await VirtualCluster.start([first]);
+
+    const settled = await cluster.settle(
+      Promise.allSettled([
+        cluster.leader.migrate([first, second]),
+        cluster.follower.migrate([first, "delete from t"]),
+      ]),
+    );
+
+    expect(settled).toMatchObject([
+      { status: "fulfilled" },
+      { reason: { code: "QUORATE_SQL_REFUSED" } },
+    ]);
+    await expectEverywhere(cluster, "select * from t", bothRows);
+  });
+
+  it.each(["selec", "rollback"])(
+    "undoes a step with %s, which can then be corrected",
+    async (sql) => {
+      const cluster = await VirtualCluster.start();
+      const db = cluster.follower;
+
+      const failed = cluster.settle(db.migrate([first, `delete from t; ${sql}`]));
+
+      await expect(failed).rejects.toMatchObject({ outcome: "none" });
+      await cluster.settle(db.migrate([first, second]));
+      await expectEverywhere(cluster, "select * from t", bothRows);
+    },
+  );
+
+  it("runs a dump with its own BEGIN and COMMIT, triggers, comments and many rows", async () => {
+    const cluster = await VirtualCluster.start();
+    const dump = `
+      BEGIN; -- a comment; with a semicolon
+      create table t (a); create table log (a);;
+      create trigger g after insert on t begin insert into log values (1); select 1; end;
+      ${"insert into t values ('a;b') /* ; */;\n".repeat(2000)}
+      delete from t /* ${";".repeat(20_000)} */ where rowid = 1;
+      COMMIT; /* the end`;
+
+    await cluster.settle(cluster.follower.migrate([dump]));
+
+    const counts = "select (select count(*) from t) as t, (select count(*) from log) as log";
+    await expectEverywhere(cluster, counts, [{ t: 1999, log: 2000 }]);
+  });
+
+  it("continues after the steps that an imported file has run", async () => {
+    const from = sqliteFile(`${first}; pragma user_version = 1`);
+
+    const cluster = await VirtualCluster.start([first, second], { from });
+
+    await expectEverywhere(cluster, "select * from t", bothRows);
+  });
+
+  it("waits longer than other calls", async () => {
+    const cluster = await VirtualCluster.start([first], { timeoutMs: 100 });
+    const db = cluster.follower;
+    cluster.isolate(db.node.id);
+    cluster.clock.schedule(cluster.clock.now() + 2000, () => cluster.network.heal());
+
+    await cluster.settle(db.migrate([first, second], { timeoutMs: undefined as never }));
+
+    expect(await db.stale.sql`select * from t`).toEqual(bothRows);
+  });
+});
