@@ -27,6 +27,7 @@ import type { StreamHeader } from "../pages/page-stream.ts";
 import { beginCheckpoint } from "./checkpoint.ts";
 import type { Draft, DraftContext } from "./draft.ts";
 import type { Generations } from "./generations.ts";
+import { MANIFEST_BYTES } from "./manifest.ts";
 import { beginWithoutDatabase } from "./no-database.ts";
 import { beginReceived } from "./received.ts";
 import { type Committed, loadCommitted, recover } from "./recovery.ts";
@@ -83,7 +84,7 @@ class DatabaseStore implements SnapshotStore {
   async load(): Promise<StoredSnapshot | undefined> {
     await this.#lifecycle.load(async () => {
       try {
-        this.#latest = await loadCommitted(this.#wrapped);
+        this.#latest = await loadCommitted(this.#place, this.#wrapped);
         return await recover(this.#place, this.#latest);
       } catch (error) {
         await this.#wrapped.close();
@@ -104,13 +105,14 @@ class DatabaseStore implements SnapshotStore {
   openLatest(): Promise<SnapshotReader | undefined> {
     return this.#inTurn(async () => {
       const generations = this.#lifecycle.use();
-      const manifest = this.#latest?.manifest;
+      const { manifest, prefixBytes = 0 } = this.#latest ?? {};
       const wrapped = await this.#wrapped.openLatest();
       if (wrapped === undefined) return undefined;
       if (manifest === undefined) return this.#reader(wrapped);
       const files = await generations.open(manifest.generation);
       const id = this.#nextId();
-      const stream = new WholeStream({ place: this.#place, id, manifest, wrapped, files });
+      const place = this.#place;
+      const stream = new WholeStream({ place, id, manifest, prefixBytes, wrapped, files });
       this.#streams.add(stream);
       return this.#reader(stream, () => this.#streams.delete(stream));
     });
@@ -184,7 +186,7 @@ class DatabaseStore implements SnapshotStore {
       // After any other error, the wrapped store may have committed all the same.
       throw codeOf(error) === "QUORATE_STORAGE_FULL" ? error : this.#lifecycle.fail(error);
     });
-    const committed = { stored, manifest: draft.manifest };
+    const committed = { stored, manifest: draft.manifest, prefixBytes: MANIFEST_BYTES };
     this.#latest = committed;
     // There is no way back from here, even on a full disk. The next start finishes the work.
     await draft.complete().catch((error: unknown) => {

@@ -9,7 +9,17 @@ import { PageFiles } from "./page-files.ts";
 import { runsIn, verifyPages } from "./records.ts";
 
 export async function beginReceived(context: DraftContext, header: StreamHeader): Promise<Draft> {
-  const { place, generations, index: generation } = context;
+  const extent = { generation: context.index, pageCount: header.pageCount };
+  const draft = await beginGeneration(context, header);
+  return { ...draft, complete: () => context.generations.onReceived(extent) };
+}
+
+/** Returns the steps that create the files. */
+export async function beginGeneration(
+  context: Pick<DraftContext, "place" | "index" | "id">,
+  header: StreamHeader,
+): Promise<Omit<Draft, "complete">> {
+  const { place, index: generation } = context;
   const { fileSystem, directory } = place;
   const { pageCount } = header;
   const temporary = receivedPaths(place, context.id);
@@ -36,7 +46,6 @@ export async function beginReceived(context: DraftContext, header: StreamHeader)
       await fileSystem.rename({ from: temporary.pages, to: final.pages });
       await fileSystem.syncDirectory(directory);
     },
-    complete: () => generations.onReceived({ generation, pageCount }),
     discard,
     close: () => files.release(),
   };

@@ -1,10 +1,11 @@
 // Brings the files into the state of the latest snapshot when the store is loaded. Apart from the
-// redo of a journal, the work does not depend on the size of the database.
+// redo of a journal and the first start after a restore, the work does not depend on the size of
+// the database.
 
 import { basename } from "node:path";
-import { QuorateError, type SnapshotStore, type StoredSnapshot } from "@quorate/contracts";
+import type { SnapshotStore, StoredSnapshot } from "@quorate/contracts";
 import type { Place } from "@quorate/storage-file/internal";
-import { decodeHeader, HEADER_BYTES } from "../pages/page-stream.ts";
+import { decodeHeader, endOfRecords, HEADER_BYTES } from "../pages/page-stream.ts";
 import {
   journalName,
   journalPath,
@@ -20,22 +21,33 @@ import { redoJournal } from "./journal.ts";
 import { decodeManifest, MANIFEST_BYTES, type Manifest } from "./manifest.ts";
 import { EMPTY_GENERATION, provideEmptyDatabase } from "./no-database.ts";
 import { PageFiles } from "./page-files.ts";
+import { unpack } from "./unpack.ts";
 
 /** A snapshot as the wrapped store has it. The manifest is undefined without a database. */
 export type Committed = {
   readonly stored: StoredSnapshot;
   readonly manifest: Manifest | undefined;
+  /** The length of the manifest, or of the stream of pages that stands in its place. */
+  readonly prefixBytes: number;
 };
 
 /** Loads the wrapped store, which locks the data directory, and returns its latest snapshot. */
-export async function loadCommitted(store: SnapshotStore): Promise<Committed | undefined> {
+export async function loadCommitted(
+  place: Place,
+  store: SnapshotStore,
+): Promise<Committed | undefined> {
   await store.load();
   const reader = await store.openLatest();
   if (reader === undefined) return undefined;
   try {
     const start = await reader.read(0, Math.max(HEADER_BYTES, MANIFEST_BYTES));
-    if (decodeHeader(start) !== undefined) throw notUnpacked(reader.snapshot);
-    return { stored: reader.snapshot, manifest: decodeManifest(start) };
+    const stored = reader.snapshot;
+    const header = decodeHeader(start);
+    if (header === undefined) {
+      return { stored, manifest: decodeManifest(start), prefixBytes: MANIFEST_BYTES };
+    }
+    const manifest = await unpack(place, reader, header);
+    return { stored, manifest, prefixBytes: endOfRecords(header) };
   } finally {
     await reader.close();
   }
@@ -83,17 +95,4 @@ async function finishCheckpoint(
     await redoJournal(place, { path, summary: manifest.journal, files });
   }
   await removeMatching(place, journalName);
-}
-
-function notUnpacked({ index }: StoredSnapshot): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_STORAGE_MISMATCH",
-    message:
-      `The snapshot at index ${index} includes a SQLite database, ` +
-      "but it was stored by a program that does not use @quorate/sqlite.",
-    hint:
-      "Restore the backup again with @quorate/sqlite, into an empty data directory. " +
-      "If other members are running, start this member with an empty data directory.",
-    details: { index },
-  });
 }

@@ -11,7 +11,7 @@ import {
   type StreamHeader,
 } from "../pages/page-stream.ts";
 import { savedPath } from "./directory.ts";
-import { MANIFEST_BYTES, type Manifest } from "./manifest.ts";
+import type { Manifest } from "./manifest.ts";
 import type { PageFiles } from "./page-files.ts";
 import { batchesOf, type PageRange, verifyPages } from "./records.ts";
 import type { Committed } from "./recovery.ts";
@@ -22,15 +22,17 @@ type Parts = {
   /** Distinguishes the temporary files of concurrent readers. */
   readonly id: number;
   readonly manifest: Manifest;
+  /** The offset of the rest in `wrapped`. */
+  readonly prefixBytes: number;
   readonly wrapped: SnapshotReader;
   readonly files: PageFiles;
 };
 
 /** Describes a snapshot as its readers see it. A checksum would need a read of each page. */
-export function describeWhole({ stored, manifest }: Committed): StoredSnapshot {
+export function describeWhole({ stored, manifest, prefixBytes }: Committed): StoredSnapshot {
   if (manifest === undefined) return stored;
   const { clusterId, index, term, configuration } = stored;
-  const sizeBytes = endOfRecords(headerOf(manifest)) + stored.sizeBytes - MANIFEST_BYTES;
+  const sizeBytes = endOfRecords(headerOf(manifest)) + stored.sizeBytes - prefixBytes;
   return { clusterId, index, term, configuration, sizeBytes };
 }
 
@@ -42,9 +44,9 @@ export class WholeStream implements SnapshotReader {
   readonly #saved: SavedPages;
 
   constructor(parts: Parts) {
-    const { place, id, manifest, wrapped, files } = parts;
+    const { place, id, manifest, prefixBytes, wrapped, files } = parts;
     const { pageCount } = manifest;
-    this.snapshot = describeWhole({ stored: wrapped.snapshot, manifest });
+    this.snapshot = describeWhole({ stored: wrapped.snapshot, manifest, prefixBytes });
     this.#parts = parts;
     this.#header = headerOf(manifest);
     this.#saved = new SavedPages({ place, path: savedPath(place, id), files, pageCount });
@@ -68,7 +70,7 @@ export class WholeStream implements SnapshotReader {
     const restOffset = endOfRecords(this.#header);
     const startBytes = Math.max(offsetBytes, restOffset);
     if (startBytes < endBytes) {
-      const wrappedOffset = MANIFEST_BYTES + startBytes - restOffset;
+      const wrappedOffset = this.#parts.prefixBytes + startBytes - restOffset;
       put(await this.#parts.wrapped.read(wrappedOffset, endBytes - startBytes), startBytes);
     }
     return bytes;

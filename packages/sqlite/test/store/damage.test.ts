@@ -178,15 +178,6 @@ describe("a directory that does not match the snapshots", () => {
     expect(machine.hasPagesOf(NEW)).toBe(true);
   });
 
-  test("is refused if a whole stream was restored into the wrapped store", async () => {
-    const machine = new Machine();
-    const plain = machine.plainStore();
-    await plain.load();
-    await commit(plain, received({ index: 7, pageCount: 2 }));
-    await expect(machine.start()).rejects.toMatchObject(mismatch);
-    expect(machine.fileNames).toEqual([]);
-  });
-
   test("is refused if a later release wrote the manifest", async () => {
     const machine = new Machine();
     const plain = machine.plainStore();

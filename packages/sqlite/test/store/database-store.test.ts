@@ -87,12 +87,12 @@ describe("on a real disk", () => {
     const root = temporaryDirectory();
     const plain = fileSnapshotStore({ directory: root });
     await plain.load();
-    await commit(plain, receivedAt(3));
+    await commit(plain, { ...receivedAt(3), stream: Buffer.from("QSQLMAN2".padEnd(40)) });
     await expect(onRealDisk(root).load()).rejects.toMatchObject({ code: "QUORATE_DATA_LOCKED" });
     await plain.close();
-    const mismatch = { code: "QUORATE_STORAGE_MISMATCH" };
-    await expect(onRealDisk(root).load()).rejects.toMatchObject(mismatch);
-    await expect(onRealDisk(root).load()).rejects.toMatchObject(mismatch);
+    const refusal = { code: "QUORATE_FORMAT_UNSUPPORTED" };
+    await expect(onRealDisk(root).load()).rejects.toMatchObject(refusal);
+    await expect(onRealDisk(root).load()).rejects.toMatchObject(refusal);
   });
 });
 

@@ -124,6 +124,33 @@ async function expectUsable(store: SnapshotStore, { old, step }: { old: State; s
   await commit(store, step);
 }
 
+describe("a whole stream that a restore has put into the wrapped store", () => {
+  const step = received({ index: 7, pageCount: 3 });
+
+  async function restored(seed: number): Promise<Machine> {
+    const machine = new Machine(randomOf(seed));
+    const plain = machine.plainStore();
+    await plain.load();
+    await commit(plain, step);
+    await plain.close();
+    return machine;
+  }
+
+  test("becomes the database, even if the power fails at any step of the first start", async () => {
+    const first = await restored(0);
+    const points = await operationsOf(first, () => first.start());
+    await expectOneOf(await restored(0), [step.state]);
+
+    await atEach(points, 2, async (point, seed) => {
+      const machine = await restored(seed);
+      machine.crashAfter(point);
+      await machine.start().catch(() => undefined);
+      machine.restart({ losesPower: true });
+      await expectOneOf(machine, [step.state]);
+    });
+  });
+});
+
 function failAt(machine: Machine, point: number, error: Error): void {
   let count = 0;
   machine.onOperation(() => {
