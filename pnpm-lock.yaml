@@ -914,9 +914,18 @@ importers:
       '@libsql/client':
         specifier: 'catalog:'
         version: 0.18.0
+      '@quorate/cli':
+        specifier: workspace:^
+        version: link:../cli
+      '@quorate/locks':
+        specifier: workspace:^
+        version: link:../locks
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../server
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

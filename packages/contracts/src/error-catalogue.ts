@@ -194,6 +194,11 @@ const descriptions = {
     "The data belongs to another storage",
     "Use the storage that wrote the directory, or an empty directory.",
   ),
+  QUORATE_DATABASE_FOUND: permanent(
+    "The cluster has a SQLite database, but this node was started without it",
+    "Start this member with openDatabase of @quorate/sqlite, and keep its data directory. " +
+      "Pass tables and locks in the option state.",
+  ),
   QUORATE_DATA_LOCKED: retryable(
     "The data directory is in use",
     "Stop the other process, or give each server a directory of its own.",

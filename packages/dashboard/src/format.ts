@@ -1,4 +1,4 @@
-// Formats numbers, durations and lists as English text.
+// Formats numbers, durations, sizes and lists as English text.
 
 /** Rounds a number and groups its digits, as in "12,345". */
 export function formatNumber(value: number): string {
@@ -17,6 +17,11 @@ export function formatCount(
 export function formatDuration(ms: number): string {
   if (ms < 2000) return `${Math.round(ms)} ms`;
   return ms < 120_000 ? `${(ms / 1000).toFixed(1)} s` : `${formatNumber(ms / 60_000)} min`;
+}
+
+export function formatBytes(bytes: number): string {
+  const isSmall = bytes < 10 * 2 ** 20;
+  return isSmall ? `${formatNumber(bytes / 1024)} KiB` : `${formatNumber(bytes / 2 ** 20)} MiB`;
 }
 
 /** Joins names as in "n1, n2 and n3". */

@@ -3,7 +3,7 @@
 
 import type { History } from "./history.ts";
 import type { Member, NodeStatus, Picture } from "./picture.ts";
-import { formatCount } from "./format.ts";
+import { formatBytes, formatCount } from "./format.ts";
 
 /** Adds a status to the history, and returns the cluster as that node sees it. */
 export function pictureOf(status: NodeStatus, history: History): Picture {
@@ -44,9 +44,11 @@ export function memberFromStatus(status: NodeStatus): Member {
   return { id, role: role === "follower" ? role : "candidate", term, follows: leader?.id, timer };
 }
 
-function titleOf({ cluster, clusterId, members }: NodeStatus): string {
-  const title = `${cluster} · ${formatCount(members.length, "node")}`;
-  return clusterId === null ? title : `${title} · id ${clusterId}`;
+function titleOf({ cluster, clusterId, members, database }: NodeStatus): string {
+  const parts = [cluster, formatCount(members.length, "node")];
+  if (database !== undefined) parts.push(`database of ${formatBytes(database.sizeBytes)}`);
+  if (clusterId !== null) parts.push(`id ${clusterId}`);
+  return parts.join(" · ");
 }
 
 /** Returns the lines of the diagnosis that do not already appear among the problems. */

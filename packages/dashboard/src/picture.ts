@@ -132,6 +132,7 @@ export type NodeStatus = {
     readonly refusesWrites?: boolean;
   }[];
   readonly lastElection?: Election | undefined;
+  readonly database?: { readonly sizeBytes: number };
   readonly members: readonly {
     readonly id: string;
     readonly voter: boolean;

@@ -45,6 +45,7 @@ export {
 export type { ClusterData, Founder, SnapshotSource, Stores } from "./restore/new-cluster.ts";
 
 // Events, health and metrics
+export type { DatabaseStatus } from "./monitor/database-status.ts";
 export type { ElectionCompleted } from "./monitor/elections.ts";
 export type { RecordedEvent } from "./monitor/event-history.ts";
 export type { Notice } from "./monitor/event-kinds.ts";

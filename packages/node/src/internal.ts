@@ -8,6 +8,7 @@ export { formingPermission, type Permission } from "./members/forming/form-until
 export { secureRandom } from "./members/identity/random-id.ts";
 export { clusterIdInNotes } from "./members/identity/notes.ts";
 export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
+export { describeProgress } from "./monitor/health.ts";
 export { printProblem } from "./raft/events.ts";
 export { optionNames } from "./start-node.ts";
 export type { Extension } from "./state/extension.ts";

@@ -30,6 +30,7 @@ import {
   TABLES,
 } from "@quorate/state/internal";
 import type { CallOptions, Proposed, QueryOptions } from "./api.ts";
+import { EXTENSION } from "./calls/format/batch.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { untilInPlace } from "./members/changes/readiness.ts";
 import type { AddressBook } from "./members/peers/addresses.ts";
@@ -47,7 +48,6 @@ import { ChecksumReader } from "./raft/snapshots/checksum.ts";
 import { DEFAULT_TIMEOUT_MS } from "./raft/waiting.ts";
 import type { SnapshotSource } from "./restore/new-cluster.ts";
 import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
-import { EXTENSION } from "./state/extension.ts";
 import type { Member } from "./state/member.ts";
 import type { ReplicatedState } from "./state/replicated-state.ts";
 import type { StateRaft } from "./state/state-raft.ts";

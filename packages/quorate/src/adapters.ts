@@ -6,6 +6,7 @@ import { msgpackCodec } from "@quorate/codec-msgpack";
 import { type Codec, QuorateError } from "@quorate/contracts";
 import type { AdapterModule } from "@quorate/node";
 import { files } from "@quorate/storage-file";
+import { checkNoDatabaseIn } from "@quorate/storage-file/internal";
 import { tcp } from "@quorate/transport-tcp";
 import type { OwnOptions } from "./options.ts";
 import type * as workerAdapters from "./worker-adapters.ts";
@@ -14,6 +15,7 @@ import type * as workerAdapters from "./worker-adapters.ts";
 export function storesOf(options: OwnOptions): Pick<OwnOptions, "storage" | "snapshots"> {
   const { data = "./data", snapshots, ephemeral, worker } = options;
   if (ephemeral) return { snapshots };
+  if (options.storage === undefined) checkNoDatabaseIn(data);
   const stores = options.storage ?? (worker ? inWorker("files", data) : files(data));
   if (!("storage" in stores)) return { storage: stores, snapshots };
   return { storage: stores.storage, snapshots: { ...stores.snapshots, ...snapshots } };

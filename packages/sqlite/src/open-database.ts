@@ -7,6 +7,7 @@ import { QuorateError, systemClock } from "@quorate/contracts";
 import type { AdapterModule } from "@quorate/node";
 import { secureRandom } from "@quorate/node/internal";
 import type { State } from "@quorate/state";
+import { DATABASE_FOLDER, markDatabaseIn } from "@quorate/storage-file/internal";
 import { start } from "quorate";
 import type { Database } from "./database.ts";
 import { checkOptions, type DatabaseOptions } from "./options.ts";
@@ -34,7 +35,7 @@ export async function openDatabase<S extends State = Record<never, never>>(
   const { data = "./data", from, setup, timeoutMs, signal, onStarted, ...others } = options;
   const { pageLimits, statementHangMs, ...ofStart } = others;
   const { store, ...tuning } = options.snapshots ?? {};
-  const directory = join(resolve(data), "sqlite");
+  const directory = join(resolve(data), DATABASE_FOLDER);
   const stores = options.storage ?? inWorker("files", resolve(data));
   const composed = {
     ...ofStart,
@@ -45,7 +46,7 @@ export async function openDatabase<S extends State = Record<never, never>>(
     snapshots: tuning,
   };
   await checkPlatform(directory, setup);
-  return startDatabase({
+  const database = await startDatabase({
     directory,
     from: from === undefined ? undefined : resolve(from),
     setup,
@@ -58,6 +59,8 @@ export async function openDatabase<S extends State = Record<never, never>>(
     limits: pageLimits,
     startNode: (extension) => start({ ...composed, host: { extension } }),
   });
+  await markDatabaseIn(resolve(data));
+  return database;
 }
 
 /** Names an export of worker-stores.ts, so that the worker thread can import and call it. */

@@ -38,8 +38,11 @@ type OwnOptions<S extends State> = {
   readonly statementHangMs?: number | undefined;
   /** Ends the wait of `openDatabase` for its cluster, and closes the member. */
   readonly signal?: AbortSignal | undefined;
-  /** Called before that wait, for example to serve the status of a member that catches up. */
-  readonly onStarted?: ((node: StateNode<S>) => void) | undefined;
+  /**
+   * Called and awaited before that wait, for example to serve the status of a member that catches
+   * up. If it rejects, `openDatabase` closes the member and rejects too.
+   */
+  readonly onStarted?: ((node: StateNode<S>) => unknown) | undefined;
   /** Tables, locks and jobs in the same cluster, as for `start`. Default: none. */
   readonly state?: S | undefined;
   /** The settings of the worker thread. With a database, Raft always runs in a worker. */

@@ -1,9 +1,16 @@
 // Inspection of a directory, for the command line, and file operations, for `@quorate/sqlite`.
 // These functions do not check their arguments, and may change in any release.
 
+export {
+  checkNoDatabaseIn,
+  DATABASE_FOLDER,
+  hasDatabaseMark,
+  markDatabaseIn,
+} from "./database-mark.ts";
 export { createFile, nodeFileSystem, numbersIn, readBytes, readFile } from "./disk/file-system.ts";
 export type { FileSystem, OpenFile, OpenMode, Place } from "./disk/file-system.ts";
 export { inspectFileLog, inspectFileSnapshots } from "./inspect.ts";
+export { type DatabaseReport, inspectDatabase, readSnapshotStart } from "./inspect-database.ts";
 export type {
   Damage,
   LogReport,

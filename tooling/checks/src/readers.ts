@@ -18,6 +18,7 @@ export const readers: Readonly<Record<string, readonly string[]>> = {
   "packages/quorate/test/ten-lines.test.ts": ["README.md", "packages/quorate/README.md"],
   "packages/locks/test/option-tables.test.ts": ["packages/locks/README.md"],
   "packages/simulator/test/application.test.ts": ["packages/simulator/APPLICATIONS.md"],
+  "packages/sqlite/test/operations/monitoring.test.ts": ["docs/sqlite-operations.md"],
   "packages/transport-nats/test/permissions.test.ts": ["packages/transport-nats/README.md"],
   "packages/transport-nats/test/tls.test.ts": ["packages/transport-nats/README.md"],
   "tooling/release-check/test/links.test.ts": [

@@ -85,7 +85,7 @@ const table: Readonly<Record<string, Arrows>> = {
   },
   "packages/sqlite": {
     mayImport: ["contracts", "node", "quorate", "state", "storage-file"],
-    testsMayImport: ["memory"],
+    testsMayImport: ["cli", "locks", "server", "memory"],
   },
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {

@@ -4,7 +4,7 @@
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
-import { countText, membersText } from "../program/table.ts";
+import { bytesText, countText, durationText, membersText } from "../program/table.ts";
 import { collectReports, type NodeReport } from "./node-reports.ts";
 
 export type ClusterHealth = {
@@ -166,6 +166,18 @@ export function summaryOf(health: ClusterHealth): string {
   parts.push(missing.length === 0 ? verdict : `${verdict} (${missing.join(", ")})`);
   if (clusterId !== undefined) parts.push(`id ${clusterId}`);
   return parts.join("  ");
+}
+
+/** Returns the line that summarizes the database, or no line for a cluster without one. */
+export function databaseLinesOf({ view }: ClusterHealth): readonly string[] {
+  if (view?.database === undefined) return [];
+  const { sizeBytes, walBytes, hash, transaction, waitingWrites } = view.database;
+  const parts = [`database ${bytesText(sizeBytes)}`, `WAL ${bytesText(walBytes)}`, `hash ${hash}`];
+  if (transaction !== undefined) {
+    parts.push(`transaction of ${transaction.member} open for ${durationText(transaction.openMs)}`);
+  }
+  if (waitingWrites > 0) parts.push(`${countText(waitingWrites, "write")} waiting`);
+  return [parts.join("  ")];
 }
 
 /** Returns the output of `-o json`. */

@@ -2,10 +2,15 @@
 // node, and import the storage only when they run. ../offline/reports.ts formats their output.
 
 import { readdirSync, statSync } from "node:fs";
-import type { SnapshotReport, SnapshotsReport } from "@quorate/storage-file/internal";
+import type {
+  DatabaseReport,
+  SnapshotReport,
+  SnapshotsReport,
+} from "@quorate/storage-file/internal";
 import type { Command } from "commander";
 import {
   describeDamaged,
+  describeDatabase,
   describeEntry,
   describeIntact,
   describeLog,
@@ -67,12 +72,20 @@ async function verifyDirectory(cli: Cli, directory: string): Promise<void> {
   const { report } = await inspectLogIn(directory);
   const { snapshots, unfinished: unfinishedSnapshots } = await inspectSnapshotsIn(directory);
   const latest = snapshots.at(-1);
-  const damages = [report, ...snapshots].flatMap(({ damage }) => damage ?? []);
+  const database = await inspectDatabaseIn(directory, latest);
+  const damages = [report, ...snapshots, database].flatMap((part) => part?.damage ?? []);
   const problems = damages.length > 0 ? damages : findInconsistencies(report, latest);
   const intact = problems.length === 0;
-  const facts = { intact, problems, log: jsonOfLog(report), snapshots, unfinishedSnapshots };
+  const facts = {
+    intact,
+    problems,
+    log: jsonOfLog(report),
+    snapshots,
+    unfinishedSnapshots,
+    database,
+  };
   if (intact) {
-    cli.report(facts, describeIntact(report, latest?.index));
+    cli.report(facts, describeIntact(report, latest?.index) + describeDatabase(database));
   } else {
     cli.report(facts, describeDamaged(report, problems));
     cli.exitCode = exitCodes.failure;
@@ -88,8 +101,9 @@ async function inspectSnapshots(cli: Cli, path: string): Promise<void> {
     return;
   }
   const report = await inspectSnapshotsIn(path);
-  cli.report(report, describeSnapshots(report));
-  if (report.snapshots.some(({ damage }) => damage !== undefined)) {
+  const database = await inspectDatabaseIn(path, report.snapshots.at(-1));
+  cli.report({ ...report, database }, describeSnapshots(report) + describeDatabase(database));
+  if ([...report.snapshots, database].some((part) => part?.damage !== undefined)) {
     cli.exitCode = exitCodes.failure;
   }
 }
@@ -120,6 +134,17 @@ async function inspectSnapshotsIn(directory: string): Promise<SnapshotsReport> {
     `${directory} contains SQLite databases; this command reads only the file storage`,
     hint,
   );
+}
+
+/** Verifies the pages of the SQLite database that belongs to a snapshot, if it has one. */
+async function inspectDatabaseIn(
+  directory: string,
+  snapshot: SnapshotReport | undefined,
+): Promise<DatabaseReport | undefined> {
+  if (snapshot === undefined || snapshot.damage !== undefined) return undefined;
+  const { inspectDatabase, readSnapshotStart } = await import("../service/compose.ts");
+  const start = await readSnapshotStart(snapshot.file);
+  return inspectDatabase(directory, { index: snapshot.index, start });
 }
 
 function requireDirectory(directory: string): void {

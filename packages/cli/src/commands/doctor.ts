@@ -8,6 +8,7 @@ import type { Cli } from "../program/cli.ts";
 import {
   checkHealth,
   type ClusterHealth,
+  databaseLinesOf,
   diagnosisOf,
   foreignClusterOf,
   jsonOf,
@@ -116,7 +117,7 @@ function textOf(
   findings: readonly Finding[],
   events: readonly ServiceEvent[],
 ): string {
-  const lines = [summaryOf(health)];
+  const lines = [summaryOf(health), ...databaseLinesOf(health)];
   const recent = recentEventsOf(health, events);
   if (recent.length > 0) lines.push("", "Recent events (UTC)");
   for (const { timeMs, node, text } of recent) {

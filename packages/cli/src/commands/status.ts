@@ -6,6 +6,7 @@ import type { Cli } from "../program/cli.ts";
 import {
   checkHealth,
   type ClusterHealth,
+  databaseLinesOf,
   diagnosisOf,
   foreignClusterOf,
   jsonOf,
@@ -124,7 +125,8 @@ function textOf({ io }: Cli, health: ClusterHealth): string {
       errorsOf(report, health),
     ];
   });
-  return `${tableText(head, rows)}${escapeControls(summaryOf(health))}\n`;
+  const lines = [summaryOf(health), ...databaseLinesOf(health)];
+  return `${tableText(head, rows)}${escapeControls(lines.join("\n"))}\n`;
 }
 
 /** Returns the role of a node that is not the confirmed leader. */

@@ -17,6 +17,7 @@ import {
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { inspectFileLog, type StorageType, storeFiles, storesIn } from "../service/compose.ts";
 import { renameDurably } from "../files/output-file.ts";
+import { copyDatabase } from "./database.ts";
 
 export type NewCluster = {
   readonly directory: string;
@@ -46,7 +47,9 @@ export async function readOrigin(data: string): Promise<NewCluster["from"]> {
 export function recoverInto(into: string, data: string, founder: Founder): Promise<NewCluster> {
   return build(into, async (scratch) => {
     await using copy = await openCopy(data, scratch);
-    return await write(scratch, await readClusterData(copy), { ...founder, type: copy.type });
+    const clusterData = await readClusterData(copy);
+    await copyDatabase(clusterData, { from: data, to: join(scratch, "new") });
+    return await write(scratch, clusterData, { ...founder, type: copy.type });
   });
 }
 
@@ -64,7 +67,9 @@ export function restoreInto(
 ): Promise<NewCluster> {
   return build(into, async (scratch) => {
     const source = await openSnapshotFile(file);
-    const built = await write(scratch, clusterDataFromSnapshot(source), founder);
+    const clusterData = clusterDataFromSnapshot(source);
+    await copyDatabase(clusterData, { from: file, to: join(scratch, "new") });
+    const built = await write(scratch, clusterData, founder);
     return {
       ...built,
       from: { ...built.from, cluster: source.saved.cluster, node: source.saved.node },

@@ -5,11 +5,13 @@ import { basename } from "node:path";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
 import type {
   Damage,
+  DatabaseReport,
   LogReport,
   ReportedEntry,
   SegmentReport,
   SnapshotsReport,
 } from "@quorate/storage-file/internal";
+import { bytesText } from "../program/table.ts";
 
 /** Describes files that are intact, but do not belong together. */
 export type Inconsistency = Pick<Damage, "code" | "file" | "means" | "remedy">;
@@ -96,6 +98,14 @@ export function describeSnapshots({ snapshots, unfinished, directory }: Snapshot
   return text;
 }
 
+export function describeDatabase(database: DatabaseReport | undefined): string {
+  if (database === undefined) return "";
+  const { sizeBytes, files, damage } = database;
+  const place = files[0] ?? "the snapshot";
+  const line = field("database", `${bytesText(sizeBytes)} of SQLite pages in ${place}`);
+  return line + (damage === undefined ? verifiedLine : describeProblem(damage));
+}
+
 /** Describes a verified file of `snapshot save`. */
 export function describeSavedSnapshot(
   file: string,
@@ -129,7 +139,7 @@ function describeSegment({ sizeBytes, usedBytes, state, entries }: SegmentReport
     entries === undefined
       ? "no entry of the log"
       : `entries ${entries.firstIndex} to ${entries.lastIndex}`;
-  return `${content}, ${formatBytes(usedBytes)} of ${formatBytes(sizeBytes)} used`;
+  return `${content}, ${bytesText(usedBytes)} of ${bytesText(sizeBytes)} used`;
 }
 
 function describeTornWrite({ torn }: Log): string {
@@ -150,7 +160,7 @@ function describeContent(snapshot: ChecksummedSnapshot): string {
   }
   return [
     field("cluster id", clusterId),
-    field("holds", `the state after entry ${index} of term ${term}, ${formatBytes(sizeBytes)}`),
+    field("holds", `the state after entry ${index} of term ${term}, ${bytesText(sizeBytes)}`),
     field("membership", membership.join("; ")),
     field("checksum", checksum.toString(16).padStart(8, "0")),
   ].join("");
@@ -167,10 +177,4 @@ function describeProblem(problem: Damage | Inconsistency): string {
 /** Returns an indented line with a name and a value, including the end of the line. */
 function field(name: string, value: string): string {
   return `  ${name.padEnd(11)} ${value}\n`;
-}
-
-function formatBytes(bytes: number): string {
-  if (bytes < 1024) return `${bytes} bytes`;
-  if (bytes < 1024 * 1024) return `${(bytes / 1024).toFixed(1)} KiB`;
-  return `${(bytes / 1024 / 1024).toFixed(1)} MiB`;
 }

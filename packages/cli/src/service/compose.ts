@@ -10,8 +10,18 @@ import { type TcpAddress, tcpTransport } from "@quorate/transport-tcp";
 import { storageTypes } from "../config/schema.ts";
 import type { Config } from "../config/types.ts";
 
-// For commands that inspect a directory of the file storage.
-export { inspectFileLog, inspectFileSnapshots } from "@quorate/storage-file/internal";
+// For commands that inspect a data directory.
+export {
+  checkNoDatabaseIn,
+  DATABASE_FOLDER,
+  type DatabaseReport,
+  hasDatabaseMark,
+  inspectDatabase,
+  inspectFileLog,
+  inspectFileSnapshots,
+  markDatabaseIn,
+  readSnapshotStart,
+} from "@quorate/storage-file/internal";
 
 export type StorageType = Config["storage"]["type"];
 

@@ -7,7 +7,7 @@ import { formatHostPort, urlOf } from "@quorate/server/internal";
 import type { State } from "@quorate/state";
 import type { DestinationStream, Logger } from "pino";
 import { AccessFiles } from "./access-files.ts";
-import { composeTransport, storesIn } from "./compose.ts";
+import { checkNoDatabaseIn, composeTransport, storesIn } from "./compose.ts";
 import { stateLimitEntries } from "../config/schema.ts";
 import type { CheckedConfig, Config, Member } from "../config/types.ts";
 import { convertStorage } from "./convert-storage.ts";
@@ -111,6 +111,8 @@ async function storeOptionsOf({ data, storage, snapshots, formUntil }: Config, l
   // Only the configuration of an ephemeral node has no directory.
   if (data === undefined) return { ephemeral: true, snapshots } as const;
   await convertStorage({ data, storage }, (facts) => logger.info(facts, "convertingStorage"));
+  // A conversion keeps the database, and this command is the only one that converts.
+  checkNoDatabaseIn(data);
   const stores = storesIn(storage.type, data, ({ type, ...facts }) => logger.warn(facts, type));
   const store = stores.snapshots;
   return { storage: stores.storage, snapshots: { ...snapshots, store }, formUntil };

@@ -75,6 +75,11 @@ export class CallLayer {
     return this.#leader?.refusal;
   }
 
+  /** The number of calls that wait on this leader for an engine, for example for its write lock. */
+  get blockedCalls(): number {
+    return this.#leader?.blockedCalls ?? 0;
+  }
+
   get size(): AnswersSize {
     return this.#committed.answers.size;
   }

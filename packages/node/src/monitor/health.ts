@@ -2,8 +2,9 @@
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import type { NodeStatus } from "../api.ts";
+import type { IncomingSnapshot, NodeStatus } from "../api.ts";
 import type { ReplicatedState } from "../state/replicated-state.ts";
+import type { DatabaseStatus } from "./database-status.ts";
 import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError, NodeMonitor } from "./monitor.ts";
 import type { Problem } from "./problem.ts";
@@ -16,7 +17,14 @@ export type MonitoredNode = {
   /** @internal */
   readonly machine?: Pick<
     ReplicatedState,
-    "size" | "limits" | "reachedLimit" | "refusal" | "divergence" | "outdated" | "effects"
+    | "size"
+    | "limits"
+    | "reachedLimit"
+    | "refusal"
+    | "divergence"
+    | "outdated"
+    | "effects"
+    | "extension"
   >;
 };
 
@@ -53,6 +61,8 @@ export type Health = {
   readonly problems: readonly Problem[];
   /** Only from the leader: how many of the voters that are `ok` may fail before writes stop. */
   readonly tolerates?: number | undefined;
+  /** Only from a member of `openDatabase`. */
+  readonly database?: DatabaseStatus;
 };
 
 /** A leader that commits nothing for this long counts as refusing writes, because they time out. */
@@ -71,13 +81,22 @@ export function healthOf(node: MonitoredNode): Health {
     ...nodeProblems(node.monitor, status),
     ...stateProblems(node.machine, status.id),
     ...connectionProblems(node.monitor, status.id),
-    ...members.flatMap(memberProblems),
+    ...members.flatMap((member) => memberProblems(member, status)),
     ...slownessProblems(status, node.monitor),
   ];
-  if (status.role !== "leader") return { members, problems, tolerates: undefined };
+  const database = node.machine?.extension?.status();
+  const health = { members, problems, ...(database !== undefined && { database }) };
+  if (status.role !== "leader") return { ...health, tolerates: undefined };
   // During a change of voters, both the old and the new voters need a majority.
   const spare = Math.min(spareVoters(voters, members), spareVoters(outgoing, members));
-  return { members, problems, tolerates: Math.max(0, spare) };
+  return { ...health, tolerates: Math.max(0, spare) };
+}
+
+/** Returns a text such as "12.5 of 50.0 MiB (25 %)". */
+export function describeProgress({ receivedBytes, sizeBytes }: IncomingSnapshot): string {
+  const inMiB = (bytes: number): string => (bytes / 2 ** 20).toFixed(1);
+  const percent = Math.floor((100 * receivedBytes) / Math.max(1, sizeBytes));
+  return `${inMiB(receivedBytes)} of ${inMiB(sizeBytes)} MiB (${percent} %)`;
 }
 
 /** Returns the number of healthy voters beyond a majority. It is negative without a majority. */
@@ -116,19 +135,17 @@ function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): Mem
   return { ...known, state: isBehind ? "behind" : "ok" };
 }
 
-function memberProblems({
-  id: peer,
-  state,
-  lastError,
-  lastContactMs,
-  matchIndex,
-}: MemberHealth): readonly Problem[] {
+function memberProblems(member: MemberHealth, status: NodeStatus): readonly Problem[] {
+  const { id: peer, state, lastError, lastContactMs, matchIndex } = member;
   if (lastError?.current === true) {
     return [{ code: lastError.code, peer, detail: aboutPeer(peer, lastError.detail) }];
   }
   if (state === "ok" || state === "unknown") return [];
+  const incoming = peer === status.id ? status.incomingSnapshot : undefined;
   const progress =
-    matchIndex === undefined ? "it installs a snapshot" : `it has acknowledged index ${matchIndex}`;
+    incoming === undefined
+      ? `it has acknowledged index ${matchIndex}`
+      : `it installs a snapshot, and has received ${describeProgress(incoming)}`;
   const problems = {
     silent: {
       code: "QUORATE_PEER_UNREACHABLE",
@@ -179,6 +196,7 @@ function* stateProblems(machine: MonitoredNode["machine"], id: NodeId): Generato
     const { code, message } = divergence;
     yield { code, detail: `the state of ${id} differs from that of the leader: ${message}` };
   }
+  yield* machine.extension?.problems() ?? [];
   const limit = machine.reachedLimit();
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";

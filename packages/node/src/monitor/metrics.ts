@@ -75,6 +75,7 @@ function collectors(node: MonitoredNode, more: MetricTable) {
     ...healthMetrics(node),
     ...measuredMetrics(node),
     ...stateMetrics(node),
+    ...databaseMetrics(node),
     ...more,
   };
   return Object.entries(metrics).map(([name, [help, read, declared]]) => ({
@@ -145,6 +146,14 @@ function raftMetrics({ raft }: MonitoredNode): OwnMetrics {
     quorate_applied_index: ["The last applied entry", () => now().lastApplied],
     quorate_log_entries: ["Entries in the log", () => now().lastIndex - now().firstIndex + 1],
     quorate_disk_full: ["1 while the disk is too full for writes", () => now().isShortOfSpace],
+    quorate_incoming_snapshot_bytes: [
+      "Size of the snapshot that this node receives",
+      () => now().incomingSnapshot?.sizeBytes ?? 0,
+    ],
+    quorate_incoming_snapshot_received_bytes: [
+      "The part of that snapshot that has arrived",
+      () => now().incomingSnapshot?.receivedBytes ?? 0,
+    ],
     quorate_peer_lag_entries: [
       "Leader: entries that a peer lacks",
       byPeer((peer) => now().lastIndex - peer.matchIndex),
@@ -266,6 +275,36 @@ function stateMetrics({ machine }: MonitoredNode): OwnMetrics {
     quorate_answers_limit_bytes: [
       "The quota of those answers",
       () => machine.limits.maxAnswerBytes,
+    ],
+  };
+}
+
+function databaseMetrics({ machine }: MonitoredNode): OwnMetrics {
+  const extension = machine?.extension;
+  if (extension === undefined) return {};
+  const now = () => extension.status();
+  return {
+    quorate_database_bytes: ["Size of the database", () => now().sizeBytes],
+    quorate_database_wal_bytes: ["Changed pages that wait for a checkpoint", () => now().walBytes],
+    quorate_database_checkpoints_total: ["Stored checkpoints", () => now().checkpoints],
+    quorate_database_checkpoint_seconds: [
+      "Duration of the last checkpoint",
+      () => (now().lastCheckpointMs ?? 0) / 1000,
+    ],
+    quorate_database_transaction_seconds: [
+      "Leader: age of the open transaction",
+      () => (now().transaction?.openMs ?? 0) / 1000,
+    ],
+    quorate_database_waiting_writes: [
+      "Leader: writes that wait for the write lock",
+      () => now().waitingWrites,
+    ],
+    quorate_database_problem: [
+      "1 for the code of a current problem of the database",
+      () => {
+        const codes = new Set(Array.from(extension.problems(), ({ code }) => code));
+        return Array.from(codes, (code) => [{ code }, 1]);
+      },
     ],
   };
 }

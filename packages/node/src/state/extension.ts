@@ -3,11 +3,10 @@
 
 import type { DurableStateMachine, Engine } from "@quorate/contracts";
 import type { Call } from "@quorate/state/internal";
+import type { DatabaseStatus } from "../monitor/database-status.ts";
+import type { Problem } from "../monitor/problem.ts";
 import type { SnapshotParts, StreamingStateMachine } from "../raft/snapshots/streaming-machine.ts";
 import type { LongWork } from "../worker/long-work.ts";
-
-/** The number of the extension's engine in requests, batches and snapshots. */
-export const EXTENSION = 1;
 
 export type Extension = {
   readonly engine: Engine;
@@ -18,6 +17,10 @@ export type Extension = {
     machine: StreamingStateMachine<Call, unknown, undefined>,
     parts: SnapshotParts,
   ): DurableStateMachine<Call, unknown, undefined>;
+  /** Describes the data of the engine, for the status and the metrics. */
+  status(): DatabaseStatus;
+  /** Returns the conditions of the engine that need an operator now. */
+  problems(): Iterable<Problem>;
   /** Answers `askExtension` of another member. Must not throw. */
   answer(question: Uint8Array): Uint8Array;
 };

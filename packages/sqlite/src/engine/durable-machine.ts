@@ -21,6 +21,7 @@ export function withDatabase<Query, Answer, Result>(
     apply: (batch) => machine.apply(batch),
     query: (query) => machine.query(query),
     snapshot() {
+      if (engine.isUnused) return machine.snapshot();
       checkpoint = engine.beginCheckpoint();
       return concatenated([checkpoint.pieces, snapshotPieces(machine.snapshot())]);
     },

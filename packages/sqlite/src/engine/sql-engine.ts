@@ -28,6 +28,7 @@ import type { Result, Statement } from "../sql/statement.ts";
 import { isDiskFull } from "../wal/open-file.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
 import { decodeRequest } from "./requests.ts";
+import type { Holder } from "./write-lock.ts";
 
 export type EngineSettings = ReplicaSettings & {
   readonly directory: string;
@@ -49,6 +50,8 @@ export class SqlEngine implements Engine {
   readonly canBeInterrupted = false;
   /** The files that the next `restore` opens. */
   generation = 0;
+  /** True while a committed change waits for space on the disk. */
+  isWaitingForSpace = false;
   readonly #settings: EngineSettings;
   #replica: OpenReplica | undefined;
   #isClosed = false;
@@ -71,6 +74,22 @@ export class SqlEngine implements Engine {
 
   get isCheckpointDue(): boolean {
     return this.#replica?.pages.checkpoints.isDue === true;
+  }
+
+  /**
+   * True while the cluster has only tables. Snapshots then omit the database. Otherwise the release
+   * that adds `openDatabase` could not be rolled back, and would stop the members that lack it.
+   */
+  get isUnused(): boolean {
+    return this.generation === 0 && this.#open.pages.isUnused;
+  }
+
+  get unstoredFrames(): number {
+    return this.#replica?.pages.checkpoints.unstoredFrames ?? 0;
+  }
+
+  get lockHolder(): Holder | undefined {
+    return this.#replica?.runner.lock.holder;
   }
 
   /** The files are opened at their first use, because the node must have locked them first. */
@@ -172,7 +191,7 @@ export class SqlEngine implements Engine {
   }
 
   snapshot(): Iterable<Uint8Array> {
-    return this.#open.pages.snapshot();
+    return this.isUnused ? [] : this.#open.pages.snapshot();
   }
 
   /** Switches to the files of `generation`, which the store has made equal to this snapshot. */
@@ -213,8 +232,10 @@ export class SqlEngine implements Engine {
     while (this.#open.pages.checkpoints.isOverloaded) await this.#pause();
     for (let attempts = 0; !(await this.#applyInTurns(decodePart(effects))); attempts += 1) {
       if (attempts === 0) onWarning(diskFull(directory));
+      this.isWaitingForSpace = true;
       await this.#pause();
     }
+    this.isWaitingForSpace = false;
     if (this.isCheckpointDue) onCheckpointDue();
   }
 

@@ -17,6 +17,8 @@ export type Holder = {
    * later steps continue only the run whose rows the caller has received.
    */
   readonly token: number;
+  /** The `elapsedMs` at which the holder has taken the lock. */
+  readonly sinceMs: number;
   /** The `elapsedMs` at which the holder loses the lock. */
   deadlineMs: number;
   /** The time of the member's clock at which the last provisional request has ended. */
@@ -56,7 +58,7 @@ export class WriteLock {
     if (this.#holder === undefined && this.isNeededBy(ticket)) {
       const token = 1 + Math.floor(this.#random() * 2 ** 48);
       const empty = { uploaded: [], undelivered: new Uint8Array(0), transaction: "none" as const };
-      this.#holder = { id: ticket.id, token, deadlineMs: 0, ...empty };
+      this.#holder = { id: ticket.id, token, sinceMs: elapsedMs, deadlineMs: 0, ...empty };
     }
     const holder = this.#holder;
     if (holder?.id !== ticket.id || (ticket.token !== 0 && ticket.token !== holder.token)) {

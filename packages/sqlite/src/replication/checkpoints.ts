@@ -18,26 +18,30 @@ const OVERLOAD_FACTOR = 4;
 
 export class Checkpoints {
   readonly #versions: Versions;
-  readonly #dueFrames: number;
+  readonly #dueFrames: () => number;
   /** The first frames of the WAL, whose pages are in the database file too. */
   #storedFrames = 0;
   #isInProgress = false;
 
-  /** A checkpoint is due when it would store `dueFrames` frames. */
-  constructor(versions: Versions, dueFrames: number) {
+  /** A checkpoint is due when it would store `dueFrames()` frames. */
+  constructor(versions: Versions, dueFrames: () => number) {
     this.#versions = versions;
     this.#dueFrames = dueFrames;
   }
 
+  /** The committed frames whose pages are only in the WAL. */
+  get unstoredFrames(): number {
+    return this.#versions.committed.header.frameCount - this.#storedFrames;
+  }
+
   get isDue(): boolean {
-    const { frameCount } = this.#versions.committed.header;
-    return !this.#isInProgress && frameCount - this.#storedFrames >= this.#dueFrames;
+    return !this.#isInProgress && this.unstoredFrames >= this.#dueFrames();
   }
 
   /** True if writes must wait. Otherwise the WAL on a slow disk would grow without limit. */
   get isOverloaded(): boolean {
     const { frameCount } = this.#versions.pending.header;
-    return this.#isInProgress && frameCount >= OVERLOAD_FACTOR * this.#dueFrames;
+    return this.#isInProgress && frameCount >= OVERLOAD_FACTOR * this.#dueFrames();
   }
 
   /** Begins a checkpoint of the committed version. */
@@ -75,7 +79,7 @@ export class Checkpoints {
     const kept = pending.header.frameCount - dropped;
     // Moving the frames of a large transaction would block the thread. The next checkpoint is
     // already due, and it leaves fewer frames.
-    const maxFrames = OVERLOAD_FACTOR * this.#dueFrames;
+    const maxFrames = OVERLOAD_FACTOR * this.#dueFrames();
     if (kept > maxFrames) return;
     this.#versions.dropFrames(dropped);
     this.#storedFrames = 0;

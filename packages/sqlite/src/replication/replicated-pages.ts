@@ -19,7 +19,7 @@ import { emptySummary, readSummary, type Summary, writeSummary } from "./summary
 import { Versions } from "./versions.ts";
 
 export type PageLimits = BatchLimits & {
-  /** A checkpoint is due when the WAL has this many frames. */
+  /** A checkpoint is due when the WAL has this many frames. The value may change. */
   readonly checkpointFrames: number;
 };
 
@@ -48,8 +48,14 @@ export class ReplicatedPages {
     this.#parts = parts;
     this.versions = new Versions(parts.files, summary);
     this.writes = new PendingWrites(this.versions, parts.limits);
-    this.checkpoints = new Checkpoints(this.versions, parts.limits.checkpointFrames);
+    this.checkpoints = new Checkpoints(this.versions, () => parts.limits.checkpointFrames);
     this.#spool = new Spool(parts.files.name.directory);
+  }
+
+  /** True until the creation or the import of the database has begun. */
+  get isUnused(): boolean {
+    const { pageCount, catalog } = this.versions.committed.summary;
+    return !catalog.isCreated && pageCount === 1 && this.#spool.count === 0;
   }
 
   /** See `Engine.seal`. */

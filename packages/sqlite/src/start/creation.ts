@@ -37,7 +37,8 @@ export async function untilCreated(parts: Parts, options: CallOptions): Promise<
     const obstacle = await tryToCreate(parts, options);
     if (obstacle === undefined) continue;
     if (obstacle !== reported && clock.now() >= warnAtMs) {
-      driver.link.node.warn(notCreated(obstacle));
+      extension.monitor.notCreated = notCreated(obstacle);
+      driver.link.node.warn(extension.monitor.notCreated);
       reported = obstacle;
     }
     await pause(clock);

@@ -11,12 +11,15 @@ import {
   type SnapshotReader,
   type SnapshotStore,
 } from "@quorate/contracts";
+import type { DatabaseStatus, Problem } from "@quorate/node";
 import { type Extension, LongWork } from "@quorate/node/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { withDatabase } from "../engine/durable-machine.ts";
 import { SqlEngine } from "../engine/sql-engine.ts";
+import { PAGE_BYTES } from "../pages/page.ts";
 import type { PageLimits } from "../replication/replicated-pages.ts";
 import type { Setup } from "../sql/connection.ts";
+import { DatabaseMonitor } from "./database-monitor.ts";
 import { encodeOrigin } from "./origin.ts";
 
 export type ExtensionSettings = {
@@ -35,12 +38,15 @@ export type ExtensionSettings = {
 /** 32 MiB, 8 MiB and 1 MiB. */
 const defaultLimits: PageLimits = { checkpointFrames: 8192, largeFrames: 2048, partPages: 256 };
 const DEFAULT_STATEMENT_HANG_MS = 60_000;
+/** Large tables make the WAL at most this many times as large. */
+const MAX_WAL_GROWTH = 8;
 const MAX_RESULT_BYTES = 16 * 2 ** 20;
 /** The pause before the next checkpoint, after the disk had no space for one. */
 const RETRY_WHEN_FULL_MS = 10_000;
 
 export class SqlExtension implements Extension {
   readonly engine: SqlEngine;
+  readonly monitor: DatabaseMonitor;
   readonly directory: string;
   readonly longWork: LongWork;
   readonly #settings: ExtensionSettings;
@@ -55,10 +61,11 @@ export class SqlExtension implements Extension {
     this.#settings = settings;
     this.directory = settings.directory;
     this.longWork = new LongWork(settings.statementHangMs ?? DEFAULT_STATEMENT_HANG_MS);
+    const tableBytes = (): number => this.#node?.machine.tables.size.bytes ?? 0;
     this.engine = new SqlEngine({
       ...settings,
       setup: settings.setup,
-      limits: { ...defaultLimits, ...settings.limits },
+      limits: growingWithTables({ ...defaultLimits, ...settings.limits }, tableBytes),
       longWork: this.longWork,
       maxResultBytes: MAX_RESULT_BYTES,
       onCheckpointDue: () => void this.#checkpoint(),
@@ -66,12 +73,24 @@ export class SqlExtension implements Extension {
       onWarning: (warning) => void this.#started.promise.then((node) => node.warn(warning)),
       onDamage: (pageNumber) => this.#onDamage(pageNumber),
     });
+    this.monitor = new DatabaseMonitor(this.engine, settings.clock);
   }
 
   readonly makeDurable: Extension["makeDurable"] = (machine, parts) => {
     this.#store = parts.store;
-    return withDatabase(machine, this.engine, parts);
+    const durable = withDatabase(machine, this.engine, parts);
+    return { ...durable, persist: (at) => this.monitor.observe(() => durable.persist(at)) };
   };
+
+  status(): DatabaseStatus {
+    const layer = this.#node?.machine.layer;
+    const elapsedMs = layer?.queryContext().elapsedMs ?? 0;
+    return this.monitor.status({ waitingWrites: layer?.blockedCalls ?? 0, elapsedMs });
+  }
+
+  problems(): Problem[] {
+    return [...this.monitor.problems()];
+  }
 
   answer(): Uint8Array {
     return encodeOrigin(this.#settings.from);
@@ -141,4 +160,19 @@ export class SqlExtension implements Extension {
     });
     void this.#started.promise.then((node) => node.raft.fail(failure));
   }
+}
+
+/**
+ * Every checkpoint also writes all tables of the option `state`. If they are larger than the usual
+ * WAL, the WAL may grow to their size. Otherwise they would be most of what the disk writes.
+ */
+function growingWithTables(limits: PageLimits, tableBytes: () => number): PageLimits {
+  const usual = limits.checkpointFrames;
+  return {
+    ...limits,
+    get checkpointFrames() {
+      const tableFrames = Math.floor(tableBytes() / PAGE_BYTES);
+      return Math.min(Math.max(usual, tableFrames), MAX_WAL_GROWTH * usual);
+    },
+  };
 }

@@ -8,13 +8,14 @@ import { LeaderLink } from "../calls/leader-link.ts";
 import { Database } from "../database.ts";
 import { untilCreated } from "./creation.ts";
 import { type ExtensionSettings, SqlExtension } from "./extension.ts";
+import { reportProgress } from "./progress.ts";
 
 type StartSettings<S extends State> = ExtensionSettings & {
   /** Starts the node. Its snapshot store must be a `databaseStore` in `directory`. */
   readonly startNode: (extension: SqlExtension) => Promise<StateNode<S>>;
   readonly timeoutMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
-  readonly onStarted?: ((node: StateNode<S>) => void) | undefined;
+  readonly onStarted?: ((node: StateNode<S>) => unknown) | undefined;
 };
 
 /** A write may wait for other transactions, and for an election. */
@@ -31,7 +32,8 @@ export async function startDatabase<S extends State>(
   try {
     node = await settings.startNode(extension);
     extension.attach(node);
-    settings.onStarted?.(node);
+    using _progress = reportProgress(node, engine, clock);
+    await settings.onStarted?.(node);
     const driver = new Driver({ link: new LeaderLink(node, timeoutMs), engine, clock, random });
     const patient = { timeoutMs: Infinity, ...(signal !== undefined && { signal }) };
     // The file is as old as the last checkpoint. A stale read could otherwise miss a whole table.

@@ -37,6 +37,7 @@ export type MemberOptions = OfExtension & {
     snapshots?: SnapshotTuning;
   };
   readonly timeoutMs?: number;
+  readonly onStarted?: (node: Database["node"]) => void;
   /** Puts Raft behind a port, as in a worker. A test can then block either side: see `threads`. */
   readonly hasWorker?: boolean;
 };
@@ -95,7 +96,10 @@ export class VirtualCluster {
       directory,
       clock,
       random,
-      onStarted: (started) => this.#own(started),
+      onStarted: (started) => {
+        this.#own(started);
+        options.onStarted?.(started);
+      },
       startNode: (extension) =>
         startNode({
           cluster: "shop",
@@ -133,6 +137,9 @@ export class VirtualCluster {
       storage: memoryLogStorage(disk),
       snapshots: { store: memorySnapshotStore(disk) },
       transport: this.#transport(id),
+      onEvent: (event) => {
+        if (event.type === "failed") this.problems.push({ ...event, member: id });
+      },
       closeTimeoutMs: 0,
       clock: this.clock,
       wallClock: () => 1_700_000_000_000 + this.clock.now(),

@@ -76,6 +76,12 @@ export function versionUnknown(found: string): QuorateError {
   return new QuorateError({ code: "QUORATE_VERSION_UNKNOWN", message });
 }
 
+/** Returns the error of a member that finds data of `@quorate/sqlite`, but lacks its engine. */
+export function databaseFound(place: "log" | "snapshot"): QuorateError {
+  const message = `the ${place} contains a SQLite database, but this node was started without it`;
+  return new QuorateError({ code: "QUORATE_DATABASE_FOUND", message });
+}
+
 export function readName(reader: DataReader): BatchName {
   return { term: reader.wholeNumber(0), counter: reader.wholeNumber(0) };
 }

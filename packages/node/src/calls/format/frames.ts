@@ -48,6 +48,12 @@ export class FrameReader {
     return this.#header?.[0];
   }
 
+  /** Returns true if the bytes in place of the next header begin with this ASCII string. */
+  async startsWith(prefix: string): Promise<boolean> {
+    await this.nextSection();
+    return String.fromCodePoint(...(this.#header ?? [])).startsWith(prefix);
+  }
+
   /** Yields the next pieces as long as they belong to this section. */
   async *pieces(section: number): AsyncGenerator<Uint8Array> {
     while ((await this.nextSection()) === section && this.#header !== undefined) {

@@ -18,10 +18,19 @@ import {
   writeAnswer,
   writeOpened,
 } from "./cache-changes.ts";
-import { decodeEntry, encodeEntry, type Fragment, readName, versionUnknown } from "./entries.ts";
+import {
+  databaseFound,
+  decodeEntry,
+  encodeEntry,
+  type Fragment,
+  readName,
+  versionUnknown,
+} from "./entries.ts";
 import { framed, FrameReader, snapshotCorrupt } from "./frames.ts";
 
 const FORMAT = "quorate-calls-1";
+/** `@quorate/sqlite` puts its pages before the sections, and removes them before it loads those. */
+const DATABASE_PREFIX = "QSQL";
 const PIECE_BYTES = 16 * 1024;
 /** The section of an engine is `firstEngine` plus its number. */
 const sections = { position: 0, fragments: 1, answers: 2, firstEngine: 16 } as const;
@@ -85,6 +94,7 @@ export async function loadSnapshot(
 }
 
 async function loadSections(state: CommittedState, frames: FrameReader): Promise<void> {
+  if (await frames.startsWith(DATABASE_PREFIX)) throw databaseFound("snapshot");
   if ((await frames.nextSection()) !== sections.position) {
     throw snapshotCorrupt("it was not written for a replicated state with tables");
   }

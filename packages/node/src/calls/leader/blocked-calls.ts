@@ -21,6 +21,11 @@ export class BlockedCalls {
     this.#engines = engines;
   }
 
+  /** The number of calls that wait. */
+  get size(): number {
+    return this.#attempts.size;
+  }
+
   /** True if `take` has a call. */
   get canContinue(): boolean {
     if (this.#released.size > 0) return true;

@@ -102,6 +102,10 @@ export class Leader {
     return this.#phase.type === "refusing" ? this.#phase.error : undefined;
   }
 
+  get blockedCalls(): number {
+    return this.#blocked.size;
+  }
+
   /** Queues a request for the next turn. It fails with `QUORATE_BUSY` if the queue is full. */
   submit(submission: Submission): void {
     const { maxUncommittedBytes } = this.#dependencies.log;

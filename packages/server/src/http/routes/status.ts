@@ -70,6 +70,13 @@ const election = v.object({
   refusals: v.array(v.object({ from: text, reason: text })),
 });
 
+const database = v.object({
+  ...v.entriesFromList(["sizeBytes", "walBytes", "checkpoints", "waitingWrites"], whole),
+  hash: text,
+  lastCheckpointMs: v.optional(whole),
+  transaction: v.optional(v.object({ member: text, openMs: whole })),
+});
+
 /** The schema for the OpenAPI document. The compiler requires an entry for each field. */
 const statusSchema = v.object({
   ...v.entriesFromList(["cluster", "id", "role", "stateHash"], text),
@@ -104,6 +111,7 @@ const statusSchema = v.object({
   broker: v.optional(v.object({ name: text, connected: v.boolean(), lastError })),
   certificates: v.optional(v.record(text, certificate)),
   lastElection: v.optional(election),
+  database: v.optional(database),
 } satisfies Record<keyof NodeStatus, v.GenericSchema>);
 
 export function statusRoutes(service: Service): Hono {

@@ -1,0 +1,57 @@
+// The part of `recover` and `snapshot restore` for a cluster of `openDatabase`. The snapshot of such
+// a member only names the files of its database, so a new directory needs a copy of them too.
+
+import { cp, open } from "node:fs/promises";
+import { basename, join } from "node:path";
+import { QuorateError } from "@quorate/contracts";
+import type { ClusterData, SnapshotSource } from "@quorate/node";
+import { syncDirectory } from "../files/output-file.ts";
+import {
+  DATABASE_FOLDER,
+  type DatabaseReport,
+  hasDatabaseMark,
+  inspectDatabase,
+  markDatabaseIn,
+} from "../service/compose.ts";
+
+/**
+ * Copies the files that the snapshot of `clusterData` needs, if it has a database. `from` is the old
+ * directory, or a backup, which contains the pages itself.
+ *
+ * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if those files are damaged: the new cluster has no peer
+ * that could mend them.
+ */
+export async function copyDatabase(
+  { source }: ClusterData,
+  { from, to }: { readonly from: string; readonly to: string },
+): Promise<void> {
+  const report = source && (await databaseOf(source, from));
+  // Before the first checkpoint, the database is only in the log.
+  if (report !== undefined || hasDatabaseMark(from)) await markDatabaseIn(to);
+  if (report === undefined) return;
+  checkIntact(report);
+  const folder = join(to, DATABASE_FOLDER);
+  for (const file of report.files) {
+    const target = join(folder, basename(file));
+    await cp(file, target);
+    await using copy = await open(target, "r+");
+    await copy.sync();
+  }
+  syncDirectory(folder);
+  syncDirectory(to);
+}
+
+async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {
+  for await (const start of chunks())
+    return inspectDatabase(data, { index: snapshot.index, start });
+  return undefined;
+}
+
+function checkIntact({ damage }: DatabaseReport): void {
+  if (damage === undefined) return;
+  throw new QuorateError({
+    code: damage.code,
+    message: `${damage.file} is damaged: expected ${damage.expected}, found ${damage.found}`,
+    hint: "Use the directory of another member, or restore a backup.",
+  });
+}

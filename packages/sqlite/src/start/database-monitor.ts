@@ -1,0 +1,71 @@
+// Observes the database for its operators: the field `database` of the status, and the problems
+// that `healthOf`, `quorate doctor` and the cluster page report. It never influences the engine.
+
+import { type Clock, codeOf, type QuorateError, type StoredSnapshot } from "@quorate/contracts";
+import type { DatabaseStatus, Problem } from "@quorate/node";
+import type { SqlEngine } from "../engine/sql-engine.ts";
+import { PAGE_BYTES } from "../pages/page.ts";
+
+export class DatabaseMonitor {
+  /** The reason for which the cluster has no database yet. */
+  notCreated: QuorateError | undefined;
+  readonly #engine: SqlEngine;
+  readonly #clock: Clock;
+  #checkpoints = 0;
+  #lastCheckpointMs: number | undefined;
+  #isCheckpointPostponed = false;
+
+  constructor(engine: SqlEngine, clock: Clock) {
+    this.#engine = engine;
+    this.#clock = clock;
+  }
+
+  /** Runs a checkpoint, and records its outcome. */
+  async observe(checkpoint: () => Promise<StoredSnapshot>): Promise<StoredSnapshot> {
+    const startMs = this.#clock.now();
+    try {
+      const stored = await checkpoint();
+      this.#checkpoints += 1;
+      this.#lastCheckpointMs = Math.round(this.#clock.now() - startMs);
+      this.#isCheckpointPostponed = false;
+      return stored;
+    } catch (error) {
+      this.#isCheckpointPostponed = codeOf(error) === "QUORATE_STORAGE_FULL";
+      throw error;
+    }
+  }
+
+  /** `waitingWrites` and `elapsedMs` come from the call layer. */
+  status(layer: { readonly waitingWrites: number; readonly elapsedMs: number }): DatabaseStatus {
+    const { summary, unstoredFrames, lockHolder } = this.#engine;
+    return {
+      sizeBytes: summary.pageCount * PAGE_BYTES,
+      walBytes: unstoredFrames * PAGE_BYTES,
+      hash: summary.hash,
+      checkpoints: this.#checkpoints,
+      lastCheckpointMs: this.#lastCheckpointMs,
+      transaction: lockHolder && {
+        member: lockHolder.id.slice(0, lockHolder.id.lastIndexOf(" ")),
+        openMs: Math.max(0, layer.elapsedMs - lockHolder.sinceMs),
+      },
+      waitingWrites: layer.waitingWrites,
+    };
+  }
+
+  *problems(): Generator<Problem> {
+    const code = "QUORATE_STORAGE_FULL";
+    if (this.#engine.isWaitingForSpace) {
+      const detail = "the disk of the database is full, so this member applies no further writes";
+      yield { code, detail, refusesWrites: true };
+    }
+    // A checkpoint that is not due is not repeated, so its failure would be reported forever.
+    if (this.#isCheckpointPostponed && this.#engine.isCheckpointDue) {
+      const detail = "the disk has no space for a checkpoint, so the log and the WAL grow";
+      yield { code, detail };
+    }
+    if (this.notCreated !== undefined && !this.#engine.summary.catalog.isCreated) {
+      const { message, hint } = this.notCreated;
+      yield { code: this.notCreated.code, detail: `${message}. To do: ${hint}` };
+    }
+  }
+}

@@ -1,0 +1,164 @@
+// Backup, recovery and inspection with the command line, on the real files of `openDatabase`.
+
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { crc32 } from "node:zlib";
+import { serve } from "@quorate/server";
+import { fileSnapshotStore } from "@quorate/storage-file";
+import { start } from "quorate";
+import { describe, expect, it } from "vitest";
+import { checkConfig } from "../../../cli/src/config/check.ts";
+import { convertStorage } from "../../../cli/src/service/convert-storage.ts";
+import { startServer } from "../../../cli/src/service/server.ts";
+import { openDatabase } from "../../src/index.ts";
+import { PAGE_BYTES } from "../../src/pages/page.ts";
+import { encodeRecord } from "../../src/pages/page-stream.ts";
+import { decodeManifest, encodeManifest, MANIFEST_BYTES } from "../../src/store/manifest.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+import { quorate } from "./commands.ts";
+import { state } from "./notes.ts";
+
+const found = { code: "QUORATE_DATABASE_FOUND" };
+
+/** Returns a member with "tea" in its file, and "milk" only in its log. */
+async function openShop(data: string) {
+  const db = await openDatabase({ data, state });
+  await db.migrate(["create table orders (item text)"]);
+  await db.sql`insert into orders values ('tea')`;
+  await db.node.takeSnapshot();
+  await db.sql`insert into orders values ('milk')`;
+  return db;
+}
+
+async function stoppedShop(): Promise<string> {
+  const data = temporaryDirectory();
+  const db = await openShop(data);
+  await db.close();
+  return data;
+}
+
+async function itemsIn(data: string): Promise<unknown[]> {
+  await using db = await openDatabase({ data, state });
+  const rows = await db.sql`select item from orders`;
+  return rows.map(({ item }) => item);
+}
+
+function checksumsOfFilesIn(directory: string): Record<string, number> {
+  const entries = readdirSync(directory, { recursive: true, withFileTypes: true });
+  const paths = entries.filter((entry) => entry.isFile()).map((e) => join(e.parentPath, e.name));
+  return Object.fromEntries(paths.map((path) => [path, crc32(readFileSync(path))]));
+}
+
+/** Returns the intact page. */
+function damageSecondPage(data: string): Uint8Array {
+  const path = join(data, "sqlite", "database-0.sqlite");
+  const bytes = readFileSync(path);
+  const page = Buffer.from(bytes.subarray(PAGE_BYTES, 2 * PAGE_BYTES));
+  writeFileSync(path, bytes.fill(7, PAGE_BYTES, 2 * PAGE_BYTES));
+  return page;
+}
+
+/** Leaves the files as a crash during a checkpoint does: page 2 is torn, and in the journal. */
+async function tearCheckpoint(data: string): Promise<void> {
+  const checksum = readFileSync(join(data, "sqlite", "database-0.checksums")).readUInt32LE(4);
+  const record = encodeRecord({ pageNumber: 2, checksum, page: damageSecondPage(data) });
+  const store = fileSnapshotStore({ directory: data });
+  const latest = await store.load();
+  const content = await (await store.openLatest())?.read(0, 2 ** 20);
+  await store.close();
+  const manifest = content && decodeManifest(content);
+  if (!latest || !content || !manifest) throw new Error("the member has no checkpoint");
+  rmSync(join(data, `snapshot-${String(latest.index).padStart(16, "0")}.bin`));
+  const rewritten = fileSnapshotStore({ directory: data });
+  await rewritten.load();
+  const writer = await rewritten.create(latest);
+  const journal = { recordCount: 1, checksum: crc32(record) };
+  await writer.write(encodeManifest({ ...manifest, journal }));
+  await writer.write(content.subarray(MANIFEST_BYTES));
+  await writer.commit();
+  await rewritten.close();
+  writeFileSync(join(data, "sqlite", `journal-${latest.index}`), record);
+}
+
+describe("snapshot save and restore", () => {
+  it("carry the database and the tables to a new cluster", async () => {
+    const file = join(temporaryDirectory(), "shop.snapshot");
+    const data = join(temporaryDirectory(), "restored");
+    await using old = await openShop(temporaryDirectory());
+    await using service = await serve(old.node, {});
+    await old.node.call.notes.set({ key: "motto", text: "Drink more" });
+
+    expect(await quorate(["snapshot", "save", file], service)).toMatchObject({ exitCode: 0 });
+    const restore = await quorate(["snapshot", "restore", file, "--data", data]);
+
+    expect(restore).toMatchObject({ exitCode: 0 });
+    expect((await quorate(["log", "verify", data])).stdout).toContain("8.0 KiB of SQLite pages");
+    await expect(start({ data, state })).rejects.toMatchObject(found);
+    const db = await openDatabase({ data, state });
+    expect(await db.node.read.notes.get("motto")).toBe("Drink more");
+    await db.sql`insert into orders values ('rum')`;
+    await db.node.takeSnapshot();
+    await db.close();
+    expect(await itemsIn(data)).toEqual(["tea", "milk", "rum"]);
+  });
+});
+
+describe("recover", () => {
+  it("keeps the file, an unfinished checkpoint and the log, and changes no old file", async () => {
+    const data = await stoppedShop();
+    await tearCheckpoint(data);
+    const into = join(temporaryDirectory(), "new");
+    const before = checksumsOfFilesIn(data);
+
+    const recovered = await quorate(["recover", "--data", data, "--into", into, "--yes"]);
+
+    expect(recovered).toMatchObject({ exitCode: 0 });
+    expect(checksumsOfFilesIn(data)).toEqual(before);
+    expect(await itemsIn(into)).toEqual(["tea", "milk"]);
+  });
+});
+
+describe("a damaged page", () => {
+  it("fails log verify, snapshot inspect and recover", async () => {
+    const data = await stoppedShop();
+    const recover = ["recover", "--data", data, "--into", join(data, "new"), "--yes"];
+    expect(await quorate(["log", "verify", data])).toMatchObject({ exitCode: 0 });
+
+    damageSecondPage(data);
+
+    for (const argv of [["log", "verify", data], ["snapshot", "inspect", data], recover]) {
+      const { exitCode, stdout, stderr } = await quorate(argv);
+      expect(stdout + stderr).toContain("a wrong checksum in 1 of them, first in page 2");
+      expect(exitCode).toBe(1);
+    }
+    rmSync(join(data, "sqlite"), { recursive: true });
+    expect(await quorate(["log", "verify", data])).toMatchObject({ exitCode: 1 });
+  });
+});
+
+describe("a directory with a database", () => {
+  it("is refused unchanged by start, and by the command start even with --rebuild", async () => {
+    const data = await stoppedShop();
+    const before = checksumsOfFilesIn(data);
+    const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
+    const storage = { type: "file", onCorruption: "rebuild" };
+    const config = checkConfig({ cluster: "quorate", id: "n1", data, members, storage }, "test");
+
+    const service = startServer({ state, version: "1.0.0" }, config, { write: () => {} });
+
+    await expect(service).rejects.toMatchObject(found);
+    await expect(start({ data, state })).rejects.toMatchObject(found);
+    expect(checksumsOfFilesIn(data)).toEqual(before);
+  });
+
+  it("keeps it when its storage is converted", async () => {
+    const data = await stoppedShop();
+
+    for (const type of ["sqlite", "file"] as const) {
+      const storage = { type, convert: true, onCorruption: "halt" } as const;
+      await convertStorage({ data, storage }, () => {});
+    }
+
+    expect(await itemsIn(data)).toEqual(["tea", "milk"]);
+  });
+});

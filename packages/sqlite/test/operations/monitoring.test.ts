@@ -1,0 +1,147 @@
+// The status, the metrics and the problems of members with a database.
+
+import { readFileSync } from "node:fs";
+import { healthOf, metricsOf } from "@quorate/node";
+import { serve } from "@quorate/server";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import type { Database } from "../../src/database.ts";
+import { PAGE_BYTES } from "../../src/pages/page.ts";
+import { DatabaseFiles } from "../../src/wal/database-files.ts";
+import { immediateFileSystem } from "../support/immediate-file-system.ts";
+import { VirtualCluster } from "../support/virtual-cluster.ts";
+import { quorate } from "./commands.ts";
+
+const steps = ["create table orders (item)"];
+const noSpace = Object.assign(new Error("no space"), { code: "ENOSPC" });
+
+function problemsOf({ node }: Database): string[] {
+  return healthOf(node).problems.map(({ code, detail }) => `${code}: ${detail}`);
+}
+
+function metricOf({ node }: Database, name: string): number[] | undefined {
+  const metric = metricsOf(node).find((each) => each.name === `quorate_${name}`);
+  return metric?.values.map(({ value }) => value);
+}
+
+/** Opens a transaction on a follower, and lets two writes wait for it for two seconds. */
+async function blockWrites(cluster: VirtualCluster): Promise<() => Promise<unknown>> {
+  const { leader, follower } = cluster;
+  const open = follower.driver.begin();
+  await cluster.settle(open.execute([{ sql: "insert into orders values ('tea')" }]));
+  const writes = [leader, follower].map((db) => db.sql`insert into orders values ('milk')`);
+  await cluster.clock.run(2000);
+  return () => cluster.settle(Promise.all([open.commit(), ...writes]));
+}
+
+describe("the status of a database", () => {
+  it("has its size and its hash, and the pages that a checkpoint takes from the WAL", async () => {
+    const cluster = await VirtualCluster.start(steps);
+    const { leader, follower } = cluster;
+    await cluster.settle(follower.sql`insert into orders values ('tea')`);
+    const before = healthOf(follower.node).database;
+
+    await cluster.settle(follower.node.takeSnapshot());
+
+    const { hash } = healthOf(leader.node).database ?? {};
+    expect(before).toMatchObject({ sizeBytes: 2 * PAGE_BYTES, hash, checkpoints: 0 });
+    expect(before?.walBytes).toBeGreaterThanOrEqual(2 * PAGE_BYTES);
+    expect(healthOf(follower.node).database).toMatchObject({ walBytes: 0, checkpoints: 1 });
+  });
+
+  it("names the member whose transaction keeps writes waiting, until it ends", async () => {
+    const cluster = await VirtualCluster.start(steps);
+    const { leader, follower } = cluster;
+    await using service = await serve(leader.node, {});
+    const finish = await blockWrites(cluster);
+
+    const { stdout } = await cluster.settle(quorate(["status"], service));
+
+    const waiting = `transaction of ${follower.node.id} open for 2\\.\\d s  2 writes waiting`;
+    expect(stdout).toMatch(
+      new RegExp(`^database 8\\.0 KiB  WAL .* hash \\w{16}  ${waiting}$`, "m"),
+    );
+    expect(metricOf(leader, "database_waiting_writes")).toEqual([2]);
+    await finish();
+    const idle = { transaction: undefined, waitingWrites: 0 };
+    expect(healthOf(leader.node).database).toMatchObject(idle);
+  });
+
+  it("has only metrics that the guide describes", async () => {
+    const { leader } = await VirtualCluster.start();
+    const guide = readFileSync(new URL("../../../../docs/sqlite-operations.md", import.meta.url));
+
+    const names = metricsOf(leader.node).flatMap(
+      ({ name }) => name.match(/^quorate_database.*/) ?? [],
+    );
+
+    expect(names).toContain("quorate_database_bytes");
+    expect(names.filter((name) => !guide.includes(`\`${name}\``))).toEqual([]);
+  });
+});
+
+describe("a full disk", () => {
+  it("is a problem while a committed write waits for space", async () => {
+    const cluster = await VirtualCluster.start(steps);
+    const { leader, follower } = cluster;
+    const { addFrames } = DatabaseFiles.prototype;
+    const full = vi.spyOn(DatabaseFiles.prototype, "addFrames");
+    onTestFinished(() => full.mockRestore());
+    full.mockImplementation(function (this: DatabaseFiles, ...parts) {
+      if (this.name.directory === follower.extension.directory) throw noSpace;
+      return addFrames.apply(this, parts);
+    });
+
+    await cluster.settle(leader.sql`insert into orders values ('tea')`);
+    await cluster.clock.run(500);
+
+    expect(problemsOf(follower)).toEqual([expect.stringMatching(/FULL.*applies no further/)]);
+    expect(metricOf(follower, "database_problem")).toEqual([1]);
+    full.mockRestore();
+    await cluster.clock.run(2000);
+    expect(problemsOf(follower)).toEqual([]);
+  });
+
+  it("is a problem while a checkpoint is postponed", async () => {
+    const cluster = await VirtualCluster.start(steps, { limits: { checkpointFrames: 8 } });
+    const { leader } = cluster;
+    const full = vi.spyOn(immediateFileSystem, "open").mockRejectedValue(noSpace);
+    onTestFinished(() => full.mockRestore());
+
+    await cluster.settle(leader.sql`insert into orders values (zeroblob(50000))`);
+    await cluster.clock.run(500);
+
+    expect(problemsOf(leader)).toEqual([expect.stringMatching(/FULL.*space for a checkpoint/)]);
+    full.mockRestore();
+    await cluster.clock.run(11_000);
+    expect(problemsOf(leader)).toEqual([]);
+  });
+});
+
+describe("an empty member", () => {
+  it("reports the progress of its copy until openDatabase resolves", async () => {
+    const cluster = await VirtualCluster.start(steps, {
+      node: { snapshots: { retainEntries: 0 } },
+    });
+    const { id } = cluster.follower.node;
+    await cluster.crash(id);
+    cluster.loseDisk(id);
+    await cluster.settle(cluster.leader.sql`insert into orders values (randomblob(1000000))`);
+    await cluster.files();
+    cluster.isLost = (message) => message.type === "snapshotRequest" && message.offsetBytes > 0;
+    const reports = () =>
+      cluster.problems.flatMap((event) =>
+        event.type === "nodeWarning" && event.code === "QUORATE_MEMBER_BEHIND" ? event.detail : [],
+      );
+
+    const opening = cluster.start(id);
+    await cluster.clock.run(4000);
+
+    expect(reports()).toEqual([`${id} receives the database: 0.3 of 1.0 MiB (25 %)`]);
+    cluster.isLost = () => false;
+    const opened = await cluster.settle(opening);
+    const count = reports().length;
+    await cluster.settle(opened.sql`insert into orders values ('tea')`);
+    await cluster.clock.run(10_000);
+    expect(reports()).toHaveLength(count);
+  });
+});

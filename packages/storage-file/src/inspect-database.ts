@@ -1,0 +1,141 @@
+// Verifies the files that `@quorate/sqlite` keeps beside the snapshots, without changing them. The
+// FORMAT.md of that package describes them.
+//
+// The command line cannot import that package, which needs a later version of Node.
+
+import { createReadStream, existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { crc32 } from "node:zlib";
+import { codeOf } from "@quorate/contracts";
+import { formatUnsupported } from "@quorate/contracts/adapter-kit";
+import { DATABASE_FOLDER } from "./database-mark.ts";
+import type { Damage } from "./inspect.ts";
+
+/** The database as of a snapshot. */
+export type DatabaseReport = {
+  readonly sizeBytes: number;
+  /**
+   * The files that the snapshot needs: pages, checksums and any journal. Empty if the snapshot
+   * itself contains the pages, as after a restore.
+   */
+  readonly files: readonly string[];
+  /** The first damage, if there is any. */
+  readonly damage: Damage | undefined;
+};
+
+type Paths = { readonly pages: string; readonly checksums: string };
+
+const PAGE_BYTES = 4096;
+const RECORD_BYTES = 8 + PAGE_BYTES;
+const MANIFEST_BYTES = 28;
+const crcOfZeros = crc32(new Uint8Array(PAGE_BYTES));
+
+/** `start` is the beginning of the snapshot's content. Resolves with undefined without a database. */
+export async function inspectDatabase(
+  data: string,
+  snapshot: { readonly index: number; readonly start: Uint8Array },
+): Promise<DatabaseReport | undefined> {
+  const start = Buffer.from(snapshot.start.subarray(0, MANIFEST_BYTES));
+  const magic = start.toString("latin1", 0, 8);
+  if (start.length < MANIFEST_BYTES || !magic.startsWith("QSQL")) return undefined;
+  if (magic === "QSQLITE1") {
+    return { sizeBytes: start.readUInt32LE(12) * PAGE_BYTES, files: [], damage: undefined };
+  }
+  if (magic !== "QSQLMAN1") {
+    const version = Number.parseInt(magic.slice(7), 36);
+    throw formatUnsupported({ file: `The database in ${data}`, version, supported: 1 });
+  }
+  const name = join(data, DATABASE_FOLDER, `database-${start.readDoubleLE(8)}`);
+  const paths = { pages: `${name}.sqlite`, checksums: `${name}.checksums` };
+  const pageCount = start.readUInt32LE(16);
+  const path = join(data, DATABASE_FOLDER, `journal-${snapshot.index}`);
+  // A journal exists only if the member has stopped during a checkpoint.
+  const recordCount = existsSync(path) ? start.readUInt32LE(20) : 0;
+  const journal = await readJournal(path, recordCount);
+  const damage =
+    recordCount > 0 && journal.checksum !== start.readUInt32LE(24)
+      ? damageOf({ file: path, offset: 0, expected: "a complete journal", found: "other bytes" })
+      : await verifyPages(paths, { pageCount, skipped: journal.pageNumbers });
+  const files = [paths.pages, paths.checksums, ...(recordCount > 0 ? [path] : [])];
+  return { sizeBytes: pageCount * PAGE_BYTES, files, damage };
+}
+
+/** Returns the beginning of the content of an intact snapshot file. */
+export async function readSnapshotStart(file: string): Promise<Uint8Array> {
+  const read = async (start: number, length: number) =>
+    Buffer.concat(await createReadStream(file, { start, end: start + length - 1 }).toArray());
+  const headerBytes = (await read(12, 4)).readUInt32LE();
+  return read(headerBytes, MANIFEST_BYTES);
+}
+
+async function readJournal(path: string, recordCount: number) {
+  const pageNumbers = new Set<number>();
+  let checksum = 0;
+  for await (const record of piecesOf(path, { sizeBytes: RECORD_BYTES, count: recordCount })) {
+    pageNumbers.add(record.readUInt32LE(0));
+    checksum = crc32(record, checksum);
+  }
+  return { pageNumbers, checksum };
+}
+
+/** The next start overwrites the `skipped` pages with those of the journal. */
+async function verifyPages(
+  paths: Paths,
+  { pageCount, skipped }: { readonly pageCount: number; readonly skipped: ReadonlySet<number> },
+): Promise<Damage | undefined> {
+  const checksums = await readFile(paths.checksums).catch((error: unknown) => {
+    if (codeOf(error) !== "ENOENT") throw error;
+    return Buffer.alloc(0);
+  });
+  if (checksums.length < 4 * pageCount) {
+    const expected = `${pageCount} checksums`;
+    return damageOf({
+      file: paths.checksums,
+      offset: checksums.length,
+      expected,
+      found: "its end",
+    });
+  }
+  let count = 0;
+  const damaged: number[] = [];
+  for await (const page of piecesOf(paths.pages, { sizeBytes: PAGE_BYTES, count: pageCount })) {
+    const isIntact = (crc32(page) ^ crcOfZeros) === checksums.readInt32LE(4 * count);
+    count += 1;
+    if (!isIntact && !skipped.has(count)) damaged.push(count);
+  }
+  const facts = { file: paths.pages, expected: `${pageCount} intact pages` };
+  if (count < pageCount)
+    return damageOf({ ...facts, offset: count * PAGE_BYTES, found: "its end" });
+  const [first] = damaged;
+  if (first === undefined) return undefined;
+  const found = `a wrong checksum in ${damaged.length} of them, first in page ${first}`;
+  return damageOf({ ...facts, offset: (first - 1) * PAGE_BYTES, found });
+}
+
+/** Yields the first `count` pieces of a file, or fewer if it is short or missing. */
+async function* piecesOf(
+  path: string,
+  { sizeBytes, count }: { readonly sizeBytes: number; readonly count: number },
+): AsyncGenerator<Buffer> {
+  if (count === 0 || !existsSync(path)) return;
+  let rest = Buffer.alloc(0);
+  const range = { end: count * sizeBytes - 1, highWaterMark: 256 * sizeBytes };
+  for await (const chunk of createReadStream(path, range)) {
+    rest = Buffer.concat([rest, chunk]);
+    for (; rest.length >= sizeBytes; rest = rest.subarray(sizeBytes)) {
+      yield rest.subarray(0, sizeBytes);
+    }
+  }
+}
+
+function damageOf(facts: Pick<Damage, "file" | "offset" | "expected" | "found">): Damage {
+  return {
+    code: "QUORATE_SNAPSHOT_CORRUPT",
+    ...facts,
+    means: "The database cannot be rebuilt from this directory alone.",
+    remedy:
+      "If a majority of the members is intact, move this directory away and start the member " +
+      "with an empty one. Otherwise use the directory of another member, or a backup.",
+  };
+}
