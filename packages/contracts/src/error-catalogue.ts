@@ -450,8 +450,16 @@ const descriptions = {
     "Compare stateHash of all members. Start the member that differs with an empty directory.",
   ),
   QUORATE_STATE_CORRUPT: permanent(
-    "A record in the memory of this member does not match its checksum",
-    "Check the memory of the machine, and start the member again.",
+    "A record or a database page of this member does not match its checksum",
+    "Check the memory and the disk of the machine, and start the member again.",
+  ),
+  QUORATE_PAGE_DAMAGED: retryable(
+    "A page of the database is damaged, and is being repaired",
+    "Check the disk of this member.",
+  ),
+  QUORATE_PAGE_REPAIRED: permanent(
+    "Damaged pages of the database were repaired",
+    "Check the disk of this member, and replace it if the damage returns.",
   ),
   QUORATE_WRITE_OUTSIDE_COMMAND: permanent(
     "A table was written outside of a command",

@@ -74,6 +74,9 @@ export type SnapshotReader = {
    * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if the stored bytes are damaged, and with
    * `QUORATE_CLOSED` if the reader or the store is closed. A store that overwrites its snapshot in
    * place rejects with `QUORATE_SNAPSHOT_STALE` if it could not keep the bytes for this reader.
+   *
+   * Damage stops a leader that is sending the snapshot, unless the error is `retryable`. The leader
+   * then reports it as a warning, and later opens a new reader.
    */
   read(offsetBytes: number, lengthBytes: number): Promise<Uint8Array>;
   /** Idempotent. */

@@ -170,7 +170,8 @@ export class Database<S extends State = State>
     checkArgument(shape.text, "path", path);
     checkArgument(bounds, "options", options);
     await this.driver.catchUp(options);
-    await writeBackup(this.extension, path, options?.signal);
+    const write = () => writeBackup(this.extension, path, options?.signal);
+    await this.extension.repair.whenIntact(write, this.driver.link.boundsOf(options ?? {}));
   }
 
   /** Hands over the leadership and stops this member, like `close` of its node. Idempotent. */

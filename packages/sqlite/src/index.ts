@@ -6,6 +6,7 @@
 //   engine/        the leader's write lock, the writer and the reader. See sql-engine.ts first.
 //   sql/           one connection of SQLite, and the statements that it refuses
 //   replication/   from changed pages to the log, and back
+//   repair/        finds damaged pages, and fetches them from other members
 //   wal/           the files that the engine shares with SQLite
 //   store/         checkpoints and transfers of the database file, in the worker thread
 //   pages/         the formats that the engine and the store share

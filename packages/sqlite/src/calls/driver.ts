@@ -6,6 +6,7 @@ import { type Clock, codeOf, QuorateError, type Random } from "@quorate/contract
 import type { CallOptions, StateCallOptions } from "@quorate/node";
 import { encodePayload, type Work } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
+import type { Repair } from "../repair/repair.ts";
 import { refused } from "../sql/errors.ts";
 import { keywordOf, type Result, type Statement } from "../sql/statement.ts";
 import type { LeaderLink } from "./leader-link.ts";
@@ -15,6 +16,7 @@ import { OpenTransaction } from "./open-transaction.ts";
 type Parts = {
   readonly link: LeaderLink;
   readonly engine: SqlEngine;
+  readonly repair: Repair;
   readonly clock: Clock;
   readonly random: Random;
 };
@@ -27,6 +29,7 @@ const writingKeywords = new Set(
 export class Driver {
   readonly link: LeaderLink;
   readonly #engine: SqlEngine;
+  readonly #repair: Repair;
   readonly #clock: Clock;
   /** The transaction in whose callback the present code runs. */
   readonly #inCallback = new AsyncLocalStorage<OpenTransaction>();
@@ -36,9 +39,10 @@ export class Driver {
   /** The confirmation of the leader that the reads of this turn share. */
   #nextCatchUp: Promise<void> | undefined;
 
-  constructor({ link, engine, clock, random }: Parts) {
+  constructor({ link, engine, repair, clock, random }: Parts) {
     this.link = link;
     this.#engine = engine;
+    this.#repair = repair;
     this.#clock = clock;
     this.#run = Math.floor(random() * 2 ** 48).toString(36);
   }
@@ -52,7 +56,7 @@ export class Driver {
   /** Reads linearizably. Rejects with `SQLITE_READONLY` for a statement that writes. */
   async read(statements: readonly Statement[], options: CallOptions = {}): Promise<Result[]> {
     await this.catchUp(options);
-    return this.#engine.read(statements);
+    return this.#readFile(statements, options);
   }
 
   /** Reads this member's committed state, which includes its own writes. */
@@ -62,7 +66,7 @@ export class Driver {
     // The `await` is needed in any case: the caller may be a function inside a running statement.
     await (minIndex && link.node.catchUp({ consistency: "stale", minIndex, ...options }));
     if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;
-    return this.#engine.read(statements);
+    return this.#readFile(statements, options);
   }
 
   /** Resolves when this member has every write that was acknowledged before the call. */
@@ -93,6 +97,11 @@ export class Driver {
     this.#checkOutsideOfCallback();
     this.#sessions += 1;
     return new LockSession(this.link, `${this.link.node.id} ${this.#run}-${this.#sessions}`);
+  }
+
+  #readFile(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
+    const read = () => this.#engine.read(statements);
+    return this.#repair.whenIntact(read, this.link.boundsOf(options));
   }
 
   async #readOrWrite(work: Work, options: StateCallOptions): Promise<readonly Result[]> {

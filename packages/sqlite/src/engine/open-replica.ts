@@ -1,6 +1,7 @@
 // One generation of a member's database files, with everything that has them open.
 
 import type { FilesName } from "../pages/file-names.ts";
+import { Damage } from "../repair/damage.ts";
 import { type PageLimits, ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Summary } from "../replication/summary.ts";
 import { DatabaseFiles } from "../wal/database-files.ts";
@@ -9,6 +10,7 @@ import { RequestRunner, type RunnerSettings } from "./request-runner.ts";
 
 export type ReplicaSettings = RunnerSettings & {
   readonly limits: PageLimits;
+  /** Called for the first damaged page. No SQL may run until that damage is repaired. */
   readonly onDamage: (pageNumber: number) => void;
 };
 
@@ -17,19 +19,38 @@ export class OpenReplica {
   readonly pages: ReplicatedPages;
   readonly reader: Reader;
   readonly runner: RequestRunner;
+  readonly damage: Damage;
+  /** True from a logged call until the next seal or undo. */
+  hasUnsealedCalls = false;
+  /** True until the next undo, if pending writes or results may rest on a damaged page. */
+  isTainted = false;
 
   /** `summary` describes the database file. */
   constructor(name: FilesName, summary: Summary, settings: ReplicaSettings) {
-    const { limits, onDamage, setup } = settings;
+    const { limits, setup } = settings;
+    const onDamage = (pageNumber: number): void => this.damage.report(pageNumber);
     this.files = new DatabaseFiles(name);
     this.pages = new ReplicatedPages({ files: this.files, limits, onDamage }, summary);
     this.reader = new Reader(this.pages.versions, setup);
     this.runner = new RequestRunner(this.pages, settings);
+    this.damage = new Damage(this.pages, (pageNumber) => {
+      this.#suspend();
+      settings.onDamage(pageNumber);
+    });
+    // No connection opens with a damaged page 1.
+    this.damage.check(1);
   }
 
   close(): void {
     this.runner.reset();
     this.reader.close();
     this.pages.close();
+  }
+
+  /** Closes the connections, because their caches may have the damaged bytes. */
+  #suspend(): void {
+    this.isTainted = this.hasUnsealedCalls || this.pages.writes.isSpreading;
+    this.runner.reset("the leader has found a damaged page");
+    this.reader.close();
   }
 }

@@ -18,9 +18,12 @@ export type RunnerSettings = {
   readonly clock: Clock;
   /** Limits the results of a `write`, which the log carries and every member keeps in memory. */
   readonly maxResultBytes: number;
+  /** Receives the code of each failed request. SQLite may have met a damaged page. */
+  readonly onSqlError: (code: string) => void;
 };
 
 const ENDED_BY_CALLER = "its caller has ended it";
+const UNDONE = "the leader has discarded its uncommitted writes";
 const ABORTED = "an earlier statement has failed with a rollback";
 
 export class RequestRunner {
@@ -29,8 +32,11 @@ export class RequestRunner {
   readonly #writer: Writer;
   readonly #clock: Clock;
   readonly #maxResultBytes: number;
+  readonly #onSqlError: RunnerSettings["onSqlError"];
 
-  constructor(pages: ReplicatedPages, { setup, random, clock, maxResultBytes }: RunnerSettings) {
+  constructor(pages: ReplicatedPages, settings: RunnerSettings) {
+    const { setup, random, clock, maxResultBytes, onSqlError } = settings;
+    this.#onSqlError = onSqlError;
     this.lock = new WriteLock(random);
     this.#pages = pages;
     this.#writer = new Writer(pages, setup);
@@ -49,7 +55,7 @@ export class RequestRunner {
           : this.#runLogged(request, elapsedMs);
       return { outcome, revisions: 0, isProvisional };
     } catch (error) {
-      return { outcome: failed(sqlErrorOf(error)), revisions: 0, isProvisional };
+      return { outcome: this.#failed(error), revisions: 0, isProvisional };
     }
   }
 
@@ -69,9 +75,9 @@ export class RequestRunner {
   }
 
   /** Ends the use of the pending version. A later request opens a new connection. */
-  reset(): void {
+  reset(reason = "the leader has changed"): void {
     this.#writer.close();
-    this.abort("the leader has changed");
+    this.abort(reason);
   }
 
   /** Runs a provisional request once, however often it arrives. */
@@ -95,7 +101,7 @@ export class RequestRunner {
       if (holder.transaction === "none") this.#writer.begin();
       return answered(this.#writer.execute(statements));
     } catch (error) {
-      return failed(sqlErrorOf(error));
+      return this.#failed(error);
     } finally {
       holder.transaction = this.#writer.isInTransaction ? "open" : "aborted";
     }
@@ -107,7 +113,9 @@ export class RequestRunner {
     try {
       return this.#change(request, this.lock.use(ticket, elapsedMs));
     } finally {
-      if (type !== "import") this.#release(ticket.id, ENDED_BY_CALLER);
+      // A call runs a second time only after an undo.
+      const reason = type === "rollback" ? ENDED_BY_CALLER : UNDONE;
+      if (type !== "import") this.#release(ticket.id, reason);
     }
   }
 
@@ -130,6 +138,12 @@ export class RequestRunner {
       case "download":
         return answered(undefined);
     }
+  }
+
+  #failed(cause: unknown): Uint8Array {
+    const error = sqlErrorOf(cause);
+    this.#onSqlError(error.code);
+    return failed(error);
   }
 
   #release(id: string, reason: string): void {

@@ -20,6 +20,7 @@ import {
   QuorateError,
 } from "@quorate/contracts";
 import type { LongWork } from "@quorate/node/internal";
+import type { Damage } from "../repair/damage.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
 import { decodePart, type Part } from "../replication/effects.ts";
 import { summaryOfSnapshot } from "../replication/replicated-pages.ts";
@@ -72,8 +73,25 @@ export class SqlEngine implements Engine {
     return this.summary.hash;
   }
 
+  /** A checkpoint waits for a repair, so that it copies no damaged frame to the file. */
   get isCheckpointDue(): boolean {
-    return this.#replica?.pages.checkpoints.isDue === true;
+    return this.#replica?.pages.checkpoints.isDue === true && !this.isSuspended;
+  }
+
+  /** The damage of the present files. A received snapshot replaces this object. */
+  get damage(): Damage {
+    return this.#open.damage;
+  }
+
+  /** True while damage keeps SQL from running. The caller of `read` must wait for its end. */
+  get isSuspended(): boolean {
+    return this.#replica?.damage.isSuspended === true;
+  }
+
+  /** Continues a paused `apply` and the blocked calls, whose obstacle may be gone. */
+  wake(): void {
+    this.#resume();
+    this.#settings.onUnblocked();
   }
 
   /**
@@ -103,15 +121,18 @@ export class SqlEngine implements Engine {
 
   isBlocked(request: Uint8Array): boolean {
     const { pages, runner } = this.#open;
-    if (pages.writes.isSpreading) return true;
+    if (pages.writes.isSpreading || this.isSuspended) return true;
     const isLockFree = runner.lock.holder === undefined && !pages.checkpoints.isOverloaded;
     return !isLockFree && runner.lock.isNeededBy(decodeRequest(request).ticket);
   }
 
   run(request: Uint8Array, { elapsedMs }: EngineContext): EngineRun {
     this.#trimWal();
-    const { runner } = this.#open;
-    return this.#settings.longWork.run(() => runner.run(decodeRequest(request), elapsedMs));
+    const replica = this.#open;
+    const decoded = decodeRequest(request);
+    const run = this.#settings.longWork.run(() => replica.runner.run(decoded, elapsedMs));
+    if (run.isProvisional !== true) replica.hasUnsealedCalls = true;
+    return run;
   }
 
   get nextDueMs(): number {
@@ -144,7 +165,10 @@ export class SqlEngine implements Engine {
   }
 
   seal(): Uint8Array | undefined {
-    return this.#settings.longWork.run(() => this.#open.pages.seal());
+    const replica = this.#open;
+    if (replica.isTainted) return undefined;
+    replica.hasUnsealedCalls = false;
+    return this.#settings.longWork.run(() => replica.pages.seal());
   }
 
   confirm(): void {
@@ -153,9 +177,12 @@ export class SqlEngine implements Engine {
   }
 
   undo(): void {
-    if (this.#isClosed) return;
-    this.#replica?.runner.reset();
-    this.#replica?.pages.undo();
+    const replica = this.#replica;
+    if (this.#isClosed || replica === undefined) return;
+    replica.runner.reset();
+    replica.pages.undo();
+    replica.hasUnsealedCalls = false;
+    replica.isTainted = false;
   }
 
   // Every member
@@ -167,7 +194,7 @@ export class SqlEngine implements Engine {
       pages.keepPart(effects);
       return undefined;
     }
-    const mustWait = part.position > 0 || pages.checkpoints.isOverloaded;
+    const mustWait = part.position > 0 || this.#isDelayed(part);
     return mustWait || !this.#applyAtOnce(part) ? this.#applyPatiently(effects) : undefined;
   }
 
@@ -179,13 +206,13 @@ export class SqlEngine implements Engine {
   /** Begins a checkpoint. The snapshot that it belongs to must be taken at the same moment. */
   beginCheckpoint(): Checkpoint {
     this.#trimWal();
-    const { pieces, end } = this.#open.pages.checkpoints.begin();
+    const { pages, damage } = this.#open;
+    const { pieces, end } = pages.checkpoints.begin((pageNumber) => damage.report(pageNumber));
     const endAndTrim = (isStored: boolean): void => {
       end(isStored);
       if (this.#isClosed) return;
       this.#trimWal();
-      this.#resume();
-      this.#settings.onUnblocked();
+      this.wake();
     };
     return { pieces, end: endAndTrim };
   }
@@ -204,6 +231,9 @@ export class SqlEngine implements Engine {
     }
     // The cluster had only tables when this snapshot was taken.
     if (!hasSummary) this.#switchFiles(emptySummary());
+    // Old copies of both files would match each other, but this member's hashes would be wrong. As
+    // a leader, it would then stop every follower.
+    this.damage.verifyChecksums();
   }
 
   /** Closes the files. The node must have stopped. Idempotent. */
@@ -212,6 +242,11 @@ export class SqlEngine implements Engine {
     this.#isClosed = true;
     this.#replica?.close();
     this.#resume();
+  }
+
+  #isDelayed(part: Part): boolean {
+    const { pages, damage } = this.#open;
+    return pages.checkpoints.isOverloaded || damage.delays(part);
   }
 
   /** Returns false if the disk is full. */
@@ -226,10 +261,10 @@ export class SqlEngine implements Engine {
     return true;
   }
 
-  /** Waits for a slow checkpoint and for space on the disk, and lets other work run meanwhile. */
+  /** Waits for a slow checkpoint, a peer's page and space on the disk. Other work continues. */
   async #applyPatiently(effects: Uint8Array): Promise<void> {
     const { directory, onWarning, onCheckpointDue } = this.#settings;
-    while (this.#open.pages.checkpoints.isOverloaded) await this.#pause();
+    while (this.#isDelayed(decodePart(effects))) await this.#pause();
     for (let attempts = 0; !(await this.#applyInTurns(decodePart(effects))); attempts += 1) {
       if (attempts === 0) onWarning(diskFull(directory));
       this.isWaitingForSpace = true;

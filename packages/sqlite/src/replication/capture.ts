@@ -63,6 +63,8 @@ export class Capture {
     for (const pageNumber of pageNumbers) {
       if (!this.#writePage(pageNumber, hash)) return { type: "damaged", pageNumber };
     }
+    const pageNumber = isLast ? this.#findDamagedRemoved() : undefined;
+    if (pageNumber !== undefined) return { type: "damaged", pageNumber };
     if (isLast) this.#seal(hash);
     this.#position += 1;
     return { type: "part", effects: writer.take(), isLast };
@@ -89,6 +91,22 @@ export class Capture {
     this.#pages.set(pageNumber, { pageNumber, frame, checksum });
     writeChangedPage(writer, { pageNumber, checksum, difference: differenceOf({ before, after }) });
     return true;
+  }
+
+  /**
+   * Checks the pages that this change cuts off. A damaged checksum of such a page would get into
+   * the hash of the database, and that hash would stop every follower.
+   */
+  #findDamagedRemoved(): number | undefined {
+    const { files, latest } = this.#versions;
+    const { pageCount } = this.#end.header;
+    for (let pageNumber = latest.summary.pageCount; pageNumber > pageCount; pageNumber -= 1) {
+      const version = this.#versions.findLatest(pageNumber);
+      if (version === undefined) continue;
+      files.read(version, before.bytes);
+      if (checksumOf(before.bytes) !== version.checksum) return pageNumber;
+    }
+    return undefined;
   }
 
   #seal(hash: PageHash): void {

@@ -2,7 +2,7 @@
 // copies them to the database file. Writes continue meanwhile. Afterwards, the engine drops those
 // frames from the front of the WAL.
 
-import { PAGE_BYTES } from "../pages/page.ts";
+import { checksumOf, PAGE_BYTES } from "../pages/page.ts";
 import { encodeHeader, encodeRecord } from "../pages/page-stream.ts";
 import type { Versions } from "./versions.ts";
 
@@ -38,14 +38,26 @@ export class Checkpoints {
     return !this.#isInProgress && this.unstoredFrames >= this.#dueFrames();
   }
 
+  get isInProgress(): boolean {
+    return this.#isInProgress;
+  }
+
+  /** True if a checkpoint has copied this frame, and `trim` has not dropped it yet. */
+  hasStored(frame: number): boolean {
+    return frame <= this.#storedFrames;
+  }
+
   /** True if writes must wait. Otherwise the WAL on a slow disk would grow without limit. */
   get isOverloaded(): boolean {
     const { frameCount } = this.#versions.pending.header;
     return this.#isInProgress && frameCount >= OVERLOAD_FACTOR * this.#dueFrames();
   }
 
-  /** Begins a checkpoint of the committed version. */
-  begin(): Checkpoint {
+  /**
+   * Begins a checkpoint of the committed version. A damaged frame is reported, and is stored with
+   * its expected checksum, so that the page can still be repaired in the file.
+   */
+  begin(onDamage?: (pageNumber: number) => void): Checkpoint {
     const { files, committed } = this.#versions;
     const { frameCount, pageCount } = committed.header;
     const changed = [...committed.pages.values()]
@@ -57,6 +69,7 @@ export class Checkpoints {
       const page = new Uint8Array(PAGE_BYTES);
       for (const version of changed) {
         files.read(version, page);
+        if (checksumOf(page) !== version.checksum) onDamage?.(version.pageNumber);
         yield encodeRecord({ ...version, page });
       }
     }

@@ -13,11 +13,15 @@ const constraintNames =
     " ",
   );
 
+const damageHint =
+  "try again: the member that ran the statement checks its pages, and repairs damaged ones. " +
+  "If the error stays, run PRAGMA integrity_check";
 const hints: Readonly<Record<string, string>> = {
   SQLITE_READONLY: "stale and other read-only calls cannot write: use sql, batch or transaction",
   SQLITE_FULL: "free space on the leader's disk; a restart is not necessary",
   SQLITE_IOERR: "check the disk of the member that ran the statement",
-  SQLITE_CORRUPT: "check the disk of the member that ran the statement",
+  SQLITE_CORRUPT: damageHint,
+  SQLITE_NOTADB: damageHint,
 };
 
 /** Returns the error for a statement that cannot run in a replicated database. */
@@ -62,6 +66,11 @@ export function inBatch(error: QuorateError, statementIndex: number): QuorateErr
 /** Returns `SQLITE_CONSTRAINT` for `SQLITE_CONSTRAINT_UNIQUE`. Other codes stay as they are. */
 export function primaryCodeOf(code: string): string {
   return /^SQLITE_[A-Z]+/.exec(code)?.[0] ?? code;
+}
+
+/** Returns true for the codes with which SQLite reports a malformed file. */
+export function isDamageReport(code: unknown): boolean {
+  return code === "SQLITE_CORRUPT" || code === "SQLITE_NOTADB";
 }
 
 function nameOf(errcode: number): string {

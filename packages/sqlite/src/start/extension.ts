@@ -1,5 +1,5 @@
 // Adds the engine for SQLite to a node, and does the work that the engine needs from that node:
-// checkpoints, warnings, and the end of the transactions of lost members.
+// checkpoints, repairs, warnings, and the end of the transactions of lost members.
 
 import {
   type Clock,
@@ -17,10 +17,13 @@ import type { DatabaseNode } from "../calls/leader-link.ts";
 import { withDatabase } from "../engine/durable-machine.ts";
 import { SqlEngine } from "../engine/sql-engine.ts";
 import { PAGE_BYTES } from "../pages/page.ts";
+import { answerWithPages } from "../repair/page-question.ts";
+import { Repair } from "../repair/repair.ts";
 import type { PageLimits } from "../replication/replicated-pages.ts";
 import type { Setup } from "../sql/connection.ts";
 import { DatabaseMonitor } from "./database-monitor.ts";
 import { encodeOrigin } from "./origin.ts";
+import { questionTypes } from "./questions.ts";
 
 export type ExtensionSettings = {
   /** The directory of the database's files. The store of the node must have the same one. */
@@ -53,6 +56,7 @@ export class SqlExtension implements Extension {
   /** The node applies its log before its start resolves, so the engine may need it earlier. */
   readonly #started = Promise.withResolvers<DatabaseNode>();
   #node: DatabaseNode | undefined;
+  #repair: Repair | undefined;
   #store: SnapshotStore | undefined;
   #isCheckpointRequested = false;
   #cancelRetry = (): void => {};
@@ -71,9 +75,18 @@ export class SqlExtension implements Extension {
       onCheckpointDue: () => void this.#checkpoint(),
       onUnblocked: () => this.#node?.machine.layer.wake(),
       onWarning: (warning) => void this.#started.promise.then((node) => node.warn(warning)),
-      onDamage: (pageNumber) => this.#onDamage(pageNumber),
+      onDamage: (pageNumber) => {
+        void this.#started.promise.then(() => this.repair.onDamage(pageNumber));
+      },
+      onSqlError: (code) => void this.#repair?.suspect(code),
     });
     this.monitor = new DatabaseMonitor(this.engine, settings.clock);
+  }
+
+  /** Exists after `attach`. */
+  get repair(): Repair {
+    if (this.#repair === undefined) throw new Error("the node has not started");
+    return this.#repair;
   }
 
   readonly makeDurable: Extension["makeDurable"] = (machine, parts) => {
@@ -92,14 +105,23 @@ export class SqlExtension implements Extension {
     return [...this.monitor.problems()];
   }
 
-  answer(): Uint8Array {
-    return encodeOrigin(this.#settings.from);
+  answer(question: Uint8Array): Uint8Array {
+    if (question[0] === questionTypes.origin) return encodeOrigin(this.#settings.from);
+    if (question[0] !== questionTypes.pages) return new Uint8Array(0);
+    try {
+      return answerWithPages(this.engine.damage, question);
+    } catch {
+      // The files are closed or unreadable, so this member has no pages to offer.
+      return new Uint8Array(0);
+    }
   }
 
   /** Call it once, when the node has started. The engine then closes with the node. */
   attach(node: DatabaseNode): void {
     const unsubscribe = node.monitor.history.subscribe((event) => {
       if (event.type === "peerDisconnected") this.engine.abortTransactionOf(event.peer);
+      // The worker has met a damaged page while it sent the database to a peer.
+      if (event.type === "nodeWarning") this.#repair?.suspect(event.code);
     });
     const close = (): void => {
       unsubscribe();
@@ -109,6 +131,8 @@ export class SqlExtension implements Extension {
     if (node.signal.aborted) close();
     node.signal.addEventListener("abort", close);
     this.#node = node;
+    const checkpoint = () => void this.#checkpoint("now");
+    this.#repair = new Repair({ ...this.#settings, node, engine: this.engine, checkpoint });
     this.#started.resolve(node);
   }
 
@@ -121,11 +145,12 @@ export class SqlExtension implements Extension {
     return reader;
   }
 
-  async #checkpoint(): Promise<void> {
+  async #checkpoint(when: "now" | "ifDue" = "ifDue"): Promise<void> {
     if (this.#isCheckpointRequested) return;
     this.#isCheckpointRequested = true;
     const node = await this.#started.promise;
     try {
+      if (when === "now") await node.raft.takeSnapshot();
       let isStored = true;
       while (isStored && this.engine.isCheckpointDue) {
         isStored = (await node.raft.takeSnapshot()) !== undefined;
@@ -150,15 +175,6 @@ export class SqlExtension implements Extension {
       this.#isCheckpointRequested = false;
       void this.#checkpoint();
     });
-  }
-
-  #onDamage(pageNumber: number): void {
-    const failure = new QuorateError({
-      code: "QUORATE_STATE_CORRUPT",
-      message: `page ${pageNumber} of the database in ${this.directory} is damaged`,
-      hint: "check the disk, and start this member with an empty directory: it copies the database",
-    });
-    void this.#started.promise.then((node) => node.raft.fail(failure));
   }
 }
 

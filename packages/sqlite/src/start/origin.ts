@@ -2,6 +2,7 @@
 // `openDatabase`, and do they have the option `from`?
 
 import type { DatabaseNode } from "../calls/leader-link.ts";
+import { questionTypes } from "./questions.ts";
 
 /**
  * - `empty`: the member has no option `from`.
@@ -19,7 +20,8 @@ export function encodeOrigin(from: string | undefined): Uint8Array {
 }
 
 export async function originOf(node: DatabaseNode, member: string): Promise<Origin> {
-  const asked = node.askExtension(member, new Uint8Array(0), { timeoutMs: TIMEOUT_MS });
+  const question = Uint8Array.of(questionTypes.origin);
+  const asked = node.askExtension(member, question, { timeoutMs: TIMEOUT_MS });
   const response = await asked.catch(() => undefined);
   if (response === undefined) return "silent";
   if (response.length === 0) return "noDatabase";

@@ -34,7 +34,8 @@ export async function startDatabase<S extends State>(
     extension.attach(node);
     using _progress = reportProgress(node, engine, clock);
     await settings.onStarted?.(node);
-    const driver = new Driver({ link: new LeaderLink(node, timeoutMs), engine, clock, random });
+    const link = new LeaderLink(node, timeoutMs);
+    const driver = new Driver({ link, engine, repair: extension.repair, clock, random });
     const patient = { timeoutMs: Infinity, ...(signal !== undefined && { signal }) };
     // The file is as old as the last checkpoint. A stale read could otherwise miss a whole table.
     await node.ready(patient);

@@ -1,7 +1,12 @@
 // Presents a committed snapshot as a stream of the kind `whole`, with random access: the header is
 // computed, the records come from the files, and the rest comes from the wrapped store.
 
-import type { SnapshotReader, StoredSnapshot } from "@quorate/contracts";
+import {
+  messageOf,
+  QuorateError,
+  type SnapshotReader,
+  type StoredSnapshot,
+} from "@quorate/contracts";
 import type { Place } from "@quorate/storage-file/internal";
 import {
   encodeHeader,
@@ -64,7 +69,7 @@ export class WholeStream implements SnapshotReader {
     put(encodeHeader(this.#header), 0);
     for (const range of batchesOf(this.#pagesBetween({ offsetBytes, endBytes }))) {
       const records = await this.#saved.read(range);
-      verifyPages(records, this.#parts.files.paths.pages);
+      verifyRepairable(records, this.#parts.files.paths.pages);
       put(records, HEADER_BYTES + (range.firstPage - 1) * RECORD_BYTES);
     }
     const restOffset = endOfRecords(this.#header);
@@ -93,6 +98,22 @@ export class WholeStream implements SnapshotReader {
     const touched = Math.ceil((span.endBytes - HEADER_BYTES) / RECORD_BYTES);
     const lastPage = Math.min(touched, this.#header.pageCount);
     return { firstPage: before + 1, pageCount: Math.max(0, lastPage - before) };
+  }
+}
+
+/** The engine repairs a damaged page, so a later reader may succeed. */
+function verifyRepairable(records: Uint8Array, file: string): void {
+  try {
+    verifyPages(records, file);
+  } catch (cause) {
+    throw new QuorateError({
+      code: "QUORATE_SNAPSHOT_CORRUPT",
+      message: messageOf(cause),
+      hint: "Check the disk. A running member fetches the page from another member by itself.",
+      details: { file },
+      retryable: true,
+      cause,
+    });
   }
 }
 

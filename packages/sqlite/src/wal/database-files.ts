@@ -13,6 +13,7 @@ import type { DatabaseSync, DatabaseSyncOptions } from "node:sqlite";
 import { checksumsPath, databasePath, type FilesName } from "../pages/file-names.ts";
 import { CHECKSUM_BYTES, PAGE_BYTES } from "../pages/page.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
+import { isDamageReport, sqlErrorOf } from "../sql/errors.ts";
 import { OpenFile } from "./open-file.ts";
 import { WalIndex } from "./wal-index.ts";
 
@@ -22,6 +23,7 @@ const FRAME_HEADER_BYTES = 24;
 export const FRAME_BYTES: number = FRAME_HEADER_BYTES + PAGE_BYTES;
 /** The most frames that are in memory while they move within the WAL. */
 const MOVED_FRAMES = 256;
+const CHECKSUMS_PER_READ = 65_536;
 
 /** A version of a page: in a frame of the WAL, counted from 1, or else in the database file. */
 export type PagePlace = { readonly pageNumber: number; readonly frame: number | undefined };
@@ -45,9 +47,11 @@ export class DatabaseFiles {
       this.#database = this.#own(new OpenFile(databasePath(name), "existing"));
       this.#checksums = this.#own(new OpenFile(checksumsPath(name), "existing"));
       this.#wal = this.#own(new OpenFile(`${this.#link}-wal`, "create"));
+      // SQLite opens a WAL that is not empty before it reads page 1, which may be damaged.
+      this.#wal.write(new Uint8Array(WAL_HEADER_BYTES), 0);
       // SQLite rebuilds the index when its first connection opens. This idle connection keeps every
       // later connection from being the first.
-      this.#own(this.connect({ readOnly: true }));
+      this.#own(this.#connect({ readOnly: true }, openWalDespiteDamage));
       this.index = this.#own(new WalIndex(`${this.#link}-shm`));
     } catch (error) {
       this.close();
@@ -57,12 +61,15 @@ export class DatabaseFiles {
 
   /** Opens a connection. The caller closes it before these files. */
   connect(options: DatabaseSyncOptions): DatabaseSync {
+    return this.#connect(options, openWal);
+  }
+
+  #connect(options: DatabaseSyncOptions, prepare: typeof openWal): DatabaseSync {
     linkSync(databasePath(this.name), this.#link);
     let connection: DatabaseSync | undefined;
     try {
       connection = new (nodeSqlite().DatabaseSync)(this.#link, options);
-      // The first read opens the WAL.
-      connection.exec("pragma schema_version");
+      prepare(connection);
       return connection;
     } catch (error) {
       rmSync(this.#link);
@@ -76,6 +83,27 @@ export class DatabaseFiles {
   read({ pageNumber, frame }: PagePlace, target: Uint8Array): void {
     if (frame === undefined) this.#database.read(target, (pageNumber - 1) * PAGE_BYTES);
     else this.#wal.read(target, endOfFrames(frame) - PAGE_BYTES);
+  }
+
+  /** Replaces a damaged page in place. */
+  overwrite({ pageNumber, frame }: PagePlace, page: Uint8Array): void {
+    if (frame === undefined) this.#database.write(page, (pageNumber - 1) * PAGE_BYTES);
+    else this.#wal.write(page, endOfFrames(frame) - PAGE_BYTES);
+  }
+
+  /** Returns the file that has a frame, or the database file. */
+  pathOf(frame: number | undefined): string {
+    return frame === undefined ? this.#database.path : this.#wal.path;
+  }
+
+  /** Passes the result of `storedChecksum` for each of the first pages, with few reads. */
+  forEachChecksum(pageCount: number, visit: (pageNumber: number, checksum: number) => void): void {
+    const bytes = Buffer.alloc(Math.min(pageCount, CHECKSUMS_PER_READ) * CHECKSUM_BYTES);
+    for (let before = 0; before < pageCount; before += 1) {
+      const offset = (before % CHECKSUMS_PER_READ) * CHECKSUM_BYTES;
+      if (offset === 0) this.#checksums.read(bytes, before * CHECKSUM_BYTES);
+      visit(before + 1, bytes.readUInt32LE(offset));
+    }
   }
 
   /** Returns the checksum that a page had at the last checkpoint. */
@@ -150,6 +178,20 @@ export class NewFrames {
   page(position: number): Uint8Array {
     const end = (position + 1) * FRAME_BYTES;
     return this.bytes.subarray(end - PAGE_BYTES, end);
+  }
+}
+
+/** The first read of a connection opens the WAL. */
+function openWal(connection: DatabaseSync): void {
+  connection.exec("pragma schema_version");
+}
+
+/** A member with a damaged page 1 must start, so that it can fetch that page from a peer. */
+function openWalDespiteDamage(connection: DatabaseSync): void {
+  try {
+    openWal(connection);
+  } catch (error) {
+    if (!isDamageReport(sqlErrorOf(error).code)) throw error;
   }
 }
 

@@ -2,7 +2,12 @@
 // entries before the start of the log. Thesis figure 5.3. window.ts decides which chunk is sent
 // next.
 
-import { codeOf, type SnapshotReader, type SnapshotStore } from "@quorate/contracts";
+import {
+  codeOf,
+  isQuorateError,
+  type SnapshotReader,
+  type SnapshotStore,
+} from "@quorate/contracts";
 import {
   encodeConfiguration,
   type NodeId,
@@ -16,6 +21,8 @@ import { SnapshotWindow } from "./window.ts";
 /** The room that a message needs around a chunk. */
 const MESSAGE_OVERHEAD_BYTES = 8 * 1024;
 const MAX_CHUNK_BYTES = 256 * 1024;
+/** The pause before the next transfer, after the store has reported damage that it can repair. */
+const RETRY_AFTER_DAMAGE_MS = 5000;
 
 type Transfer = {
   readonly peer: NodeId;
@@ -38,6 +45,8 @@ export class SnapshotSender {
   readonly #transfers = new Map<NodeId, Transfer>();
   readonly #opening = new Set<NodeId>();
   #sequence = 0;
+  /** No transfer begins before this time. */
+  #pausedUntilMs: number | undefined;
 
   constructor(loop: Loop, store: SnapshotStore) {
     this.#loop = loop;
@@ -61,7 +70,8 @@ export class SnapshotSender {
 
   /** Returns when {@link tick} must be called next, or Infinity without transfers. */
   nextDeadline(): number {
-    return Math.min(...[...this.#transfers.values()].map(({ window }) => window.deadlineMs));
+    const deadlines = [...this.#transfers.values()].map(({ window }) => window.deadlineMs);
+    return Math.min(this.#pausedUntilMs ?? Infinity, ...deadlines);
   }
 
   /**
@@ -69,6 +79,7 @@ export class SnapshotSender {
    */
   begin(peer: NodeId): void {
     if (this.#transfers.has(peer) || this.#opening.has(peer)) return;
+    if (this.#pausedUntilMs !== undefined) return;
     this.#opening.add(peer);
     this.#open(peer).catch(this.#loop.onStorageFailed);
   }
@@ -95,11 +106,13 @@ export class SnapshotSender {
       if (isNeeded && transfer.term === term) this.#continue(transfer, nowMs);
       else this.#end(peer, transfer);
     }
+    if (nowMs >= (this.#pausedUntilMs ?? Infinity)) this.#pausedUntilMs = undefined;
     for (const { id } of waiting) this.begin(id);
   }
 
   /** Ends all transfers. */
   close(): void {
+    this.#pausedUntilMs = undefined;
     // A follower calls this in every turn, and `clear` allocates.
     if (this.#opening.size > 0) this.#opening.clear();
     for (const [peer, transfer] of this.#transfers) this.#end(peer, transfer);
@@ -162,17 +175,23 @@ export class SnapshotSender {
     }
   }
 
-  /**
-   * A store that overwrites its snapshot in place may have had no space to keep the old bytes for
-   * this transfer. The store is intact, so the peer gets the latest snapshot instead.
-   */
   #onReadFailed(transfer: Transfer, error: unknown): void {
-    if (codeOf(error) !== "QUORATE_SNAPSHOT_STALE") {
-      this.#loop.onStorageFailed(error);
-      return;
+    const { clock, publish, scheduleTurn, onStorageFailed } = this.#loop;
+    const code = codeOf(error);
+    if (code === "QUORATE_SNAPSHOT_STALE") {
+      // A store that overwrites its snapshot in place may have had no space to keep the old bytes
+      // for this transfer. The store is intact, so the peer gets the latest snapshot instead.
+      this.#end(transfer.peer, transfer);
+      this.begin(transfer.peer);
+    } else if (code === "QUORATE_SNAPSHOT_CORRUPT" && isQuorateError(error) && error.retryable) {
+      // The warning makes the state machine repair its snapshot.
+      this.#end(transfer.peer, transfer);
+      this.#pausedUntilMs = clock.now() + RETRY_AFTER_DAMAGE_MS;
+      publish({ type: "nodeWarning", code, detail: error.message, hint: error.hint });
+      scheduleTurn();
+    } else {
+      onStorageFailed(error);
     }
-    this.#end(transfer.peer, transfer);
-    this.begin(transfer.peer);
   }
 
   #send(

@@ -1,0 +1,131 @@
+// The damaged pages of one member's committed version: finds, lists and overwrites them.
+//
+// The expected checksum of a page stays right while its bytes are wrong, because a follower stores
+// the leader's checksum with each change. So the member can always tell when a page is whole again.
+
+import { codeOf } from "@quorate/contracts";
+import { checksumsPath } from "../pages/file-names.ts";
+import { checksumOf, PAGE_BYTES } from "../pages/page.ts";
+import { PageHash } from "../pages/page-hash.ts";
+import type { PageRecord } from "../pages/page-stream.ts";
+import type { Part } from "../replication/effects.ts";
+import type { ReplicatedPages } from "../replication/replicated-pages.ts";
+import { checksumsDamaged } from "./errors.ts";
+import { PageSet } from "./page-set.ts";
+
+const page = new Uint8Array(PAGE_BYTES);
+
+export class Damage {
+  readonly pages: PageSet = new PageSet();
+  /** The pages that were found since the file was last in use, including the repaired ones. */
+  foundCount = 0;
+  /** The pages for which a peer is being asked. */
+  requested: readonly number[] = [];
+  readonly #replicated: ReplicatedPages;
+  readonly #onFirst: (pageNumber: number) => void;
+
+  /** `onFirst` is called when `isSuspended` becomes true. */
+  constructor(replicated: ReplicatedPages, onFirst: (pageNumber: number) => void) {
+    this.#replicated = replicated;
+    this.#onFirst = onFirst;
+  }
+
+  /** True from the first damaged page until the repair resets `foundCount`. No SQL may run. */
+  get isSuspended(): boolean {
+    return this.foundCount > 0;
+  }
+
+  get pageCount(): number {
+    return this.#replicated.versions.committed.summary.pageCount;
+  }
+
+  report(pageNumber: number): void {
+    if (this.pages.has(pageNumber)) return;
+    this.pages.add(pageNumber);
+    this.foundCount += 1;
+    if (this.foundCount === 1) this.#onFirst(pageNumber);
+  }
+
+  /**
+   * Compares a page with its checksum, and updates `pages`. Returns the page if it exists and is
+   * intact. Its bytes are valid until the next call.
+   */
+  check(pageNumber: number): PageRecord | undefined {
+    const { versions } = this.#replicated;
+    const version = versions.findCommitted(pageNumber);
+    if (version === undefined) {
+      this.pages.delete(pageNumber);
+      return undefined;
+    }
+    const { checksum } = version;
+    const isReadable = unlessUnreadable(() => versions.files.read(version, page));
+    if (!isReadable || checksumOf(page) !== checksum) {
+      this.report(pageNumber);
+      return undefined;
+    }
+    this.pages.delete(pageNumber);
+    return { pageNumber, checksum, page };
+  }
+
+  /**
+   * True if a change must wait for the response of a peer. Otherwise this member could pass the
+   * version in that response, and a page that changes all the time would never be repaired.
+   */
+  delays({ position, pages }: Part): boolean {
+    const { requested } = this;
+    if (requested.length === 0) return false;
+    return position > 0 || pages.some(({ pageNumber }) => requested.includes(pageNumber));
+  }
+
+  /**
+   * Replaces a damaged page by a peer's copy, even if that copy is of a later version. Applying the
+   * differences up to that version again gives exactly that version.
+   *
+   * Returns false if a checkpoint is in the way. It may have read the damaged frame already, and
+   * would copy those bytes to the file after the frame was repaired.
+   */
+  overwrite({ pageNumber, page: copy }: PageRecord): boolean {
+    const { versions, checkpoints } = this.#replicated;
+    const version = versions.findCommitted(pageNumber);
+    if (version === undefined || !this.pages.has(pageNumber)) return true;
+    const { frame } = version;
+    if (frame !== undefined && checkpoints.isInProgress) return false;
+    versions.files.overwrite(version, copy);
+    // The frame is dropped soon, and no later checkpoint copies it.
+    if (frame !== undefined && checkpoints.hasStored(frame)) {
+      versions.files.overwrite({ pageNumber, frame: undefined }, copy);
+    }
+    this.check(pageNumber);
+    return true;
+  }
+
+  /** Returns the file that has the committed version of a page. */
+  pathOf(pageNumber: number): string {
+    const { versions } = this.#replicated;
+    return versions.files.pathOf(versions.committed.pages.get(pageNumber)?.frame);
+  }
+
+  /** Throws `QUORATE_STATE_CORRUPT` if the expected checksums are damaged themselves. */
+  verifyChecksums(): void {
+    const { files, committed } = this.#replicated.versions;
+    const hash = new PageHash(committed.summary.hash);
+    // A checkpoint in progress changes only the stored checksums of pages that are in the WAL.
+    files.forEachChecksum(this.pageCount, (pageNumber, stored) => {
+      hash.toggle(pageNumber, committed.pages.get(pageNumber)?.checksum ?? stored);
+    });
+    if (hash.toString() !== new PageHash().toString()) {
+      throw checksumsDamaged(checksumsPath(files.name));
+    }
+  }
+}
+
+/** Returns false for a bad sector. A write to that sector usually makes the disk replace it. */
+function unlessUnreadable(read: () => void): boolean {
+  try {
+    read();
+    return true;
+  } catch (error) {
+    if (codeOf(error) === "EIO") return false;
+    throw error;
+  }
+}

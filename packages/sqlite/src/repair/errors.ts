@@ -1,0 +1,69 @@
+// The warnings and errors of a repair.
+
+import { messageOf, QuorateError } from "@quorate/contracts";
+
+/** A page, and the file in which it is damaged. */
+export type DamagedPage = { readonly pageNumber: number; readonly path: string };
+
+export function damageFound(page: DamagedPage): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_PAGE_DAMAGED",
+    message: `${describe(page)}, so this member runs no SQL until the page is repaired`,
+    hint: "check the disk of this member. It fetches the page from another member by itself",
+  });
+}
+
+export function damageRepaired(count: number, directory: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_PAGE_REPAIRED",
+    message: `the database in ${directory} is in use again. Repaired pages: ${count}`,
+    hint: "check the disk of this member, and replace it if the damage returns",
+  });
+}
+
+export function damagedAlone(page: DamagedPage): QuorateError {
+  const restore = "restore a backup: open it with the option from, in a new data directory";
+  // A start deletes the WAL, and applies the log again.
+  const remedy = page.path.endsWith("-wal") ? `start again. If that fails, ${restore}` : restore;
+  return corrupt(`${describe(page)}, and this member runs alone`, `check the disk, and ${remedy}`);
+}
+
+export function noCopy(page: DamagedPage, waitedMs: number): QuorateError {
+  const message = `${describe(page)}, and no other member has supplied a copy in ${waitedMs} ms`;
+  return corrupt(message, rebuildOrRestore);
+}
+
+export function checksumsDamaged(path: string): QuorateError {
+  return corrupt(`the checksums in ${path} are damaged or outdated`, rebuildOrRestore);
+}
+
+/** The error of a call that has waited for a repair until its timeout. */
+export function notRepairedYet(directory: string, timeoutMs: number): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STATE_CORRUPT",
+    message: `the database in ${directory} is damaged, and was not repaired in ${timeoutMs} ms`,
+    hint: "use another member, or try again. The repair needs a connection to the other members",
+    retryable: true,
+  });
+}
+
+export function checkFailed(directory: string, cause: unknown): QuorateError {
+  const message = `the pages in ${directory} cannot be checked or repaired: ${messageOf(cause)}`;
+  return new QuorateError({ code: "QUORATE_STORAGE_FAILED", message, cause });
+}
+
+export function closed(): QuorateError {
+  return new QuorateError({ code: "QUORATE_CLOSED", message: "the database is closed" });
+}
+
+const rebuildOrRestore =
+  "check the disk. If other members have an intact database, start this member with an empty " +
+  "directory: it copies the database. Otherwise keep its files, and restore a backup";
+
+function corrupt(message: string, hint: string): QuorateError {
+  return new QuorateError({ code: "QUORATE_STATE_CORRUPT", message, hint });
+}
+
+function describe({ pageNumber, path }: DamagedPage): string {
+  return `page ${pageNumber} in ${path} is damaged`;
+}

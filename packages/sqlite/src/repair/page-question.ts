@@ -1,0 +1,55 @@
+// The question with which a member asks a peer for intact copies of pages.
+//
+//   question   type · page numbers (4 bytes each)
+//   response   the records of page-stream.ts, for those pages that the peer has intact
+
+import { concatBytes } from "@quorate/contracts/internal";
+import type { DatabaseNode } from "../calls/leader-link.ts";
+import { checksumOf } from "../pages/page.ts";
+import { decodeRecord, encodeRecord, type PageRecord, RECORD_BYTES } from "../pages/page-stream.ts";
+import { questionTypes } from "../start/questions.ts";
+import type { Damage } from "./damage.ts";
+
+/** About 512 KiB. A larger response would delay the messages of Raft behind it. */
+const MAX_PAGES = 128;
+const NUMBER_BYTES = 4;
+const TIMEOUT_MS = 2000;
+
+/** Returns the most pages whose records fit one message. */
+export function pagesPerQuestion(node: DatabaseNode): number {
+  const fitting = Math.floor(node.raft.limits.maxCommandBytes / RECORD_BYTES);
+  return Math.max(1, Math.min(MAX_PAGES, fitting));
+}
+
+/** Resolves with the peer's copies, or with undefined if the peer does not respond. */
+export async function askForPages(
+  node: DatabaseNode,
+  peer: string,
+  pageNumbers: readonly number[],
+): Promise<PageRecord[] | undefined> {
+  const question = Buffer.alloc(1 + NUMBER_BYTES * pageNumbers.length);
+  question.writeUInt8(questionTypes.pages);
+  for (const [at, pageNumber] of pageNumbers.entries()) {
+    question.writeUInt32LE(pageNumber, 1 + NUMBER_BYTES * at);
+  }
+  const asked = node.askExtension(peer, question, { timeoutMs: TIMEOUT_MS });
+  const response = await asked.catch(() => undefined);
+  if (response === undefined) return undefined;
+  const length = Math.floor(response.length / RECORD_BYTES);
+  const recordAt = (at: number) => decodeRecord(response.subarray(at * RECORD_BYTES));
+  return Array.from({ length }, (_, at) => recordAt(at)).filter(
+    (copy) => pageNumbers.includes(copy.pageNumber) && checksumOf(copy.page) === copy.checksum,
+  );
+}
+
+/** Returns this member's response. A page that it finds damaged begins its own repair. */
+export function answerWithPages(damage: Damage, question: Uint8Array): Uint8Array {
+  const numbers = Buffer.from(question.subarray(1, 1 + NUMBER_BYTES * MAX_PAGES));
+  const records: Uint8Array[] = [];
+  for (let at = 0; at + NUMBER_BYTES <= numbers.length; at += NUMBER_BYTES) {
+    const pageNumber = numbers.readUInt32LE(at);
+    const intact = pageNumber === 0 ? undefined : damage.check(pageNumber);
+    if (intact !== undefined) records.push(encodeRecord(intact));
+  }
+  return concatBytes(records);
+}

@@ -1,0 +1,223 @@
+// Repairs damaged pages with copies from other members. Start reading here.
+//
+//   damage.ts          which pages are damaged, and how they are overwritten
+//   scrub.ts           looks for damage in the background
+//   fetch.ts           one round of questions to the peers
+//   page-question.ts   the bytes of such a question
+//
+// A member with a damaged page runs no SQL, but it continues to vote and to apply its log.
+
+import { type Clock, codeOf, isQuorateError, type Random } from "@quorate/contracts";
+import type { CallOptions } from "@quorate/node";
+import type { DatabaseNode } from "../calls/leader-link.ts";
+import type { SqlEngine } from "../engine/sql-engine.ts";
+import { isDamageReport } from "../sql/errors.ts";
+import { isDiskFull } from "../wal/open-file.ts";
+import {
+  checkFailed,
+  closed,
+  damagedAlone,
+  damageFound,
+  damageRepaired,
+  noCopy,
+  notRepairedYet,
+} from "./errors.ts";
+import { type Fetched, fetchPages, peersOf } from "./fetch.ts";
+import { pagesPerQuestion } from "./page-question.ts";
+import { Scrub } from "./scrub.ts";
+import { Waiters } from "./waiters.ts";
+
+type Parts = {
+  readonly node: DatabaseNode;
+  readonly engine: SqlEngine;
+  readonly directory: string;
+  readonly clock: Clock;
+  readonly random: Random;
+  /** Requests a checkpoint. The file may still have an old, damaged version of a repaired page. */
+  readonly checkpoint: () => void;
+};
+
+const PAUSE_MS = 200;
+/** SQL waits this long for the fast pass to find a second damaged page. */
+const SAMPLE_MS = 400;
+/** A leader transfers its leadership after this time, and tries again at the longer interval. */
+const TRANSFER_AFTER_MS = 1000;
+const TRANSFER_EVERY_MS = 5000;
+/** The member stops if all peers respond for this long without a usable copy. */
+const GIVE_UP_MS = 60_000;
+/**
+ * After a fast pass without a finding, errors of SQLite begin no pass for this long. A database can
+ * be malformed with intact pages, for example if it was imported that way.
+ */
+const TRUST_MS = 60_000;
+
+export class Repair {
+  /** The number of pages that this process has repaired. */
+  repairedPages = 0;
+  readonly #parts: Parts;
+  readonly #scrub: Scrub;
+  readonly #waiters: Waiters;
+  #isRepairing = false;
+  #hasPassFoundDamage = false;
+  #trustedUntilMs = -Infinity;
+  #cancelTransfer = (): void => {};
+
+  /** Starts the scrub. All work ends when the node stops. */
+  constructor(parts: Parts) {
+    const { node, engine, clock } = parts;
+    this.#parts = parts;
+    this.#waiters = new Waiters(clock);
+    this.#scrub = new Scrub({
+      ...parts,
+      damage: () => engine.damage,
+      onFastPassEnded: () => this.#onFastPassEnded(),
+      onError: (error) => this.#fail(error),
+    });
+    if (node.signal.aborted) return;
+    node.signal.addEventListener("abort", () => this.#stop());
+    this.#scrub.start();
+  }
+
+  /**
+   * Runs a read or a backup when no damage is known. If that work meets damage, it runs once more
+   * after a check of all pages. Rejects with `QUORATE_STATE_CORRUPT` after `timeoutMs` of waiting.
+   */
+  async whenIntact<Value>(work: () => Value | Promise<Value>, bounds: CallOptions): Promise<Value> {
+    const { clock } = this.#parts;
+    let deadlineMs: number | undefined;
+    for (let isFirst = true; ; isFirst = false) {
+      while (this.#mustWait(isFirst ? "forRepair" : "forPass")) {
+        deadlineMs ??= clock.now() + (bounds.timeoutMs ?? Infinity);
+        await this.#wait(deadlineMs, bounds);
+      }
+      try {
+        return await work();
+      } catch (error) {
+        if (!isFirst || !this.suspect(codeOf(error))) throw error;
+      }
+    }
+  }
+
+  /** Checks all pages if an error with this code is a sign of damage. Returns true if it does. */
+  suspect(code: unknown): boolean {
+    const { node, clock } = this.#parts;
+    const isOfSqlite = isDamageReport(code) && clock.now() >= this.#trustedUntilMs;
+    if (node.signal.aborted || !(isOfSqlite || code === "QUORATE_SNAPSHOT_CORRUPT")) return false;
+    this.#scrub.hurry();
+    return true;
+  }
+
+  /** Call it when the engine has suspended its SQL. */
+  onDamage(pageNumber: number): void {
+    const { node, engine } = this.#parts;
+    if (node.signal.aborted) return;
+    node.warn(damageFound({ pageNumber, path: engine.damage.pathOf(pageNumber) }));
+    // Damage is rarely limited to one page.
+    this.#scrub.hurry();
+    this.#hasPassFoundDamage = true;
+    if (!this.#isRepairing) this.#run().catch((error: unknown) => this.#fail(error));
+  }
+
+  async #run(): Promise<void> {
+    const { node, engine, clock } = this.#parts;
+    this.#isRepairing = true;
+    // With a wrong checksum, an intact page would be overwritten and could never match.
+    engine.damage.verifyChecksums();
+    this.#transferLeadershipAfter(TRANSFER_AFTER_MS);
+    const beganMs = clock.now();
+    let hopefulAtMs = beganMs;
+    let lastPage = 0;
+    while (engine.damage.pages.size > 0 || this.#expectsMoreDamage(clock.now() - beganMs)) {
+      const pageNumbers = engine.damage.pages.after(lastPage, pagesPerQuestion(node));
+      const [pageNumber] = pageNumbers;
+      const fetched = pageNumber === undefined ? "obstructed" : await this.#fetch(pageNumbers);
+      lastPage = pageNumbers.at(-1) ?? 0;
+      if (fetched !== "fruitless" || pageNumber === undefined) hopefulAtMs = clock.now();
+      else this.#giveUpIfHopeless(pageNumber, clock.now() - hopefulAtMs);
+      if (fetched !== "repaired") await this.#waiters.next(clock.now() + PAUSE_MS);
+    }
+    this.#finish();
+  }
+
+  /**
+   * True while SQL must wait for the fast pass. After an old copy of the file was put back, reads
+   * would see thousands of old pages. But one bad page must not stop a large database for minutes.
+   */
+  #expectsMoreDamage(repairingMs: number): boolean {
+    const { foundCount } = this.#parts.engine.damage;
+    return this.#scrub.isFast && (foundCount > 1 || repairingMs < SAMPLE_MS);
+  }
+
+  /** Lets SQL run again. */
+  #finish(): void {
+    const { node, engine, directory, checkpoint } = this.#parts;
+    const count = engine.damage.foundCount;
+    engine.damage.foundCount = 0;
+    this.#isRepairing = false;
+    this.repairedPages += count;
+    this.#cancelTransfer();
+    if (count > 0) node.warn(damageRepaired(count, directory));
+    engine.wake();
+    this.#waiters.wake();
+    checkpoint();
+  }
+
+  async #fetch(pageNumbers: readonly number[]): Promise<Fetched> {
+    try {
+      return await fetchPages(this.#parts, pageNumbers);
+    } catch (error) {
+      if (isDiskFull(error)) return "obstructed";
+      throw error;
+    }
+  }
+
+  #giveUpIfHopeless(pageNumber: number, fruitlessMs: number): void {
+    const { node, engine } = this.#parts;
+    const page = { pageNumber, path: engine.damage.pathOf(pageNumber) };
+    if (peersOf(node).length === 0) throw damagedAlone(page);
+    if (fruitlessMs >= GIVE_UP_MS) throw noCopy(page, GIVE_UP_MS);
+  }
+
+  /** A damaged leader blocks the SQL of the whole cluster. */
+  #transferLeadershipAfter(waitMs: number): void {
+    const { node, clock } = this.#parts;
+    this.#cancelTransfer = clock.schedule(clock.now() + waitMs, () => {
+      this.#transferLeadershipAfter(TRANSFER_EVERY_MS);
+      if (node.raft.currentStatus().role !== "leader") return;
+      // After a failure, the next timer tries again.
+      node.raft.transferLeadership().catch(() => {});
+    });
+  }
+
+  #mustWait(reason: "forRepair" | "forPass"): boolean {
+    return this.#parts.engine.isSuspended || (reason === "forPass" && this.#scrub.isFast);
+  }
+
+  async #wait(deadlineMs: number, { signal, timeoutMs = Infinity }: CallOptions): Promise<void> {
+    const { node, directory, clock } = this.#parts;
+    const { aborted, reason } = node.signal;
+    if (aborted) throw isQuorateError(reason) ? reason : closed();
+    if (clock.now() >= deadlineMs) throw notRepairedYet(directory, timeoutMs);
+    await this.#waiters.next(deadlineMs, signal);
+  }
+
+  #onFastPassEnded(): void {
+    const { clock, checkpoint } = this.#parts;
+    if (!this.#hasPassFoundDamage) this.#trustedUntilMs = clock.now() + TRUST_MS;
+    this.#hasPassFoundDamage = false;
+    this.#waiters.wake();
+    if (!this.#isRepairing) checkpoint();
+  }
+
+  #fail(cause: unknown): void {
+    const { node, directory } = this.#parts;
+    if (node.signal.aborted) return;
+    node.raft.fail(isQuorateError(cause) ? cause : checkFailed(directory, cause));
+  }
+
+  #stop(): void {
+    this.#scrub.stop();
+    this.#cancelTransfer();
+    this.#waiters.wake();
+  }
+}
