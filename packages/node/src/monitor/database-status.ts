@@ -12,6 +12,8 @@ export type DatabaseStatus = {
   readonly checkpoints: number;
   /** The duration of the last of those checkpoints. */
   readonly lastCheckpointMs?: number | undefined;
+  /** The damaged pages that were repaired since the start. Absent if there were none. */
+  readonly repairedPages?: number | undefined;
   /** Only from the leader: the transaction that has the write lock, and its member. */
   readonly transaction?: { readonly member: string; readonly openMs: number } | undefined;
   /** The writes that wait on this member for the write lock. Always 0 on a follower. */

@@ -295,6 +295,10 @@ function databaseMetrics({ machine }: MonitoredNode): OwnMetrics {
       "Leader: age of the open transaction",
       () => (now().transaction?.openMs ?? 0) / 1000,
     ],
+    quorate_database_repaired_pages_total: [
+      "Damaged pages that were repaired",
+      () => now().repairedPages ?? 0,
+    ],
     quorate_database_waiting_writes: [
       "Leader: writes that wait for the write lock",
       () => now().waitingWrites,

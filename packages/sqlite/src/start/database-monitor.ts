@@ -53,6 +53,11 @@ export class DatabaseMonitor {
   }
 
   *problems(): Generator<Problem> {
+    if (this.#engine.isSuspended) {
+      const detail =
+        "the database has damaged pages, so this member runs no SQL until their repair";
+      yield { code: "QUORATE_PAGE_DAMAGED", detail, refusesWrites: true };
+    }
     const code = "QUORATE_STORAGE_FULL";
     if (this.#engine.isWaitingForSpace) {
       const detail = "the disk of the database is full, so this member applies no further writes";

@@ -98,7 +98,9 @@ export class SqlExtension implements Extension {
   status(): DatabaseStatus {
     const layer = this.#node?.machine.layer;
     const elapsedMs = layer?.queryContext().elapsedMs ?? 0;
-    return this.monitor.status({ waitingWrites: layer?.blockedCalls ?? 0, elapsedMs });
+    const status = this.monitor.status({ waitingWrites: layer?.blockedCalls ?? 0, elapsedMs });
+    const repairedPages = this.#repair?.repairedPages ?? 0;
+    return repairedPages === 0 ? status : { ...status, repairedPages };
   }
 
   problems(): Problem[] {

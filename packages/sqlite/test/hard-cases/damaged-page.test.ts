@@ -102,7 +102,8 @@ describe("Damaged page", () => {
       { code: repaired[0], detail: expect.stringContaining(`page ${HOT} in `) },
       { code: repaired[1], member: follower.node.id },
     ]);
-    expect(follower.extension.repair.repairedPages).toBe(1);
+    expect(follower.extension.status().repairedPages).toBe(1);
+    expect(follower.extension.problems()).toEqual([]);
   });
 
   test("a leader finds it before it proposes, and runs the write again", async () => {
@@ -285,6 +286,7 @@ describe("Damaged page", () => {
     loseQuestionsOf(cluster, follower);
     await cluster.settle(count(leader));
     await cluster.clock.run(100);
+    expect(follower.extension.problems()).toMatchObject([{ code: repaired[0] }]);
     const backup = () => follower.backup(join(temporaryDirectory(), "backup.db"));
     await expect(cluster.settle(follower.stale.sql`select 1`)).rejects.toMatchObject(corrupt);
     await expect(cluster.settle(follower.sql`select 1`)).rejects.toMatchObject(corrupt);

@@ -74,6 +74,7 @@ const database = v.object({
   ...v.entriesFromList(["sizeBytes", "walBytes", "checkpoints", "waitingWrites"], whole),
   hash: text,
   lastCheckpointMs: v.optional(whole),
+  repairedPages: v.optional(whole),
   transaction: v.optional(v.object({ member: text, openMs: whole })),
 });
 
