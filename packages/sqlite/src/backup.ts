@@ -23,7 +23,11 @@ export async function writeBackup(
     await checkTarget(path, extension.directory);
     await using file = await open(unfinished, "wx", 0o600);
     const reader = await extension.openSnapshot();
-    await copyPages(reader, file, signal).finally(() => reader.close());
+    try {
+      await copyPages(reader, file, signal);
+    } finally {
+      await reader.close();
+    }
     await file.sync();
     await rename(unfinished, path);
     await using directory = await open(dirname(path));

@@ -68,7 +68,7 @@ export class Database<S extends State = State>
   readonly execute: Queries<StateCallOptions>["execute"];
   /** Reads without the network. It may miss recent writes, but not those of this member. */
   readonly stale: Queries;
-  /** The member underneath: for the status, for `serve`, and for the tables and locks of `state`. */
+  /** The member underneath: for the status, for `serve`, and for the tables and locks. */
   readonly node: StateNode<S>;
   /** @internal */
   readonly driver: Driver;

@@ -40,7 +40,7 @@ describe("the runtime", () => {
     expect(() => checkRuntime({ ...oldest, ...facts })).toThrow(unsupported(reason));
   });
 
-  it("without node:sqlite can import the package, and is refused before a file is made", async () => {
+  it("without node:sqlite imports the package, and is refused before a file is made", async () => {
     const cwd = temporaryDirectory();
     const program = `
       const { openDatabase } = await import("${new URL("../src/index.ts", import.meta.url).href}");

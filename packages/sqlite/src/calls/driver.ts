@@ -137,7 +137,7 @@ export class Driver {
   }
 }
 
-/** The slices of each attempt have another ticket, so the leader would not recognise a repetition. */
+/** Each attempt has another ticket, so the leader would not recognise a repetition. */
 function tooLargeForKey(details: { sizeBytes: number; limitBytes: number }): QuorateError {
   const { sizeBytes, limitBytes } = details;
   return new QuorateError({

@@ -1,5 +1,5 @@
-// Runs writing SQL on the leader, on top of all pending writes. Each commit of SQLite appends frames
-// to the WAL, and becomes the new pending version.
+// Runs writing SQL on the leader, on top of all pending writes. Each commit of SQLite appends
+// frames to the WAL, and becomes the new pending version.
 
 import { QuorateError } from "@quorate/contracts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";

@@ -69,8 +69,9 @@ export class Authorizer {
   readonly callback = (code: number, ...names: (string | null)[]): number => {
     const [first = null, second = null, database = null, inside = null] = names;
     const traits = this.#traits;
-    if (traits !== undefined)
+    if (traits !== undefined) {
       return this.#decide({ code, first, second, database, inside }, traits);
+    }
     // `VACUUM` attaches a temporary database without a name. `VACUUM INTO` would write any file.
     if (code !== SQLITE_ATTACH || first === "") return SQLITE_OK;
     this.#refusalWhileRunning = refused(

@@ -8,10 +8,10 @@ const primaryNames = (
   "CANTOPEN PROTOCOL EMPTY SCHEMA TOOBIG CONSTRAINT MISMATCH MISUSE NOLFS AUTH FORMAT RANGE NOTADB"
 ).split(" ");
 /** The extended codes of `SQLITE_CONSTRAINT`, from 1. Programs rarely act on the other ones. */
-const constraintNames =
-  "CHECK COMMITHOOK FOREIGNKEY FUNCTION NOTNULL PRIMARYKEY TRIGGER UNIQUE VTAB ROWID PINNED DATATYPE".split(
-    " ",
-  );
+const constraintNames = (
+  "CHECK COMMITHOOK FOREIGNKEY FUNCTION NOTNULL PRIMARYKEY TRIGGER UNIQUE VTAB ROWID PINNED " +
+  "DATATYPE"
+).split(" ");
 
 const damageHint =
   "try again: the member that ran the statement checks its pages, and repairs damaged ones. " +

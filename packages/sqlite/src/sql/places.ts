@@ -31,7 +31,7 @@ export function checkPlace(traits: Traits, place: Place): "run" | "skip" {
   }
   if (setsForeignKeys === "off") {
     throw refused(
-      "PRAGMA foreign_keys = OFF would have no effect, so dropping a table would delete its children",
+      "PRAGMA foreign_keys = OFF has no effect here, so dropping a table would delete its children",
       "run these statements with migrate, which switches foreign keys off",
     );
   }

@@ -1,5 +1,5 @@
-// Creates the database of a new cluster, once. Afterwards the option `from` has no effect, so it can
-// stay in the configuration.
+// Creates the database of a new cluster, once. Afterwards the option `from` has no effect, so it
+// can stay in the configuration.
 //
 // If any member has that option, only a member that has the file creates the database. Otherwise
 // the fastest member would create an empty one, and the data would silently be missing.

@@ -1,5 +1,5 @@
-// Starts a member with a database. `openDatabase` calls this with a worker thread and real adapters,
-// and simulations call it with their own.
+// Starts a member with a database. `openDatabase` calls this with a worker thread and real
+// adapters, and simulations call it with their own.
 
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";

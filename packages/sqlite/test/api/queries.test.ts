@@ -95,7 +95,7 @@ describe("execute", () => {
 
     for (const [sql, changes, lastInsertRowid] of expected) {
       const executed = await cluster.settle(cluster.follower.execute(sql));
-      expect(executed, sql).toMatchObject({ changes, lastInsertRowid });
+      expect({ sql, ...executed }).toMatchObject({ sql, changes, lastInsertRowid });
     }
   });
 
@@ -119,7 +119,7 @@ describe("execute", () => {
     await expectEverywhere(cluster, "select * from t", [{ id: 1, a: "x" }]);
   });
 
-  it("of INSERT OR FAIL keeps the earlier rows, and does not claim that it had no effect", async () => {
+  it("of INSERT OR FAIL keeps the earlier rows, and has the outcome unknown", async () => {
     const cluster = await VirtualCluster.start(schema);
 
     const failed = cluster.follower.sql`insert or fail into t (a) values (1), (1)`;

@@ -108,7 +108,7 @@ describe("random(), 'now', defaults, application functions and the other feature
 
     for (const sql of statements) {
       const { rows } = await cluster.settle(cluster.follower.execute(sql));
-      expect(rows, sql).toEqual(plain.prepare(sql).all());
+      expect({ sql, rows }).toEqual({ sql, rows: plain.prepare(sql).all() });
     }
 
     await expectEqualFiles(cluster);

@@ -75,33 +75,39 @@ describe("Leader killed, paused or cut off", () => {
       cluster.clock.schedule(cluster.clock.now() + 3000, () => cluster.network.heal());
     },
   };
-  const each = it.each(Object.entries(faults));
+  const kinds = Object.entries(faults);
 
-  each("%s: statements and batches that it has replicated take effect once", async (_, fail) => {
-    const cluster = await VirtualCluster.start(schema);
-    const { leader, follower } = cluster;
-    const acknowledge = withholdAcknowledgements(cluster);
-    const writes = Promise.all([
-      follower.sql`update counter set n = n + 1 returning n`,
-      follower.batch((sql) => [sql`update counter set n = n + 10`, sql`insert into t values (1)`]),
-    ]);
-    const state = watch(writes);
-    await cluster.clock.run(20);
-    expect(state.isSettled).toBe(false);
+  it.each(kinds)(
+    "%s: statements and batches that it has replicated take effect once",
+    async (_, fail) => {
+      const cluster = await VirtualCluster.start(schema);
+      const { leader, follower } = cluster;
+      const acknowledge = withholdAcknowledgements(cluster);
+      const writes = Promise.all([
+        follower.sql`update counter set n = n + 1 returning n`,
+        follower.batch((sql) => [
+          sql`update counter set n = n + 10`,
+          sql`insert into t values (1)`,
+        ]),
+      ]);
+      const state = watch(writes);
+      await cluster.clock.run(20);
+      expect(state.isSettled).toBe(false);
 
-    await fail(cluster, leader.node.id);
-    acknowledge();
+      await fail(cluster, leader.node.id);
+      acknowledge();
 
-    expect(await cluster.settle(writes)).toMatchObject([
-      [{ n: 1 }],
-      [{ changes: 1 }, { changes: 1 }],
-    ]);
-    cluster.network.heal();
-    await expectEverywhere(cluster, "select * from counter, t", [{ n: 11, a: 1 }]);
-    await expectEqualFiles(cluster);
-  });
+      expect(await cluster.settle(writes)).toMatchObject([
+        [{ n: 1 }],
+        [{ changes: 1 }, { changes: 1 }],
+      ]);
+      cluster.network.heal();
+      await expectEverywhere(cluster, "select * from counter, t", [{ n: 11, a: 1 }]);
+      await expectEqualFiles(cluster);
+    },
+  );
 
-  each("%s: an open transaction has no effect, and is not repeated", async (_, fail) => {
+  it.each(kinds)("%s: an open transaction has no effect, and is not repeated", async (_, fail) => {
     const cluster = await VirtualCluster.start(schema);
     const { leader, follower } = cluster;
     const held = await hold(cluster, follower, "insert into t values (1)");
@@ -114,22 +120,25 @@ describe("Leader killed, paused or cut off", () => {
     await expectEverywhere(cluster, "select * from t", []);
   });
 
-  each("%s: a COMMIT whose answer is lost resolves, and takes effect once", async (_, fail) => {
-    const cluster = await VirtualCluster.start(schema);
-    const { leader, follower } = cluster;
-    const held = await hold(cluster, follower, "update counter set n = n + 1");
-    const acknowledge = withholdAcknowledgements(cluster);
-    const { lastIndex } = follower.node.raft.currentStatus();
-    held.release();
-    await runUntil(cluster, () => follower.node.raft.currentStatus().lastIndex > lastIndex);
+  it.each(kinds)(
+    "%s: a COMMIT whose answer is lost resolves, and takes effect once",
+    async (_, fail) => {
+      const cluster = await VirtualCluster.start(schema);
+      const { leader, follower } = cluster;
+      const held = await hold(cluster, follower, "update counter set n = n + 1");
+      const acknowledge = withholdAcknowledgements(cluster);
+      const { lastIndex } = follower.node.raft.currentStatus();
+      held.release();
+      await runUntil(cluster, () => follower.node.raft.currentStatus().lastIndex > lastIndex);
 
-    await fail(cluster, leader.node.id);
-    acknowledge();
+      await fail(cluster, leader.node.id);
+      acknowledge();
 
-    await held.commit();
-    cluster.network.heal();
-    await expectEverywhere(cluster, "select n from counter", [{ n: 1 }]);
-  });
+      await held.commit();
+      cluster.network.heal();
+      await expectEverywhere(cluster, "select n from counter", [{ n: 1 }]);
+    },
+  );
 });
 
 describe("Stale reads after a start", () => {

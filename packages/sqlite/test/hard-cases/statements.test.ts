@@ -97,7 +97,9 @@ describe("Connection state", () => {
       db.transaction((tx) => tx.execute(insert).then(() => tx.execute(sql))),
     ]);
 
-    expect(await cluster.settle(calls)).toMatchObject(Array(3).fill({ reason: refusal(reason) }));
+    expect(await cluster.settle(calls)).toMatchObject(
+      [1, 2, 3].map(() => ({ reason: refusal(reason) })),
+    );
     await cluster.settle(db.sql`insert into t values (2)`);
     await expectEverywhere(cluster, "select * from t", [{ a: 2 }]);
   });

@@ -19,7 +19,7 @@ const lost = { code: "QUORATE_TRANSACTION_LOST", outcome: "none" };
 
 const notes = defineState({
   tables: { notes: table<string>("notes") },
-  commands: { put: ({ notes: rows }, text: string) => void rows.set(text, text) },
+  commands: { put: ({ notes: rows }, text: string) => rows.set(text, text) },
 });
 
 describe("Transaction with await", () => {

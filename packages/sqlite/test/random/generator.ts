@@ -11,6 +11,7 @@ type Table = { readonly name: string; readonly columns: readonly string[] };
 
 const types = ["", "integer", "text", "real", "blob", "numeric", "text collate nocase"];
 const conflicts = ["", "", "", "or ignore", "or replace", "or abort", "or fail", "or rollback"];
+const constraints = ["", "", "", "", "unique", "default 7", "not null default 'x'"];
 const actions = ["cascade", "cascade", "set null", "restrict", "no action"];
 const words = ["tea", "Tea", "green tea", "coffee", "茶", "", "10", "1e3", "it's"];
 
@@ -73,12 +74,13 @@ export class Generator {
 
   #column(parents: readonly string[]): string {
     const deferred = this.pick(["", "deferrable initially deferred"]);
-    const reference = `references ${this.pick(parents)} on delete ${this.pick(actions)} ${deferred}`;
+    const reference = `references ${this.pick(parents)} on delete ${this.pick(actions)}`;
     const name = this.#newName("c");
     const constraint = this.pick([
-      ...["", "", "", "", "unique", "default 7", "not null default 'x'", `check (${name} != 3)`],
+      ...constraints,
+      `check (${name} != 3)`,
       `as (typeof(id)) ${this.pick(["stored", "virtual"])}`,
-      parents.length > 0 ? reference : "",
+      parents.length > 0 ? `${reference} ${deferred}` : "",
     ]);
     return `${name} ${this.pick(types)} ${constraint}`;
   }
@@ -122,7 +124,8 @@ export class Generator {
     const start = `insert ${this.pick(conflicts)} into ${table.name} (${columns.join(", ")})`;
     if (this.below(6) === 0) {
       const copied = columns.map((_, at) => (at === 0 ? "n" : this.pick(other.columns)));
-      const rows = `with recursive s(n) as (select ${this.below(500)} union all select n + 1 from s)`;
+      const first = this.below(500);
+      const rows = `with recursive s(n) as (select ${first} union all select n + 1 from s)`;
       const source = `(select * from ${other.name} ${orderOf(other)} limit 1)`;
       return `${rows} ${start} select ${copied.join(", ")} from s left join ${source} limit 25`;
     }
@@ -133,7 +136,8 @@ export class Generator {
       "on conflict do nothing",
       `on conflict do update set ${last} = excluded.${last}`,
     ];
-    return `${start} values ${rows.join(", ")} ${this.pick(["", "", ...upserts])} ${this.#returning()}`;
+    const upsert = this.pick(["", "", ...upserts]);
+    return `${start} values ${rows.join(", ")} ${upsert} ${this.#returning()}`;
   }
 
   #update(table: Table): string {

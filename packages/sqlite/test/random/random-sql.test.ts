@@ -3,6 +3,7 @@
 
 import { createHash } from "node:crypto";
 import { DatabaseSync } from "node:sqlite";
+import { codeOf } from "@quorate/contracts";
 import { describe, expect, it } from "vitest";
 import type { Database, Executed, Queries } from "../../src/index.ts";
 import { randomOf } from "../store/databases.ts";
@@ -70,7 +71,8 @@ class Comparison {
     for (const db of this.#cluster.running.values()) {
       for (const sql of [schema, "pragma user_version", ...queries]) {
         const { rows } = await this.#cluster.settle(db.execute(sql));
-        expect(sorted(rows), sql).toEqual(sorted(this.#runPlain({ sql, values: [] }).rows));
+        const expected = sorted(this.#runPlain({ sql, values: [] }).rows);
+        expectSame(sql, { actual: sorted(rows), expected });
       }
     }
   }
@@ -78,7 +80,7 @@ class Comparison {
   async #compare(queries: Pick<Queries, "execute">, statement: Generated): Promise<void> {
     const expected = attempt(() => this.#runPlain(statement));
     const actual = await queries.execute(statement.sql, statement.values).then(resultOf, errorOf);
-    expect(actual, statement.sql).toEqual(expected);
+    expectSame(statement.sql, { actual, expected });
   }
 
   async #batch(db: Database): Promise<void> {
@@ -96,7 +98,7 @@ class Comparison {
     });
     if (this.#plain.isTransaction) this.#plain.exec("rollback");
     const actual = await db.batch(() => statements).then((all) => all.map(resultOf), errorOf);
-    expect(actual, statements.map(({ sql }) => sql).join(";\n")).toEqual(expected);
+    expectSame(statements.map(({ sql }) => sql).join(";\n"), { actual, expected });
   }
 
   async #transaction(db: Database): Promise<void> {
@@ -113,9 +115,10 @@ class Comparison {
     const thrown: unknown = await ended.catch((error: unknown) => error);
     if (thrown instanceof Error && thrown.name === "AssertionError") throw thrown;
     if (thrown !== rollback && !plain.isTransaction) {
-      expect(thrown).toMatchObject({ code: "QUORATE_TRANSACTION_LOST" });
+      expectSame("commit", { actual: codeOf(thrown), expected: "QUORATE_TRANSACTION_LOST" });
     } else if (thrown !== rollback) {
-      expect(thrown && errorOf(thrown), "commit").toEqual(attempt(() => plain.exec("commit")));
+      const expected = attempt(() => plain.exec("commit"));
+      expectSame("commit", { actual: thrown && errorOf(thrown), expected });
     }
     if (plain.isTransaction) plain.exec("rollback");
   }
@@ -129,6 +132,10 @@ class Comparison {
     this.changedRows += changes;
     return { rows, changes };
   }
+}
+
+function expectSame(sql: string, { actual, expected }: { actual: unknown; expected: unknown }) {
+  expect({ sql, outcome: actual }).toEqual({ sql, outcome: expected });
 }
 
 function attempt<Value>(run: () => Value): Value | Outcome {
