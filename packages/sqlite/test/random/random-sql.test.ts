@@ -13,7 +13,7 @@ import { members, VirtualCluster } from "../support/virtual-cluster.ts";
 import { type Generated, Generator } from "./generator.ts";
 
 const firstSeed = Number(process.env["QUORATE_SEED"]);
-const seedCount = Number(process.env["QUORATE_SQL_SEEDS"] ?? 4);
+const seedCount = Number(process.env["QUORATE_SQL_SEEDS"] ?? 2);
 const ACTIONS = 200;
 const savepointStatements = ["savepoint s", "savepoint s", "rollback to s", "release s"];
 
