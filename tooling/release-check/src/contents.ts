@@ -51,7 +51,11 @@ async function checkPackage(
   const { tarball, unpacked, files } = await download(rehearsal, source.manifest);
   const manifest = JSON.parse(readText(unpacked, "package.json"));
   const isLibrary = "." in manifest.exports;
-  const dependencies = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
+  const dependencies = Object.keys({
+    ...manifest.dependencies,
+    ...manifest.optionalDependencies,
+    ...manifest.peerDependencies,
+  });
   const declared = [manifest.name, ...dependencies];
 
   const problems = [...fileProblems(files, isLibrary), ...manifestProblems(manifest)];

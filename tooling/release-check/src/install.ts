@@ -100,6 +100,10 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
         assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
       },
     );
+    await check(`${manager.name}: the shop on SQLite survives the loss of its leader`, async () => {
+      const flags = ["--app", "sqlite", "--once", "--seconds", "1"];
+      assert.match(await run([...manager.exec, "quorate-demo", ...flags], project), /"ok":true/);
+    });
     await check(`${manager.name}: the command quorate stores a write in files and in SQLite`, () =>
       forAll(["file", "sqlite"], (storage) => runService(manager, project, storage)),
     );
@@ -161,18 +165,23 @@ export function install(rehearsal: Rehearsal, manager: Manager): Promise<Place> 
   return project;
 }
 
-export function runExamples(runtime: Command, project: Place): Promise<void> {
-  const folder = join(project.cwd, "out/examples");
-  const newPlace = () => ({
-    ...project,
-    cwd: mkdtempSync(join(project.cwd, "run-")),
-    deadlineMs: 120_000,
-  });
-  return forAll(readdirSync(folder), (file) => {
-    // The example of @quorate/cli is a command line, which fails without arguments.
-    const args = file === "cli.js" ? ["--help"] : [];
-    return run([...runtime, join(folder, file), ...args], newPlace());
-  });
+/** Runs the compiled examples, without the files in `except`. */
+export function runExamples(
+  runtime: Command,
+  project: Place,
+  except: readonly string[] = [],
+): Promise<void> {
+  const files = readdirSync(join(project.cwd, "out/examples"));
+  const wanted = files.filter((file) => !except.includes(file));
+  return forAll(wanted, (file) => runExample(runtime, project, file));
+}
+
+/** Runs one example in a new folder, and resolves with its output. */
+export function runExample(runtime: Command, project: Place, file: string): Promise<string> {
+  const place = { ...project, cwd: mkdtempSync(join(project.cwd, "run-")), deadlineMs: 120_000 };
+  // The example of @quorate/cli is a command line, which fails without arguments.
+  const args = file === "cli.js" ? ["--help"] : [];
+  return run([...runtime, join(project.cwd, "out/examples", file), ...args], place);
 }
 
 /**
@@ -290,10 +299,18 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
       DO_NOT_TRACK: "1",
     },
   };
+  // Other packages depend on `quorate`, which has no scope. npm shares the project's copy with
+  // them, but the other managers would look for it in the user's registry.
+  const overrides = { quorate: specifierOf(rehearsal, "quorate").replace("quorate@", "") };
   writeFiles(cwd, {
-    "package.json": { name: "consumer", private: true, type: "module" },
+    "package.json": { name: "consumer", private: true, type: "module", resolutions: overrides },
     ".npmrc": npmSettings(rehearsal),
-    "pnpm-workspace.yaml": `minimumReleaseAge: 0\ncacheDir: ${cache}\n`,
+    "pnpm-workspace.yaml": {
+      minimumReleaseAge: 0,
+      cacheDir: cache,
+      overrides,
+      blockExoticSubdeps: false,
+    },
     ".yarnrc.yml": {
       npmRegistryServer: upstream,
       npmScopes: { quorate: { npmRegistryServer: registry } },

@@ -7,7 +7,7 @@ import { build } from "rolldown";
 import { type Command, type Place, run, start } from "../../programs/src/processes.ts";
 import { findChromium } from "../../programs/src/provide-chromium.ts";
 import { check, forAll } from "./checks.ts";
-import { install, npm, runExamples, runTenLines } from "./install.ts";
+import { install, npm, runExample, runExamples, runTenLines } from "./install.ts";
 import { freeAddress, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
 
 const runtimes = Object.entries<Command>({
@@ -16,13 +16,27 @@ const runtimes = Object.entries<Command>({
   Deno: [...tools.deno, "run", "--allow-all", "--no-config", "--node-modules-dir=manual"],
 });
 
+const demo = "node_modules/@quorate/demo/dist/main.js";
+/** The example of `@quorate/sqlite`, which runs only in Node 24 and later. */
+const sqliteExample = "sqlite.js";
+const refusal = /QUORATE_RUNTIME_UNSUPPORTED/;
+
 export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
   const project = await install(rehearsal, npm);
   for (const [name, runtime] of runtimes) {
     await check(`the first example of every README runs in ${name}`, () =>
-      runExamples(runtime, project),
+      runExamples(runtime, project, [sqliteExample]),
+    );
+    await check(`@quorate/sqlite refuses ${name}, and names the reason`, () =>
+      assert.rejects(runExample(runtime, project, sqliteExample), refusal),
     );
   }
+  await check("the demo refuses --app sqlite in the oldest supported Node", () =>
+    assert.rejects(
+      run([...tools.oldestNode, demo, "--app", "sqlite"], project),
+      /demo: --app sqlite needs Node 24/,
+    ),
+  );
   // Each runtime has its own TLS, and must derive the same certificate from the secret.
   const commands = runtimes.map(([, command]) => command);
   await check("the README's ten lines form one cluster of Node, Bun and Deno", () =>
@@ -34,10 +48,7 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
       `the demo loses nothing in the oldest supported Node, with TLS and ${storage} storage`,
       async () => {
         const flags = ["--once", "--seconds", "2", "--transport", "tcp+tls", "--storage", storage];
-        const output = await run(
-          [...tools.oldestNode, "node_modules/@quorate/demo/dist/main.js", ...flags],
-          project,
-        );
+        const output = await run([...tools.oldestNode, demo, ...flags], project);
         assert.match(output, /"ok":true/);
       },
     );

@@ -1,7 +1,7 @@
 // The stage `templates`: every template of `npm create quorate` installs, builds, passes its suite,
 // and can be published without a change.
 import assert from "node:assert/strict";
-import { randomUUID } from "node:crypto";
+import { randomBytes, randomUUID } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { run, start } from "../../programs/src/processes.ts";
@@ -10,6 +10,9 @@ import { npmSettings, specifierOf } from "./install.ts";
 import { assertPublint, download } from "./contents.ts";
 import { freeAddress, type Rehearsal, writeFiles } from "./rehearsal.ts";
 import { checkThirdParty } from "./third-party.ts";
+
+/** The templates that are services. They depend on `quorate`, and book seats. */
+const applications = ["app", "sqlite"];
 
 export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
   const { checkout, projects, publisher, registry } = rehearsal;
@@ -29,7 +32,9 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
       async () => {
         const cwd = join(projects, template);
         writeFiles(cwd, { ".npmrc": npmSettings(rehearsal) });
-        const unscoped = template === "app" ? ["--no-save", specifierOf(rehearsal, "quorate")] : [];
+        const unscoped = applications.includes(template)
+          ? ["--no-save", specifierOf(rehearsal, "quorate")]
+          : [];
         await run(["npm", "install", ...unscoped], { cwd });
         writeFiles(cwd, { ".npmrc": "" });
         // Publishing runs the build and the tests.
@@ -41,8 +46,13 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
       },
     ),
   );
-  await check("the application starts, and answers the call in its README", () =>
-    tryApplication(join(projects, "app")),
+  for (const template of applications) {
+    await check(`the template ${template} starts, and answers the call in its README`, () =>
+      tryApplication(join(projects, template)),
+    );
+  }
+  await check("three instances of the template sqlite start at once, and book a seat once", () =>
+    tryCluster(join(projects, "sqlite")),
   );
   await checkThirdParty(join(projects, "storage"));
 }
@@ -51,7 +61,28 @@ async function tryApplication(cwd: string): Promise<void> {
   const http = new URL(`http://${await freeAddress()}`);
   await using instance = start(["npm", "start"], { cwd, env: { PORT: http.port } });
   await instance.printed("ready");
-  const body = JSON.stringify({ seat: "12", guest: "Ada" });
-  const response = await fetch(new URL("/bookings", http), { method: "POST", body });
+  const response = await book(http);
   assert.deepEqual(await response.json(), { seat: "12" });
+}
+
+async function tryCluster(cwd: string): Promise<void> {
+  const peers = [await freeAddress(), await freeAddress(), await freeAddress()];
+  const shared = { PEERS: peers.join(), SECRET: randomBytes(32).toString("base64") };
+  await using instances = new AsyncDisposableStack();
+  const launch = async (LISTEN: string): Promise<URL> => {
+    const http = new URL(`http://${await freeAddress()}`);
+    const env = { ...shared, LISTEN, PORT: http.port, DATA: `data-${http.port}` };
+    await instances.use(start(["npm", "start"], { cwd, env })).printed("ready at");
+    return http;
+  };
+  const urls = await Promise.all(peers.map((peer) => launch(peer)));
+  const responses = await Promise.all(urls.map((url) => book(url)));
+  const statuses = responses.map(({ status }) => status).toSorted((a, b) => a - b);
+  assert.deepEqual(statuses, [201, 409, 409]);
+}
+
+function book(http: URL): Promise<Response> {
+  const body = JSON.stringify({ seat: "12", guest: "Ada" });
+  const headers = { "content-type": "application/json" };
+  return fetch(new URL("/bookings", http), { method: "POST", headers, body });
 }

@@ -17,6 +17,7 @@ export function dependenciesFirst(
   const ready = packages.filter(({ manifest }) => {
     const needed = {
       ...manifest.dependencies,
+      ...manifest.optionalDependencies,
       ...manifest.peerDependencies,
       ...manifest.devDependencies,
     };
