@@ -295,6 +295,12 @@ importers:
 
   apps/demo:
     dependencies:
+      '@hono/node-server':
+        specifier: 'catalog:'
+        version: 2.1.8(hono@4.13.19)
+      '@libsql/client':
+        specifier: 'catalog:'
+        version: 0.18.0
       '@quorate/cli':
         specifier: workspace:^
         version: link:../../packages/cli
@@ -319,9 +325,15 @@ importers:
       '@quorate/transport-nats':
         specifier: workspace:^
         version: link:../../packages/transport-nats
+      drizzle-orm:
+        specifier: 'catalog:'
+        version: 0.45.4(@libsql/client@0.18.0)(@opentelemetry/api@1.10.0)(kysely@0.29.10)
       hono:
         specifier: 'catalog:'
         version: 4.13.19
+      quorate:
+        specifier: workspace:^
+        version: link:../../packages/quorate
       valibot:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
@@ -335,6 +347,10 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.3.8(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
+    optionalDependencies:
+      '@quorate/sqlite':
+        specifier: workspace:^
+        version: link:../../packages/sqlite
 
   apps/playground:
     dependencies:
@@ -619,15 +635,30 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@hono/node-server':
+        specifier: 'catalog:'
+        version: 2.1.8(hono@4.13.19)
+      '@libsql/client':
+        specifier: 'catalog:'
+        version: 0.18.0
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../codec-msgpack
       '@quorate/demo':
         specifier: workspace:^
         version: link:../../apps/demo
+      '@quorate/sqlite':
+        specifier: workspace:^
+        version: link:../sqlite
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      drizzle-orm:
+        specifier: 'catalog:'
+        version: 0.45.4(@libsql/client@0.18.0)(@opentelemetry/api@1.10.0)(kysely@0.29.10)
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.19
       quorate:
         specifier: workspace:^
         version: link:../quorate
@@ -788,9 +819,6 @@ importers:
       '@quorate/codec-json':
         specifier: workspace:^
         version: link:../codec-json
-      '@quorate/demo':
-        specifier: workspace:^
-        version: link:../../apps/demo
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory

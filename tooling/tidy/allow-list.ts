@@ -14,9 +14,19 @@ export const allowList: readonly Allowance[] = [
     reason: "It shares the crashing disk of the tests of storage-file, which is not published.",
   },
   {
+    rule: "importArrows",
+    path: "packages/quorate/test/ports.ts",
+    reason: "The demo depends on this package, so a dependency on the demo would form a cycle.",
+  },
+  {
     rule: "manifests",
     path: "packages/storage-sqlite/package.json",
     reason: "It needs Node 22.13: in 22.12, node:sqlite exists only behind a flag.",
+  },
+  {
+    rule: "manifests",
+    path: "packages/sqlite/package.json",
+    reason: "It needs Node 24: earlier versions of node:sqlite have no authorizer.",
   },
   {
     rule: "manifests",

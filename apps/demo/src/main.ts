@@ -36,7 +36,7 @@ async function main(): Promise<number> {
       console.log(usage);
       return 0;
     }
-    return await run(demo);
+    return await (demo.app === "sqlite" ? runShop(demo) : run(demo));
   } catch (error) {
     const hint = error instanceof QuorateError ? ` ${error.hint}` : "";
     console.error(`demo: ${messageOf(error)}${hint}`);
@@ -79,6 +79,25 @@ async function run(demo: DemoOptions): Promise<number> {
     await page?.close();
     await session.close();
   }
+}
+
+/** Like `run`, for `--app sqlite`. */
+async function runShop(demo: DemoOptions): Promise<number> {
+  // In an older Node, the package managers do not install the optional `@quorate/sqlite`.
+  if (Number.parseInt(process.versions.node) < 24) {
+    throw new QuorateError<string>({
+      code: "QUORATE_RUNTIME_UNSUPPORTED",
+      message: `--app sqlite needs Node 24 or later, but this is Node ${process.versions.node}.`,
+      hint: "Update Node, or run the demo without this option.",
+    });
+  }
+  // Only this demo loads `node:sqlite`, which prints a warning in some versions of Node.
+  const { runShopDemo } = await import("./sqlite/shop-demo.ts");
+  const print = demo.once ? console.error : console.log;
+  const log = (line: string): void => print(withTime(line));
+  const onFailure = (message: string): void => stopped.abort(new Error(message));
+  const running = runShopDemo({ demo, print, log, signal: stopped.signal, onFailure });
+  return (await orStopped(running)) ? 0 : 1;
 }
 
 /** Returns the result of `work`, but rejects as soon as the demo is stopped. */

@@ -5,6 +5,8 @@ import { messageOf, QuorateError } from "@quorate/contracts";
 import { networkQualities, type NetworkQuality } from "./network.ts";
 
 export type DemoOptions = {
+  /** The program that the nodes run: the service of counters, or a shop on `@quorate/sqlite`. */
+  readonly app: "counter" | "sqlite";
   /** True to run unattended and exit with a verdict, instead of waiting for keys. */
   readonly once: boolean;
   /** True to serve the cluster page, which shows the run and can inject faults. */
@@ -26,6 +28,8 @@ export const usage: string = `Usage: demo [options]
 Starts a cluster, writes to it, kills the leader, and proves that no acknowledged write
 was lost or applied twice.
 
+  --app NAME         counter (default), or sqlite: a shop with Drizzle on a replicated SQLite
+                     database, which needs Node 24 and accepts only --once, --kills and --seconds
   --once             run unattended, and exit with 0 only if the proof held
                      (default without a terminal)
   --nodes N          number of server processes, 1 to 9 (default 3)
@@ -35,13 +39,14 @@ was lost or applied twice.
                      duplicated, delayed and reordered
   --help             print this text
 
-Only for an unattended run:
+Only for an unattended run (the shop always uses --kills and --seconds):
   --page             serve the cluster page, which shows the run and can inject faults
   --partitions P     how many times the leader is cut off, 0 to 100 (default 0)
   --kills K          how many times the leader is killed, 0 to 100 (default 1)
   --seconds S        minimum duration of the load, above 0 (default 5)`;
 
 const flags = {
+  app: { type: "string", default: "counter" },
   once: { type: "boolean", default: false },
   page: { type: "boolean", default: false },
   nodes: { type: "string", default: "3" },
@@ -54,17 +59,26 @@ const flags = {
   help: { type: "boolean", default: false },
 } as const;
 
+const flagsOfShop: readonly string[] = ["app", "once", "seconds", "kills"];
+
 /** Parses the command line. Returns undefined for `--help`. Throws `QUORATE_USAGE`. */
 export function parseOptions(
   args: readonly string[],
   isTerminal: boolean,
 ): DemoOptions | undefined {
-  const values = parse(args);
+  const { values, tokens } = parse(args);
   if (values.help) return undefined;
+  const app = choice("--app", values.app, ["counter", "sqlite"]);
+  for (const token of tokens) {
+    if (app === "sqlite" && token.kind === "option" && !flagsOfShop.includes(token.name)) {
+      throw usageError(`${token.rawName} does not apply to --app sqlite`);
+    }
+  }
   const once = values.once || !isTerminal;
   return {
+    app,
     once,
-    page: values.page || !once,
+    page: app === "counter" && (values.page || !once),
     nodes: integer("--nodes", values.nodes, 1, 9),
     transport: choice("--transport", values.transport, ["tcp", "tcp+tls", "nats"]),
     storage: choice("--storage", values.storage, ["file", "sqlite"]),
@@ -78,7 +92,7 @@ export function parseOptions(
 function parse(args: readonly string[]) {
   try {
     // pnpm passes the separator "--" on to the script.
-    return parseArgs({ args: args.filter((arg) => arg !== "--"), options: flags }).values;
+    return parseArgs({ args: args.filter((arg) => arg !== "--"), options: flags, tokens: true });
   } catch (error) {
     throw usageError(messageOf(error));
   }

@@ -117,7 +117,7 @@ function checkCounters(
   }
 }
 
-function describeWrites(what: string, writes: ReadonlySet<string>): string {
+export function describeWrites(what: string, writes: ReadonlySet<string>): string {
   const shown = [...writes].slice(0, 3).join(", ");
   return `${writes.size} writes ${what}: ${shown}${writes.size > 3 ? ", …" : ""}`;
 }

@@ -22,7 +22,16 @@ export function serverCommand(): ServerCommand {
 
 /** Returns the command of a server whose network `Cluster.setNetwork` controls. */
 export function demoNodeCommand(): ServerCommand {
-  return commandFor(fileURLToPath(new URL(isSource ? "node.ts" : "node.js", import.meta.url)));
+  return ownCommand("node");
+}
+
+/** Returns the command of a member of the shop. */
+export function shopMemberCommand(): ServerCommand {
+  return ownCommand("sqlite/member");
+}
+
+function ownCommand(name: string): ServerCommand {
+  return commandFor(fileURLToPath(new URL(`${name}.${isSource ? "ts" : "js"}`, import.meta.url)));
 }
 
 function commandFor(entry: string): ServerCommand {

@@ -4,6 +4,7 @@ import { parseOptions } from "../src/options.ts";
 import { reportOf } from "../src/unattended.ts";
 
 const defaults = {
+  app: "counter",
   once: false,
   page: true,
   nodes: 3,
@@ -53,6 +54,12 @@ describe("options", () => {
     expect(parseOptions(["--once", "--page"], true)).toMatchObject({ once: true, page: true });
   });
 
+  test("the shop takes the length of the load and the kills, and has no cluster page", () => {
+    const args = ["--app", "sqlite", "--seconds", "2", "--kills", "3"];
+    const shop = { app: "sqlite", page: false, seconds: 2, kills: 3 };
+    expect(parseOptions(args, true)).toEqual({ ...defaults, ...shop });
+  });
+
   test("--help takes precedence", () => {
     expect(parseOptions(["--help"], true)).toBeUndefined();
   });
@@ -60,6 +67,10 @@ describe("options", () => {
   test.each([
     [["--frob"], "--frob"],
     [["now"], "now"],
+    [["--app", "mysql"], 'must be one of counter, sqlite, not "mysql"'],
+    [["--app", "sqlite", "--nodes", "3"], "--nodes does not apply to --app sqlite"],
+    [["--storage=sqlite", "--app=sqlite"], "--storage does not apply to --app sqlite"],
+    [["--app", "sqlite", "--page"], "--page does not apply to --app sqlite"],
     [["--nodes"], "--nodes"],
     [["--nodes", "0"], "from 1 to 9"],
     [["--nodes", "2.5"], "from 1 to 9"],

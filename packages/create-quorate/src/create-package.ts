@@ -5,12 +5,31 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { basename, dirname, join, resolve } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 
-/** The description of each template, by its folder in `templates`. */
-export const templates: Readonly<Record<string, string>> = {
-  app: "A service whose state is replicated with Quorate.",
-  storage: "A log storage and a snapshot store for Quorate.",
-  transport: "A transport for Quorate.",
-  codec: "A codec for Quorate.",
+type Template = {
+  readonly description: string;
+  readonly isApp?: boolean;
+  /** Another template whose files it takes, unless it has its own file of the same name. */
+  readonly basedOn?: string;
+  /** Dependencies that its sources do not import. */
+  readonly alsoNeeds?: readonly string[];
+  /** The oldest version of Node. Default: 22.12. */
+  readonly node?: string;
+};
+
+/** The templates, by their folder in `templates`. */
+export const templates: Readonly<Record<string, Template>> = {
+  app: { description: "A service whose state is replicated with Quorate.", isApp: true },
+  sqlite: {
+    description: "A service with Drizzle on a SQLite database that Quorate replicates.",
+    isApp: true,
+    basedOn: "app",
+    // Drizzle imports it even if it gets another client.
+    alsoNeeds: ["@libsql/client"],
+    node: "24",
+  },
+  storage: { description: "A log storage and a snapshot store for Quorate." },
+  transport: { description: "A transport for Quorate." },
+  codec: { description: "A codec for Quorate." },
 };
 
 export type NewPackage = {
@@ -24,6 +43,9 @@ type File = { readonly path: string; readonly text: string };
 const ownFolder = join(import.meta.dirname, "..");
 const PACKAGE_NAME = /^(@[a-z\d][a-z\d._-]*\/)?[a-z\d][a-z\d._-]*$/;
 const MAX_NAME_LENGTH = 214;
+const OLDEST_NODE = "22.12";
+/** The versions of Node in the workflow of a new package. */
+const testedNodes = [22, 24, 26];
 /**
  * The templates store these files under other names. Otherwise npm and the compiler would apply
  * them to create-quorate itself.
@@ -44,7 +66,8 @@ export function createPackage({
   template,
   name = basename(resolve(folder)),
 }: NewPackage): void {
-  if (!Object.hasOwn(templates, template)) {
+  const chosen = Object.hasOwn(templates, template) ? templates[template] : undefined;
+  if (chosen === undefined) {
     refuse(
       `There is no template "${template}".`,
       `Choose one of ${Object.keys(templates).join(", ")}.`,
@@ -57,12 +80,18 @@ export function createPackage({
   if (existsSync(folder) && !isEmptyFolder(folder)) {
     refuse(`${folder} exists and is not an empty folder.`, "Choose another folder.");
   }
-  const files = [...filesOf("common"), ...filesOf(template)];
-  const manifest = JSON.stringify({ name, ...manifestOf(template, files) }, undefined, 2);
+  const { basedOn, node = OLDEST_NODE } = chosen;
+  const layers = basedOn === undefined ? ["common", template] : ["common", basedOn, template];
+  const byPath = new Map(
+    layers.flatMap((layer) => filesOf(layer)).map((file) => [file.path, file]),
+  );
+  const files = [...byPath.values()];
+  const nodes = testedNodes.filter((major) => major >= Number.parseInt(node)).join(", ");
+  const manifest = JSON.stringify({ name, ...manifestOf(template, chosen, files) }, undefined, 2);
   for (const { path, text } of [...files, { path: "package.json", text: `${manifest}\n` }]) {
     const target = join(folder, renamedFiles[path] ?? path);
     mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, text.replaceAll("PACKAGE_NAME", name));
+    writeFileSync(target, text.replaceAll("PACKAGE_NAME", name).replace("NODE_VERSIONS", nodes));
   }
 }
 
@@ -78,19 +107,20 @@ function filesOf(template: string): readonly File[] {
     .map((path) => ({ path, text: readFileSync(join(folder, path), "utf8") }));
 }
 
-function manifestOf(template: string, files: readonly File[]): object {
-  const isApp = template === "app";
-  const inSources = importsOf(files.filter(({ path }) => path.startsWith("src")));
+function manifestOf(folder: string, template: Template, files: readonly File[]): object {
+  const { description, isApp = false, alsoNeeds = [], node = OLDEST_NODE } = template;
+  const sources = files.filter(({ path }) => path.startsWith("src"));
+  const inSources = [...importsOf(sources), ...alsoNeeds];
   const inTests = importsOf(files.filter(({ path }) => path.startsWith("test")));
   const forDevelopment = isApp ? inTests.filter((name) => !inSources.includes(name)) : inTests;
   return {
     version: "0.1.0",
-    description: templates[template],
-    keywords: ["quorate", `quorate-${template}`, "raft"],
+    description,
+    keywords: ["quorate", `quorate-${folder}`, "raft"],
     type: "module",
     exports: "./dist/src/index.js",
     files: ["dist/src"],
-    engines: { node: ">=22.12" },
+    engines: { node: `>=${node}` },
     publishConfig: { access: "public" },
     scripts: {
       build: "tsc",
@@ -107,9 +137,7 @@ function manifestOf(template: string, files: readonly File[]): object {
 
 /** Returns the names of the packages that the files import, without the modules of Node. */
 function importsOf(files: readonly File[]): readonly string[] {
-  return files.flatMap(
-    ({ text }) => text.match(/(?<=from ")(@quorate\/[\w-]+|\w+(?=["/]))/g) ?? [],
-  );
+  return files.flatMap(({ text }) => text.match(/(?<=from ")(@[\w-]+\/)?[\w-]+(?=["/])/g) ?? []);
 }
 
 /**

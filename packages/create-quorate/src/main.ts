@@ -7,7 +7,7 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import { createPackage, refuse, templates } from "./create-package.ts";
 
 const templateList = Object.entries(templates)
-  .map(([name, description]) => `  ${name.padEnd(11)}${description}`)
+  .map(([name, { description }]) => `  ${name.padEnd(11)}${description}`)
   .join("\n");
 const help = `Usage: npm create quorate [FOLDER] -- [--template TEMPLATE] [--name PACKAGE]
 

@@ -23,6 +23,20 @@ test("without arguments it creates an application", () => {
   expect(Object.keys(dependencies)).toEqual(["quorate", "valibot"]);
   expect(read("my-quorate-app/.dockerignore")).toContain(".env");
   expect(read("my-quorate-app/.gitignore")).toContain("node_modules");
+  expect(read("my-quorate-app/.github/workflows/ci.yml")).toContain("node: [22, 24, 26]");
+});
+
+test("an application with SQLite gets its own sources, the files to deploy it, and Node 24", () => {
+  create(".", "--template", "sqlite", "--name", "seats");
+  const { dependencies, engines } = JSON.parse(read("package.json"));
+  expect(Object.keys(dependencies).join(" ")).toBe(
+    "@hono/node-server @libsql/client @quorate/sqlite drizzle-orm hono quorate valibot",
+  );
+  expect(engines).toEqual({ node: ">=24" });
+  expect(read(".github/workflows/ci.yml")).toContain("node: [24, 26]");
+  expect(read("src/main.ts")).toContain("openDatabase");
+  expect(read("Dockerfile")).toContain("FROM node:26");
+  expect(read("compose.yaml")).toContain("PEERS");
 });
 
 test("an adapter gets its name, and the contracts as its only peer", () => {
@@ -34,7 +48,7 @@ test("an adapter gets its name, and the contracts as its only peer", () => {
 });
 
 test.each([
-  [["x", "--template", "common"], "Choose one of app, storage"],
+  [["x", "--template", "common"], "Choose one of app, sqlite, storage"],
   [["My App"], "not a valid package name"],
   [[".", "--name", "x"], "not an empty folder"],
   [["notes"], "not an empty folder"],
@@ -48,6 +62,7 @@ test.each([
 
 test.each([
   ["app", /^# pass 3$/, 0],
+  ["sqlite", /^# pass 3$/, 0],
   ["codec", /^# pass \d\d+$/, 0],
   ["storage", /^# pass 11\d$/, 11],
   ["transport", /^# pass 2\d$/, 1],

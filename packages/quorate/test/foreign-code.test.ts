@@ -5,7 +5,7 @@ import { randomBytes } from "node:crypto";
 import { inspect } from "node:util";
 import { jsonCodec } from "@quorate/codec-json";
 import { systemClock } from "@quorate/contracts";
-import { findFreePorts } from "@quorate/demo/ports";
+import { findFreePorts } from "./ports.ts";
 import { faultyNetwork, memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";

@@ -3,7 +3,7 @@
 import { randomBytes } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { jsonCodec } from "@quorate/codec-json";
-import { findFreePorts } from "@quorate/demo/ports";
+import { findFreePorts } from "./ports.ts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { sqlite } from "@quorate/storage-sqlite";
 import { expect, onTestFinished, test, vi } from "vitest";

@@ -2,7 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
-import { findFreePorts } from "@quorate/demo/ports";
+import { findFreePorts } from "./ports.ts";
 import { expect, test } from "vitest";
 import { newProject } from "./processes.ts";
 

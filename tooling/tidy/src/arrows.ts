@@ -79,7 +79,7 @@ const table: Readonly<Record<string, Arrows>> = {
       "storage-file",
       "transport-tcp",
     ],
-    testsMayImport: ["codec-json", "demo", "memory", "storage-sqlite", "transport-nats"],
+    testsMayImport: ["codec-json", "memory", "storage-sqlite", "transport-nats"],
     // The optional peers of the locks. Yarn passes a peer on only if each package declares it.
     outsideLibraries: 2,
   },
@@ -90,7 +90,7 @@ const table: Readonly<Record<string, Arrows>> = {
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {
     mayImport: ["contracts"],
-    testsMayImport: ["codec-msgpack", "demo", "quorate"],
+    testsMayImport: ["codec-msgpack", "demo", "quorate", "sqlite"],
   },
   "packages/simulator": {
     mayImport: ["core", "contracts", "node", "memory", "state"],
@@ -105,7 +105,9 @@ const table: Readonly<Record<string, Arrows>> = {
       "counter",
       "dashboard",
       "memory",
+      "quorate",
       "server",
+      "sqlite",
       "transport-nats",
     ],
     testsMayImport: ["programs"],

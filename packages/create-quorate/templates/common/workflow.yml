@@ -11,7 +11,7 @@ jobs:
     runs-on: ubuntu-latest
     strategy:
       matrix:
-        node: [22, 24, 26]
+        node: [NODE_VERSIONS]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5

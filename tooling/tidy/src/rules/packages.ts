@@ -22,6 +22,11 @@ const testTools = new Set([
   "valibot",
   "croner",
   "node-cron",
+  "hono",
+  "@hono/node-server",
+  "@libsql/client",
+  "drizzle-orm",
+  "kysely",
 ]);
 const testToolScopes = /^@(vitest|nestjs|types)\//;
 
@@ -119,8 +124,9 @@ export function* projectReferences({ packages, files }: Repository): Findings {
     const references: readonly { path: string }[] =
       JSON.parse(files.get(path) ?? "").references ?? [];
     const referenced = references.map((reference) => join(folder, reference.path));
+    const dependencies = { ...manifest.dependencies, ...manifest.optionalDependencies };
     const needed = packages
-      .filter((one) => one.manifest.name in (manifest.dependencies ?? {}))
+      .filter((one) => one.manifest.name in dependencies)
       .map((one) => one.folder);
     for (const name of needed.filter((one) => !referenced.includes(one))) {
       yield { path, message: `"references" must name ${name}: it is a dependency` };

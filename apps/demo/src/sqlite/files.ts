@@ -1,0 +1,28 @@
+// Gets the database of a member as a file, and reads it with plain SQLite. The proof therefore does
+// not rely on the answers of the code that it checks.
+
+import { hash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { DatabaseSync } from "node:sqlite";
+import type { ClusterMember } from "../cluster.ts";
+import type { ShopFile } from "./proof.ts";
+
+export async function fileOf({ id, url }: ClusterMember): Promise<ShopFile> {
+  const response = await fetch(`${url}/backup`, { method: "POST" });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`${id} could not write its backup: ${text}`);
+  return readShopFile(id, text);
+}
+
+function readShopFile(memberId: string, path: string): ShopFile {
+  using file = new DatabaseSync(path, { readOnly: true });
+  const report = file.prepare("pragma integrity_check").all();
+  return {
+    memberId,
+    sha256: hash("sha256", readFileSync(path)),
+    integrity: report.map((row) => String(row["integrity_check"])).join("; "),
+    // The tables are strict, so their rows have these types.
+    stock: file.prepare("select * from stock").all() as unknown as ShopFile["stock"],
+    orders: file.prepare("select * from orders").all() as unknown as ShopFile["orders"],
+  };
+}

@@ -1,0 +1,94 @@
+// The proof of the shop: compares the responses that the customers received with the file of each
+// member. Each order has its own customer name, which no constraint of the database keeps unique.
+
+import { isDeepStrictEqual } from "node:util";
+import { describeWrites, type Verdict } from "../proof.ts";
+
+/** `unknown`: the member died before it responded. `failed`: it responded with a defect. */
+export type Outcome =
+  | { readonly kind: "acknowledged"; readonly id: number }
+  | { readonly kind: "refused" | "unknown" }
+  | { readonly kind: "failed"; readonly reason: string };
+
+type Order = { readonly customer: string; readonly item: string; readonly quantity: number };
+type Shelf = { readonly item: string; readonly delivered: number; readonly remaining: number };
+
+export type SentOrder = Order & { readonly outcome: Outcome };
+
+/** The content of one member's database, as plain SQLite reads it. */
+export type ShopFile = {
+  readonly memberId: string;
+  readonly sha256: string;
+  /** The result of `PRAGMA integrity_check`. */
+  readonly integrity: string;
+  readonly stock: readonly Shelf[];
+  readonly orders: readonly (Order & { readonly id: number })[];
+};
+
+/** Checks every order against every file. The state hash of the verdict is that of the files. */
+export function proveShop(sent: readonly SentOrder[], files: readonly ShopFile[]): Verdict {
+  const { lost, duplicated, unwanted } = compareOrders(sent, files);
+  const acknowledged = countOf(sent, "acknowledged");
+  const hashes = new Set(files.map(({ sha256 }) => sha256));
+  const problems: string[] = [];
+  if (acknowledged === 0) problems.push("no order was acknowledged, so there is nothing to prove");
+  if (files.length === 0) problems.push("no file was read");
+  if (lost.size > 0) problems.push(describeWrites("lost", lost));
+  if (duplicated.size > 0) problems.push(describeWrites("applied more than once", duplicated));
+  if (unwanted.size > 0) {
+    problems.push(describeWrites("refused or never sent, but stored", unwanted));
+  }
+  const failure = sent.map(({ outcome }) => outcome).find(({ kind }) => kind === "failed");
+  if (failure?.kind === "failed") problems.push(`the shop has failed: ${failure.reason}`);
+  problems.push(...files.flatMap((file) => problemsOfFile(file)));
+  if (hashes.size > 1) problems.push(`the files differ: ${[...hashes].join(", ")}`);
+  return {
+    holds: problems.length === 0,
+    acknowledged,
+    lost: lost.size,
+    duplicated: duplicated.size,
+    stateHash: hashes.size === 1 ? files[0]?.sha256 : undefined,
+    problems,
+  };
+}
+
+export function countOf(sent: readonly SentOrder[], kind: Outcome["kind"]): number {
+  return sent.filter(({ outcome }) => outcome.kind === kind).length;
+}
+
+/** Returns the customers whose orders are wrong in at least one file. */
+function compareOrders(sent: readonly SentOrder[], files: readonly ShopFile[]) {
+  const lost = new Set<string>();
+  const duplicated = new Set<string>();
+  const unwanted = new Set<string>();
+  const notRefused = sent.filter(({ outcome }) => outcome.kind !== "refused");
+  const mayExist = new Set(notRefused.map(({ customer }) => customer));
+  for (const file of files) {
+    const stored = Map.groupBy(file.orders, ({ customer }) => customer);
+    for (const [customer, rows] of stored) {
+      if (rows.length > 1) duplicated.add(customer);
+      if (!mayExist.has(customer)) unwanted.add(customer);
+    }
+    for (const { outcome, ...order } of sent) {
+      if (outcome.kind !== "acknowledged") continue;
+      const expected = { ...order, id: outcome.id };
+      const rows = stored.get(order.customer) ?? [];
+      if (!rows.some((row) => isDeepStrictEqual({ ...row }, expected))) lost.add(order.customer);
+    }
+  }
+  return { lost, duplicated, unwanted };
+}
+
+function problemsOfFile({ memberId, integrity, stock, orders }: ShopFile): readonly string[] {
+  const problems = integrity === "ok" ? [] : [`integrity_check of ${memberId}: ${integrity}`];
+  for (const { item, delivered, remaining } of stock) {
+    const ofItem = orders.filter((order) => order.item === item);
+    const sold = ofItem.reduce((sum, { quantity }) => sum + quantity, 0);
+    if (remaining < 0 || sold + remaining !== delivered) {
+      problems.push(
+        `${memberId} has sold ${sold} of ${delivered} ${item}, and ${remaining} remain`,
+      );
+    }
+  }
+  return problems;
+}

@@ -1,0 +1,127 @@
+// `demo --app sqlite`: runs the shop of ../shop in three processes, kills the leader under load,
+// and checks the file of each member.
+
+import { Cluster } from "../cluster.ts";
+import { largestGapMs } from "../ledger.ts";
+import { Observer } from "../observer.ts";
+import type { DemoOptions } from "../options.ts";
+import { describeVerdict, type Verdict } from "../proof.ts";
+import { shopMemberCommand } from "../server-command.ts";
+import { reportOf } from "../unattended.ts";
+import { delayUnless, until } from "../wait.ts";
+import { Customers } from "./customers.ts";
+import { fileOf } from "./files.ts";
+import { keepOpen } from "./keep-open.ts";
+import { countOf, proveShop, type SentOrder } from "./proof.ts";
+
+type ShopDemoOptions = {
+  readonly demo: DemoOptions;
+  readonly print: (line: string) => void;
+  /** Prints a line with the time. */
+  readonly log: (line: string) => void;
+  readonly signal: AbortSignal;
+  /** Called if a member exits unexpectedly before the proof. */
+  readonly onFailure: (message: string) => void;
+};
+
+type Run = ShopDemoOptions & { readonly cluster: Cluster; readonly customers: Customers };
+
+/** How long a member stays down after the others have recovered. It must then catch up. */
+const downMs = 500;
+
+/** Resolves with whether the proof held. The members also end if this process exits earlier. */
+export async function runShopDemo(options: ShopDemoOptions): Promise<boolean> {
+  const { demo, print, log, signal } = options;
+  let onExit = options.onFailure;
+  const onFailure = (message: string): void => onExit(message);
+  const cluster = await Cluster.create({ ...demo, command: shopMemberCommand(), onFailure });
+  try {
+    log("starting a shop in 3 processes, each with Drizzle and its own SQLite file");
+    await cluster.startAll();
+    for (const { id, url } of cluster.members) log(`${id}  ${url}`);
+
+    const customers = new Customers(cluster);
+    log("customers order from all three; each order is a transaction");
+    const pausesMs = await killUnderLoad({ ...options, cluster, customers });
+
+    const files = await Promise.all(cluster.members.map((member) => fileOf(member)));
+    const verdict = proveShop(customers.orders, files);
+    print("");
+    for (const line of describeShopVerdict(verdict, customers.orders)) print(line);
+    if (demo.once) {
+      console.log(JSON.stringify(reportOf(demo, verdict, pausesMs)));
+    } else if (verdict.holds) {
+      // From now on, people may kill members from another terminal.
+      onExit = (message) => log(message.split("\n", 1).join());
+      await keepOpen({ cluster, print, log, signal });
+    }
+    return verdict.holds;
+  } finally {
+    await cluster.close();
+  }
+}
+
+/** Spreads the kills evenly over the load, and ends the load. Returns the pause of each kill. */
+async function killUnderLoad(run: Run): Promise<readonly number[]> {
+  const { demo, customers, signal } = run;
+  const startedMs = performance.now();
+  const untilShare = (share: number) =>
+    delayUnless(signal, startedMs + demo.seconds * 1000 * share - performance.now());
+  const pausesMs: number[] = [];
+  try {
+    await orderAcknowledged(run, startedMs);
+    for (let kill = 1; kill <= demo.kills; kill += 1) {
+      await untilShare(kill / (demo.kills + 1));
+      pausesMs.push(await killAndRestartLeader(run));
+    }
+    await untilShare(1);
+  } finally {
+    await customers.stop();
+  }
+  signal.throwIfAborted();
+  return pausesMs;
+}
+
+/** Returns the longest pause between two acknowledged orders, in milliseconds. */
+async function killAndRestartLeader(run: Run): Promise<number> {
+  const { cluster, customers, log, signal } = run;
+  const observer = new Observer(cluster);
+  const { id, term } = await observer.leader(0, signal);
+  const fromMs = performance.now();
+  log(`${id}, the leader, is killed (SIGKILL) after ${customers.acknowledgedAtMs.length} orders`);
+  customers.avoid(id);
+  await cluster.kill(id);
+
+  // An order that was sent earlier may have been committed by the old leader.
+  await orderAcknowledged(run, performance.now());
+  const toMs = customers.acknowledgedAtMs.at(-1) ?? fromMs;
+  const pauseMs = largestGapMs(customers.acknowledgedAtMs, { fromMs, toMs });
+  const successor = await observer.leader(term, signal);
+  log(`${successor.id} is the new leader; writes paused for ${Math.round(pauseMs)} ms`);
+
+  await delayUnless(signal, downMs);
+  signal.throwIfAborted();
+  await cluster.start(id);
+  log(`${id} is back, and has caught up`);
+  customers.returnTo(id);
+  return pauseMs;
+}
+
+/** Waits for the acknowledgement of an order that was sent after `sinceMs`. */
+async function orderAcknowledged({ customers, signal }: Run, sinceMs: number): Promise<void> {
+  const wait = { what: "an acknowledged order", withinMs: 60_000, signal };
+  await until(wait, () => (customers.lastAcknowledgedSentAtMs >= sinceMs ? true : undefined));
+}
+
+function describeShopVerdict(verdict: Verdict, sent: readonly SentOrder[]): readonly string[] {
+  if (!verdict.holds) return describeVerdict(verdict, 3);
+  const unanswered = countOf(sent, "unknown");
+  const facts = [
+    `${verdict.acknowledged} acknowledged orders, each exactly once on each of 3 members`,
+    `${countOf(sent, "refused")} refused orders, none of them stored`,
+    ...(unanswered > 0 ? [`${unanswered} without a response, none of them stored twice`] : []),
+    "stock and orders add up",
+    `3 identical files pass integrity_check (SHA-256 ${verdict.stateHash?.slice(0, 16)})`,
+  ];
+  return ["PROOF HELD", ...facts.map((fact) => `  ✓ ${fact}`)];
+}

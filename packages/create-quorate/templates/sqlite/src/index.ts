@@ -1,0 +1,56 @@
+// The rules of the service, in ordinary Drizzle. They work on every instance.
+
+import type { Database } from "@quorate/sqlite";
+import { libsql } from "@quorate/sqlite/libsql";
+import { eq } from "drizzle-orm";
+import { drizzle, type LibSQLDatabase } from "drizzle-orm/libsql";
+import { isQuorateError, type QuorateError } from "quorate";
+import { bookings, migrations } from "./schema.ts";
+
+type NewBooking = { readonly seat: string; readonly guest: string };
+type Result = "BOOKED" | "SEAT_TAKEN" | "TOO_MANY_SEATS";
+
+const MAX_SEATS_OF_GUEST = 4;
+const MAX_ATTEMPTS = 5;
+
+/** Updates the schema. All instances may do that at the same moment: each step runs once. */
+export async function prepare(db: Database): Promise<LibSQLDatabase> {
+  await db.migrate(migrations);
+  return drizzle({ client: libsql(db) });
+}
+
+/** Reads this instance's own file, and sees every booking that any instance has acknowledged. */
+export function findBooking(orm: LibSQLDatabase, seat: string) {
+  return orm.select().from(bookings).where(eq(bookings.seat, seat)).get();
+}
+
+/** Resolves when a majority of the instances has the booking on disk. */
+export function book(orm: LibSQLDatabase, { seat, guest }: NewBooking): Promise<Result> {
+  return repeatIfLost(() =>
+    orm.transaction(async (tx) => {
+      // No instance can write between this read and the commit.
+      const seatsOfGuest = await tx.$count(bookings, eq(bookings.guest, guest));
+      if (seatsOfGuest >= MAX_SEATS_OF_GUEST) return "TOO_MANY_SEATS";
+      const inserted = await tx.insert(bookings).values({ seat, guest }).onConflictDoNothing();
+      return inserted.rowsAffected === 1 ? "BOOKED" : "SEAT_TAKEN";
+    }),
+  );
+}
+
+/** A new leader rolls back the open transactions. They had no effect, so they can run again. */
+async function repeatIfLost<Value>(transaction: () => Promise<Value>): Promise<Value> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await transaction();
+    } catch (error) {
+      const isLost = quorateErrorOf(error)?.code === "QUORATE_TRANSACTION_LOST";
+      if (!isLost || attempt === MAX_ATTEMPTS) throw error;
+    }
+  }
+}
+
+/** Finds the error of the database. Drizzle wraps it in an error of its own. */
+export function quorateErrorOf(error: unknown): QuorateError | undefined {
+  if (isQuorateError(error)) return error;
+  return error instanceof Error ? quorateErrorOf(error.cause) : undefined;
+}

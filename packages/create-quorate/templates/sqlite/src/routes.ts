@@ -1,0 +1,54 @@
+// The HTTP interface. Every instance answers every request, so any load balancer works.
+
+import type { Database } from "@quorate/sqlite";
+import type { LibSQLDatabase } from "drizzle-orm/libsql";
+import { Hono } from "hono";
+import { bodyLimit } from "hono/body-limit";
+import { HTTPException } from "hono/http-exception";
+import { validator } from "hono/validator";
+import * as v from "valibot";
+import { book, findBooking, quorateErrorOf } from "./index.ts";
+
+const newBooking = v.strictObject({
+  seat: v.pipe(v.string(), v.regex(/^[\dA-Z]{1,8}$/, "must be 1 to 8 digits or capital letters")),
+  guest: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(100)),
+});
+const checkedBooking = validator("json", (body, c) => {
+  const { success, output, issues } = v.safeParse(newBooking, body);
+  return success ? output : c.json({ message: v.summarize(issues) }, 400);
+});
+
+export function routes(db: Database, orm: LibSQLDatabase): Hono {
+  const app = new Hono();
+  app.use(bodyLimit({ maxSize: 4096 }));
+
+  app.get("/readyz", async (c) => {
+    await db.node.ready({ timeoutMs: 1000 });
+    return c.json({});
+  });
+
+  app.post("/bookings", checkedBooking, async (c) => {
+    const { seat, guest } = c.req.valid("json");
+    const code = await book(orm, { seat, guest });
+    return code === "BOOKED" ? c.json({ seat }, 201) : c.json({ code }, 409);
+  });
+
+  app.get("/bookings/:seat", async (c) => {
+    const booking = await findBooking(orm, c.req.param("seat"));
+    return booking === undefined ? c.notFound() : c.json(booking);
+  });
+
+  app.notFound((c) => c.json({ message: "not found" }, 404));
+  app.onError((error, c) => {
+    if (error instanceof HTTPException) return c.json({ message: error.message }, error.status);
+    const failure = quorateErrorOf(error);
+    if (failure === undefined || failure.code.startsWith("SQLITE_")) {
+      console.error(error);
+      return c.json({ message: "see the log of the server" }, 500);
+    }
+    // The outcome "unknown" means that the booking may have taken effect.
+    const { code, message, outcome } = failure;
+    return c.json({ code, message, outcome }, 503);
+  });
+  return app;
+}

@@ -1,0 +1,32 @@
+// Tests the migrations and the rules, with one instance in a temporary directory.
+
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { openDatabase } from "@quorate/sqlite";
+import { book, findBooking, prepare } from "../src/index.ts";
+
+const data = mkdtempSync(join(tmpdir(), "bookings-"));
+const db = await openDatabase({ data });
+const orm = await prepare(db);
+
+await test("a free seat has no booking", async () => {
+  assert.equal(await findBooking(orm, "1"), undefined);
+});
+
+await test("a seat can be booked only once", async () => {
+  assert.equal(await book(orm, { seat: "2", guest: "Ada" }), "BOOKED");
+  assert.equal(await book(orm, { seat: "2", guest: "Ben" }), "SEAT_TAKEN");
+  assert.equal((await findBooking(orm, "2"))?.guest, "Ada");
+});
+
+await test("a guest gets four seats, even if more bookings arrive at once", async () => {
+  const seats = ["3A", "3B", "3C", "3D", "3E", "3F"];
+  const results = await Promise.all(seats.map((seat) => book(orm, { seat, guest: "Cy" })));
+  assert.equal(results.filter((result) => result === "BOOKED").length, 4);
+});
+
+await db.close();
+rmSync(data, { recursive: true });

@@ -1,0 +1,46 @@
+// Runs the application of a template as a process, in a temporary directory.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { findFreePorts } from "@quorate/demo/ports";
+import { expect, onTestFinished } from "vitest";
+
+export async function launch(template: string, variables: Readonly<Record<string, string>> = {}) {
+  const main = join(import.meta.dirname, "../templates", template, "src/main.ts");
+  const cwd = mkdtempSync(join(tmpdir(), "quorate-app-"));
+  const [port] = await findFreePorts(1);
+  const cache = process.env["NODE_COMPILE_CACHE"];
+  const env = { NODE_COMPILE_CACHE: cache, PORT: String(port), ...variables };
+  const child = spawn(process.execPath, ["--conditions=quorate-source", main], { cwd, env });
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
+  const ended = once(child, "close").then(() => ({ exitCode: child.exitCode, output }));
+  const stop = (signal: NodeJS.Signals) => {
+    child.kill(signal);
+    return ended;
+  };
+  onTestFinished(async () => {
+    await stop("SIGKILL");
+    rmSync(cwd, { recursive: true });
+  });
+  const headers = { "content-type": "application/json" };
+  /** With a body, the request is a POST. */
+  const request = async (path: string, body?: string) => {
+    const init = body === undefined ? {} : { method: "POST", headers, body };
+    const response = await fetch(`http://127.0.0.1:${port}${path}`, init);
+    return { status: response.status, body: await response.json() };
+  };
+  /** Waits without a deadline, because a busy machine may need a minute to form a cluster. */
+  const printed = async (text: string): Promise<void> => {
+    while (!output.includes(text)) {
+      const hasEnded = await Promise.race([
+        once(child.stdout, "data").then(() => false),
+        ended.then(() => true),
+      ]);
+      if (hasEnded) expect(output).toContain(text);
+    }
+  };
+  return { ended, stop, request, printed };
+}
