@@ -32,6 +32,7 @@ describe("the runtime", () => {
 
   it.each<[string, Partial<Runtime>]>([
     ["this is Node 22.24.0", { nodeVersion: "22.24.0" }],
+    ["this is Bun", { otherRuntime: "Bun" }],
     ["lacks setAuthorizer", { sqlite: { ...sqlite, lacks: ["setAuthorizer"] } }],
     ["has 3.51.2", { sqlite: { ...sqlite, version: "3.51.2" } }],
     ["has 3.9.9", { sqlite: { ...sqlite, version: "3.9.9" } }],

@@ -14,6 +14,8 @@ import { rehearse } from "./rehearsal.ts";
 export type Runtime = {
   readonly platform: string;
   readonly nodeVersion: string;
+  /** Bun or Deno. Both report a version of Node too. */
+  readonly otherRuntime?: string | undefined;
   /** Undefined if `node:sqlite` is missing. */
   readonly sqlite: { readonly version: string; readonly lacks: readonly string[] } | undefined;
 };
@@ -65,7 +67,11 @@ export async function checkPlatform(directory: string, setup: Setup | undefined)
 }
 
 /** Throws `QUORATE_RUNTIME_UNSUPPORTED`. */
-export function checkRuntime({ platform, nodeVersion, sqlite }: Runtime): void {
+export function checkRuntime({ platform, nodeVersion, otherRuntime, sqlite }: Runtime): void {
+  // Their SQLite and their worker threads are not those of Node, and are not tested with faults.
+  if (otherRuntime !== undefined) {
+    throw unsupported(`it needs Node ${MIN_NODE}, and this is ${otherRuntime}`, UPDATE_NODE);
+  }
   if (isOlder(nodeVersion, { than: MIN_NODE })) {
     throw unsupported(`it needs Node ${MIN_NODE}, and this is Node ${nodeVersion}`, UPDATE_NODE);
   }
@@ -90,7 +96,9 @@ export function checkRuntime({ platform, nodeVersion, sqlite }: Runtime): void {
 function thisRuntime(): Runtime {
   const { platform, versions } = process;
   const hasSqlite = process.getBuiltinModule?.("node:sqlite") !== undefined;
-  return { platform, nodeVersion: versions.node, sqlite: hasSqlite ? describeSqlite() : undefined };
+  const otherRuntime = ["Bun", "Deno"].find((name) => name.toLowerCase() in versions);
+  const sqlite = hasSqlite && otherRuntime === undefined ? describeSqlite() : undefined;
+  return { platform, nodeVersion: versions.node, otherRuntime, sqlite };
 }
 
 function describeSqlite(): Runtime["sqlite"] {
