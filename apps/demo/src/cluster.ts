@@ -40,10 +40,10 @@ type Addresses = Record<string, Readonly<Record<"peer" | "http" | "client", stri
 
 const clusterName = "demo";
 /**
- * The time that a process gets to print its `ready` line. A busy machine needs seconds just to load
+ * The time that a process gets to print its `ready` line. A busy machine needs a minute just to load
  * the program.
  */
-const readyWithinMs = 60_000;
+const readyWithinMs = 180_000;
 
 /** Server processes on loopback ports with data in a temporary directory. */
 export class Cluster {

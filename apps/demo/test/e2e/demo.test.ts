@@ -143,7 +143,9 @@ describe("the demo", () => {
 
   test("with --app sqlite proves that a killed leader loses no order of the shop", async () => {
     const { said, ended } = startDemo("--app", "sqlite", "--once", "--seconds", "1");
-    expect({ code: await ended, said }).toMatchObject({ code: 0 });
+    const code = await ended;
+    expect(said.stderr).toContain("PROOF HELD");
+    expect(code).toBe(0);
     expect(JSON.parse(said.stdout)).toMatchObject({
       ok: true,
       lost: 0,
