@@ -1,61 +1,8 @@
 // The call layer uses engines only through their port. Several engines share one log, and are
 // undone and saved together.
-import type { Engine, EngineRun } from "@quorate/contracts";
-import { encodeOutcome } from "@quorate/state/internal";
 import { expect, test } from "vitest";
 import { add, ScriptedLog } from "../support/scripted-log.ts";
-
-/**
- * An engine whose state is a list of bytes. Each call appends its request. It applies effects
- * asynchronously.
- */
-class Tape implements Engine {
-  readonly canBeInterrupted = true;
-  readonly hasBacklog = false;
-  readonly isBlocked = (): boolean => false;
-  readonly nextDueMs = Infinity;
-  committed: number[] = [];
-  #sealed: number[][] = [];
-  #open: number[] = [];
-
-  get unsealedBytes(): number {
-    return this.#open.length;
-  }
-  get hash(): string {
-    return this.committed.join();
-  }
-  run(request: Uint8Array): EngineRun {
-    this.#open.push(...request);
-    return { outcome: encodeOutcome({ type: "answered", answer: null }), revisions: 1 };
-  }
-  runDue = (): number => 0;
-  runRestore = (): number => 0;
-  read = (): unknown => this.committed;
-  seal(): Uint8Array {
-    this.#sealed.push(this.#open);
-    const effects = Uint8Array.from(this.#open);
-    this.#open = [];
-    return effects;
-  }
-  confirm(): void {
-    this.committed.push(...(this.#sealed.shift() ?? []));
-  }
-  undo(): void {
-    this.#sealed = [];
-    this.#open = [];
-  }
-  async apply(effects: Uint8Array): Promise<void> {
-    await Promise.resolve();
-    this.committed.push(...effects);
-  }
-  snapshot(): Iterable<Uint8Array> {
-    return this.committed.map((byte) => Uint8Array.of(byte));
-  }
-  async restore(pieces: AsyncIterable<Uint8Array>): Promise<void> {
-    this.committed = [];
-    for await (const piece of pieces) this.committed.push(...piece);
-  }
-}
+import { Tape } from "../support/tape.ts";
 
 function append(byte: number) {
   return { type: "call", engine: 1, body: Uint8Array.of(byte) } as const;

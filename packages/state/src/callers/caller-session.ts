@@ -25,6 +25,7 @@ const openedShape = shape.object<OpenedSession>({
  */
 export class CallerSession {
   readonly timeoutMs: number;
+  readonly maxInFlight: number;
   readonly #opened: OpenedSession;
   /**
    * True while the caller still needs the answer. The index is the call's number modulo
@@ -40,6 +41,7 @@ export class CallerSession {
     check(openedShape, { name: "session", value: answer, hint, code: "QUORATE_ANSWER_INVALID" });
     this.#opened = answer as OpenedSession; // checked above
     this.timeoutMs = this.#opened.timeoutMs;
+    this.maxInFlight = this.#opened.maxInFlight;
   }
 
   /**

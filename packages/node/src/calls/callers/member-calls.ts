@@ -171,7 +171,7 @@ export class MemberCalls implements CallOwner {
 
   /**
    * Returns the request for the next attempt. Returns undefined if the call must wait for a
-   * session, or was rejected because the session is full.
+   * session, or was rejected because too many calls wait.
    */
   #requestOf(call: OutgoingCall): Request | undefined {
     const { task } = call;
@@ -187,7 +187,7 @@ export class MemberCalls implements CallOwner {
     const numbered = call.numbered === undefined ? session.next() : session.forRetry(call.numbered);
     call.numbered = numbered;
     if (numbered === undefined) {
-      call.reject(busy("calls of this member"));
+      this.#onWindowFull(call, session);
       return undefined;
     }
     const { engine, body, key, isBundle, travelsAlone } = task;
@@ -208,6 +208,34 @@ export class MemberCalls implements CallOwner {
       isBundle,
       travelsAlone,
     };
+  }
+
+  /**
+   * One old call can hold the whole window, for example while it waits for a write lock. Refusing
+   * the later calls would also refuse the call that releases this lock. So they get a new session.
+   */
+  #onWindowFull(call: OutgoingCall, full: CallerSession): void {
+    call.dropNumber();
+    if (this.#calls.size > full.maxInFlight / 2) {
+      call.reject(busy("calls of this member"));
+      return;
+    }
+    this.#session = undefined;
+    const remaining = this.#calls.all().filter(({ session }) => session === full);
+    const ended = Promise.allSettled(remaining.map(({ promise }) => promise));
+    void ended.then(() => this.#acknowledgeReplaced(full));
+    this.send(call);
+  }
+
+  /** Frees the answers of a session that takes no further calls. They could fill the cache. */
+  #acknowledgeReplaced(session: CallerSession): void {
+    if (this.#errorOfClose !== undefined) return;
+    const startMs = this.#dependencies.clock.now();
+    const bounds = { startMs, timeoutMs: session.timeoutMs, signal: undefined };
+    const call = this.#add(new OutgoingCall({ type: "keepSession" }, this, bounds));
+    call.session = session;
+    call.promise.catch(() => {});
+    this.send(call);
   }
 
   #onSessionLost(call: OutgoingCall, error: QuorateError): void {

@@ -10,6 +10,7 @@ import {
   decodeBundle,
   encodeOutcome,
   rejection,
+  TABLES,
 } from "@quorate/state/internal";
 import type { CommittedState } from "../committed/committed-state.ts";
 import type { Batch } from "../format/batch.ts";
@@ -253,7 +254,9 @@ export class Pipeline {
     if (engine === undefined) return this.#encodeAndHold(submission, engineUnknown(request));
     const { body } = request;
     // Without a number or a key, a duplicate cannot be recognised, so no answer is cached.
-    if (request.numbered === undefined && request.key === undefined && !request.isBundle) {
+    // Only tables take this short way, because other engines may block a call or spread it.
+    const isAnonymous = request.numbered === undefined && request.key === undefined;
+    if (isAnonymous && !request.isBundle && request.engine === TABLES) {
       const { outcome } = this.#execute(engine, body, elapsedMs);
       return this.#hold(submission, outcome);
     }

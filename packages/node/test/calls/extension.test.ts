@@ -1,0 +1,105 @@
+// The calls of members to a second engine, on the leader and through forwarding.
+import { encodeRequest } from "@quorate/state/internal";
+import { expect, onTestFinished, test } from "vitest";
+import { withSnapshots } from "../../src/index.ts";
+import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";
+import { LOCK, PEEK, Tape, UNLOCK } from "../support/tape.ts";
+
+async function started(options: Parameters<Cluster["start"]>[2] = {}) {
+  const cluster = new Cluster();
+  const tapes = members.map(() => new Tape());
+  for (const [position, engine] of tapes.entries()) {
+    const extension = { engine, makeDurable: withSnapshots, answer: () => new Uint8Array(0) };
+    const id = members[position] ?? "";
+    const node = await cluster.start(id, counters, { ...options, host: { extension } });
+    onTestFinished(() => node.close());
+  }
+  for (const node of cluster.nodes.values()) await cluster.settle(node.ready());
+  const follower = cluster.node(members.find((id) => id !== cluster.leader) ?? "none");
+  const tape = tapes[members.indexOf(cluster.leader)] ?? new Tape();
+  return { cluster, leader: cluster.node(cluster.leader), follower, tape };
+}
+
+/** The holder of the lock sends its calls alone. */
+function send(node: Node, byte: number) {
+  const request = { body: Uint8Array.of(byte), travelsAlone: byte >= LOCK };
+  return node.callExtension(request, { timeoutMs: 60_000 });
+}
+
+test.each(["leader", "follower"] as const)(
+  "a long provisional answer reaches the %s without an entry in the log",
+  async (role) => {
+    const { cluster, tape, ...nodes } = await started();
+    const { lastIndex } = nodes.leader.raft.currentStatus();
+    tape.peekBytes = 100_000;
+
+    const result = await cluster.settle(send(nodes[role], PEEK));
+
+    expect(result).toMatchObject({ index: 0, answer: "x".repeat(100_000) });
+    expect(nodes.leader.raft.currentStatus().lastIndex).toBe(lastIndex);
+  },
+);
+
+test("a blocked call delays neither a table's call nor the holder's call of its turn", async () => {
+  const { cluster, follower, tape } = await started();
+  await cluster.settle(send(follower, LOCK));
+  const startMs = cluster.clock.now();
+
+  const blocked = send(follower, 1);
+  const added = follower.call.counters.add(hit, { idempotencyKey: "sent at once" });
+  await cluster.settle(Promise.all([added, send(follower, PEEK)]));
+
+  expect(cluster.clock.now() - startMs).toBeLessThan(100);
+  await cluster.settle(Promise.all([send(follower, UNLOCK), blocked]));
+  expect(tape.committed).toEqual([1]);
+});
+
+test("a forwarded call that is blocked through many attempts takes effect once", async () => {
+  const { cluster, leader, follower, tape } = await started();
+  await cluster.settle(send(leader, LOCK));
+  const blocked = send(follower, 1);
+
+  await cluster.clock.run(5000);
+  await cluster.settle(Promise.all([send(leader, UNLOCK), blocked]));
+
+  expect(tape.runs).toEqual([LOCK, UNLOCK, 1]);
+});
+
+test.each(["leader", "follower"] as const)(
+  "a blocked call of the %s does not use up the window of that member's session",
+  async (role) => {
+    const { cluster, tape, ...nodes } = await started({ stateLimits: { maxInFlight: 8 } });
+    const node = nodes[role];
+    await cluster.settle(send(node, LOCK));
+    const blocked = send(node, 1);
+
+    for (let count = 0; count < 20; count += 1) await cluster.settle(send(node, PEEK));
+    await cluster.settle(Promise.all([send(node, UNLOCK), blocked]));
+
+    expect(tape.committed).toEqual([1]);
+  },
+);
+
+test("the answers that a blocked call has kept in the cache are freed when it ends", async () => {
+  const { cluster, leader, follower } = await started({ stateLimits: { maxInFlight: 8 } });
+  await cluster.settle(send(leader, LOCK));
+  const blocked = send(follower, 1);
+  for (let count = 0; count < 8; count += 1) await cluster.settle(follower.call.counters.add(hit));
+  const before = leader.machine.layer.size;
+
+  await cluster.settle(Promise.all([send(leader, UNLOCK), blocked]));
+  await cluster.clock.run(100);
+
+  expect(leader.machine.layer.size.answerBytes).toBeLessThan(before.answerBytes);
+});
+
+test("a client cannot call the extension", async () => {
+  const { leader, tape } = await started();
+
+  const request = encodeRequest({ type: "call", engine: 1, body: Uint8Array.of(1) });
+
+  await expect(leader.runRequest(request)).rejects.toMatchObject({
+    code: "QUORATE_BYTES_MALFORMED",
+  });
+  expect(tape.runs).toEqual([]);
+});
