@@ -3,6 +3,7 @@
 
 import type { CallOptions, StateCallOptions, StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
+import type { CallResult } from "@quorate/state/internal";
 import { answerOf } from "../engine/outcomes.ts";
 import { encodeRequest, OVERHEAD_BYTES, type SqlRequest } from "../engine/requests.ts";
 
@@ -41,13 +42,20 @@ export class LeaderLink {
     // Other requests may wait for the write lock, so they must not share a message with its holder.
     const call = { body: encodeRequest(request), travelsAlone: request.ticket !== undefined };
     const result = await this.node.callExtension(call, { ...options, ...bounds });
-    if (result.index > 0) await this.#untilApplied(result.index, bounds);
+    if (result.index > 0 && !this.#hasConfirmed(result)) await this.#untilApplied(result.index, bounds);
     return answerOf(result);
+  }
+
+  /**
+   * True if this member has run the request as its leader, and so has applied it. Leading is not
+   * enough: the answer of the previous leader can arrive after this member's election.
+   */
+  #hasConfirmed({ term, replayed }: CallResult): boolean {
+    return term === this.node.machine.layer.leadingTerm && !replayed;
   }
 
   /** Waits until stale reads of this member include the write. */
   async #untilApplied(minIndex: number, bounds: CallOptions): Promise<void> {
-    if (this.node.machine.layer.leadingTerm !== undefined) return;
     try {
       await this.node.catchUp({ consistency: "stale", minIndex, ...bounds });
     } catch {

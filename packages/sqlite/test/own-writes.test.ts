@@ -1,0 +1,38 @@
+// A stale read includes the writes of its own member, whichever role that member has by then.
+
+import { expect, it, vi } from "vitest";
+import { VirtualCluster } from "./support/virtual-cluster.ts";
+
+it("a member that is elected while an answer is on its way reads that write", async () => {
+  const cluster = await VirtualCluster.start(["create table orders (item)"]);
+  const { leader, follower } = cluster;
+  const { node } = follower;
+  await cluster.clock.run(1000);
+  // The member receives the entry, but learns from no leader that it is committed.
+  const { commitIndex } = leader.node.raft.currentStatus();
+  cluster.isLost = (message) => {
+    if (message.to !== node.id) return false;
+    if (message.type === "appendRequest") return message.leaderCommit > commitIndex;
+    if (message.type === "heartbeatRequest") return message.commitIndex > commitIndex;
+    return message.type === "appendResponse";
+  };
+  const callExtension = node.callExtension.bind(node);
+  vi.spyOn(node, "callExtension").mockImplementation(async (request, options) => {
+    const result = await callExtension(request, options);
+    leader.node.raft.transferLeadership(node.id).catch(() => {});
+    while (node.machine.layer.leadingTerm === undefined) await nextMillisecond(cluster);
+    return result;
+  });
+
+  const write = follower.sql`insert into orders values ('tea')`;
+  const read = write.then(() => follower.stale.sql`select * from orders`);
+  await cluster.clock.run(50);
+  expect(cluster.leader).toBe(follower);
+  cluster.isLost = () => false;
+
+  expect(await cluster.settle(read)).toEqual([{ item: "tea" }]);
+});
+
+function nextMillisecond({ clock }: VirtualCluster): Promise<void> {
+  return new Promise((resolve) => void clock.schedule(clock.now() + 1, resolve));
+}
