@@ -1,0 +1,55 @@
+// Capture, hold, apply and undo under all faults. See simulation/simulate.ts. `pnpm nightly` runs
+// many more seeds, and `pnpm nightly --first 17 --seeds 1 --trace` shows the events of one.
+
+import { expect, it } from "vitest";
+import { operationWeights } from "./simulation/callers.ts";
+import { faultNames } from "./simulation/nemesis.ts";
+import { type Run, simulate } from "./simulation/simulate.ts";
+import { situations } from "./simulation/situations.ts";
+
+const SEEDS = 10;
+const first = SEEDS * (Number(process.env["QUORATE_SEED"]) - 1) + 1;
+const seeds = Array.from({ length: SEEDS }, (_, at) => first + at);
+const runs = new Map<number, Promise<Run>>();
+
+function runOf(seed: number): Promise<Run> {
+  const run = runs.get(seed) ?? simulate(seed);
+  runs.set(seed, run);
+  return run;
+}
+
+it.each(seeds)("keeps all guarantees under the faults of the seed %i", async (seed) => {
+  const { violations } = await runOf(seed);
+
+  expect(violations).toEqual([]);
+});
+
+it("reaches every fault, every operation and every hard situation", async () => {
+  const reached = new Set<string>();
+  for (const seed of seeds) {
+    const { counts } = await runOf(seed);
+    for (const name of Object.keys(counts)) reached.add(name);
+  }
+
+  const required = [
+    ...faultNames,
+    ...Object.keys(operationWeights),
+    ...Object.values(situations),
+    "writes during faults",
+    "rollbacks",
+    "rejected proposals",
+    "crashes in a checkpoint or a transfer",
+    "SQLITE_CONSTRAINT_TRIGGER (none)",
+    "QUORATE_TRANSACTION_LOST (none)",
+    "QUORATE_PROPOSAL_TIMEOUT (unknown)",
+  ];
+  expect(required.filter((name) => !reached.has(name))).toEqual([]);
+});
+
+it("has the same events and the same files when a seed is repeated", async () => {
+  const { trace } = await runOf(first);
+
+  const repeated = await simulate(first);
+
+  expect(repeated.trace).toEqual(trace);
+});
