@@ -42,7 +42,8 @@ export class LeaderLink {
     // Other requests may wait for the write lock, so they must not share a message with its holder.
     const call = { body: encodeRequest(request), travelsAlone: request.ticket !== undefined };
     const result = await this.node.callExtension(call, { ...options, ...bounds });
-    if (result.index > 0 && !this.#hasConfirmed(result)) await this.#untilApplied(result.index, bounds);
+    const mustWait = result.index > 0 && !this.#hasConfirmed(result);
+    if (mustWait) await this.#untilApplied(result.index, bounds);
     return answerOf(result);
   }
 

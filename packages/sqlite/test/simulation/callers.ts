@@ -151,9 +151,11 @@ export class Callers {
       const entry = { ...transfer, kind: "documents", basis } as const;
       return (await tx.execute<Seen>(this.#insertion(call, entry))).rows;
     }
-    await tx.sql`update accounts set balance = ${(balances[payer] ?? 0) - amount} where id = ${payer}`;
+    const change = (id: number, by: number) =>
+      tx.sql`update accounts set balance = ${(balances[id] ?? 0) + by} where id = ${id}`;
+    await change(payer, -amount);
     await this.#think();
-    await tx.sql`update accounts set balance = ${(balances[payee] ?? 0) + amount} where id = ${payee}`;
+    await change(payee, amount);
     const entry = { ...transfer, kind: "steps", basis } as const;
     return (await tx.execute<Seen>(this.#insertion(call, entry))).rows;
   }

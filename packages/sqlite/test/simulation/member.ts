@@ -58,12 +58,7 @@ export class Member {
     world.note(`${this.id} crashes for ${downMs} ms${losesDisk ? ", and loses its disk" : ""}`);
     this.isRecovering ||= losesDisk;
     this.#kill();
-    void Promise.all([this.#ended, world.sleep(downMs)]).then(() => {
-      if (losesDisk) this.disk = new Disk(world);
-      // The store may need space to finish its last checkpoint.
-      this.disk.isFull = false;
-      if (!this.#isStopped) this.life = this.#begin();
-    });
+    void this.#restart(downMs, losesDisk);
   }
 
   /** Ends the member for good. */
@@ -71,6 +66,15 @@ export class Member {
     this.#isStopped = true;
     this.#kill();
     return this.#ended;
+  }
+
+  async #restart(downMs: number, losesDisk: boolean): Promise<void> {
+    const { world } = this.#parts;
+    await Promise.all([this.#ended, world.sleep(downMs)]);
+    if (losesDisk) this.disk = new Disk(world);
+    // The store may need space to finish its last checkpoint.
+    this.disk.isFull = false;
+    if (!this.#isStopped) this.life = this.#begin();
   }
 
   #kill(): void {

@@ -1,5 +1,5 @@
-// One run: three members with real nodes, engines, stores and SQLite files, in virtual time. Callers
-// work on every member while faults strike. Then the faults end, and everything is checked.
+// One run: three members with real nodes, engines, stores and SQLite files, in virtual time.
+// Callers work on every member while faults strike. Then the faults end, and everything is checked.
 //
 //   bank.ts       the database, and what each read must show
 //   callers.ts    the operations
