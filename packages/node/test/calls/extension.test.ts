@@ -5,11 +5,17 @@ import { withSnapshots } from "../../src/index.ts";
 import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";
 import { LOCK, PEEK, Tape, UNLOCK } from "../support/tape.ts";
 
+const unusedMethods = {
+  answer: () => new Uint8Array(0),
+  problems: () => [],
+  status: () => expect.unreachable("no test asks for the status"),
+};
+
 async function started(options: Parameters<Cluster["start"]>[2] = {}) {
   const cluster = new Cluster();
   const tapes = members.map(() => new Tape());
   for (const [position, engine] of tapes.entries()) {
-    const extension = { engine, makeDurable: withSnapshots, answer: () => new Uint8Array(0) };
+    const extension = { ...unusedMethods, engine, makeDurable: withSnapshots };
     const id = members[position] ?? "";
     const node = await cluster.start(id, counters, { ...options, host: { extension } });
     onTestFinished(() => node.close());
