@@ -250,7 +250,7 @@ describe("Damaged page", () => {
     await expectIntact(cluster, 0);
   });
 
-  test("a write that SQLite rejects as malformed has no effect, and begins the repair", async () => {
+  test("a write that SQLite rejects as malformed has no effect, and begins a repair", async () => {
     const { cluster, leader } = await start();
     await cluster.settle(leader.node.raft.transferLeadership());
     zero(cluster.leader, HOT);
