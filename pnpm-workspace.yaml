@@ -10,6 +10,7 @@ catalog:
   "@changesets/cli": 3.0.3
   "@hono/node-server": 2.1.8
   "@libsql/client": 0.18.0
+  "@libsql/kysely-libsql": 0.4.1
   "@nats-io/transport-node": ^3.4.0
   "@nestjs/common": 12.7.2
   "@nestjs/core": 12.7.0

@@ -36,6 +36,9 @@ export type BatchTag = (
 /** The statements of one transaction. They see its earlier writes. */
 export type Transaction = Queries;
 
+/** Checks the argument of the other entry points. */
+export const databaseShape: shape.Shape = shape.port("a database", "migrate", "backup");
+
 const boundFields = {
   timeoutMs: shape.optional(shape.duration),
   signal: shape.optional(shape.signal),

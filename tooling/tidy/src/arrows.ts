@@ -84,8 +84,10 @@ const table: Readonly<Record<string, Arrows>> = {
     outsideLibraries: 2,
   },
   "packages/sqlite": {
-    mayImport: ["contracts", "node", "quorate", "state", "storage-file"],
-    testsMayImport: ["cli", "locks", "server", "memory"],
+    mayImport: ["contracts", "node", "quorate", "server", "state", "storage-file"],
+    testsMayImport: ["cli", "locks", "memory"],
+    // Hono and valibot, which the server uses too. Only the entry point for Hrana loads them.
+    outsideLibraries: 2,
   },
   // Its templates are compiled and run with its tests.
   "packages/create-quorate": {

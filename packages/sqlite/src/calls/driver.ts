@@ -12,6 +12,7 @@ import { keywordOf, type Result, type Statement } from "../sql/statement.ts";
 import type { LeaderLink } from "./leader-link.ts";
 import { LockSession } from "./lock-session.ts";
 import { OpenTransaction } from "./open-transaction.ts";
+import { ReadTransaction } from "./read-transaction.ts";
 
 type Parts = {
   readonly link: LeaderLink;
@@ -86,6 +87,11 @@ export class Driver {
   /** Returns a transaction. It sends nothing until its first statement. */
   begin(options: CallOptions = {}): OpenTransaction {
     return new OpenTransaction(this.newLockSession(), options);
+  }
+
+  /** Returns a read-only transaction on this member's file. */
+  beginRead(): ReadTransaction {
+    return new ReadTransaction(() => this.catchUp().then(() => this.#engine.openView()));
   }
 
   /** Calls `callback`, in which other writes of this driver are refused while `open` is open. */

@@ -8,7 +8,7 @@ import { QuorateError } from "@quorate/contracts";
 import type { Catalog } from "../replication/summary.ts";
 import type { Connection } from "../sql/connection.ts";
 import { refused } from "../sql/errors.ts";
-import type { Result } from "../sql/statement.ts";
+import type { Result, Statement } from "../sql/statement.ts";
 import type { Work } from "./requests.ts";
 
 type Migrated = { readonly results: readonly Result[]; readonly catalog: Catalog };
@@ -18,8 +18,9 @@ const SQLITE_CONSTRAINT_FOREIGNKEY = 787;
 
 /** Runs and commits the statements. A numbered step that has already run does nothing. */
 export function migrate(connection: Connection, work: Work, catalog: Catalog): Migrated {
-  const { step } = work;
+  const { step, unless } = work;
   if (step !== undefined && hasRun(connection, step, catalog)) return { results: [], catalog };
+  if (unless !== undefined && findsRow(connection, unless)) return { results: [], catalog };
   const [[wereOn] = []] = connection.runOwn("pragma foreign_keys");
   connection.runOwn("pragma foreign_keys = off");
   try {
@@ -54,6 +55,10 @@ function hasRun(connection: Connection, step: Step, catalog: Catalog): boolean {
     `step ${step.number} of migrate cannot run, because user_version is ${count}`,
     "do not set PRAGMA user_version: migrate counts its steps in it",
   );
+}
+
+function findsRow(connection: Connection, query: Statement): boolean {
+  return connection.runAll([query], "migration").some(({ rows }) => rows.length > 0);
 }
 
 function withStep(catalog: Catalog, { number, checksum }: Step): Catalog {

@@ -5,6 +5,7 @@ import { Damage } from "../repair/damage.ts";
 import { type PageLimits, ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Summary } from "../replication/summary.ts";
 import { DatabaseFiles } from "../wal/database-files.ts";
+import { ReadViews } from "./read-views.ts";
 import { Reader } from "./reader.ts";
 import { RequestRunner, type RunnerSettings } from "./request-runner.ts";
 
@@ -18,6 +19,7 @@ export class OpenReplica {
   readonly files: DatabaseFiles;
   readonly pages: ReplicatedPages;
   readonly reader: Reader;
+  readonly views: ReadViews;
   readonly runner: RequestRunner;
   readonly damage: Damage;
   /** True from a logged call until the next seal or undo. */
@@ -32,6 +34,7 @@ export class OpenReplica {
     this.files = new DatabaseFiles(name);
     this.pages = new ReplicatedPages({ files: this.files, limits, onDamage }, summary);
     this.reader = new Reader(this.pages.versions, setup);
+    this.views = new ReadViews(this.pages.versions, setup);
     this.runner = new RequestRunner(this.pages, settings);
     this.damage = new Damage(this.pages, (pageNumber) => {
       this.#suspend();
@@ -44,6 +47,7 @@ export class OpenReplica {
   close(): void {
     this.runner.reset();
     this.reader.close();
+    this.views.closeAll();
     this.pages.close();
   }
 

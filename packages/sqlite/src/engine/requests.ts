@@ -67,6 +67,8 @@ export type Work = {
   readonly statements: readonly Statement[];
   /** For a step of `migrate`. Its number counts from 1. */
   readonly step?: { readonly number: number; readonly checksum: number };
+  /** For a migration. If this query returns a row, the work does nothing and has no results. */
+  readonly unless?: Statement;
 };
 
 export type ImportedPages = { readonly firstPage: number; readonly bytes: Uint8Array };

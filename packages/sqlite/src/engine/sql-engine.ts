@@ -28,6 +28,7 @@ import { emptySummary, type Summary } from "../replication/summary.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import { isDiskFull } from "../wal/open-file.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
+import type { ReadView } from "./read-views.ts";
 import { decodeRequest } from "./requests.ts";
 import type { Holder } from "./write-lock.ts";
 
@@ -75,7 +76,10 @@ export class SqlEngine implements Engine {
 
   /** A checkpoint waits for a repair, so that it copies no damaged frame to the file. */
   get isCheckpointDue(): boolean {
-    return this.#replica?.pages.checkpoints.isDue === true && !this.isSuspended;
+    if (this.#replica === undefined || this.isSuspended) return false;
+    const { pages, views } = this.#replica;
+    // A checkpoint ends the open views, so it waits for them while the WAL has room.
+    return views.isEmpty ? pages.checkpoints.isDue : pages.checkpoints.isOverdue;
   }
 
   /** The damage of the present files. A received snapshot replaces this object. */
@@ -203,8 +207,15 @@ export class SqlEngine implements Engine {
     return this.#settings.longWork.run(() => this.#open.reader.read(statements));
   }
 
+  /** Returns a view that keeps seeing the committed version. The caller closes it. */
+  openView(): ReadView {
+    const { read, close } = this.#open.views.open();
+    return { read: (statements) => this.#settings.longWork.run(() => read(statements)), close };
+  }
+
   /** Begins a checkpoint. The snapshot that it belongs to must be taken at the same moment. */
   beginCheckpoint(): Checkpoint {
+    this.#open.views.closeAll();
     this.#trimWal();
     const { pages, damage } = this.#open;
     const { pieces, end } = pages.checkpoints.begin((pageNumber) => damage.report(pageNumber));
@@ -303,10 +314,10 @@ export class SqlEngine implements Engine {
 
   /** Drops the frames that a checkpoint has stored, unless work in progress refers to frames. */
   #trimWal(): void {
-    const { pages, runner } = this.#open;
+    const { pages, runner, views } = this.#open;
     const isInUse =
       this.#isApplying || pages.writes.isSpreading || runner.lock.holder !== undefined;
-    if (!isInUse) pages.checkpoints.trim();
+    if (!isInUse && views.isEmpty) pages.checkpoints.trim();
   }
 
   #switchFiles(summary: Summary): void {

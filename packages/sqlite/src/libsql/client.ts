@@ -3,8 +3,8 @@
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Driver } from "../calls/driver.ts";
-import { Session } from "../sessions/session.ts";
-import { noResult, type Result } from "../sql/statement.ts";
+import { type AtomicMode, Session } from "../sessions/session.ts";
+import { noResult, type Statement } from "../sql/statement.ts";
 import { clientClosed, rethrow, rethrowOfBatch } from "./errors.ts";
 import { LibsqlResultSet } from "./result-set.ts";
 import { statementOf, statementsOf } from "./statements.ts";
@@ -51,22 +51,19 @@ export class LibsqlClient implements Client {
   ): Promise<ResultSet[]> {
     this.#checkOpen();
     checkArgument(modeShape, "mode", mode);
-    const statements = statementsOf(listed);
-    if (mode === "read") return this.#resultSetsOf(this.#driver.read(statements));
-    return this.#resultSetsOf(this.#driver.run({ place: "transaction", statements }));
+    return this.#runAtomically(statementsOf(listed), mode === "read" ? "read" : "write");
   }
 
   async migrate(listed: readonly InStatement[]): Promise<ResultSet[]> {
     this.#checkOpen();
-    const statements = statementsOf(listed);
-    return this.#resultSetsOf(this.#driver.run({ place: "migration", statements }));
+    return this.#runAtomically(statementsOf(listed), "migration");
   }
 
   async transaction(mode: TransactionMode = "write"): Promise<Transaction> {
     this.#checkOpen();
     checkArgument(modeShape, "mode", mode);
     const session = new Session(this.#driver);
-    session.begin();
+    session.begin(mode === "read" ? "read" : "write");
     for (const earlier of this.#sessions) {
       if (!earlier.isInTransaction) this.#sessions.delete(earlier);
     }
@@ -102,8 +99,9 @@ export class LibsqlClient implements Client {
     this.#isClosed = false;
   }
 
-  async #resultSetsOf(running: Promise<readonly Result[]>): Promise<ResultSet[]> {
-    const results = await running.catch(rethrowOfBatch);
+  async #runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<ResultSet[]> {
+    const session = new Session(this.#driver);
+    const results = await session.runAtomically(statements, mode).catch(rethrowOfBatch);
     return results.map((result) => new LibsqlResultSet(result, this.#intMode));
   }
 

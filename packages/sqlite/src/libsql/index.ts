@@ -3,7 +3,7 @@
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
-import type { Database } from "../database.ts";
+import { type Database, databaseShape } from "../database.ts";
 import { LibsqlClient } from "./client.ts";
 import type { Client, IntMode } from "./types.ts";
 
@@ -26,7 +26,6 @@ export type LibsqlOptions = {
   readonly intMode?: IntMode | undefined;
 };
 
-const databaseShape = shape.port("the result of openDatabase", "migrate", "backup");
 const optionsShape = shape.exactObject<LibsqlOptions>({
   intMode: shape.optional(shape.oneOf("number", "bigint", "string")),
 });

@@ -2,6 +2,7 @@
 
 import { isArrayBuffer, isDate, isUint8Array } from "node:util/types";
 import { checkArgument, shape } from "@quorate/contracts/internal";
+import { bind } from "../sessions/parameters.ts";
 import type { Statement, Value } from "../sql/statement.ts";
 import type { InArgs, InStatement } from "./types.ts";
 
@@ -26,9 +27,9 @@ export function statementOf(statement: InStatement, separateArgs?: InArgs): Stat
   const sql = typeof statement === "string" ? statement : statement.sql;
   const args = (typeof statement === "string" ? separateArgs : statement.args) ?? [];
   checkArgument(inArgs, "args", args);
-  if (Array.isArray(args)) return { sql, args: Array.from(args, (arg, at) => checked(arg, at)) };
+  if (Array.isArray(args)) return bind(sql, Array.from(args, checked));
   const named = Object.entries(args).map(([name, arg]) => [name, checked(arg, name)]);
-  return { sql, args: Object.fromEntries(named) };
+  return bind(sql, Object.fromEntries(named));
 }
 
 export function statementsOf(statements: readonly Listed[]): Statement[] {

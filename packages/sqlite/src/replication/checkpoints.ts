@@ -47,6 +47,11 @@ export class Checkpoints {
     return frame <= this.#storedFrames;
   }
 
+  /** True if a checkpoint would store twice the usual number of frames. */
+  get isOverdue(): boolean {
+    return this.isDue && this.unstoredFrames >= 2 * this.#dueFrames();
+  }
+
   /** True if writes must wait. Otherwise the WAL on a slow disk would grow without limit. */
   get isOverloaded(): boolean {
     const { frameCount } = this.#versions.pending.header;

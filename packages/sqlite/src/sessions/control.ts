@@ -2,7 +2,7 @@
 // itself. This is no check of access: SQLite's authorizer refuses every such statement that is not
 // recognized here.
 
-import { keywordOf } from "../sql/statement.ts";
+import { keywordOf, type Statement } from "../sql/statement.ts";
 import { tokensOf } from "./script.ts";
 
 export type Control = "begin" | "beginRead" | "commit" | "rollback" | "foreignKeysOff";
@@ -24,4 +24,15 @@ export function controlOf(sql: string): Control | undefined {
   while (tokens.at(-1) === ";") tokens.pop();
   const words = tokens.join(" ");
   return forms.find(([, form]) => form.test(words))?.[0];
+}
+
+/**
+ * True for a script that switches foreign keys off and commits all its work, like a dump or the
+ * rebuild of a table. Only a migration can switch them off.
+ */
+export function isMigrationScript(statements: readonly Statement[]): boolean {
+  const controls = statements.map(({ sql }) => controlOf(sql));
+  if (controls.includes("rollback") || controls.includes("beginRead")) return false;
+  const leavesOpen = controls.lastIndexOf("begin") > controls.lastIndexOf("commit");
+  return controls.includes("foreignKeysOff") && !leavesOpen;
 }

@@ -3,9 +3,9 @@
 
 import { isBlank } from "../sql/statement.ts";
 
-/** A comment, a string, a quoted name, a word, or any other visible character. */
+/** A comment, a string, a quoted name, a parameter, a word, or any other visible character. */
 const TOKEN =
-  /--[^\n]*|\/\*[^]*?(?:\*\/|$)|'[^']*'?|"[^"]*"?|`[^`]*`?|\[[^\]]*\]?|[\w$\u0080-\uffff]+|\S/g;
+  /--[^\n]*|\/\*[^]*?(?:\*\/|$)|'[^']*'?|"[^"]*"?|`[^`]*`?|\[[^\]]*\]?|\?\d+|[:@]?[\w$\u0080-\uffff]+|\S/g;
 const TRIGGER = /^(?:explain (?:query plan )?)?create (?:temp |temporary )?trigger\b/;
 /** The length of `explain query plan create temporary trigger`. */
 const HEAD_TOKENS = 6;
@@ -36,6 +36,11 @@ export function splitScript(script: string): string[] {
 export function* tokensOf(sql: string): Generator<{ text: string; index: number }> {
   for (const { 0: token, index } of sql.matchAll(TOKEN)) {
     const isComment = token.startsWith("--") || token.startsWith("/*");
-    if (!isComment) yield { text: token.toLowerCase(), index };
+    if (!isComment) yield { text: token.replaceAll(/[A-Z]+/g, lowerCase), index };
   }
+}
+
+/** Only for ASCII, because the lower case of another letter may have another length. */
+function lowerCase(letters: string): string {
+  return letters.toLowerCase();
 }

@@ -4,59 +4,117 @@
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Driver } from "../calls/driver.ts";
 import type { OpenTransaction } from "../calls/open-transaction.ts";
+import type { ReadTransaction } from "../calls/read-transaction.ts";
 import { noResult, type Result, type Statement } from "../sql/statement.ts";
-import { controlOf } from "./control.ts";
+import { controlOf, isMigrationScript } from "./control.ts";
+import { runMigration } from "./migration.ts";
 import { splitScript } from "./script.ts";
+
+export type AtomicMode = "read" | "write" | "migration";
 
 export class Session {
   readonly #driver: Driver;
-  #transaction: OpenTransaction | undefined;
+  /** If false, all statements run on read-only connections, and the write lock is never taken. */
+  readonly #mayWrite: boolean;
+  /**
+   * A lost transaction stays here until its caller ends it. Otherwise the caller's next statement
+   * would commit by itself.
+   */
+  #transaction: OpenTransaction | ReadTransaction | undefined;
+  /** The latest transaction whose loss the caller has seen. */
+  #lost: OpenTransaction | ReadTransaction | undefined;
 
-  constructor(driver: Driver) {
+  constructor(driver: Driver, { mayWrite = true }: { readonly mayWrite?: boolean } = {}) {
     this.#driver = driver;
+    this.#mayWrite = mayWrite;
   }
 
   get isInTransaction(): boolean {
     return this.#transaction !== undefined;
   }
 
+  /** Runs any statement, including `BEGIN`, `COMMIT` and `ROLLBACK`. */
   async execute(statement: Statement): Promise<Result> {
     const control = controlOf(statement.sql);
-    if (control === "begin" || control === "beginRead") this.begin();
+    if (control === "begin") this.begin("write");
+    else if (control === "beginRead") this.begin("read");
     else if (control === "commit" || control === "rollback") await this.end(control);
-    else return (await this.run([statement]))[0] ?? noResult;
+    else if (this.isInTransaction || !this.#mayWrite) return only(await this.run([statement]));
+    else return only(await this.#driver.run({ place: "alone", statements: [statement] }));
     return noResult;
   }
 
+  /** Runs the statements of a script until one fails, and discards their rows. */
   async executeScript(script: string): Promise<void> {
-    for (const sql of splitScript(script)) await this.execute({ sql, isScript: true });
+    const statements = splitScript(script).map((sql) => ({ sql, isScript: true }));
+    if (!this.isInTransaction && isMigrationScript(statements)) {
+      await this.runAtomically(statements, "migration");
+      return;
+    }
+    // The statements within a transaction share one round trip.
+    const collected: Statement[] = [];
+    for (const statement of statements) {
+      if (this.isInTransaction && controlOf(statement.sql) === undefined) {
+        collected.push(statement);
+        continue;
+      }
+      if (collected.length > 0) await this.#runWhileOpen(collected.splice(0));
+      await this.execute(statement);
+    }
+    if (collected.length > 0) await this.run(collected);
   }
 
+  /** Runs statements in the open transaction. Without a transaction, they can only read. */
   async run(statements: readonly Statement[]): Promise<readonly Result[]> {
+    const transaction = this.#transaction;
+    if (transaction === undefined) return this.#driver.read(statements);
     try {
-      return await (this.#transaction?.execute(statements) ??
-        this.#driver.run({ place: "alone", statements }));
+      return await transaction.execute(statements);
     } catch (error) {
-      if (codeOf(error) === "QUORATE_TRANSACTION_LOST") this.close();
+      if (codeOf(error) === "QUORATE_TRANSACTION_LOST") this.#lost = transaction;
       throw error;
     }
   }
 
-  begin(): void {
+  /** Runs statements as a transaction of their own, in one round trip. */
+  runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<readonly Result[]> {
+    if (mode === "read" || !this.#mayWrite) return this.#driver.read(statements);
+    if (mode === "migration") return runMigration(this.#driver, statements);
+    return this.#driver.run({ place: "transaction", statements });
+  }
+
+  begin(mode: "read" | "write"): void {
     if (this.isInTransaction) throw misplaced("cannot start a transaction within a transaction");
-    this.#transaction = this.#driver.begin();
+    const takesLock = mode === "write" && this.#mayWrite;
+    this.#transaction = takesLock ? this.#driver.begin() : this.#driver.beginRead();
   }
 
   async end(type: "commit" | "rollback"): Promise<void> {
     const transaction = this.#transaction;
     if (transaction === undefined) throw misplaced(`cannot ${type} - no transaction is active`);
     this.#transaction = undefined;
-    await transaction[type]();
+    try {
+      await transaction[type]();
+    } catch (error) {
+      // Tools roll back after an error. A second report of the loss would replace the first.
+      if (type === "commit" || transaction !== this.#lost) throw error;
+    }
   }
 
+  /** Rolls an open transaction back, without waiting. */
   close(): void {
     if (this.isInTransaction) this.end("rollback").catch(() => {});
   }
+
+  /** Keeps the rest of a script from running after other code has ended its transaction. */
+  async #runWhileOpen(statements: readonly Statement[]): Promise<void> {
+    await this.run(statements);
+    if (!this.isInTransaction) throw misplaced("the transaction has ended during the script");
+  }
+}
+
+function only(results: readonly Result[]): Result {
+  return results[0] ?? noResult;
 }
 
 function misplaced(message: string): QuorateError {

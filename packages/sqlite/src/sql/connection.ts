@@ -105,9 +105,10 @@ export class Connection {
     this.#database.enableLoadExtension(false);
   }
 
-  #run({ sql, args = [] }: Statement, place: Place): Result {
+  #run({ sql, args = [], isOnlyCompiled }: Statement, place: Place): Result {
     this.#noteEndOfTransaction();
     const compiled = this.#cache.get(sql) ?? this.#compileSingle(sql);
+    if (isOnlyCompiled) return { ...noResult, ...compiled?.columns };
     return compiled === undefined ? noResult : this.#execute(compiled, args, place);
   }
 

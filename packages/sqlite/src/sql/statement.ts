@@ -9,6 +9,8 @@ export type Statement = {
   readonly args?: readonly Value[] | Readonly<Record<string, Value>>;
   /** True if `sql` may have several statements. Their rows are discarded. */
   readonly isScript?: boolean;
+  /** True if the statement is compiled but does not run. Its result has only the columns. */
+  readonly isOnlyCompiled?: boolean;
 };
 
 export type Result = {

@@ -1,0 +1,7 @@
+// Helpers for the routes of other Quorate packages. They do not check their arguments and may change
+// in any release.
+
+export { isDeeperThan } from "../json/json-value.ts";
+export { checkRequestCluster, scopeOf } from "./context.ts";
+export { readBytes, refuseContentCoding } from "./requests/body.ts";
+export { describeProblem } from "./responses/problem-catalogue.ts";

@@ -1,0 +1,68 @@
+// The views of a member's read-only transactions. Each view is a connection with an open read
+// transaction of SQLite, so it keeps seeing the version that was committed when it opened.
+//
+// A view depends on the database file and on the numbers of its frames in the WAL. So the engine
+// drops no frames while a view is open, and ends all views before a checkpoint changes the file.
+
+import type { Versions } from "../replication/versions.ts";
+import { Connection, type Setup } from "../sql/connection.ts";
+import { transactionLost } from "../sql/errors.ts";
+import type { Result, Statement } from "../sql/statement.ts";
+
+export type ReadView = {
+  /** Throws `SQLITE_READONLY` for a statement that writes, or `QUORATE_TRANSACTION_LOST`. */
+  readonly read: (statements: readonly Statement[]) => Result[];
+  /** Idempotent. */
+  readonly close: () => void;
+};
+
+export class ReadViews {
+  readonly #versions: Versions;
+  readonly #setup: Setup | undefined;
+  readonly #connections = new Set<Connection>();
+
+  constructor(versions: Versions, setup: Setup | undefined) {
+    this.#versions = versions;
+    this.#setup = setup;
+  }
+
+  get isEmpty(): boolean {
+    return this.#connections.size === 0;
+  }
+
+  open(): ReadView {
+    const { files, committed } = this.#versions;
+    files.index.show(committed.header);
+    const connection = new Connection(files, "reader", this.#setup);
+    this.#connections.add(connection);
+    try {
+      connection.runOwn("begin");
+      // SQLite chooses the version at the first read, not at `begin`.
+      connection.runOwn("pragma schema_version");
+    } catch (error) {
+      this.#close(connection);
+      throw error;
+    }
+    return {
+      read: (statements) => this.#read(connection, statements),
+      close: () => this.#close(connection),
+    };
+  }
+
+  closeAll(): void {
+    for (const connection of this.#connections) this.#close(connection);
+  }
+
+  #read(connection: Connection, statements: readonly Statement[]): Result[] {
+    if (!this.#connections.has(connection)) {
+      throw transactionLost("a checkpoint has replaced the version that it was reading");
+    }
+    // SQLite ends a transaction after some errors. The next read would see any version.
+    if (!connection.isInTransaction) throw transactionLost("an earlier statement has failed");
+    return connection.runAll(statements, "read");
+  }
+
+  #close(connection: Connection): void {
+    if (this.#connections.delete(connection)) connection.close();
+  }
+}

@@ -1,0 +1,117 @@
+// Runs a batch of Hrana: statements with conditions on the success of earlier steps.
+//
+// Clients write an atomic batch in the following form. It runs in one round trip to the leader,
+// instead of holding the write lock for a round trip per statement.
+//
+//   [PRAGMA foreign_keys = off]   makes the batch a migration
+//   BEGIN
+//   statements, COMMIT            each if the previous step has succeeded
+//   ROLLBACK                      unless COMMIT has succeeded
+//   [further steps]
+
+import { isDeepStrictEqual } from "node:util";
+import { controlOf } from "../sessions/control.ts";
+import type { AtomicMode, Session } from "../sessions/session.ts";
+import { noResult, type Result, type Statement } from "../sql/statement.ts";
+import type { Condition } from "./requests.ts";
+
+export type Step = { readonly condition: Condition | undefined; readonly statement: Statement };
+
+export type StepOutcome =
+  | { readonly type: "ok"; readonly result: Result }
+  | { readonly type: "error"; readonly error: unknown }
+  | { readonly type: "skipped" };
+
+/** `begin` and `commit` are positions of steps. */
+type Atomic = { readonly mode: AtomicMode; readonly begin: number; readonly commit: number };
+
+const done: StepOutcome = { type: "ok", result: noResult };
+const skipped: StepOutcome = { type: "skipped" };
+
+export async function runBatch(session: Session, steps: readonly Step[]): Promise<StepOutcome[]> {
+  const atomic = session.isInTransaction ? undefined : findAtomic(steps);
+  const outcomes = atomic === undefined ? [] : await runAtomic(session, steps, atomic);
+  let refusal: StepOutcome | undefined;
+  for (const { condition, statement } of steps.slice(outcomes.length)) {
+    const isDue = condition === undefined || holds(condition, outcomes, session);
+    const outcome = isDue ? (refusal ?? (await runStep(session, statement))) : skipped;
+    outcomes.push(outcome);
+    // Clients do not check this step. With foreign keys on, their next steps would delete rows.
+    const isIgnored = outcome.type === "error" && controlOf(statement.sql) === "foreignKeysOff";
+    if (isIgnored) refusal = outcome;
+  }
+  return outcomes;
+}
+
+async function runStep(session: Session, statement: Statement): Promise<StepOutcome> {
+  try {
+    return { type: "ok", result: await session.execute(statement) };
+  } catch (error) {
+    return { type: "error", error };
+  }
+}
+
+function holds(condition: Condition, outcomes: readonly StepOutcome[], session: Session): boolean {
+  switch (condition.type) {
+    case "ok":
+    case "error":
+      return outcomes[condition.step]?.type === condition.type;
+    case "not":
+      return !holds(condition.cond, outcomes, session);
+    case "and":
+      return condition.conds.every((inner) => holds(inner, outcomes, session));
+    case "or":
+      return condition.conds.some((inner) => holds(inner, outcomes, session));
+    case "is_autocommit":
+      return !session.isInTransaction;
+  }
+}
+
+function findAtomic(steps: readonly Step[]): Atomic | undefined {
+  const controls = steps.map(({ statement }) => controlOf(statement.sql));
+  const begin = controls[0] === "foreignKeysOff" ? 1 : 0;
+  const commit = controls.indexOf("commit");
+  if (controls[begin] !== "begin" && controls[begin] !== "beginRead") return undefined;
+  if (commit < begin || controls[commit + 1] !== "rollback") return undefined;
+  const hasControls = controls
+    .slice(begin + 1, commit)
+    .some((control) => control !== undefined && control !== "foreignKeysOff");
+  const isChain = steps.slice(0, commit + 1).every(({ condition }, position) => {
+    return position <= begin ? condition === undefined : followsStep(condition, position - 1);
+  });
+  const unlessCommitted = { type: "not", cond: { type: "ok", step: commit } };
+  const rollsBack = isDeepStrictEqual(steps[commit + 1]?.condition, unlessCommitted);
+  if (hasControls || !isChain || !rollsBack) return undefined;
+  if (controls[begin] === "beginRead") return { mode: "read", begin, commit };
+  return { mode: begin === 1 ? "migration" : "write", begin, commit };
+}
+
+/** Clients of version 3 also require that the transaction is still open. */
+function followsStep(condition: Condition | undefined, step: number): boolean {
+  const isOk = { type: "ok", step };
+  const isOpen = { type: "not", cond: { type: "is_autocommit" } };
+  const forms = [isOk, { type: "and", conds: [isOk, isOpen] }];
+  return forms.some((form) => isDeepStrictEqual(condition, form));
+}
+
+/** Returns the outcomes of the steps up to `ROLLBACK`. */
+async function runAtomic(
+  session: Session,
+  steps: readonly Step[],
+  { mode, begin, commit }: Atomic,
+): Promise<StepOutcome[]> {
+  const statements = steps.slice(begin + 1, commit).map(({ statement }) => statement);
+  const outcomes: StepOutcome[] = Array.from({ length: commit + 2 }, () => done);
+  try {
+    const results = await session.runAtomically(statements, mode);
+    for (const [at, result] of results.entries()) outcomes[begin + 1 + at] = { type: "ok", result };
+    outcomes[commit + 1] = skipped;
+  } catch (error) {
+    // The steps before the failure were rolled back, and their results stay empty.
+    const { statementIndex }: { statementIndex?: number } = Object(Object(error).details);
+    const failed = statementIndex === undefined ? commit : begin + 1 + statementIndex;
+    outcomes[failed] = { type: "error", error };
+    for (let later = failed + 1; later <= commit; later += 1) outcomes[later] = skipped;
+  }
+  return outcomes;
+}

@@ -1,0 +1,98 @@
+// Keeps the streams between their HTTP requests. Each response carries a new random baton, and the
+// next request exchanges that baton for the stream. So no two requests use a stream at once.
+//
+// Expired streams are closed during later requests, and need no timer. The leader ends an idle
+// transaction by itself.
+
+import { randomBytes } from "node:crypto";
+import { QuorateError } from "@quorate/contracts";
+import type { Stream } from "./stream.ts";
+
+/** The sender of a request. Only the same sender with the same rights can continue a stream. */
+export type Owner = {
+  /** The name of the token or certificate. */
+  readonly client: string;
+  /** Undefined without the option `authorize`. */
+  readonly userId: string | undefined;
+  readonly mayWrite: boolean;
+};
+
+type Waiting = { readonly stream: Stream; readonly owner: Owner; readonly expiresMs: number };
+
+const IDLE_LIMIT_MS = 10_000;
+const MAX_STREAMS_PER_CLIENT = 128;
+
+export class Batons {
+  readonly #memberId: string;
+  /** Oldest first. */
+  readonly #waiting = new Map<string, Waiting>();
+
+  constructor(memberId: string) {
+    this.#memberId = memberId;
+  }
+
+  /** Returns the baton with which the stream can be continued once. */
+  keep(stream: Stream, owner: Owner, nowMs: number): string {
+    this.#makeRoom(owner.client);
+    const baton = `${randomBytes(32).toString("base64url")}@${this.#memberId}`;
+    this.#waiting.set(baton, { stream, owner, expiresMs: nowMs + IDLE_LIMIT_MS });
+    return baton;
+  }
+
+  /** Throws `BATON_INVALID` or `STREAM_EXPIRED`, the codes on which clients of Hrana act. */
+  take(baton: string, owner: Owner): Stream {
+    const issuer = /^[\w-]{43}@(.{1,256})$/.exec(baton)?.[1];
+    if (issuer !== this.#memberId) throw this.#foreignBaton(issuer);
+    const waiting = this.#waiting.get(baton);
+    if (waiting === undefined || !isSame(waiting.owner, owner)) throw streamExpired();
+    this.#waiting.delete(baton);
+    return waiting.stream;
+  }
+
+  closeExpired(nowMs: number): void {
+    for (const [baton, { expiresMs }] of this.#waiting) {
+      if (expiresMs > nowMs) return;
+      this.#close(baton);
+    }
+  }
+
+  /** A client that never closes its streams displaces only its own, and its transactions last. */
+  #makeRoom(client: string): void {
+    const own = [...this.#waiting].filter(([, { owner }]) => owner.client === client);
+    if (own.length < MAX_STREAMS_PER_CLIENT) return;
+    const oldest = own.find(([, { stream }]) => !stream.isInTransaction) ?? own[0];
+    if (oldest !== undefined) this.#close(oldest[0]);
+  }
+
+  #close(baton: string): void {
+    this.#waiting.get(baton)?.stream.close();
+    this.#waiting.delete(baton);
+  }
+
+  #foreignBaton(issuer: string | undefined): QuorateError {
+    const code = "BATON_INVALID";
+    if (issuer === undefined) {
+      const hint = "send the baton of the previous response, or null for a new stream";
+      return new QuorateError({ code, message: "no member has issued this baton", hint });
+    }
+    return new QuorateError({
+      code,
+      message: `the stream is at the member ${issuer}, but the request reached ${this.#memberId}`,
+      hint: "send all requests of a transaction to one member: make the load balancer sticky",
+    });
+  }
+}
+
+function isSame(one: Owner, other: Owner): boolean {
+  const isSameSender = one.client === other.client && one.userId === other.userId;
+  return isSameSender && one.mayWrite === other.mayWrite;
+}
+
+/** The same error for every cause, so that it does not confirm the baton of another caller. */
+function streamExpired(): QuorateError {
+  return new QuorateError({
+    code: "STREAM_EXPIRED",
+    message: "the stream has expired, or its baton was already used or belongs to another caller",
+    hint: `begin a new stream, and send its requests within ${IDLE_LIMIT_MS} ms of each other`,
+  });
+}

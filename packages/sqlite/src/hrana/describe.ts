@@ -1,0 +1,25 @@
+// Answers the request `describe`: the parameters and columns of a statement, without running it.
+
+import { controlOf } from "../sessions/control.ts";
+import { parameterNamesOf } from "../sessions/parameters.ts";
+import type { Session } from "../sessions/session.ts";
+import { isBlank, keywordOf, noResult, type Value } from "../sql/statement.ts";
+import { encodeColumns } from "./responses.ts";
+
+export async function describe(session: Session, sql: string): Promise<object> {
+  const isExplain = keywordOf(sql) === "explain";
+  const hasProgram = !isExplain && !isBlank(sql) && controlOf(sql) === undefined;
+  const explain = hasProgram ? [{ sql: `explain ${sql}` }] : [];
+  const [compiled, program] = await session.run([{ sql, isOnlyCompiled: true }, ...explain]);
+  return {
+    params: parameterNamesOf(sql).map((name) => ({ name })),
+    cols: encodeColumns(compiled ?? noResult),
+    is_explain: isExplain,
+    // `node:sqlite` does not offer `sqlite3_stmt_readonly`. No check of access uses this answer.
+    is_readonly: program?.rows.some(isWritingInstruction) !== true,
+  };
+}
+
+function isWritingInstruction([_address, opcode, _database, writes]: readonly Value[]): boolean {
+  return opcode === "Vacuum" || (opcode === "Transaction" && writes !== 0n);
+}

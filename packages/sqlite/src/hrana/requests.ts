@@ -1,0 +1,127 @@
+// The requests of Hrana, the protocol of libsql, in JSON. See HRANA_3_SPEC.md in the repository of
+// libsql. Clients send null for an absent member, and the protocol ignores unknown members.
+
+import { messageOf, type QuorateError } from "@quorate/contracts";
+import { requestError } from "@quorate/server/http";
+import { isDeeperThan } from "@quorate/server/http/internal";
+import * as v from "valibot";
+import type { Value } from "../sql/statement.ts";
+
+/** Decides whether a step of a batch runs. `step` is the position of an earlier step. */
+export type Condition =
+  | { readonly type: "ok" | "error"; readonly step: number }
+  | { readonly type: "not"; readonly cond: Condition }
+  | { readonly type: "and" | "or"; readonly conds: readonly Condition[] }
+  | { readonly type: "is_autocommit" };
+
+/** A string, or the id under which the stream has stored a string. */
+export type SqlSource = {
+  readonly sql?: string | null | undefined;
+  readonly sql_id?: number | null | undefined;
+};
+
+export type HranaStatement = SqlSource & {
+  readonly args: readonly Value[];
+  readonly named_args: readonly { readonly name: string; readonly value: Value }[];
+  readonly want_rows: boolean;
+};
+
+export type HranaStep = {
+  readonly condition?: Condition | null | undefined;
+  readonly stmt: HranaStatement;
+};
+
+export type StreamRequest =
+  | { readonly type: "execute"; readonly stmt: HranaStatement }
+  | { readonly type: "batch"; readonly batch: { readonly steps: readonly HranaStep[] } }
+  | ({ readonly type: "sequence" | "describe" } & SqlSource)
+  | { readonly type: "store_sql"; readonly sql_id: number; readonly sql: string }
+  | { readonly type: "close_sql"; readonly sql_id: number }
+  | { readonly type: "close" | "get_autocommit" };
+
+export type Pipeline = {
+  readonly baton?: string | null | undefined;
+  readonly requests: readonly StreamRequest[];
+};
+
+/** Deeper conditions could overflow the stack. */
+const MAX_NESTING = 64;
+
+const wholeNumber = v.pipe(v.number(), v.safeInteger());
+const text = v.pipe(
+  v.string(),
+  v.transform((string) => string.toWellFormed()),
+);
+const integer = v.pipe(
+  v.string(),
+  v.regex(/^-?\d{1,19}$/, "expected a decimal integer in a string"),
+  v.transform((digits) => BigInt(digits)),
+  v.check((number) => BigInt.asIntN(64, number) === number, "the integer exceeds 64 bits"),
+);
+const bytes = v.pipe(
+  v.string(),
+  v.regex(/^[A-Za-z0-9+/]*={0,2}$/, "expected Base64"),
+  v.transform((base64) => new Uint8Array(Buffer.from(base64, "base64"))),
+);
+const value = v.pipe(
+  v.variant("type", [
+    v.object({ type: v.literal("null") }),
+    v.object({ type: v.literal("integer"), value: integer }),
+    v.object({ type: v.literal("float"), value: v.number() }),
+    v.object({ type: v.literal("text"), value: text }),
+    v.object({ type: v.literal("blob"), base64: bytes }),
+  ]),
+  v.transform((typed): Value => {
+    if (typed.type === "null") return null;
+    return typed.type === "blob" ? typed.base64 : typed.value;
+  }),
+);
+
+const source = { sql: v.nullish(text), sql_id: v.nullish(wholeNumber) };
+const stmt = v.object({
+  ...source,
+  args: v.nullish(v.array(value), []),
+  named_args: v.nullish(v.array(v.object({ name: text, value })), []),
+  want_rows: v.nullish(v.boolean(), true),
+});
+const innerCondition = v.lazy(() => condition);
+const condition: v.GenericSchema<Condition> = v.variant("type", [
+  v.object({ type: v.picklist(["ok", "error"]), step: wholeNumber }),
+  v.object({ type: v.literal("not"), cond: innerCondition }),
+  v.object({ type: v.picklist(["and", "or"]), conds: v.array(innerCondition) }),
+  v.object({ type: v.literal("is_autocommit") }),
+]);
+const steps = v.array(v.object({ condition: v.nullish(condition), stmt }));
+const request = v.variant("type", [
+  v.object({ type: v.literal("execute"), stmt }),
+  v.object({ type: v.literal("batch"), batch: v.object({ steps }) }),
+  v.object({ type: v.picklist(["sequence", "describe"]), ...source }),
+  v.object({ type: v.literal("store_sql"), sql_id: wholeNumber, sql: text }),
+  v.object({ type: v.literal("close_sql"), sql_id: wholeNumber }),
+  v.object({ type: v.picklist(["close", "get_autocommit"]) }),
+]);
+const pipeline = v.object({ baton: v.nullish(v.string()), requests: v.array(request) });
+
+const decoder = new TextDecoder("utf-8", { fatal: true });
+
+/** Throws `QUORATE_JSON_INVALID` or `QUORATE_REQUEST_INVALID`. */
+export function parsePipeline(body: Uint8Array): Pipeline {
+  const parsed = v.safeParse(pipeline, parseJson(body), { abortEarly: true });
+  if (parsed.success) return parsed.output;
+  const [issue] = parsed.issues;
+  throw invalidRequest(`${v.getDotPath(issue) ?? "the body"}: ${issue.message.slice(0, 256)}`);
+}
+
+export function invalidRequest(message: string): QuorateError {
+  return requestError("QUORATE_REQUEST_INVALID", message);
+}
+
+function parseJson(body: Uint8Array): unknown {
+  try {
+    const json = decoder.decode(body);
+    if (!isDeeperThan(MAX_NESTING, json)) return JSON.parse(json);
+  } catch (error) {
+    throw requestError("QUORATE_JSON_INVALID", `the body is not JSON: ${messageOf(error)}`);
+  }
+  throw invalidRequest(`the body has more than ${MAX_NESTING} levels of arrays and objects`);
+}

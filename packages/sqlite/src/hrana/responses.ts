@@ -1,0 +1,54 @@
+// The results and errors of Hrana in JSON.
+
+import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { primaryCodeOf } from "../sql/errors.ts";
+import type { Result, Value } from "../sql/statement.ts";
+
+/** `outcome` and `hint` are additions to the protocol. */
+export type HranaError = Pick<QuorateError, "message" | "code" | "outcome" | "hint">;
+
+export function encodeResult(result: Result, wantsRows: boolean): object {
+  return {
+    cols: encodeColumns(result),
+    rows: wantsRows ? result.rows.map((row) => row.map(encodeValue)) : [],
+    affected_row_count: result.changes,
+    last_insert_rowid: result.lastInsertRowid?.toString() ?? null,
+    // Some clients of version 3 require these statistics, which `node:sqlite` does not report.
+    rows_read: 0,
+    rows_written: 0,
+    query_duration_ms: 0,
+  };
+}
+
+export function encodeColumns({ columns, types }: Result): object[] {
+  return columns.map((name, at) => ({ name, decltype: types[at] ?? null }));
+}
+
+/** Throws an error without a code again, because it is a defect. */
+export function encodeError(error: unknown): HranaError {
+  if (!(error instanceof QuorateError || isQuorateError(error))) throw error;
+  const { code, outcome, hint } = error;
+  // Clients pass only the code and the message to their callers.
+  let { message } = error;
+  if (!code.startsWith("SQLITE_") && hint) message += ` (${hint})`;
+  if (outcome === "unknown") message += " [outcome unknown: the write may have taken effect]";
+  return { message, code: primaryCodeOf(code), outcome, hint };
+}
+
+/** Returns the JSON of a response. */
+export function stringify(response: object): string {
+  // JSON has no word for the infinities of SQLite. Within a string, these quotes would be escaped.
+  const infinity = /"type":"float","value":"(?<sign>-?)Infinity"/g;
+  return JSON.stringify(response).replaceAll(infinity, '"type":"float","value":$<sign>1e999');
+}
+
+function encodeValue(value: Value): object {
+  if (value === null) return { type: "null" };
+  if (typeof value === "bigint") return { type: "integer", value: value.toString() };
+  if (typeof value === "string") return { type: "text", value };
+  if (typeof value === "object") {
+    // The decoders of some clients refuse padding.
+    return { type: "blob", base64: Buffer.from(value).toString("base64").replace(/==?$/, "") };
+  }
+  return { type: "float", value: Number.isFinite(value) ? value : String(value) };
+}

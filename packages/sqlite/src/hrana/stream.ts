@@ -1,0 +1,145 @@
+// A stream of Hrana: a session, and the strings of SQL that its client has stored.
+
+import { codeOf, QuorateError } from "@quorate/contracts";
+import type { Driver } from "../calls/driver.ts";
+import { bind } from "../sessions/parameters.ts";
+import { Session } from "../sessions/session.ts";
+import type { Statement } from "../sql/statement.ts";
+import { runBatch } from "./batch.ts";
+import { describe } from "./describe.ts";
+import {
+  type HranaStatement,
+  type HranaStep,
+  invalidRequest,
+  type SqlSource,
+  type StreamRequest,
+} from "./requests.ts";
+import { encodeError, encodeResult, type HranaError } from "./responses.ts";
+
+const MAX_STORED_STRINGS = 256;
+/** The characters of all stored strings together. */
+const MAX_STORED_LENGTH = 1024 * 1024;
+
+export class Stream {
+  readonly #session: Session;
+  readonly #mayWrite: boolean;
+  readonly #stored = new Map<number, string>();
+  #isClosed = false;
+
+  constructor(driver: Driver, mayWrite: boolean) {
+    this.#session = new Session(driver, { mayWrite });
+    this.#mayWrite = mayWrite;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  get isInTransaction(): boolean {
+    return this.#session.isInTransaction;
+  }
+
+  /** Returns a result for each request. As the protocol demands, an error does not stop the rest. */
+  async runPipeline(requests: readonly StreamRequest[]): Promise<object[]> {
+    const results: object[] = [];
+    for (const request of requests) {
+      try {
+        const members = await this.#run(request);
+        results.push({ type: "ok", response: { type: request.type, ...members } });
+      } catch (error) {
+        results.push({ type: "error", error: this.#encodeError(error) });
+      }
+    }
+    return results;
+  }
+
+  /** Rolls an open transaction back. Idempotent. */
+  close(): void {
+    this.#isClosed = true;
+    this.#session.close();
+  }
+
+  async #run(request: StreamRequest): Promise<object> {
+    const session = this.#session;
+    if (this.#isClosed) throw invalidRequest("the stream is closed");
+    switch (request.type) {
+      case "execute": {
+        const result = await session.execute(this.#statementOf(request.stmt));
+        return { result: encodeResult(result, request.stmt.want_rows) };
+      }
+      case "batch":
+        return { result: await this.#runBatch(request.batch.steps) };
+      case "sequence":
+        await session.executeScript(this.#sqlOf(request));
+        return {};
+      case "describe":
+        return { result: await describe(session, this.#sqlOf(request)) };
+      case "store_sql":
+        this.#store(request.sql_id, request.sql);
+        return {};
+      case "close_sql":
+        this.#stored.delete(request.sql_id);
+        return {};
+      case "get_autocommit":
+        return { is_autocommit: !session.isInTransaction };
+      case "close":
+        this.close();
+        return {};
+    }
+  }
+
+  async #runBatch(hranaSteps: readonly HranaStep[]): Promise<object> {
+    const steps = hranaSteps.map(({ condition, stmt }) => {
+      return { condition: condition ?? undefined, statement: this.#statementOf(stmt) };
+    });
+    const outcomes = await runBatch(this.#session, steps);
+    return {
+      step_results: outcomes.map((outcome, at) => {
+        const wantsRows = hranaSteps[at]?.stmt.want_rows === true;
+        return outcome.type === "ok" ? encodeResult(outcome.result, wantsRows) : null;
+      }),
+      step_errors: outcomes.map((outcome) => {
+        return outcome.type === "error" ? this.#encodeError(outcome.error) : null;
+      }),
+    };
+  }
+
+  #statementOf(statement: HranaStatement): Statement {
+    const { args, named_args: named } = statement;
+    const sql = this.#sqlOf(statement);
+    if (named.length === 0) return bind(sql, args);
+    if (args.length > 0) throw invalidRequest("a statement has both args and named_args");
+    return bind(sql, Object.fromEntries(named.map(({ name, value }) => [name, value])));
+  }
+
+  #sqlOf({ sql, sql_id: id }: SqlSource): string {
+    if (typeof sql === "string" && typeof id !== "number") return sql;
+    if (typeof sql === "string" || typeof id !== "number") {
+      throw invalidRequest("a statement must have exactly one of sql and sql_id");
+    }
+    const stored = this.#stored.get(id);
+    if (stored === undefined) throw invalidRequest(`the stream has no SQL with the id ${id}`);
+    return stored;
+  }
+
+  #store(id: number, sql: string): void {
+    if (this.#stored.has(id)) throw invalidRequest(`the stream already has SQL with the id ${id}`);
+    const length = [...this.#stored.values()].reduce(
+      (sum, other) => sum + other.length,
+      sql.length,
+    );
+    if (this.#stored.size >= MAX_STORED_STRINGS || length > MAX_STORED_LENGTH) {
+      const limits = `${MAX_STORED_STRINGS} strings of SQL with ${MAX_STORED_LENGTH} characters`;
+      const message = `a stream stores at most ${limits}`;
+      throw new QuorateError({ code: "QUORATE_TOO_LARGE", message, hint: "use close_sql" });
+    }
+    this.#stored.set(id, sql);
+  }
+
+  #encodeError(error: unknown): HranaError {
+    if (this.#mayWrite || codeOf(error) !== "SQLITE_READONLY") return encodeError(error);
+    const message = "this caller may only read, but the statement writes";
+    const hint = "use a token with the role write, and check the option authorize of the server";
+    return encodeError(new QuorateError({ code: "QUORATE_FORBIDDEN", message, hint }));
+  }
+}

@@ -1,0 +1,159 @@
+// The requests of Hrana that the client of libsql does not send, and the mistakes of other clients.
+
+import { describe, expect, it, vi } from "vitest";
+import { HranaService } from "../support/hrana-service.ts";
+import { VirtualCluster } from "../support/virtual-cluster.ts";
+
+const schema = [
+  `create table users (id integer primary key, name text unique);
+   create table posts (user integer references users on delete cascade);
+   insert into users values (1, 'ada'); insert into posts values (1)`,
+];
+const execute = (sql: string, more = {}) => ({ type: "execute", stmt: { sql, ...more } });
+const ok = (response: object) => ({ type: "ok", response });
+const failure = (code: string) => ({ type: "error", error: { code } });
+const batch = (...steps: (readonly [string, object?])[]) => ({
+  type: "batch",
+  batch: { steps: steps.map(([sql, condition]) => ({ stmt: { sql }, condition })) },
+});
+
+async function start() {
+  const cluster = await VirtualCluster.start(schema);
+  const service = await HranaService.start(cluster.follower);
+  const post = (body: unknown, path?: string) => cluster.settle(service.post("write", body, path));
+  return { cluster, service, post };
+}
+
+describe("a pipeline", () => {
+  it("continues after an error, and ends with close", async () => {
+    const { post } = await start();
+    const requests = [
+      execute("selec"),
+      execute("select 1"),
+      { type: "close" },
+      execute("select 1"),
+    ];
+
+    expect(await post({ requests })).toMatchObject({
+      baton: null,
+      results: [
+        { type: "error", error: { code: "SQLITE_ERROR", outcome: "none" } },
+        ok({ result: { rows: [[{ type: "integer", value: "1" }]] } }),
+        ok({ type: "close" }),
+        failure("QUORATE_REQUEST_INVALID"),
+      ],
+    });
+  });
+
+  it("describes statements without running them", async () => {
+    const { post } = await start();
+    const statements = ["select name from users where id in (:a, ?, ?4)", "delete from users"];
+    const requests = statements.map((sql) => ({ type: "describe", sql }));
+
+    const { results } = await post({ requests: [...requests, execute("select 1 from users")] });
+
+    const params = [":a", null, null, "?4"].map((name) => ({ name }));
+    const cols = [{ name: "name", decltype: "TEXT" }];
+    expect(results).toMatchObject([
+      ok({ result: { params, cols, is_explain: false, is_readonly: true } }),
+      ok({ result: { params: [], cols: [], is_readonly: false } }),
+      ok({ result: { rows: [[{ value: "1" }]] } }),
+    ]);
+  });
+
+  it("stores SQL until close_sql, up to a limit", async () => {
+    const { post } = await start();
+    const store = (id: number) => ({ type: "store_sql", sql_id: id, sql: "select 1" });
+    const use = { type: "execute", stmt: { sql_id: 0 } };
+    const full = await post({ requests: Array.from({ length: 256 }, (_, id) => store(id)) });
+
+    const requests = [store(0), store(256), use, { type: "close_sql", sql_id: 0 }, use];
+    const { results } = await post({ baton: full.baton, requests });
+
+    const invalid = failure("QUORATE_REQUEST_INVALID");
+    expect(results).toMatchObject([invalid, failure("QUORATE_TOO_LARGE"), ok({}), ok({}), invalid]);
+  });
+
+  it("evaluates the conditions of version 3", async () => {
+    const { post } = await start();
+    const isAutocommit = { type: "is_autocommit" };
+    const hasFailed = { type: "error", step: 1 };
+    const steps = batch(
+      ["begin", isAutocommit],
+      ["selec"],
+      ["select 1", { type: "and", conds: [hasFailed, isAutocommit] }],
+      ["select 2", { type: "or", conds: [hasFailed, isAutocommit] }],
+      ["select 3", { type: "ok", step: 9 }],
+    );
+
+    const { results } = await post(
+      { requests: [steps, { type: "get_autocommit" }] },
+      "/v3/pipeline",
+    );
+
+    const step_results = [{ rows: [] }, null, null, { rows: [[{ value: "2" }]] }, null];
+    expect(results).toMatchObject([ok({ result: { step_results } }), ok({ is_autocommit: false })]);
+  });
+
+  it("answers a malformed body with an error of the protocol, and runs none of it", async () => {
+    const { post } = await start();
+    const withValue = (value: object) => execute("select ?", { args: [value] });
+    const deep = `${'{"type":"not","cond":'.repeat(20_000)}1${"}".repeat(20_000)}`;
+    const wrongRequests = [
+      null,
+      { type: "open_cursor" },
+      { type: "execute" },
+      withValue({ type: "integer", value: 1 }),
+      withValue({ type: "integer", value: "one" }),
+      withValue({ type: "integer", value: "9223372036854775808" }),
+      withValue({ type: "blob", base64: "%" }),
+    ].map((request) => ({ requests: [execute("delete from users"), request] }));
+
+    for (const body of [
+      "",
+      "{",
+      "null",
+      "[]",
+      deep,
+      { baton: 1, requests: [] },
+      ...wrongRequests,
+    ]) {
+      const code = expect.stringMatching(/^QUORATE_(?:JSON|REQUEST)_INVALID$/);
+      expect(await post(body)).toMatchObject({ status: 400, code, outcome: "none" });
+    }
+
+    expect(await post(" ".repeat(2 ** 20 + 1))).toMatchObject({ status: 413 });
+    const { results } = await post({ requests: [execute("select count(*) from users")] });
+    expect(results).toMatchObject([ok({ result: { rows: [[{ value: "1" }]] } })]);
+  });
+});
+
+describe("a batch", () => {
+  it("of the libsql client is one request to the leader, or none if it only reads", async () => {
+    const { cluster, service } = await start();
+    const send = vi.spyOn(cluster.follower.driver.link, "send");
+    const client = service.client("write");
+
+    await cluster.settle(client.batch(["select 1", "select 2"], "read"));
+    await cluster.settle(client.batch(["delete from posts", "delete from users"], "write"));
+
+    expect(send).toHaveBeenCalledTimes(1);
+  });
+
+  it("in an unknown form runs nothing after it has failed to switch foreign keys off", async () => {
+    const { cluster, post } = await start();
+
+    await post({ requests: [batch(["pragma foreign_keys=off"], ["drop table users"])] });
+
+    expect(await cluster.settle(cluster.leader.sql`select * from posts`)).toEqual([{ user: 1 }]);
+  });
+
+  it("without an answer of the leader names the outcome unknown in its message", async () => {
+    const { cluster, service } = await start();
+    cluster.isLost = ({ to }) => to === cluster.follower.node.id;
+
+    const writing = cluster.settle(service.client("write").batch(["delete from posts"]));
+
+    await expect(writing).rejects.toThrow("outcome unknown");
+  });
+});

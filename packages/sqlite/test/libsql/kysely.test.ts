@@ -1,0 +1,98 @@
+// The real Kysely with the dialect for libsql, on a follower.
+
+import { LibsqlDialect } from "@libsql/kysely-libsql";
+import { type Generated, Kysely, SqliteAdapter, sql } from "kysely";
+import { type Migration, Migrator } from "kysely/migration";
+import { describe, expect, it } from "vitest";
+import type { Database } from "../../src/database.ts";
+import { libsql } from "../../src/libsql/index.ts";
+import { VirtualCluster } from "../support/virtual-cluster.ts";
+
+type Tables = { stock: { id: Generated<number>; item: string; n: number } };
+
+const migrations: Record<string, Migration> = {
+  "1": {
+    up: (db) =>
+      db.schema
+        .createTable("stock")
+        .addColumn("id", "integer", (column) => column.primaryKey())
+        .addColumn("item", "text")
+        .addColumn("n", "integer")
+        .execute(),
+  },
+  "2": {
+    async up(db) {
+      await sql`insert into stock (item, n) values ('tea', 5)`.execute(db);
+    },
+  },
+};
+const provider = { getMigrations: async () => migrations };
+
+/** The two classes of docs/sqlite-tools.md. */
+class ClusterAdapter extends SqliteAdapter {
+  override get supportsTransactionalDdl() {
+    return true;
+  }
+  override get supportsMultipleConnections() {
+    return true;
+  }
+}
+class ClusterDialect extends LibsqlDialect {
+  override createAdapter() {
+    return new ClusterAdapter();
+  }
+}
+
+function kyselyOf(db: Database, Dialect = LibsqlDialect): Kysely<Tables> {
+  return new Kysely({ dialect: new Dialect({ client: libsql(db) }) });
+}
+
+async function start() {
+  const cluster = await VirtualCluster.start();
+  const kysely = kyselyOf(cluster.follower);
+  const { error } = await cluster.settle(new Migrator({ db: kysely, provider }).migrateToLatest());
+  expect(error).toBeUndefined();
+  return { cluster, kysely };
+}
+
+describe("Kysely", () => {
+  it("commits and rolls back transactions", async () => {
+    const { cluster, kysely } = await start();
+
+    const committing = kysely.transaction().execute((tx) => {
+      return tx.insertInto("stock").values({ item: "jam", n: 1 }).executeTakeFirst();
+    });
+    const failing = kysely.transaction().execute(async (tx) => {
+      await tx.deleteFrom("stock").execute();
+      throw new Error("sold out");
+    });
+
+    const [committed, failed] = await cluster.settle(Promise.allSettled([committing, failing]));
+    expect(committed).toMatchObject({ value: { insertId: 2n, numInsertedOrUpdatedRows: 1n } });
+    expect(failed).toMatchObject({ reason: { message: "sold out" } });
+    const rows = await cluster.settle(kysely.selectFrom("stock").select("item").execute());
+    expect(rows).toEqual([{ item: "tea" }, { item: "jam" }]);
+  });
+
+  it("finds no table of Quorate in its introspection", async () => {
+    const { cluster, kysely } = await start();
+
+    const tables = await cluster.settle(kysely.introspection.getTables());
+
+    expect(tables.map(({ name }) => name)).toEqual(["stock"]);
+    expect(tables[0]?.columns.map(({ name }) => name)).toEqual(["id", "item", "n"]);
+  });
+
+  it("applies each migration once if three members run its migrator in a transaction", async () => {
+    const cluster = await VirtualCluster.start();
+
+    const migrating = [...cluster.running.values()].map((db) => {
+      return new Migrator({ db: kyselyOf(db, ClusterDialect), provider }).migrateToLatest();
+    });
+    const results = await cluster.settle(Promise.all(migrating));
+
+    expect(results.flatMap(({ error }) => error ?? [])).toEqual([]);
+    const rows = await cluster.settle(cluster.leader.sql`select item from stock`);
+    expect(rows).toEqual([{ item: "tea" }]);
+  });
+});

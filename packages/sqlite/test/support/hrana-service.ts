@@ -1,0 +1,54 @@
+// Serves a member's database over Hrana, behind tokens. It opens no socket, so it works in virtual
+// time.
+
+import { type Client, createClient, type IntMode } from "@libsql/client";
+import { createToken, type RunningService, serve, type ServeOptions } from "@quorate/server";
+import { onTestFinished } from "vitest";
+import type { Database } from "../../src/database.ts";
+import { hrana } from "../../src/hrana/index.ts";
+
+const tokens = { read: createToken(), write: createToken(), admin: createToken() };
+
+type Role = keyof typeof tokens;
+type Reply = {
+  readonly status: number;
+  readonly baton: string | null;
+  readonly results: readonly unknown[];
+};
+
+export class HranaService {
+  readonly #service: RunningService;
+
+  constructor(service: RunningService) {
+    this.#service = service;
+  }
+
+  static async start(db: Database, options: ServeOptions = {}): Promise<HranaService> {
+    const grants = (["read", "write", "admin"] as const).map((role) => {
+      return { name: role, role, hash: tokens[role].hash };
+    });
+    const routes = hrana(db);
+    const service = await serve(db.node, { access: { tokens: grants }, routes, ...options });
+    return new HranaService(service);
+  }
+
+  /** Returns the real `@libsql/client`. */
+  client(role: Role, intMode: IntMode = "number"): Client {
+    const fetch = async (request: Request) => this.#service.handle(request);
+    const authToken = tokens[role].token;
+    const client = createClient({ url: "http://localhost", authToken, fetch, intMode });
+    onTestFinished(() => client.close());
+    return client;
+  }
+
+  /** Sends a body, which is JSON unless it is a string. Returns the status and the JSON. */
+  async post(role: Role, body: unknown, path = "/v2/pipeline"): Promise<Reply> {
+    const request = new Request(`http://localhost${path}`, {
+      method: "POST",
+      headers: { authorization: `Bearer ${tokens[role].token}` },
+      body: typeof body === "string" ? body : JSON.stringify(body),
+    });
+    const response = await this.#service.handle(request);
+    return { ...Object(await response.json()), status: response.status };
+  }
+}
