@@ -91,7 +91,10 @@ export class Driver {
 
   /** Returns a read-only transaction on this member's file. */
   beginRead(): ReadTransaction {
-    return new ReadTransaction(() => this.catchUp().then(() => this.#engine.openView()));
+    return new ReadTransaction(async () => {
+      await this.catchUp();
+      return this.#repair.whenIntact(() => this.#engine.openView(), this.link.boundsOf({}));
+    });
   }
 
   /** Calls `callback`, in which other writes of this driver are refused while `open` is open. */

@@ -56,5 +56,6 @@ export class OpenReplica {
     this.isTainted = this.hasUnsealedCalls || this.pages.writes.isSpreading;
     this.runner.reset("the leader has found a damaged page");
     this.reader.close();
+    this.views.closeAll();
   }
 }

@@ -55,7 +55,7 @@ export class ReadViews {
 
   #read(connection: Connection, statements: readonly Statement[]): Result[] {
     if (!this.#connections.has(connection)) {
-      throw transactionLost("a checkpoint has replaced the version that it was reading");
+      throw transactionLost("a checkpoint or a repair has changed the file that it was reading");
     }
     // SQLite ends a transaction after some errors. The next read would see any version.
     if (!connection.isInTransaction) throw transactionLost("an earlier statement has failed");

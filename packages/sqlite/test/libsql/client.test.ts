@@ -187,6 +187,16 @@ describe("the mode read", () => {
     expect((await tx.execute(total)).rows).toEqual([{ n: 1, digits: 20 * 8192 }]);
   });
 
+  it("loses its transaction when its member finds a damaged page", async () => {
+    const { cluster, client } = await start();
+    const tx = await client.transaction("read");
+    await cluster.settle(tx.execute(total));
+
+    cluster.follower.extension.engine.damage.report(2);
+
+    await expect(tx.execute(total)).rejects.toMatchObject({ code: "QUORATE_TRANSACTION_LOST" });
+  });
+
   it("loses its transaction to a checkpoint that cannot wait any longer", async () => {
     const { cluster, client } = await start(small);
     const tx = await client.transaction("read");
