@@ -5,17 +5,23 @@ import { withSnapshots } from "../../src/index.ts";
 import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";
 import { LOCK, PEEK, Tape, UNLOCK } from "../support/tape.ts";
 
-const unusedMethods = {
+const otherMethods = {
   answer: () => new Uint8Array(0),
   problems: () => [],
-  status: () => expect.unreachable("no test asks for the status"),
+  status: () => ({
+    sizeBytes: 0,
+    walBytes: 0,
+    hash: "",
+    checkpoints: 0,
+    waitingWrites: 0,
+  }),
 };
 
 async function started(options: Parameters<Cluster["start"]>[2] = {}) {
   const cluster = new Cluster();
   const tapes = members.map(() => new Tape());
   for (const [position, engine] of tapes.entries()) {
-    const extension = { ...unusedMethods, engine, makeDurable: withSnapshots };
+    const extension = { ...otherMethods, engine, makeDurable: withSnapshots };
     const id = members[position] ?? "";
     const node = await cluster.start(id, counters, { ...options, host: { extension } });
     onTestFinished(() => node.close());
