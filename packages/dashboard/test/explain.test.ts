@@ -109,3 +109,8 @@ test("a node without a leader shows no time of contact", () => {
   expect(notesOf(empty)).toEqual([]);
   expect(notesOf(following)).toEqual(["contact 75 ms ago"]);
 });
+
+test("the title has the size of a database", () => {
+  const status = { ...calm, database: { sizeBytes: 2048 * 2 ** 20 } };
+  expect(pictureOf(status, new History()).title).toContain("database of 2,048 MiB");
+});
