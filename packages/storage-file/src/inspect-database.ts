@@ -31,7 +31,7 @@ const RECORD_BYTES = 8 + PAGE_BYTES;
 const MANIFEST_BYTES = 28;
 const crcOfZeros = crc32(new Uint8Array(PAGE_BYTES));
 
-/** `start` is the beginning of the snapshot's content. Resolves with undefined without a database. */
+/** `start` has the snapshot's first bytes. Resolves with undefined if it has no database. */
 export async function inspectDatabase(
   data: string,
   snapshot: { readonly index: number; readonly start: Uint8Array },

@@ -1,5 +1,5 @@
-// The part of `recover` and `snapshot restore` for a cluster of `openDatabase`. The snapshot of such
-// a member only names the files of its database, so a new directory needs a copy of them too.
+// The part of `recover` and `snapshot restore` for a cluster of `openDatabase`. The snapshot of a
+// member only names the files of its database, so a new directory needs a copy of them too.
 
 import { cp, open } from "node:fs/promises";
 import { basename, join } from "node:path";
@@ -15,8 +15,8 @@ import {
 } from "../service/compose.ts";
 
 /**
- * Copies the files that the snapshot of `clusterData` needs, if it has a database. `from` is the old
- * directory, or a backup, which contains the pages itself.
+ * Copies the files that the snapshot of `clusterData` needs, if it has a database. `from` is the
+ * old directory, or a backup, which contains the pages itself.
  *
  * Rejects with `QUORATE_SNAPSHOT_CORRUPT` if those files are damaged: the new cluster has no peer
  * that could mend them.
