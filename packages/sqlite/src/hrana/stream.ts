@@ -39,7 +39,7 @@ export class Stream {
     return this.#session.isInTransaction;
   }
 
-  /** Returns a result for each request. As the protocol demands, an error does not stop the rest. */
+  /** Returns a result for each request. In Hrana, an error does not stop the later requests. */
   async runPipeline(requests: readonly StreamRequest[]): Promise<object[]> {
     const results: object[] = [];
     for (const request of requests) {

@@ -183,6 +183,7 @@ describe("the mode read", () => {
 
     // The store is not involved, so the WAL has the only copy of these pages.
     checkpoint.end(true);
+    await cluster.settle(db.execute(pages(10)));
 
     expect((await tx.execute(total)).rows).toEqual([{ n: 1, digits: 20 * 8192 }]);
   });
