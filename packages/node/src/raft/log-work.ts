@@ -13,6 +13,8 @@ const TRANSFER_EVERY_MS = 60_000;
 
 /** The storage work of one node. */
 export class LogWork {
+  /** True while the files of the state machine have no space. */
+  isMachineShortOfSpace = false;
   readonly #loop: Loop;
   #writesInFlight = 0;
   #wasShort = false;
@@ -30,7 +32,7 @@ export class LogWork {
    * True if new commands must be refused. Elections and writes in flight use the remaining space.
    */
   get isShortOfSpace(): boolean {
-    return this.#loop.storage.isShortOfSpace === true;
+    return this.#loop.storage.isShortOfSpace === true || this.isMachineShortOfSpace;
   }
 
   /** Starts the operations that the core requests, without waiting for any of them. */

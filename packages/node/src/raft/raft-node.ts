@@ -428,6 +428,18 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
     this.#resume(() => this.#raft.expectPause(ms, this.#loop.clock.now()));
   }
 
+  /**
+   * Reports whether the disk is too full for the state machine's own files. While it is, this node
+   * acts as if its log were short of space: a leader refuses commands, and hands over.
+   *
+   * @internal
+   */
+  reportSpace({ isShort }: { readonly isShort: boolean }): void {
+    this.#resume(() => {
+      this.#log.isMachineShortOfSpace = isShort;
+    });
+  }
+
   /** Returns the status of this moment, even after the node has failed or was closed. */
   currentStatus(): NodeStatus {
     const ofCore = this.#raft.status(this.#loop.clock.now());
@@ -467,7 +479,7 @@ export class RaftNode<Query, Answer, Result> implements AsyncDisposable {
   /** Explains why there is no leader, or why writes do not commit. */
   explain(): string {
     if (this.#state !== "running") return this.#stoppedError("none").message;
-    return explainRunningNode(this.#loop, this.#members);
+    return explainRunningNode(this.#loop, this.#members, this.#log.isShortOfSpace);
   }
 
   /** Brings the state up to date, and throws if the node has stopped or the call is aborted. */

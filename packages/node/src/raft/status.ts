@@ -94,8 +94,12 @@ type MemberProblems = {
 };
 
 /** Returns the core's explanation, with the problems that the core does not see. */
-export function explainRunningNode(loop: Loop, members: MemberProblems): string {
-  const { raft, clock, storage } = loop;
+export function explainRunningNode(
+  loop: Loop,
+  members: MemberProblems,
+  isShortOfSpace: boolean,
+): string {
+  const { raft, clock } = loop;
   const { id } = raft.options;
   const { obstacle, warnings, isWaitingToBeAdded } = members;
   if (isWaitingToBeAdded) return `${id} waits to be added to the cluster.`;
@@ -103,6 +107,6 @@ export function explainRunningNode(loop: Loop, members: MemberProblems): string 
   const lines = [raft.explain(clock.now())];
   for (const { detail, hint } of warnings) lines.push(`${detail}.`, toDo(hint));
   const explanation = lines.join("\n");
-  if (storage.isShortOfSpace !== true) return explanation;
+  if (!isShortOfSpace) return explanation;
   return `${explanation}; ${storageFull(id).message}`;
 }

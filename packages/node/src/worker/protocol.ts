@@ -80,6 +80,7 @@ export type WorkerMethods = StoreMethods & {
   readonly callPeer: Call<{ to: NodeId; data: Uint8Array }, api.CallOptions, Uint8Array>;
   readonly takeSnapshot: () => Promise<api.LogPosition | undefined>;
   readonly leave: (step: Leaving) => Promise<void>;
+  readonly reportSpace: (space: { readonly isShort: boolean }) => void;
   readonly pong: () => void;
   readonly fail: (error: EncodedError) => void;
   readonly close: () => Promise<void>;

@@ -85,6 +85,7 @@ export class RaftHost {
         this.#running?.watchdog.onPong();
         this.#running?.reporter.onPong();
       },
+      reportSpace: (space) => this.#raft.reportSpace(space),
       fail: (error) => this.#fail(decodeError(error)),
       close: () => this.#raft.close().finally(() => this.#stopTimers()),
     };

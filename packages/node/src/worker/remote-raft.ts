@@ -154,6 +154,10 @@ export class RemoteRaft implements StateRaft {
   /** A pause of this thread delays no heartbeat, so the followers need no announcement. */
   expectPause(): void {}
 
+  reportSpace(space: { readonly isShort: boolean }): void {
+    if (this.#mirror.state === "running") this.#channel.notify("reportSpace", space);
+  }
+
   currentStatus(): api.NodeStatus {
     return this.#mirror.status();
   }

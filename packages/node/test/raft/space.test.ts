@@ -51,6 +51,21 @@ function eventsOf(node: TestNode): NodeEvent[] {
   return events;
 }
 
+test("a leader whose state machine is short of space hands over, until it has space", async () => {
+  const leaderId = await startAll();
+  const node = cluster.node(leaderId);
+
+  node.reportSpace({ isShort: true });
+
+  const refusal = await rejectionOf(node.propose(word("no room")));
+  expect(refusal).toMatchObject({ code: "QUORATE_STORAGE_FULL", outcome: "none" });
+  expect(node.explain()).toContain("hardly any space left");
+  await cluster.clock.run(500);
+  expect(await cluster.elect()).not.toBe(leaderId);
+  node.reportSpace({ isShort: false });
+  expect(node.currentStatus().isShortOfSpace).toBe(false);
+});
+
 test("a leader that is short of space refuses commands without effect, and hands over", async () => {
   const leaderId = await startAll();
   const events = eventsOf(cluster.node(leaderId));

@@ -25,6 +25,7 @@ import type { Checkpoint } from "../replication/checkpoints.ts";
 import { decodePart, type Part } from "../replication/effects.ts";
 import { summaryOfSnapshot } from "../replication/replicated-pages.ts";
 import { emptySummary, type Summary } from "../replication/summary.ts";
+import { sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
 import { isDiskFull } from "../wal/open-file.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
@@ -41,6 +42,8 @@ export type EngineSettings = ReplicaSettings & {
   readonly onCheckpointDue: () => void;
   /** Called when a call that `isBlocked` has refused may be able to run. */
   readonly onUnblocked: () => void;
+  /** Called after each attempt to apply a change for which the disk had no space. */
+  readonly onWaitingForSpace: () => void;
   readonly onWarning: (warning: QuorateError) => void;
 };
 
@@ -247,6 +250,13 @@ export class SqlEngine implements Engine {
     this.damage.verifyChecksums();
   }
 
+  /** Shrinks the WAL. The frames of a failed transaction would otherwise keep the disk full. */
+  releaseSpace(): void {
+    const { files, pages, runner } = this.#open;
+    if (this.#isApplying || runner.lock.holder !== undefined) return;
+    files.shrinkWal(pages.versions.pending.header.frameCount);
+  }
+
   /** Closes the files. The node must have stopped. Idempotent. */
   close(): void {
     if (this.#isClosed) return;
@@ -279,6 +289,7 @@ export class SqlEngine implements Engine {
     for (let attempts = 0; !(await this.#applyInTurns(decodePart(effects))); attempts += 1) {
       if (attempts === 0) onWarning(diskFull(directory));
       this.isWaitingForSpace = true;
+      this.#settings.onWaitingForSpace();
       await this.#pause();
     }
     this.isWaitingForSpace = false;
@@ -332,7 +343,11 @@ export class SqlEngine implements Engine {
     const settings = this.#settings;
     this.#checkNotClosed();
     const name = { directory: settings.directory, generation: this.generation };
-    return new OpenReplica(name, summary, settings);
+    try {
+      return new OpenReplica(name, summary, settings);
+    } catch (error) {
+      throw sqlErrorOf(error).code === "SQLITE_FULL" ? diskFull(name.directory) : error;
+    }
   }
 
   #checkNotClosed(): void {

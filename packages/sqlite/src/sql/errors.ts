@@ -1,6 +1,7 @@
 // The errors of statements. An error of SQLite keeps its extended result code, by name.
 
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
+import { isDiskFull } from "../wal/open-file.ts";
 
 /** By primary result code, from 1. See "Result and Error Codes". */
 const primaryNames = (
@@ -13,12 +14,16 @@ const constraintNames = (
   "DATATYPE"
 ).split(" ");
 
+/** `SQLITE_IOERR_SHMSIZE`: the index of the WAL could not grow. */
+const INDEX_CANNOT_GROW = 4874;
+
+const fullHint = "free space on the leader's disk; a restart is not necessary";
 const damageHint =
   "try again: the member that ran the statement checks its pages, and repairs damaged ones. " +
   "If the error stays, run PRAGMA integrity_check";
 const hints: Readonly<Record<string, string>> = {
   SQLITE_READONLY: "stale and other read-only calls cannot write: use sql, batch or transaction",
-  SQLITE_FULL: "free space on the leader's disk; a restart is not necessary",
+  SQLITE_FULL: fullHint,
   SQLITE_IOERR: "check the disk of the member that ran the statement",
   SQLITE_CORRUPT: damageHint,
   SQLITE_NOTADB: damageHint,
@@ -51,6 +56,7 @@ export function sqlErrorOf(cause: unknown): QuorateError {
   if (cause instanceof QuorateError || isQuorateError(cause)) return cause;
   const { errcode = 1 }: { readonly errcode?: number } = Object(cause);
   const isOfSqlite = codeOf(cause) === "ERR_SQLITE_ERROR";
+  if (isDiskFull(cause) || errcode === INDEX_CANNOT_GROW) return diskFull(cause);
   const code = nameOf(isOfSqlite ? errcode : 1);
   const hint = hints[code] ?? "correct the statement or its values";
   return new QuorateError({ code, message: messageOf(cause), hint, details: { errcode }, cause });
@@ -71,6 +77,18 @@ export function primaryCodeOf(code: string): string {
 /** Returns true for the codes with which SQLite reports a malformed file. */
 export function isDamageReport(code: unknown): boolean {
   return code === "SQLITE_CORRUPT" || code === "SQLITE_NOTADB";
+}
+
+/** Returns true for the codes that SQLite may report for a full disk. */
+export function mayBeForLackOfSpace(code: string): boolean {
+  return code === "SQLITE_FULL" || code === "SQLITE_IOERR" || code === "SQLITE_CANTOPEN";
+}
+
+/** Gives every full disk the error that SQLite reports for a full WAL. */
+function diskFull(cause: unknown): QuorateError {
+  const code = "SQLITE_FULL";
+  const message = "database or disk is full";
+  return new QuorateError({ code, message, hint: fullHint, details: { errcode: 13 }, cause });
 }
 
 function nameOf(errcode: number): string {

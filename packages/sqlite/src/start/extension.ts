@@ -21,7 +21,9 @@ import { answerWithPages } from "../repair/page-question.ts";
 import { Repair } from "../repair/repair.ts";
 import type { PageLimits } from "../replication/replicated-pages.ts";
 import type { Setup } from "../sql/connection.ts";
+import { mayBeForLackOfSpace } from "../sql/errors.ts";
 import { DatabaseMonitor } from "./database-monitor.ts";
+import { DiskSpace } from "./disk-space.ts";
 import { encodeOrigin } from "./origin.ts";
 import { questionTypes } from "./questions.ts";
 
@@ -53,6 +55,7 @@ export class SqlExtension implements Extension {
   readonly directory: string;
   readonly longWork: LongWork;
   readonly #settings: ExtensionSettings;
+  readonly #space: DiskSpace;
   /** The node applies its log before its start resolves, so the engine may need it earlier. */
   readonly #started = Promise.withResolvers<DatabaseNode>();
   #node: DatabaseNode | undefined;
@@ -78,9 +81,20 @@ export class SqlExtension implements Extension {
       onDamage: (pageNumber) => {
         void this.#started.promise.then(() => this.repair.onDamage(pageNumber));
       },
-      onSqlError: (code) => void this.#repair?.suspect(code),
+      onWaitingForSpace: () => this.#space.onWriteFailed(),
+      onSqlError: (code) => {
+        if (mayBeForLackOfSpace(code)) this.#space.onWriteFailed();
+        this.#repair?.suspect(code);
+      },
     });
     this.monitor = new DatabaseMonitor(this.engine, settings.clock);
+    this.#space = new DiskSpace({
+      ...settings,
+      engine: this.engine,
+      report: (isShort) => {
+        void this.#started.promise.then((node) => node.raft.reportSpace({ isShort }));
+      },
+    });
   }
 
   /** Exists after `attach`. */
@@ -128,6 +142,7 @@ export class SqlExtension implements Extension {
     const close = (): void => {
       unsubscribe();
       this.#cancelRetry();
+      this.#space.close();
       this.engine.close();
     };
     if (node.signal.aborted) close();
