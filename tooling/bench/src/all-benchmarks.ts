@@ -9,8 +9,10 @@ import type { Benchmark } from "./measure.ts";
  */
 export async function loadBenchmarks({
   keys,
+  databaseMiB,
 }: {
   readonly keys: number;
+  readonly databaseMiB: number;
 }): Promise<readonly Benchmark[]> {
   const files = await Promise.allSettled([
     import("./benchmarks/computing.ts").then((file) => [
@@ -32,6 +34,8 @@ export async function loadBenchmarks({
       ...file.portBenchmarks(),
     ]),
     import("./benchmarks/large-state.ts").then((file) => [file.largeStateBenchmark(keys)]),
+    import("./benchmarks/sqlite.ts").then((file) => file.sqliteBenchmarks()),
+    import("./benchmarks/sqlite-large.ts").then((file) => file.largeBenchmarks(databaseMiB)),
     import("./benchmarks/service.ts").then((file) => file.serviceBenchmarks()),
     import("./benchmarks/locks.ts").then((file) => file.lockBenchmarks),
     import("./benchmarks/deploys.ts").then((file) => [file.deployBenchmark]),

@@ -14,6 +14,8 @@ export interface Options {
   readonly sampleMs: number;
   /** The number of keys in the benchmark `large-state`. */
   readonly keys: number;
+  /** The size of the database in the benchmark `sqlite-large`. */
+  readonly databaseMiB: number;
   /** The path of the file for the results. */
   readonly json: string | undefined;
   /** If true, the figures are written into the README and the documents. */
@@ -27,7 +29,7 @@ export interface Options {
 const usage = `usage: bench [NAME...] [OPTION...] [--readme]
        bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
 options: --json FILE, --runs N, --sample-ms MS, --keys N (of large-state),
-         --only-quorate (leaves out etcd and Redis)`;
+         --database-mib N (of sqlite-large), --only-quorate (leaves out etcd, Redis and dqlite)`;
 
 const flags = {
   json: { type: "string" },
@@ -35,6 +37,7 @@ const flags = {
   runs: { type: "string", default: "5" },
   "sample-ms": { type: "string", default: "300" },
   keys: { type: "string", default: "1000000" },
+  "database-mib": { type: "string", default: "2048" },
   "only-quorate": { type: "boolean", default: false },
   against: { type: "string" },
   pairs: { type: "string" },
@@ -48,7 +51,8 @@ export async function readArguments(): Promise<Options> {
     const { json, against, readme, "only-quorate": onlyQuorate } = values;
     const runs = parseCount("--runs", values.runs);
     const keys = parseCount("--keys", values.keys);
-    known = await loadBenchmarks({ keys });
+    const databaseMiB = parseCount("--database-mib", values["database-mib"]);
+    known = await loadBenchmarks({ keys, databaseMiB });
 
     const sampleMs = Number(values["sample-ms"]);
     assert(sampleMs > 0, "--sample-ms must be a number above 0");
@@ -64,7 +68,7 @@ export async function readArguments(): Promise<Options> {
     const selected = select(known, names);
     const benchmarks = onlyQuorate ? selected.filter(measuresQuorateAlone) : selected;
     assert(benchmarks.length > 0, "the named benchmarks do not measure Quorate alone");
-    return { names, benchmarks, runs, sampleMs, keys, json, readme, against, pairs };
+    return { names, benchmarks, runs, sampleMs, keys, databaseMiB, json, readme, against, pairs };
   } catch (error) {
     console.error(`${error instanceof Error ? error.message : String(error)}\n${usage}`);
     if (known.length > 0) console.error(`names: ${known.map(({ name }) => name).join(", ")}`);
@@ -79,5 +83,5 @@ function parseCount(flag: string, value: string): number {
 }
 
 function measuresQuorateAlone({ needs = [] }: Benchmark): boolean {
-  return !needs.includes("etcd") && !needs.includes("redis-server");
+  return !needs.some((name) => ["etcd", "redis-server", "dqlite-demo"].includes(name));
 }

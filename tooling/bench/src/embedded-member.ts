@@ -1,14 +1,12 @@
-// An application with an embedded member, files and TCP: `embedded-member SETTINGS_AS_JSON`. The
-// benchmarks control it over HTTP: the path names an action, and the body is its argument.
+// An application with an embedded member, files and TCP: `embedded-member SETTINGS_AS_JSON`.
 // It uses only the public API, so that `--against` can run it on the packages of other commits.
-import { createServer } from "node:http";
-import { json } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { startNode } from "@quorate/node";
 import { defineState, table } from "@quorate/state";
 import { files } from "@quorate/storage-file";
 import { tcp } from "@quorate/transport-tcp";
+import { serveActions } from "./control-port.ts";
 import { closedLoop } from "./load.ts";
 import { StallMeter } from "./stall-meter.ts";
 
@@ -150,13 +148,4 @@ async function putAll(keys: readonly string[]): Promise<void> {
   for (const result of results) if (result.status === "rejected") throw result.reason;
 }
 
-createServer((request, response) => {
-  // Only `ask` of systems/embedded.ts sends requests, and its types match those of the actions.
-  const action = actions[request.url?.slice(1) as keyof Actions] as (input: unknown) => unknown;
-  // Without keep-alive: after a stall, the server would close a connection that is in use again.
-  response.setHeader("connection", "close");
-  json(request)
-    .then(action)
-    .then((result) => response.end(JSON.stringify(result ?? null)))
-    .catch((error: unknown) => response.writeHead(500).end(String(error)));
-}).listen(settings.controlPort, "127.0.0.1");
+serveActions(actions, settings.controlPort);

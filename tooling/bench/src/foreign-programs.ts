@@ -1,4 +1,4 @@
-// The programs of other projects that benchmarks start: etcd, Redis, and load generators.
+// The programs of other projects that benchmarks start: etcd, Redis, dqlite and load generators.
 import { getProgram, type Program, type ProgramName } from "../../programs/src/programs.ts";
 import type { Benchmark } from "./measure.ts";
 
@@ -39,7 +39,7 @@ export async function foreignVersions(): Promise<readonly string[]> {
   const versions: string[] = [];
   for (const [name, program] of requested) {
     const found = await program.catch(() => undefined);
-    if (found !== undefined) versions.push(`${name} ${found.version}`);
+    if (found?.version !== undefined) versions.push(`${name} ${found.version}`);
   }
   return versions;
 }

@@ -14,6 +14,11 @@ export interface Load {
   readonly latenciesMs: { readonly p50: number; readonly p99: number };
 }
 
+export interface ClosedLoad extends Load {
+  /** The longest time in which no operation ended. */
+  readonly longestPauseMs: number;
+}
+
 /** Returns a sampler that repeats synchronous work, and counts units per second. */
 export function repeating(unitsPerCall: number, work: () => unknown): (sampleMs: number) => number {
   return (sampleMs) => {
@@ -29,15 +34,18 @@ export function repeating(unitsPerCall: number, work: () => unknown): (sampleMs:
 }
 
 /**
- * Runs `inFlight` callers for `forMs`. Each caller begins its next operation when its previous
- * operation has ended. Rejects with the first failure.
+ * Runs `inFlight` callers for `forMs`, or until `signal` aborts. Each caller begins its next
+ * operation when its previous operation has ended. Rejects with the first failure.
  */
 export async function closedLoop(
   operation: Operation,
   inFlight: number,
   forMs: number,
-): Promise<Load> {
+  signal?: AbortSignal,
+): Promise<ClosedLoad> {
   const start = performance.now();
+  let lastEndMs = start;
+  let longestPauseMs = 0;
   const latencies: number[] = [];
   const callers = Array.from({ length: inFlight }, async (_, caller) => {
     let previousMs = performance.now();
@@ -45,11 +53,13 @@ export async function closedLoop(
       await operation(caller);
       const nowMs = performance.now();
       latencies.push(nowMs - previousMs);
+      longestPauseMs = Math.max(longestPauseMs, nowMs - lastEndMs);
       previousMs = nowMs;
-    } while (previousMs < start + forMs);
+      lastEndMs = nowMs;
+    } while (previousMs < start + forMs && signal?.aborted !== true);
   });
   await Promise.all(callers);
-  return loadOf(latencies, performance.now() - start);
+  return { ...loadOf(latencies, performance.now() - start), longestPauseMs };
 }
 
 /**

@@ -46,9 +46,10 @@ async function report(): Promise<void> {
 }
 
 async function compare(commit: string): Promise<void> {
-  const { names, runs, sampleMs, keys, pairs } = options;
-  const settings = [`--runs=${runs}`, `--sample-ms=${sampleMs}`, `--keys=${keys}`];
-  const args = [...names, ...settings, "--only-quorate"];
+  const { names, runs, sampleMs, keys, databaseMiB, pairs } = options;
+  const settings = [`--runs=${runs}`, `--sample-ms=${sampleMs}`];
+  const sizes = [`--keys=${keys}`, `--database-mib=${databaseMiB}`];
+  const args = [...names, ...settings, ...sizes, "--only-quorate"];
   const comparisons = await compareAgainst({
     commit,
     pairs,

@@ -21,6 +21,8 @@ export interface Benchmark {
    * missing.
    */
   readonly needs?: readonly ProgramName[] | undefined;
+  /** If true, the benchmark takes minutes. It runs only if it is named in full, and only once. */
+  readonly isLong?: boolean;
   /**
    * Prepares what the samples share. `resources` is disposed after the last sample of the group.
    */
@@ -67,16 +69,16 @@ export interface Result {
 /**
  * Returns the named benchmarks, and the benchmarks that they are compared with.
  *
- * The name `port` also selects `port-put`. An empty list selects everything. Throws if a name
- * selects nothing.
+ * The name `port` also selects `port-put`. An empty list selects everything except the long
+ * benchmarks. Throws if a name selects nothing.
  */
 export function select(all: readonly Benchmark[], names: readonly string[]): readonly Benchmark[] {
   const named = (wanted: string) =>
-    all.filter(({ name }) => name === wanted || name.startsWith(`${wanted}-`));
+    all.filter(({ name, isLong }) => name === wanted || (!isLong && name.startsWith(`${wanted}-`)));
   const unknown = names.filter((wanted) => named(wanted).length === 0);
   if (unknown.length > 0) throw new Error(`unknown benchmark: ${unknown.join(", ")}`);
   const needed = names.flatMap(named).flatMap(({ name, comparedTo }) => [name, comparedTo]);
-  return all.filter(({ name }) => names.length === 0 || needed.includes(name));
+  return all.filter(({ name, isLong }) => (names.length === 0 ? !isLong : needed.includes(name)));
 }
 
 /** Takes `runs` samples of each benchmark, after one more that warms up. */
@@ -101,6 +103,7 @@ export async function measure(
   for (const sampler of samplers.values()) await sampler(sampleMs, true);
   for (let run = 1; run <= runs; run += 1) {
     for (const [benchmark, sampler] of samplers) {
+      if (benchmark.isLong && run > 1) continue;
       const sample = await sampler(sampleMs, false);
       const { value, details }: Sample =
         typeof sample === "number" ? { value: sample, details: {} } : sample;

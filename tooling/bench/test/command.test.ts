@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { temporaryFolder } from "../../programs/src/clean-up.ts";
 import { loadBenchmarks } from "../src/all-benchmarks.ts";
 
-const allBenchmarks = await loadBenchmarks({ keys: 1000 });
+const allBenchmarks = await loadBenchmarks({ keys: 1000, databaseMiB: 1 });
 const main = resolve(import.meta.dirname, "../src/main.ts");
 
 /** A module that hides all packages except those that `benchmarks/machines.ts` needs. */

@@ -33,3 +33,9 @@ test("a prefix selects all benchmarks whose names begin with it", () => {
 test("an unknown name is refused", () => {
   expect(() => names("core", "cod")).toThrow(/^unknown benchmark: cod$/);
 });
+
+test("a long benchmark is selected only by its full name", () => {
+  const withLong = [...all, { ...benchmark("core-large"), isLong: true }];
+  const selects = (...wanted: string[]) => select(withLong, wanted).some(({ isLong }) => isLong);
+  expect([selects(), selects("core"), selects("core-large")]).toEqual([false, false, true]);
+});

@@ -35,7 +35,14 @@ export const programs = {
     path: "usr/bin/redis-benchmark",
     packages: ["redis-tools"],
   },
+  "dqlite-demo": { program: "dqlite-demo", path: "usr/bin/dqlite-demo", packages: ["go-dqlite"] },
 } as const satisfies Readonly<Record<string, DebianProgram>>;
+
+/** The default is `--version`. `dqlite-demo` cannot print its version. */
+const versionFlags: Partial<Record<ProgramName, string>> = {
+  "mkfs.ext4": "-V",
+  "dqlite-demo": "--help",
+};
 
 /**
  * Finds a program, or unpacks its Debian package. Rejects with the cause and the command that
@@ -50,7 +57,7 @@ export async function getProgram(name: ProgramName): Promise<Program> {
     );
   });
   const env = libraries === "" ? process.env : { ...process.env, LD_LIBRARY_PATH: libraries };
-  const versionFlag = name === "mkfs.ext4" ? "-V" : "--version";
+  const versionFlag = versionFlags[name] ?? "--version";
   const { stdout, stderr } = await execute(path, [versionFlag], { env });
   return { path, env, version: /\d+(\.\d+)+/.exec(stdout + stderr)?.[0] };
 }

@@ -1,8 +1,9 @@
 // Applications that embed a member with `startNode`. The load is generated inside one of them.
 import { join } from "node:path";
+import { type Ask, askForAction } from "../control-port.ts";
 import type { Actions, Settings } from "../embedded-member.ts";
 import { build } from "./quorate.ts";
-import type { Member, System } from "./system.ts";
+import type { System } from "./system.ts";
 
 export interface EmbeddedOptions {
   /** The number of keys that the state must have room for. */
@@ -52,15 +53,4 @@ export function embedded(options: EmbeddedOptions): System {
   };
 }
 
-/** Runs an action in a member's process. Rejects with its error, or after five minutes. */
-export async function ask<Name extends keyof Actions>(
-  { id, http }: Member,
-  action: Name,
-  ...[input]: Parameters<Actions[Name]>
-): Promise<Awaited<ReturnType<Actions[Name]>>> {
-  const body = JSON.stringify(input ?? null);
-  const response = await fetch(`http://127.0.0.1:${http}/${action}`, { method: "POST", body });
-  const text = await response.text();
-  if (!response.ok) throw new Error(`${action} failed at ${id}: ${text}`);
-  return JSON.parse(text);
-}
+export const ask: Ask<Actions> = askForAction;

@@ -1,0 +1,234 @@
+// A large database on three members: it is imported, written, restarted, rewritten in one
+// transaction, sent to an empty member, and backed up. The value is the highest peak of resident
+// memory of any member in any step. The benchmark fails if that peak reaches the limit.
+import assert from "node:assert";
+import { createReadStream, globSync, rmSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { setTimeout as delay } from "node:timers/promises";
+import { crc32 } from "node:zlib";
+import { temporaryFolder } from "../../../programs/src/clean-up.ts";
+import type { Benchmark, Sample } from "../measure.ts";
+import { fillOrders, orders, randomItem } from "../orders.ts";
+import { ask, membersOf } from "../systems/sqlite.ts";
+import { Deployment, type Member } from "../systems/system.ts";
+
+const MiB = 2 ** 20;
+const LIMIT_MIB = 512;
+const SMALL_MIB = 10;
+/** Four such rows fill a page. */
+const ITEM_BYTES = 1000;
+const ROWS_PER_MIB = 1024;
+const WRITERS = 64;
+/** The length of a load, as a multiple of `--sample-ms`. */
+const LOAD_LENGTH = 10;
+/** The share of the first transfer after which its receiver is killed. */
+const INTERRUPTED_AT = 0.2;
+/** Only the first bytes of a backup differ from the file of a member: they say that it has no WAL. */
+const FIRST_EQUAL_BYTE = 20;
+
+/** `sqlite-large` is compared with the same steps on a small database. */
+export function largeBenchmarks(sizeMiB: number, { usesSources = false } = {}): Benchmark[] {
+  const benchmark = (name: string, size: number): Benchmark => ({
+    name,
+    group: "sqlite-large",
+    unit: "MiB",
+    isLong: true,
+    open: () => (sampleMs, isWarmUp) =>
+      isWarmUp ? Number.NaN : measureSteps({ sizeMiB: size, sampleMs, usesSources }),
+  });
+  return [
+    benchmark("sqlite-small", SMALL_MIB),
+    { ...benchmark("sqlite-large", sizeMiB), comparedTo: "sqlite-small" },
+  ];
+}
+
+type Settings = { sizeMiB: number; sampleMs: number; usesSources: boolean };
+
+async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promise<Sample> {
+  using folder = temporaryFolder("bench");
+  const from = join(folder.path, "from.db");
+  const backup = join(folder.path, "backup.db");
+  const rows = sizeMiB * ROWS_PER_MIB;
+  createFile(from, rows);
+  assert(statSync(from).size >= sizeMiB * MiB, "the file is smaller than requested");
+  await using cluster = await Deployment.start(membersOf("sqlite-member", { usesSources, from }));
+  const steps = new Steps(cluster, { rows, forMs: LOAD_LENGTH * sampleMs });
+
+  await steps.measure("import", () => steps.untilOpened());
+  rmSync(from);
+  await steps.measure("writes", () => steps.write());
+  await steps.measure("restart", () => steps.restart());
+  await steps.measure("absence", () => steps.beAbsent());
+  await steps.measure("transaction", () => steps.rewriteQuarter());
+  await steps.measure("transfer", () => steps.replaceFollower());
+  await steps.measure("backup", () => steps.backUp(backup));
+
+  await checkEqualFiles(cluster, backup);
+  checkBackup(backup, rows);
+  const { peakMiB, details } = steps;
+  assert(peakMiB < LIMIT_MIB, `a member needed ${peakMiB} MiB: ${JSON.stringify(details)}`);
+  return { value: peakMiB, details };
+}
+
+class Steps {
+  readonly details: Record<string, Sample["details"][string]> = {};
+  peakMiB = 0;
+  readonly #cluster: Deployment;
+  readonly #plan;
+  /** The highest peak that was taken during this step, for example before a kill. */
+  #takenPeakMiB = 0;
+
+  constructor(cluster: Deployment, { rows, forMs }: { rows: number; forMs: number }) {
+    this.#cluster = cluster;
+    this.#plan = { operation: "update", inFlight: WRITERS, rows, forMs } as const;
+  }
+
+  /** Runs a step until all members have caught up, and records its time and its peak. */
+  async measure(name: string, step: () => Promise<void>): Promise<void> {
+    const startMs = performance.now();
+    await step();
+    await this.#askAll((member) => ask(member, "execute", "select 1"));
+    this.details[name] = [(performance.now() - startMs) / 1000, "s"];
+    const peaks = await this.#askAll((member) => ask(member, "takePeakMiB"));
+    const peakMiB = Math.max(...peaks, this.#takenPeakMiB);
+    this.#takenPeakMiB = 0;
+    this.details[`${name}-peak`] = [peakMiB, "MiB"];
+    this.peakMiB = Math.max(this.peakMiB, peakMiB);
+    console.error(name, this.details[name], peaks); // DEBUG
+  }
+
+  async untilOpened(): Promise<void> {
+    await this.#cluster.leader();
+    await this.#askAll((member) => ask(member, "opened"));
+  }
+
+  async write(): Promise<void> {
+    const { leader } = await this.#cluster.roles();
+    const { perSecond, longestPauseMs } = await ask(leader, "load", this.#plan);
+    this.details["writes-rate"] = [perSecond, "writes/s"];
+    this.details["writes-longest-pause"] = [longestPauseMs, "ms"];
+  }
+
+  /** A start applies the log after the last checkpoint, whose length would be a matter of chance. */
+  async restart(): Promise<void> {
+    const { follower } = await this.#cluster.roles();
+    await ask(follower, "checkpoint");
+    await this.#kill(follower);
+    await this.#launch(follower);
+    const { elapsedMs, cpuMs } = await ask(follower, "opened");
+    this.details["start"] = [elapsedMs, "ms"];
+    this.details["start-cpu"] = [cpuMs, "ms"];
+    this.details["start-peak"] = [await this.#takePeakMiB(follower), "MiB"];
+  }
+
+  async beAbsent(): Promise<void> {
+    const { leader, follower } = await this.#cluster.roles();
+    const generation = databaseFileOf(this.#cluster, follower);
+    await this.#kill(follower);
+    await ask(leader, "load", { ...this.#plan, forMs: this.#plan.forMs / 3 });
+    await this.#launch(follower);
+    this.details["absence-catch-up"] = [(await ask(follower, "opened")).elapsedMs, "ms"];
+    assert.equal(databaseFileOf(this.#cluster, follower), generation, "a transfer was needed");
+  }
+
+  async rewriteQuarter(): Promise<void> {
+    const { leader } = await this.#cluster.roles();
+    const sql = `update orders set item = ${randomItem(ITEM_BYTES)} where id <= ${this.#plan.rows / 4}`;
+    await ask(leader, "execute", sql);
+  }
+
+  /** An empty member catches up while the writes continue. */
+  async replaceFollower(): Promise<void> {
+    const { leader, follower } = await this.#cluster.roles();
+    await this.#kill(follower);
+    rmSync(join(this.#cluster.folder.path, follower.id), { recursive: true });
+    // A small database is still in the leader's log, so an empty member gets no transfer.
+    const needsTransfer = (await ask(leader, "status")).firstIndex > 1;
+    await ask(leader, "beginLoad", this.#plan);
+    await this.#launch(follower);
+    if (needsTransfer) await this.#interruptTransfer(follower);
+    await ask(follower, "opened");
+    const { perSecond, longestPauseMs } = await ask(leader, "endLoad");
+    this.details["transfer-interruptions"] = [Number(needsTransfer), "kills"];
+    this.details["transfer-rate"] = [perSecond, "writes/s"];
+    this.details["transfer-longest-pause"] = [longestPauseMs, "ms"];
+  }
+
+  async backUp(path: string): Promise<void> {
+    await ask((await this.#cluster.roles()).follower, "backup", path);
+  }
+
+  async #interruptTransfer(receiver: Member): Promise<void> {
+    let hasOpened = false;
+    const noteOpened = (): void => {
+      hasOpened = true;
+    };
+    ask(receiver, "opened").then(noteOpened, noteOpened);
+    for (let share = 0; share < INTERRUPTED_AT; await delay(10)) {
+      assert(!hasOpened, "the empty member has reported no progress of a transfer");
+      const { incomingSnapshot: incoming } = await ask(receiver, "status");
+      share = incoming === undefined ? 0 : incoming.receivedBytes / incoming.sizeBytes;
+    }
+    await this.#kill(receiver);
+    await this.#launch(receiver);
+  }
+
+  async #kill(member: Member): Promise<void> {
+    await this.#takePeakMiB(member);
+    await this.#cluster.signal(member, "SIGKILL");
+  }
+
+  /** The peak also counts for the step, although the member no longer reports it. */
+  async #takePeakMiB(member: Member): Promise<number> {
+    const peakMiB = await ask(member, "takePeakMiB");
+    this.#takenPeakMiB = Math.max(this.#takenPeakMiB, peakMiB);
+    return peakMiB;
+  }
+
+  async #launch(member: Member): Promise<void> {
+    this.#cluster.launch(member);
+    await this.#cluster.retry(() => ask(member, "status"));
+  }
+
+  #askAll<T>(action: (member: Member) => Promise<T>): Promise<T[]> {
+    return Promise.all(this.#cluster.members.map(action));
+  }
+}
+
+function createFile(path: string, rows: number): void {
+  using database = new DatabaseSync(path);
+  database.exec("pragma journal_mode = off; pragma synchronous = off");
+  for (const sql of [orders.createTable, fillOrders(rows, ITEM_BYTES), orders.createIndex]) {
+    database.exec(sql);
+  }
+}
+
+async function checkEqualFiles(cluster: Deployment, backup: string): Promise<void> {
+  const expected = await checksumOf(backup);
+  for (const member of cluster.members) {
+    await ask(member, "checkpoint");
+    const actual = await checksumOf(databaseFileOf(cluster, member));
+    assert.equal(actual, expected, `the file of ${member.id} differs from the backup`);
+  }
+}
+
+function checkBackup(path: string, rows: number): void {
+  using database = new DatabaseSync(path, { readOnly: true });
+  assert.equal(database.prepare("pragma quick_check").get()?.["quick_check"], "ok");
+  assert.equal(database.prepare("select count(*) as rows from orders").get()?.["rows"], rows);
+}
+
+/** The name of the file changes with each transfer. */
+function databaseFileOf({ folder }: Deployment, { id }: Member): string {
+  const [path, ...others] = globSync(join(folder.path, id, "sqlite/database-*.sqlite"));
+  assert(path !== undefined && others.length === 0, `${id} has not exactly one database file`);
+  return path;
+}
+
+async function checksumOf(path: string): Promise<number> {
+  let checksum = 0;
+  const chunks = createReadStream(path, { start: FIRST_EQUAL_BYTE, highWaterMark: MiB });
+  for await (const chunk of chunks) checksum = crc32(chunk, checksum);
+  return checksum;
+}

@@ -1,0 +1,42 @@
+// Applications with a replicated database, and bare Raft nodes to compare them with. The load is
+// generated inside one of them.
+import { join } from "node:path";
+import type { Actions as BareActions } from "../bare-member.ts";
+import { type Ask, askForAction } from "../control-port.ts";
+import type { Actions, Settings } from "../sqlite-member.ts";
+import { build } from "./quorate.ts";
+import type { System } from "./system.ts";
+
+export interface MemberOptions {
+  /** Runs the sources instead of the built packages. Only for tests: it changes the figures. */
+  readonly usesSources: boolean;
+  /** The SQLite file with which the cluster begins. Only the first member reads it. */
+  readonly from?: string;
+}
+
+export const ask: Ask<Actions> = askForAction;
+export const askBare: Ask<BareActions> = askForAction;
+
+export function membersOf(
+  program: "sqlite-member" | "bare-member",
+  { usesSources, from }: MemberOptions,
+): System {
+  return {
+    command({ id, http }, all) {
+      if (!usesSources) build();
+      const settings: Settings = {
+        id,
+        members: Object.fromEntries(all.map((each) => [each.id, `127.0.0.1:${each.peer}`])),
+        controlPort: http,
+        from: id === all[0]?.id ? from : undefined,
+      };
+      const nodeFlags = usesSources ? ["--conditions=quorate-source"] : [];
+      const path = join(import.meta.dirname, `../${program}.ts`);
+      return [process.execPath, ...nodeFlags, path, JSON.stringify(settings)];
+    },
+    status: (member) => ask(member, "status"),
+    connect() {
+      throw new Error("these members generate their own load");
+    },
+  };
+}
