@@ -181,6 +181,17 @@ export class Raft {
     });
   }
 
+  /**
+   * Makes a leader send its present commit index to `peer` as soon as that peer has the entries.
+   * Under load, a leader otherwise sends it with the next entries. Does nothing on other servers.
+   */
+  hurryCommit(peer: NodeId): void {
+    this.#input(undefined, ({ role, commitIndex }) => {
+      const progress = role.name === "leader" ? role.peers.get(peer) : undefined;
+      if (progress !== undefined) progress.awaitedCommit = commitIndex;
+    });
+  }
+
   /** Returns the outcome of a proposal that this server accepted. */
   outcomeOf(proposal: EntryId): ProposalOutcome {
     return outcomeOf(this.#server, proposal);

@@ -24,6 +24,19 @@ describe("a write", () => {
     await expectEqualFiles(cluster);
   });
 
+  it("at a follower waits for no timer, even in a stream of writes", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const { follower, clock } = cluster;
+    await cluster.settle(follower.sql`insert into orders (item) values ('first')`);
+    const startMs = clock.now();
+
+    for (const item of ["tea", "rum", "gin"]) {
+      await cluster.settle(follower.sql`insert into orders (item) values (${item})`);
+    }
+
+    expect(clock.now() - startMs).toBe(0);
+  });
+
   it("that is larger than a message is sent in slices, and replicated in parts", async () => {
     const cluster = await VirtualCluster.start(schema, { limits: small });
     const data = Uint8Array.from({ length: 3_000_000 }, (_, at) => at % 251);

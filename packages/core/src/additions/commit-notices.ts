@@ -3,7 +3,8 @@
 //
 // Waiting for a heartbeat would delay reads and watches on followers, so a leader sends a notice at
 // once. Within a stream of commits it holds the notice back, because the next entries carry the
-// commit index at no cost.
+// commit index at no cost. A follower that waits for its own write sends no next entries, so
+// `Raft.hurryCommit` ends that wait.
 
 import type { ServerView } from "./server-view.ts";
 

@@ -57,11 +57,15 @@ export function commitUpTo(server: Server, index: number): void {
   }
 }
 
-/** Sends a new commit index to the peers that have the whole log. Called once per turn. */
+/**
+ * Sends a new commit index to the peers that have the whole log, and to the peers that wait for it.
+ * Called once per turn.
+ */
 export function announceCommit(server: Server, leader: Leader): void {
-  const { id: from, term, commitIndex } = server;
-  if (commitIndex < server.log.lastIndex || !server.commitNotices.isDue(server.now)) return;
+  const { id: from, term } = server;
+  const isDue = server.commitIndex >= server.log.lastIndex && server.commitNotices.isDue(server.now);
   for (const [to, progress] of leader.peers) {
+    const commitIndex = isDue ? server.commitIndex : progress.awaitedCommit;
     const lacksOnlyCommit = progress.sentCommit < commitIndex && progress.matchIndex >= commitIndex;
     if (!lacksOnlyCommit || isReplaced(progress)) continue;
     progress.sentCommit = commitIndex;

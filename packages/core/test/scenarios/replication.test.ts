@@ -147,6 +147,23 @@ describe("S17 the commit index travels", () => {
     });
     expect(said.map(({ type }) => type)).toEqual(["appendRequest", "appendRequest"]);
   });
+
+  test("S17 and once to a follower that waits for it, as soon as it has the entries", () => {
+    const server = new LoneServer();
+    const acknowledge = (from: string, matchIndex: number) =>
+      server.tell({ type: "appendResponse", from, term: 1, accepted: true, matchIndex });
+    server.elect();
+    for (const from of ["n2", "n3"]) acknowledge(from, 1);
+    for (const command of ["x", "y"]) server.raft.propose(bytes(command));
+    server.messages();
+    acknowledge("n2", 2);
+
+    server.raft.hurryCommit("n3");
+
+    expect(server.messages()).toEqual([]);
+    expect(acknowledge("n3", 2)).toMatchObject([{ to: "n3", commitIndex: 2, round: 0 }]);
+    expect(server.messages()).toEqual([]);
+  });
 });
 
 describe("S18 leader [a,b,c] offers c", () => {
