@@ -56,7 +56,8 @@ export async function closedLoop(
       longestPauseMs = Math.max(longestPauseMs, nowMs - lastEndMs);
       previousMs = nowMs;
       lastEndMs = nowMs;
-    } while (previousMs < start + forMs && signal?.aborted !== true);
+      if (signal?.aborted === true) return;
+    } while (previousMs < start + forMs);
   });
   await Promise.all(callers);
   return { ...loadOf(latencies, performance.now() - start), longestPauseMs };

@@ -63,7 +63,8 @@ export function commitUpTo(server: Server, index: number): void {
  */
 export function announceCommit(server: Server, leader: Leader): void {
   const { id: from, term } = server;
-  const isDue = server.commitIndex >= server.log.lastIndex && server.commitNotices.isDue(server.now);
+  const isDue =
+    server.commitIndex >= server.log.lastIndex && server.commitNotices.isDue(server.now);
   for (const [to, progress] of leader.peers) {
     const commitIndex = isDue ? server.commitIndex : progress.awaitedCommit;
     const lacksOnlyCommit = progress.sentCommit < commitIndex && progress.matchIndex >= commitIndex;

@@ -24,7 +24,7 @@ const WRITERS = 64;
 const LOAD_LENGTH = 10;
 /** The share of the first transfer after which its receiver is killed. */
 const INTERRUPTED_AT = 0.2;
-/** Only the first bytes of a backup differ from the file of a member: they say that it has no WAL. */
+/** A backup differs from the file of a member only in its journal mode, before this byte. */
 const FIRST_EQUAL_BYTE = 20;
 
 /** `sqlite-large` is compared with the same steps on a small database. */
@@ -95,7 +95,7 @@ class Steps {
     this.#takenPeakMiB = 0;
     this.details[`${name}-peak`] = [peakMiB, "MiB"];
     this.peakMiB = Math.max(this.peakMiB, peakMiB);
-    console.error(name, this.details[name], peaks); // DEBUG
+    console.error(`${name}: peaks of ${peaks.map(Math.round).join(", ")} MiB`);
   }
 
   async untilOpened(): Promise<void> {
@@ -110,7 +110,7 @@ class Steps {
     this.details["writes-longest-pause"] = [longestPauseMs, "ms"];
   }
 
-  /** A start applies the log after the last checkpoint, whose length would be a matter of chance. */
+  /** Without the checkpoint, the start would apply a random length of log. */
   async restart(): Promise<void> {
     const { follower } = await this.#cluster.roles();
     await ask(follower, "checkpoint");
@@ -134,8 +134,8 @@ class Steps {
 
   async rewriteQuarter(): Promise<void> {
     const { leader } = await this.#cluster.roles();
-    const sql = `update orders set item = ${randomItem(ITEM_BYTES)} where id <= ${this.#plan.rows / 4}`;
-    await ask(leader, "execute", sql);
+    const change = `item = ${randomItem(ITEM_BYTES)}`;
+    await ask(leader, "execute", `update orders set ${change} where id <= ${this.#plan.rows / 4}`);
   }
 
   /** An empty member catches up while the writes continue. */
