@@ -40,8 +40,8 @@ type Addresses = Record<string, Readonly<Record<"peer" | "http" | "client", stri
 
 const clusterName = "demo";
 /**
- * The time that a process gets to print its `ready` line. A busy machine needs a minute just to load
- * the program.
+ * The time that a process gets to print its `ready` line. A busy machine needs a minute just to
+ * load the program.
  */
 const readyWithinMs = 180_000;
 

@@ -28,7 +28,7 @@ import { startDatabase } from "./start/start-database.ts";
  * await db.migrate(["create table orders (id integer primary key, item text)"]);
  * const [order] = await db.sql`insert into orders (item) values (${item}) returning *`;
  */
-export async function openDatabase<S extends State = Record<never, never>>(
+export async function openDatabase<S extends State = Record<string, never>>(
   options: DatabaseOptions<S> = {},
 ): Promise<Database<S>> {
   checkOptions(options);

@@ -105,8 +105,9 @@ async function verifyPages(
     if (!isIntact && !skipped.has(count)) damaged.push(count);
   }
   const facts = { file: paths.pages, expected: `${pageCount} intact pages` };
-  if (count < pageCount)
+  if (count < pageCount) {
     return damageOf({ ...facts, offset: count * PAGE_BYTES, found: "its end" });
+  }
   const [first] = damaged;
   if (first === undefined) return undefined;
   const found = `a wrong checksum in ${damaged.length} of them, first in page ${first}`;

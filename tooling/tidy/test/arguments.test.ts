@@ -136,7 +136,10 @@ async function rejectionsOf(
   const rejections = [];
   for (const list of argumentLists) {
     try {
-      await each.call(list);
+      const result = await each.call(list);
+      // `openDatabase({})` is correct, and starts a member.
+      if (each.name === "sqlite openDatabase")
+        await (result as AsyncDisposable)[Symbol.asyncDispose]();
     } catch (error) {
       rejections.push({ list, error });
     }

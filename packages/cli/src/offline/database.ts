@@ -42,8 +42,9 @@ export async function copyDatabase(
 }
 
 async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {
-  for await (const start of chunks())
+  for await (const start of chunks()) {
     return inspectDatabase(data, { index: snapshot.index, start });
+  }
   return undefined;
 }
 

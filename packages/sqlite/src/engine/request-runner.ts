@@ -5,10 +5,10 @@ import { concatBytes } from "@quorate/contracts/internal";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Setup } from "../sql/connection.ts";
 import { sqlErrorOf, transactionLost } from "../sql/errors.ts";
-import type { Result, Statement } from "../sql/statement.ts";
+import type { Result } from "../sql/statement.ts";
 import { create, importPages } from "./importer.ts";
 import { answered, failed } from "./outcomes.ts";
-import { decodePayload, type SqlRequest, type Step, type Ticket, type Work } from "./requests.ts";
+import { decodePayload, type SqlRequest, type Step, type Ticket } from "./requests.ts";
 import { type Holder, IDLE_LIMIT_MS, WriteLock } from "./write-lock.ts";
 import { Writer } from "./writer.ts";
 
@@ -94,7 +94,7 @@ export class RequestRunner {
 
   /** Returns the results or the error. A transaction can continue after a failed statement. */
   #execute(request: SqlRequest, holder: Holder): Uint8Array {
-    const statements = decodePayload<Statement[]>(payloadOf(request, holder));
+    const statements = decodePayload("execute", payloadOf(request, holder));
     // The statement would otherwise commit by itself.
     if (holder.transaction === "aborted") return failed(transactionLost(ABORTED));
     try {
@@ -123,13 +123,15 @@ export class RequestRunner {
     const payload = payloadOf(request, holder);
     switch (request.type) {
       case "write":
-        return this.#writer.write(decodePayload<Work>(payload), (results) => this.#encode(results));
+        return this.#writer.write(decodePayload("write", payload), (results) =>
+          this.#encode(results),
+        );
       case "commit":
         if (holder?.transaction === "aborted") throw transactionLost(ABORTED);
         if (holder?.transaction === "open") this.#writer.commit();
         return answered(undefined);
       case "import":
-        return answered(importPages(this.#pages, decodePayload(payload)));
+        return answered(importPages(this.#pages, decodePayload("import", payload)));
       case "create":
         return answered(create(this.#pages, payload));
       case "rollback":

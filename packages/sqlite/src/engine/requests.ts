@@ -73,6 +73,8 @@ export type Work = {
 
 export type ImportedPages = { readonly firstPage: number; readonly bytes: Uint8Array };
 
+type Payloads = { execute: Statement[]; write: Work; import: ImportedPages };
+
 /** The room for the type and the ticket of a request, and for the fields around an answer. */
 export const OVERHEAD_BYTES = 512;
 
@@ -105,7 +107,10 @@ export function encodePayload(value: Data): Uint8Array {
   return writer.takePooled();
 }
 
-/** Only members send requests, so the value has the type that the type of the request implies. */
-export function decodePayload<Payload>(bytes: Uint8Array): Payload {
-  return new DataReader(bytes).data() as Payload;
+export function decodePayload<Type extends keyof Payloads>(
+  _type: Type,
+  bytes: Uint8Array,
+): Payloads[Type] {
+  // Only members send requests, so the value has the type that the type of the request implies.
+  return new DataReader(bytes).data() as Payloads[Type];
 }

@@ -10,7 +10,7 @@ export type Checkpoint = {
   /** The header and the records of a snapshot. The pages are read on demand. */
   readonly pieces: Iterable<Uint8Array>;
   /** Call it once, when the store has committed the snapshot or has failed. */
-  end(isStored: boolean): void;
+  readonly end: (isStored: boolean) => void;
 };
 
 /** Writes wait for a checkpoint in progress if the WAL has this many times its usual size. */

@@ -32,7 +32,7 @@ export async function startDatabase<S extends State>(
   try {
     node = await settings.startNode(extension);
     extension.attach(node);
-    using _progress = reportProgress(node, engine, clock);
+    using _ = reportProgress(node, engine, clock);
     await settings.onStarted?.(node);
     const link = new LeaderLink(node, timeoutMs);
     const driver = new Driver({ link, engine, repair: extension.repair, clock, random });

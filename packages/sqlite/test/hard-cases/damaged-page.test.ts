@@ -150,7 +150,9 @@ describe("Damaged page", () => {
     cluster.isLost = () => false;
     await expectIntact(cluster, 1);
   });
+});
 
+describe("Damaged page, in unusual places", () => {
   test("two members repair different pages, and a third has both damaged", async () => {
     const { cluster, leader, follower, other } = await start();
     damage(leader, HOT);

@@ -56,7 +56,8 @@ class SlowCluster {
   /** A function cannot wait for virtual time. So it prolongs the mark that the engine has set. */
   #run(id: string): number {
     const { longWork } = this.cluster.member(id).extension;
-    expect(Atomics.load(longWork.shared.counter, 0) % 2).toBe(1);
+    const isMarked = Atomics.load(longWork.shared.counter, 0) % 2 === 1;
+    if (!isMarked) throw new Error("the engine has not marked its statement as long work");
     longWork.begin();
     this.block(id);
     return this.runs.push(id);

@@ -83,7 +83,7 @@ describe("a full disk", () => {
   it("is a problem while a committed write waits for space", async () => {
     const cluster = await VirtualCluster.start(steps);
     const { leader, follower } = cluster;
-    const { addFrames } = DatabaseFiles.prototype;
+    const addFrames = Reflect.get(DatabaseFiles.prototype, "addFrames");
     const full = vi.spyOn(DatabaseFiles.prototype, "addFrames");
     onTestFinished(() => full.mockRestore());
     full.mockImplementation(function (this: DatabaseFiles, ...parts) {

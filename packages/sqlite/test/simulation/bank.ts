@@ -6,7 +6,7 @@ import { defineState, table } from "@quorate/state";
 import type { Database } from "../../src/database.ts";
 
 export const ACCOUNTS = 4;
-export const OPENING_BALANCE = 100;
+const OPENING_BALANCE = 100;
 
 export type Entry = {
   /** The position in the order of all transactions, from 1. */

@@ -137,8 +137,8 @@ describe("a whole stream that a restore has put into the wrapped store", () => {
   }
 
   test("becomes the database, even if the power fails at any step of the first start", async () => {
-    const first = await restored(0);
-    const points = await operationsOf(first, () => first.start());
+    const counted = await restored(0);
+    const points = await operationsOf(counted, () => counted.start());
     await expectOneOf(await restored(0), [step.state]);
 
     await atEach(points, 2, async (point, seed) => {
