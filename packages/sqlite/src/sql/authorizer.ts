@@ -37,6 +37,11 @@ const reservedPragmas = wordsOf(
 /** The pragmas that choose the format of the file. */
 const formatPragmas = wordsOf("auto_vacuum encoding");
 const functionsOnWrite = wordsOf("changes last_insert_rowid total_changes");
+/**
+ * With a bound value, this function reveals an address, or makes SQLite call any address. It works
+ * on a read-only connection and in defensive mode, so any reader could take over the process.
+ */
+const POINTER_FUNCTION = "fts3_tokenizer";
 
 /** The constants of sqlite3.h. They are repeated here, because `node:sqlite` is loaded lazily. */
 const SQLITE_OK = 0;
@@ -69,6 +74,12 @@ export class Authorizer {
   readonly callback = (code: number, ...names: (string | null)[]): number => {
     const [first = null, second = null, database = null, inside = null] = names;
     const traits = this.#traits;
+    // An extension may need this function to register its tokenizer.
+    if (code === SQLITE_FUNCTION && second === POINTER_FUNCTION && !this.#isInSetup) {
+      if (traits === undefined) this.#refusalWhileRunning = pointerRefused();
+      else traits.refusal = pointerRefused();
+      return SQLITE_DENY;
+    }
     if (traits !== undefined) {
       return this.#decide({ code, first, second, database, inside }, traits);
     }
@@ -163,6 +174,13 @@ export class Authorizer {
     traits.refusal = pragmaRefused(name);
     return SQLITE_DENY;
   }
+}
+
+function pointerRefused(): QuorateError {
+  return refused(
+    `${POINTER_FUNCTION}() is not supported, because it gives access to the memory of the process`,
+    "register tokenizers in the option setup of openDatabase",
+  );
 }
 
 function pragmaRefused(name: string): QuorateError {

@@ -131,6 +131,31 @@ describe("Connection state", () => {
     expect(existsSync(path)).toBe(false);
   });
 
+  it("no statement can read or set an address in the memory of its process", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const db = cluster.follower;
+
+    const calls = Promise.allSettled([
+      db.sql`select FTS3_Tokenizer(${"simple"})`,
+      db.sql`select fts3_tokenizer('simple', ${new Uint8Array(8)})`,
+      db.sql`insert into t values (fts3_tokenizer(${"simple"}))`,
+    ]);
+
+    expect(await cluster.settle(calls)).toMatchObject(
+      [1, 2, 3].map(() => ({ reason: refusal("fts3_tokenizer") })),
+    );
+  });
+
+  it("FTS4 cannot be made to call the function that reveals an address", async () => {
+    const cluster = await VirtualCluster.start([
+      "create virtual table f using fts4(a, compress=fts3_tokenizer, uncompress=hex)",
+    ]);
+
+    const inserted = cluster.follower.sql`insert into f values (${"simple"})`;
+
+    await expect(cluster.settle(inserted)).rejects.toMatchObject(refusal("fts3_tokenizer"));
+  });
+
   it("a statement cannot use the rowid of another caller's insert", async () => {
     const cluster = await VirtualCluster.start(schema);
     const db = cluster.follower;
