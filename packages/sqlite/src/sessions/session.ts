@@ -5,7 +5,7 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Driver } from "../calls/driver.ts";
 import type { OpenTransaction } from "../calls/open-transaction.ts";
 import type { ReadTransaction } from "../calls/read-transaction.ts";
-import { noResult, type Result, type Statement } from "../sql/statement.ts";
+import { keywordOf, noResult, type Result, type Statement } from "../sql/statement.ts";
 import { controlOf, isMigrationScript } from "./control.ts";
 import { runMigration } from "./migration.ts";
 import { splitScript } from "./script.ts";
@@ -44,24 +44,33 @@ export class Session {
     return noResult;
   }
 
-  /** Runs the statements of a script until one fails, and discards their rows. */
+  /**
+   * Runs the statements of a script until one fails, and discards their rows. The error has the
+   * outcome `unknown` if earlier statements may have committed, because a retry would repeat them.
+   */
   async executeScript(script: string): Promise<void> {
     const statements = splitScript(script).map((sql) => ({ sql, isScript: true }));
     if (!this.isInTransaction && isMigrationScript(statements)) {
       await this.runAtomically(statements, "migration");
       return;
     }
-    // The statements within a transaction share one round trip.
-    const collected: Statement[] = [];
-    for (const statement of statements) {
-      if (this.isInTransaction && controlOf(statement.sql) === undefined) {
-        collected.push(statement);
-        continue;
+    let hasCommitted = false;
+    try {
+      // The statements within a transaction share one round trip.
+      const collected: Statement[] = [];
+      for (const statement of statements) {
+        if (this.isInTransaction && controlOf(statement.sql) === undefined) {
+          collected.push(statement);
+          continue;
+        }
+        if (collected.length > 0) await this.#runWhileOpen(collected.splice(0));
+        await this.execute(statement);
+        hasCommitted ||= this.#mayWrite && mayCommit(statement);
       }
-      if (collected.length > 0) await this.#runWhileOpen(collected.splice(0));
-      await this.execute(statement);
+      if (collected.length > 0) await this.run(collected);
+    } catch (error) {
+      throw hasCommitted ? afterCommit(error) : error;
     }
-    if (collected.length > 0) await this.run(collected);
   }
 
   /** Runs statements in the open transaction. Without a transaction, they can only read. */
@@ -111,6 +120,19 @@ export class Session {
     await this.run(statements);
     if (!this.isInTransaction) throw misplaced("the transaction has ended during the script");
   }
+}
+
+/** For a statement that controls a transaction, or that runs outside of one. */
+function mayCommit({ sql }: Statement): boolean {
+  const control = controlOf(sql);
+  return control === undefined ? keywordOf(sql) !== "select" : control === "commit";
+}
+
+function afterCommit(cause: unknown): unknown {
+  if (!(cause instanceof QuorateError)) return cause;
+  const { code, message, hint, details } = cause;
+  const facts = { outcome: "unknown", retryable: false } as const;
+  return new QuorateError({ code, message, hint, details, cause, ...facts });
 }
 
 function only(results: readonly Result[]): Result {
