@@ -6,6 +6,9 @@ import { type CallOutcome, encodeOutcome, rejection } from "@quorate/state/inter
 
 type Facts = Pick<QuorateError, "hint" | "outcome"> & { readonly details: Record<string, Data> };
 
+/** SQLite quotes values of any size in its errors. The log and every member's memory get them. */
+const MAX_MESSAGE_LENGTH = 4096;
+
 export function answered(answer: Data | undefined): Uint8Array {
   return encodeOutcome({ type: "answered", answer });
 }
@@ -14,7 +17,12 @@ export function failed({ code, message, hint, outcome, details }: QuorateError):
   const scalars = Object.entries(details).filter(([, value]) => Object(value) !== value);
   // The filter has left only strings, numbers and the like.
   const facts: Facts = { hint, outcome, details: Object.fromEntries(scalars) as Facts["details"] };
-  return encodeOutcome(rejection(code, message, facts));
+  return encodeOutcome(rejection(code, shortened(message), facts));
+}
+
+function shortened(message: string): string {
+  if (message.length <= MAX_MESSAGE_LENGTH) return message;
+  return `${message.slice(0, MAX_MESSAGE_LENGTH).toWellFormed()}…`;
 }
 
 /** Returns the answer, or throws the error that `failed` has encoded. */

@@ -326,9 +326,12 @@ export class SqlEngine implements Engine {
   /** Drops the frames that a checkpoint has stored, unless work in progress refers to frames. */
   #trimWal(): void {
     const { pages, runner, views } = this.#open;
-    const isInUse =
-      this.#isApplying || pages.writes.isSpreading || runner.lock.holder !== undefined;
-    if (!isInUse && views.isEmpty) pages.checkpoints.trim();
+    // An import has the lock too, and for long, but it opens no transaction of SQLite.
+    const isInTransaction = runner.lock.holder?.transaction === "open";
+    if (this.#isApplying || pages.writes.isSpreading || isInTransaction) return;
+    // Under load, there may never be a moment with neither a view nor a transaction.
+    if (pages.checkpoints.isTrimOverdue) views.closeAll();
+    if (views.isEmpty) pages.checkpoints.trim();
   }
 
   #switchFiles(summary: Summary): void {

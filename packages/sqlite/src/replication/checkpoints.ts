@@ -22,6 +22,8 @@ export class Checkpoints {
   /** The first frames of the WAL, whose pages are in the database file too. */
   #storedFrames = 0;
   #isInProgress = false;
+  /** True if the WAL still had stored frames when the latest checkpoint began. */
+  #hasMissedTrim = false;
 
   /** A checkpoint is due when it would store `dueFrames()` frames. */
   constructor(versions: Versions, dueFrames: () => number) {
@@ -52,6 +54,19 @@ export class Checkpoints {
     return this.isDue && this.unstoredFrames >= 2 * this.#dueFrames();
   }
 
+  /** True if `trim` would drop the frames of more than one checkpoint. */
+  get isTrimOverdue(): boolean {
+    return this.#hasMissedTrim && this.#canTrim;
+  }
+
+  get #canTrim(): boolean {
+    if (this.#storedFrames === 0 || this.#isInProgress) return false;
+    // Moving the frames of a large transaction would block the thread. The next checkpoint is
+    // already due, and it leaves fewer frames.
+    const kept = this.#versions.pending.header.frameCount - this.#storedFrames;
+    return kept <= OVERLOAD_FACTOR * this.#dueFrames();
+  }
+
   /** True if writes must wait. Otherwise the WAL on a slow disk would grow without limit. */
   get isOverloaded(): boolean {
     const { frameCount } = this.#versions.pending.header;
@@ -79,6 +94,7 @@ export class Checkpoints {
       }
     }
     this.#isInProgress = true;
+    this.#hasMissedTrim = this.#storedFrames > 0;
     const end = (isStored: boolean): void => {
       this.#isInProgress = false;
       if (isStored) this.#storedFrames = frameCount;
@@ -91,17 +107,13 @@ export class Checkpoints {
    * transaction, capture or patch may be in progress.
    */
   trim(): void {
+    if (!this.#canTrim) return;
     const dropped = this.#storedFrames;
-    if (dropped === 0 || this.#isInProgress) return;
     const { files, pending } = this.#versions;
     const kept = pending.header.frameCount - dropped;
-    // Moving the frames of a large transaction would block the thread. The next checkpoint is
-    // already due, and it leaves fewer frames.
-    const maxFrames = OVERLOAD_FACTOR * this.#dueFrames();
-    if (kept > maxFrames) return;
     this.#versions.dropFrames(dropped);
     this.#storedFrames = 0;
     // A WAL of the usual size keeps its space, because overwriting is faster than appending.
-    if (dropped > maxFrames) files.shrinkWal(kept);
+    if (dropped > OVERLOAD_FACTOR * this.#dueFrames()) files.shrinkWal(kept);
   }
 }

@@ -27,6 +27,8 @@ type Compiled = {
 
 const MAX_CACHED_STATEMENTS = 500;
 const MAX_CACHED_SQL_LENGTH = 20_000;
+/** A statement keeps a copy of its last values. The cache could so hold gigabytes. */
+const MAX_KEPT_VALUE_BYTES = 16 * 1024;
 const SCRIPT_WINDOW_LENGTH = 4096;
 const CACHE_KIB = 16 * 1024;
 const schemaKeywords = new Set(["create", "drop", "alter"]);
@@ -109,7 +111,12 @@ export class Connection {
     this.#noteEndOfTransaction();
     const compiled = this.#cache.get(sql) ?? this.#compileSingle(sql);
     if (isOnlyCompiled) return { ...noResult, ...compiled?.columns };
-    return compiled === undefined ? noResult : this.#execute(compiled, args, place);
+    if (compiled === undefined) return noResult;
+    try {
+      return this.#execute(compiled, args, place);
+    } finally {
+      if (sizeOf(args) > MAX_KEPT_VALUE_BYTES) clearValues(compiled.statement);
+    }
   }
 
   #noteEndOfTransaction(): void {
@@ -226,6 +233,20 @@ function rowsOf(statement: StatementSync, args: NonNullable<Statement["args"]>):
   const rows: unknown = statement.all(...parametersOf(args));
   // The statement returns arrays, which the types of Node do not express.
   return rows as Value[][];
+}
+
+/** Counts a character as one byte. */
+function sizeOf(args: NonNullable<Statement["args"]>): number {
+  let sizeBytes = 0;
+  for (const value of Array.isArray(args) ? args : Object.values(args)) {
+    if (typeof value === "string" || value instanceof Uint8Array) sizeBytes += value.length;
+  }
+  return sizeBytes;
+}
+
+/** `node:sqlite` has no method for this. `iterate` clears the values, and runs nothing yet. */
+function clearValues(statement: StatementSync): void {
+  statement.iterate().return?.();
 }
 
 /** `node:sqlite` takes named parameters as an object in the first position. */

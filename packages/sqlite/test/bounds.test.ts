@@ -1,0 +1,81 @@
+// Memory, log and WAL, which must stay bounded under unusual loads.
+
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync, type StatementSync } from "node:sqlite";
+import { expect, it, vi } from "vitest";
+import { FRAME_BYTES } from "../src/wal/database-files.ts";
+import { temporaryDirectory } from "./support/directories.ts";
+import { expectEqualFiles } from "./support/equal-files.ts";
+import { sleep } from "./support/steps.ts";
+import { VirtualCluster } from "./support/virtual-cluster.ts";
+
+const schema = ["create table t (a)"];
+
+it("an error that quotes a large value is shortened before the log carries it", async () => {
+  const cluster = await VirtualCluster.start(schema);
+
+  const failing = cluster.follower.sql`insert into t values ('{}' -> printf('$%.*c', 99999, 'x'))`;
+
+  await expect(cluster.settle(failing)).rejects.toMatchObject({
+    code: "SQLITE_ERROR",
+    message: expect.stringMatching(/^bad JSON path.{0,5000}$/),
+  });
+});
+
+it("a cached statement does not keep its large values", async () => {
+  const statements: StatementSync[] = [];
+  const cluster = await VirtualCluster.start(schema, {
+    setup(connection) {
+      const prepare = connection.prepare.bind(connection);
+      connection.prepare = (sql) => {
+        const statement = prepare(sql);
+        if (sql.includes("length(")) statements.push(statement);
+        return statement;
+      };
+    },
+  });
+  const db = cluster.leader;
+  const large = "x".repeat(100_000);
+
+  await cluster.settle(db.sql`insert into t values (length(${large}))`);
+  await cluster.settle(db.execute("select length(:large)", { large }));
+  await cluster.settle(db.sql`select json(${large}), length(1)`.catch(() => {}));
+
+  expect(statements.map(({ expandedSQL }) => expandedSQL.length < 100)).toEqual([true, true, true]);
+  expect(await db.stale.sql`select * from t`).toEqual([{ a: 100_000 }]);
+});
+
+it("the WAL stays small while read and write transactions follow without a gap", async () => {
+  const cluster = await VirtualCluster.start(schema, { limits: { checkpointFrames: 4 } });
+  const db = cluster.leader;
+  const { engine, directory } = db.extension;
+  const begin = engine.beginCheckpoint.bind(engine);
+  vi.spyOn(engine, "beginCheckpoint").mockImplementation(() => {
+    const checkpoint = begin();
+    engine.openView();
+    return checkpoint;
+  });
+  const write = () =>
+    db.transaction(async (tx) => {
+      await tx.sql`insert into t values (1)`;
+      await sleep(cluster, 3);
+    });
+
+  await cluster.settle(Promise.all(Array.from({ length: 60 }, write)));
+
+  expect(statSync(join(directory, "open-wal")).size).toBeLessThan(40 * FRAME_BYTES);
+  await expectEqualFiles(cluster);
+});
+
+it("the WAL of the leader does not grow to the size of an imported file", async () => {
+  const from = join(temporaryDirectory(), "old.db");
+  using source = new DatabaseSync(from);
+  source.exec("pragma synchronous = off; create table t as select zeroblob(4096 * 950) as a");
+
+  const cluster = await VirtualCluster.start([], { from, limits: { checkpointFrames: 250 } });
+
+  const wal = statSync(join(cluster.leader.extension.directory, "open-wal"));
+  expect(wal.size).toBeLessThan(800 * FRAME_BYTES);
+  await expectEqualFiles(cluster);
+});
