@@ -140,9 +140,10 @@ class Steps {
 
   /** An empty member catches up while the writes continue. */
   async replaceFollower(): Promise<void> {
-    const { leader, follower } = await this.#cluster.roles();
+    const { leader, follower, term } = await this.#cluster.roles();
     await this.#kill(follower);
     rmSync(join(this.#cluster.folder.path, follower.id), { recursive: true });
+    await ask(leader, "checkpoint");
     // A small database is still in the leader's log, so an empty member gets no transfer.
     const needsTransfer = (await ask(leader, "status")).firstIndex > 1;
     await ask(leader, "beginLoad", this.#plan);
@@ -151,6 +152,7 @@ class Steps {
     await ask(follower, "opened");
     const { perSecond, longestPauseMs } = await ask(leader, "endLoad");
     this.details["transfer-interruptions"] = [Number(needsTransfer), "kills"];
+    this.details["transfer-elections"] = [(await this.#cluster.roles()).term - term, "elections"];
     this.details["transfer-rate"] = [perSecond, "writes/s"];
     this.details["transfer-longest-pause"] = [longestPauseMs, "ms"];
   }
