@@ -1,5 +1,5 @@
-// Two consequences of a change of leader that need so exact an order of events that the simulation
-// rarely meets them.
+// Consequences of a change of leader or a restart that need so exact an order of events that the
+// simulation rarely meets them.
 
 import { expect, it } from "vitest";
 import { WriteLock } from "../src/engine/write-lock.ts";
@@ -32,4 +32,26 @@ it("a transaction whose first step ran on two leaders continues only the run tha
   const continuing = () => laterLock.use({ ...first, token: seen.token, step: 1 }, 0);
 
   expect(continuing).toThrow(expect.objectContaining({ code: "QUORATE_TRANSACTION_LOST" }));
+});
+
+it("a member that restarts from a snapshot within a large transaction completes it", async () => {
+  const limits = { largeFrames: 8, partPages: 4 };
+  const cluster = await VirtualCluster.start(["create table files (data)"], { limits });
+  const { leader, follower } = cluster;
+  const { id } = follower.node;
+  const indexBefore = leader.node.raft.currentStatus().lastIndex;
+  // The follower receives only the first parts.
+  cluster.isLost = (message) =>
+    message.type === "appendRequest" && message.to === id && message.prevLogIndex > indexBefore + 6;
+  await cluster.settle(leader.sql`insert into files values (randomblob(400000))`);
+  const snapshot = await cluster.settle(follower.node.takeSnapshot());
+  expect(snapshot?.index).toBeGreaterThan(indexBefore + 2);
+  expect(await follower.stale.sql`select length(data) as n from files`).toEqual([]);
+
+  await cluster.crash(id);
+  cluster.isLost = () => false;
+  const restarted = await cluster.settle(cluster.start(id));
+
+  expect(await restarted.stale.sql`select length(data) as n from files`).toEqual([{ n: 400_000 }]);
+  await expectEqualFiles(cluster);
 });

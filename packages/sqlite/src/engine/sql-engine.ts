@@ -7,65 +7,59 @@
 //    Its commit only appends pages to the WAL. Later writes see them, but reads do not.
 // 2. Seal. The changed bytes of those pages are the effects of a batch (replication/capture.ts).
 // 3. Confirm. When the batch is committed, the leader shows those pages to reads (reader.ts).
-// 4. Apply. A follower appends the same pages to its own WAL (replication/patch.ts).
+// 4. Apply. A follower appends the same pages to its own WAL (applier.ts, replication/patch.ts).
 //
 // An undo forgets the pending pages, and later pages overwrite them. Forwarding, sessions and the
 // holding of answers are the work of the call layer.
 
-import {
-  type Clock,
-  type Engine,
-  type EngineContext,
-  type EngineRun,
-  QuorateError,
-} from "@quorate/contracts";
+import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@quorate/contracts";
 import type { LongWork } from "@quorate/node/internal";
 import type { Damage } from "../repair/damage.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
-import { decodePart, type Part } from "../replication/effects.ts";
 import { summaryOfSnapshot } from "../replication/replicated-pages.ts";
 import { emptySummary, type Summary } from "../replication/summary.ts";
 import { sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
-import { isDiskFull } from "../wal/open-file.ts";
+import { Applier, type ApplierSettings, diskFull } from "./applier.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
 import type { ReadView } from "./read-views.ts";
 import { decodeRequest } from "./requests.ts";
 import type { Holder } from "./write-lock.ts";
 
-export type EngineSettings = ReplicaSettings & {
-  readonly directory: string;
-  readonly clock: Clock;
-  /** Marks the work whose duration depends on the statements of the application. */
-  readonly longWork: LongWork;
-  /** Called after each change of the committed version while a checkpoint is due. */
-  readonly onCheckpointDue: () => void;
-  /** Called when a call that `isBlocked` has refused may be able to run. */
-  readonly onUnblocked: () => void;
-  /** Called after each attempt to apply a change for which the disk had no space. */
-  readonly onWaitingForSpace: () => void;
-  readonly onWarning: (warning: QuorateError) => void;
-};
-
-/** The pause before a committed change is applied again, after the disk had no space for it. */
-const RETRY_WHEN_FULL_MS = 1000;
+export type EngineSettings = ReplicaSettings &
+  ApplierSettings & {
+    /** Marks the work whose duration depends on the statements of the application. */
+    readonly longWork: LongWork;
+    /** Called after each change of the committed version while a checkpoint is due. */
+    readonly onCheckpointDue: () => void;
+    /** Called when a call that `isBlocked` has refused may be able to run. */
+    readonly onUnblocked: () => void;
+  };
 
 export class SqlEngine implements Engine {
   /** `node:sqlite` cannot interrupt a statement. A time limit would only discard finished work. */
   readonly canBeInterrupted = false;
   /** The files that the next `restore` opens. */
   generation = 0;
-  /** True while a committed change waits for space on the disk. */
-  isWaitingForSpace = false;
   readonly #settings: EngineSettings;
+  readonly #applier: Applier;
   #replica: OpenReplica | undefined;
   #isClosed = false;
-  #isApplying = false;
-  /** Ends the pause of an `apply` early. */
-  #resume = (): void => {};
 
   constructor(settings: EngineSettings) {
+    const onApplied = (): void => {
+      this.#trimWal();
+      this.#onCommitted();
+    };
     this.#settings = settings;
+    this.#applier = new Applier({ ...settings, replica: () => this.#open, onApplied });
+  }
+
+  // The state, for the extension and the monitor
+
+  /** True while a committed change waits for space on the disk. */
+  get isWaitingForSpace(): boolean {
+    return this.#applier.isWaitingForSpace;
   }
 
   /** Describes the committed version. */
@@ -93,12 +87,6 @@ export class SqlEngine implements Engine {
   /** True while damage keeps SQL from running. The caller of `read` must wait for its end. */
   get isSuspended(): boolean {
     return this.#replica?.damage.isSuspended === true;
-  }
-
-  /** Continues a paused `apply` and the blocked calls, whose obstacle may be gone. */
-  wake(): void {
-    this.#resume();
-    this.#settings.onUnblocked();
   }
 
   /**
@@ -180,7 +168,7 @@ export class SqlEngine implements Engine {
 
   confirm(): void {
     this.#settings.longWork.run(() => this.#open.pages.confirm());
-    if (this.isCheckpointDue) this.#settings.onCheckpointDue();
+    this.#onCommitted();
   }
 
   undo(): void {
@@ -195,14 +183,7 @@ export class SqlEngine implements Engine {
   // Every member
 
   apply(effects: Uint8Array): Promise<void> | undefined {
-    const { pages } = this.#open;
-    const part = decodePart(effects);
-    if (!part.isLast) {
-      pages.keepPart(effects);
-      return undefined;
-    }
-    const mustWait = part.position > 0 || this.#isDelayed(part);
-    return mustWait || !this.#applyAtOnce(part) ? this.#applyPatiently(effects) : undefined;
+    return this.#applier.apply(effects);
   }
 
   /** Runs statements on the committed version. Throws their error. */
@@ -250,10 +231,16 @@ export class SqlEngine implements Engine {
     this.damage.verifyChecksums();
   }
 
+  /** Continues a paused `apply` and the blocked calls, whose obstacle may be gone. */
+  wake(): void {
+    this.#applier.wake();
+    this.#settings.onUnblocked();
+  }
+
   /** Shrinks the WAL. The frames of a failed transaction would otherwise keep the disk full. */
   releaseSpace(): void {
     const { files, pages, runner } = this.#open;
-    if (this.#isApplying || runner.lock.holder !== undefined) return;
+    if (this.#applier.isInProgress || runner.lock.holder !== undefined) return;
     files.shrinkWal(pages.versions.pending.header.frameCount);
   }
 
@@ -262,65 +249,11 @@ export class SqlEngine implements Engine {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#replica?.close();
-    this.#resume();
+    this.#applier.wake();
   }
 
-  #isDelayed(part: Part): boolean {
-    const { pages, damage } = this.#open;
-    return pages.checkpoints.isOverloaded || damage.delays(part);
-  }
-
-  /** Returns false if the disk is full. */
-  #applyAtOnce(part: Part): boolean {
-    try {
-      this.#open.pages.apply(part).next();
-    } catch (error) {
-      if (isDiskFull(error)) return false;
-      throw error;
-    }
+  #onCommitted(): void {
     if (this.isCheckpointDue) this.#settings.onCheckpointDue();
-    return true;
-  }
-
-  /** Waits for a slow checkpoint, a peer's page and space on the disk. Other work continues. */
-  async #applyPatiently(effects: Uint8Array): Promise<void> {
-    const { directory, onWarning, onCheckpointDue } = this.#settings;
-    while (this.#isDelayed(decodePart(effects))) await this.#pause();
-    for (let attempts = 0; !(await this.#applyInTurns(decodePart(effects))); attempts += 1) {
-      if (attempts === 0) onWarning(diskFull(directory));
-      this.isWaitingForSpace = true;
-      this.#settings.onWaitingForSpace();
-      await this.#pause();
-    }
-    this.isWaitingForSpace = false;
-    if (this.isCheckpointDue) onCheckpointDue();
-  }
-
-  /** Returns false if the disk is full. */
-  async #applyInTurns(last: Part): Promise<boolean> {
-    this.#isApplying = true;
-    try {
-      for (const _ of this.#open.pages.apply(last)) {
-        await new Promise<void>((resolve) => this.#settings.clock.defer(resolve));
-        this.#checkNotClosed();
-      }
-      return true;
-    } catch (error) {
-      if (isDiskFull(error)) return false;
-      throw error;
-    } finally {
-      this.#isApplying = false;
-      if (!this.#isClosed) this.#trimWal();
-    }
-  }
-
-  async #pause(): Promise<void> {
-    const { clock } = this.#settings;
-    const { promise, resolve } = Promise.withResolvers<void>();
-    const cancelTimer = clock.schedule(clock.now() + RETRY_WHEN_FULL_MS, resolve);
-    this.#resume = resolve;
-    await promise;
-    cancelTimer();
   }
 
   /** Drops the frames that a checkpoint has stored, unless work in progress refers to frames. */
@@ -328,7 +261,7 @@ export class SqlEngine implements Engine {
     const { pages, runner, views } = this.#open;
     // An import has the lock too, and for long, but it opens no transaction of SQLite.
     const isInTransaction = runner.lock.holder?.transaction === "open";
-    if (this.#isApplying || pages.writes.isSpreading || isInTransaction) return;
+    if (this.#applier.isInProgress || pages.writes.isSpreading || isInTransaction) return;
     // Under load, there may never be a moment with neither a view nor a transaction.
     if (pages.checkpoints.isTrimOverdue) views.closeAll();
     if (views.isEmpty) pages.checkpoints.trim();
@@ -357,9 +290,4 @@ export class SqlEngine implements Engine {
     if (!this.#isClosed) return;
     throw new QuorateError({ code: "QUORATE_CLOSED", message: "the database is closed" });
   }
-}
-
-function diskFull(directory: string): QuorateError {
-  const message = `the disk of ${directory} is full, so this member cannot apply further writes`;
-  return new QuorateError({ code: "QUORATE_STORAGE_FULL", message });
 }

@@ -94,7 +94,10 @@ describe("a full disk", () => {
     await cluster.settle(leader.sql`insert into orders values ('tea')`);
     await cluster.clock.run(500);
 
-    expect(problemsOf(follower)).toEqual([expect.stringMatching(/FULL.*applies no further/)]);
+    expect(problemsOf(follower)).toEqual([
+      expect.stringMatching(/FULL: the disk of . is full/),
+      expect.stringMatching(/FULL.*applies no further/),
+    ]);
     expect(metricOf(follower, "database_problem")).toEqual([1]);
     full.mockRestore();
     await cluster.clock.run(2000);

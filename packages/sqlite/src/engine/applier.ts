@@ -1,0 +1,115 @@
+// Applies committed changes on a member that has not run them. Most changes are applied at once. A
+// change waits for a slow checkpoint, for a page from a peer, and for space on the disk.
+
+import { type Clock, QuorateError } from "@quorate/contracts";
+import { decodePart, type Part } from "../replication/effects.ts";
+import { isDiskFull } from "../wal/open-file.ts";
+import type { OpenReplica } from "./open-replica.ts";
+
+export type ApplierSettings = {
+  readonly directory: string;
+  readonly clock: Clock;
+  /** Called after each attempt to apply a change for which the disk had no space. */
+  readonly onWaitingForSpace: () => void;
+  readonly onWarning: (warning: QuorateError) => void;
+};
+
+type Parts = ApplierSettings & {
+  /** Throws `QUORATE_CLOSED` after the engine was closed, which ends a change that waits. */
+  readonly replica: () => OpenReplica;
+  readonly onApplied: () => void;
+};
+
+/** The pause before a change that must wait is tried again. */
+const RETRY_MS = 1000;
+
+export class Applier {
+  /** True while a change has frames in the WAL that no version includes yet. */
+  isInProgress = false;
+  isWaitingForSpace = false;
+  readonly #parts: Parts;
+  #endPause = (): void => {};
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** See `Engine.apply`. */
+  apply(effects: Uint8Array): Promise<void> | undefined {
+    const part = decodePart(effects);
+    if (!part.isLast) {
+      this.#parts.replica().pages.keepPart(effects);
+      return undefined;
+    }
+    const mustWait = part.position > 0 || this.#isDelayed(part);
+    if (mustWait || !this.#applyAtOnce(part)) return this.#applyPatiently(effects);
+    this.#parts.onApplied();
+    return undefined;
+  }
+
+  /** Tries a waiting change again now, because its obstacle may be gone. */
+  wake(): void {
+    this.#endPause();
+  }
+
+  #isDelayed(part: Part): boolean {
+    const { pages, damage } = this.#parts.replica();
+    return pages.checkpoints.isOverloaded || damage.delays(part);
+  }
+
+  /** Returns false if the disk is full. */
+  #applyAtOnce(part: Part): boolean {
+    try {
+      this.#parts.replica().pages.apply(part).next();
+      return true;
+    } catch (error) {
+      if (isDiskFull(error)) return false;
+      throw error;
+    }
+  }
+
+  async #applyPatiently(effects: Uint8Array): Promise<void> {
+    const { directory, onWarning, onWaitingForSpace, onApplied } = this.#parts;
+    while (this.#isDelayed(decodePart(effects))) await this.#pause();
+    while (!(await this.#applyInTurns(decodePart(effects)))) {
+      if (!this.isWaitingForSpace) onWarning(diskFull(directory));
+      this.isWaitingForSpace = true;
+      onWaitingForSpace();
+      await this.#pause();
+    }
+    this.isWaitingForSpace = false;
+    onApplied();
+  }
+
+  /** Lets other work run between the parts of a change. Returns false if the disk is full. */
+  async #applyInTurns(last: Part): Promise<boolean> {
+    const { replica, clock } = this.#parts;
+    this.isInProgress = true;
+    try {
+      for (const _ of replica().pages.apply(last)) {
+        await new Promise<void>((resolve) => clock.defer(resolve));
+        replica(); // throws if the files were closed meanwhile
+      }
+      return true;
+    } catch (error) {
+      if (isDiskFull(error)) return false;
+      throw error;
+    } finally {
+      this.isInProgress = false;
+    }
+  }
+
+  async #pause(): Promise<void> {
+    const { clock } = this.#parts;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const cancelTimer = clock.schedule(clock.now() + RETRY_MS, resolve);
+    this.#endPause = resolve;
+    await promise;
+    cancelTimer();
+  }
+}
+
+export function diskFull(directory: string): QuorateError {
+  const message = `the disk of ${directory} is full, so this member cannot apply further writes`;
+  return new QuorateError({ code: "QUORATE_STORAGE_FULL", message });
+}
