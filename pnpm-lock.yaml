@@ -1225,6 +1225,9 @@ importers:
       '@quorate/client':
         specifier: workspace:^
         version: link:../../packages/client
+      '@quorate/codec-msgpack':
+        specifier: workspace:^
+        version: link:../../packages/codec-msgpack
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../../packages/contracts
@@ -1234,9 +1237,18 @@ importers:
       '@quorate/demo':
         specifier: workspace:^
         version: link:../../apps/demo
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../../packages/memory
+      '@quorate/sqlite':
+        specifier: workspace:^
+        version: link:../../packages/sqlite
       '@quorate/storage-file':
         specifier: workspace:^
         version: link:../../packages/storage-file
+      '@quorate/transport-tcp':
+        specifier: workspace:^
+        version: link:../../packages/transport-tcp
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

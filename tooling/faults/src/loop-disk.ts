@@ -41,11 +41,13 @@ export async function whyNoLoopDisks(): Promise<string | undefined> {
 
 export class LoopDisk {
   readonly point: string;
+  readonly mebibytes: number;
   readonly #folder = temporaryFolder("disk");
   readonly #image = join(this.#folder.path, "disk.img");
 
-  private constructor(point: string) {
+  private constructor(point: string, mebibytes: number) {
     this.point = point;
+    this.mebibytes = mebibytes;
   }
 
   /** Makes an ext4 file system of this size and mounts it at `point`. */
@@ -56,7 +58,7 @@ export class LoopDisk {
     readonly point: string;
     readonly mebibytes: number;
   }): Promise<LoopDisk> {
-    const disk = new LoopDisk(point);
+    const disk = new LoopDisk(point, mebibytes);
     try {
       await writeFile(disk.#image, "");
       await truncate(disk.#image, mebibytes * 1024 * 1024);

@@ -1,14 +1,13 @@
 // One disk or all disks fill up while a cluster runs. No node stops, writes are rejected with a
 // clear message, and a restart needs no space. The cluster resumes by itself when there is space.
 
-import { closeSync, openSync, rmSync, writeSync } from "node:fs";
-import { join } from "node:path";
 import { connect, type StateClient } from "@quorate/client";
-import { codeOf, isQuorateError } from "@quorate/contracts";
+import { isQuorateError } from "@quorate/contracts";
 import type { ServiceState } from "@quorate/counter";
 import { until } from "@quorate/demo/wait";
 import { describe, expect, test } from "vitest";
 import { ClusterUnderLoad } from "../src/cluster-under-load.ts";
+import { fill, free } from "../src/filler.ts";
 import { LoopDisk, whyNoLoopDisks } from "../src/loop-disk.ts";
 import { skipped } from "../src/obstacle.ts";
 
@@ -33,7 +32,7 @@ describe("when a disk is full", () => {
         expect(cluster.isRunning(full.id)).toBe(true);
         expect((await observer.leader()).id).not.toBe(full.id);
 
-        rmSync(join(data, "filler"));
+        free(data);
         const what = "the node with the full disk to have space again";
         await until(
           { what, withinMs: 20_000 },
@@ -73,7 +72,7 @@ describe("when a disk is full", () => {
           value: big,
         });
 
-        for (const { data } of cluster.members) rmSync(join(data, "filler"));
+        for (const { data } of cluster.members) free(data);
         await expect(
           client.call.registers.set({ key: "after", value: big }),
         ).resolves.toMatchObject({ created: true });
@@ -109,25 +108,6 @@ async function prepare(): Promise<
     throw error;
   }
   return { cluster, observer, close };
-}
-
-/** Takes all the space that is left. */
-function fill(directory: string): void {
-  const file = openSync(join(directory, "filler"), "w");
-  try {
-    for (const size of [1024 * 1024, 4096, 512]) while (takes(file, size));
-  } finally {
-    closeSync(file);
-  }
-}
-
-function takes(file: number, bytes: number): boolean {
-  try {
-    return writeSync(file, new Uint8Array(bytes)) === bytes;
-  } catch (error) {
-    if (codeOf(error) === "ENOSPC") return false;
-    throw error;
-  }
 }
 
 /**

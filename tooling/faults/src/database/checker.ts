@@ -1,0 +1,85 @@
+// Records what the clients were told, and compares it with the history in the final database.
+
+import { ACCOUNTS, OPENING_BALANCE, type Transfer, type View } from "./bank.ts";
+
+export type Read = {
+  readonly member: string;
+  readonly consistency: "linearizable" | "stale";
+  /** The length that the history certainly had for this reader when the read began. */
+  readonly minLength: number;
+  readonly view: View;
+};
+
+export class Checker {
+  /** The greatest length of the history that a result has revealed. */
+  knownLength = 0;
+  readonly reads: Read[] = [];
+  /** The position that each acknowledged transfer has reported, by id. */
+  readonly acknowledged: Map<number, number> = new Map();
+  readonly #sent = new Map<number, Transfer>();
+  /** The transfers whose error has promised that they have no effect. */
+  readonly #refused = new Set<number>();
+
+  onSent(transfer: Transfer): void {
+    this.#sent.set(transfer.id, transfer);
+  }
+
+  onAcknowledged(id: number, position: number): void {
+    this.acknowledged.set(id, position);
+    this.knownLength = Math.max(this.knownLength, position);
+  }
+
+  onRefused(id: number): void {
+    this.#refused.add(id);
+  }
+
+  onRead(read: Read): void {
+    this.reads.push(read);
+    this.knownLength = Math.max(this.knownLength, read.view.length);
+  }
+
+  /** `history` has the ids of the transfers in the final database, in their order. */
+  *problems(history: readonly number[]): Generator<string> {
+    const seen = new Set<number>();
+    for (const id of history) {
+      if (seen.has(id)) yield `transfer ${id} has taken effect twice`;
+      if (this.#refused.has(id)) yield `transfer ${id} was refused, but has taken effect`;
+      if (!this.#sent.has(id)) yield `transfer ${id} was never sent`;
+      seen.add(id);
+    }
+    for (const [id, position] of this.acknowledged) {
+      if (history[position - 1] !== id) yield `the acknowledged transfer ${id} is lost`;
+    }
+    const views = this.#replay(history);
+    for (const read of this.reads) {
+      const problem = problemOf(read, views[read.view.length]);
+      if (problem === undefined) continue;
+      yield `a ${read.consistency} read on ${read.member} ${problem}: ${JSON.stringify(read.view)}`;
+    }
+  }
+
+  /** Returns the correct view for each length of the history. */
+  #replay(history: readonly number[]): View[] {
+    const balances = Array.from({ length: ACCOUNTS }, () => OPENING_BALANCE);
+    let stamps = "0";
+    const views = [{ length: 0, lastId: 0, balances: balances.join(), stamps }];
+    for (const id of history) {
+      const { kind, source = 0, target = 0, amount = 0 } = this.#sent.get(id) ?? {};
+      balances[source] = (balances[source] ?? 0) - amount;
+      balances[target] = (balances[target] ?? 0) + amount;
+      if (kind === "large") stamps = String(id);
+      views.push({ length: views.length, lastId: id, balances: balances.join(), stamps });
+    }
+    return views;
+  }
+}
+
+function problemOf({ view, minLength }: Read, correct: View | undefined): string | undefined {
+  const sum = view.balances.split(",").reduce((total, balance) => total + Number(balance), 0);
+  if (sum !== ACCOUNTS * OPENING_BALANCE) return `has the sum ${sum}`;
+  if (view.lastId !== correct?.lastId) return "shows a lost transfer";
+  if (view.balances !== correct.balances) return `lacks the balances ${correct.balances}`;
+  if (view.stamps !== correct.stamps) return "shows a part of a large transfer";
+  if (view.length < minLength) return `misses transfers up to position ${minLength}`;
+  return undefined;
+}

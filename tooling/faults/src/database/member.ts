@@ -1,0 +1,110 @@
+// The program of a member: `node member.ts SETTINGS`. It opens the database, and runs the requests
+// that the test sends over the IPC channel.
+
+import { flushCompileCache } from "node:module";
+import { codeOf, isQuorateError, messageOf, type Outcome } from "@quorate/contracts";
+import { type Database, openDatabase } from "@quorate/sqlite";
+import type { Order } from "./adapters.ts";
+import { runTransfer, schema, type Transfer, VIEW_QUERY, type View } from "./bank.ts";
+import type { Step } from "./stops.ts";
+
+export type Settings = {
+  readonly id: string;
+  readonly data: string;
+  readonly members: Readonly<Record<string, string>>;
+  readonly retainEntries: number | undefined;
+  readonly stopAt?: Step | undefined;
+};
+
+export type Methods = typeof methods;
+export type Request = { readonly number: number; readonly method: keyof Methods; argument: never };
+export type Failure = {
+  readonly code: string;
+  readonly message: string;
+  readonly outcome: Outcome;
+};
+export type Reply<Value> = { readonly value: Value } | { readonly failure: Failure };
+export type Message =
+  | { readonly type: "reply"; readonly number: number; readonly reply: Reply<unknown> }
+  | { readonly type: "event"; readonly name: string; readonly text: string };
+
+const { id, data, members, retainEntries, stopAt }: Settings = JSON.parse(process.argv[2] ?? "");
+const adapters = new URL("adapters.ts", import.meta.url).href;
+const worker = new BroadcastChannel("faults");
+const post = worker.postMessage.bind(worker);
+const started = Promise.withResolvers<Database["node"]>();
+const opened = Promise.withResolvers<Database>();
+const noise = new Set(["commitAdvanced", "messageIgnored", "loopStalled"]);
+const ordersInFlight: (() => void)[] = [];
+
+const methods = {
+  transfer: async (transfer: Transfer) => runTransfer(await opened.promise, transfer),
+  async read(consistency: "linearizable" | "stale") {
+    const db = await opened.promise;
+    const { rows } = await (consistency === "stale" ? db.stale : db).execute<View>(VIEW_QUERY);
+    return rows[0];
+  },
+  async execute(sql: string) {
+    const db = await opened.promise;
+    return (await db.execute(sql, [], { timeoutMs: Infinity })).rows;
+  },
+  async status() {
+    const { raft } = await started.promise;
+    const { role, term, configuration, isShortOfSpace, incomingSnapshot } = raft.currentStatus();
+    return { role, term, voters: configuration.voters, isShortOfSpace, incomingSnapshot };
+  },
+  async checkpoint() {
+    const { raft } = await started.promise;
+    await raft.takeSnapshot();
+  },
+  async handOver(to: string) {
+    const { raft } = await started.promise;
+    await raft.transferLeadership(to);
+  },
+  async order(order: Order) {
+    await started.promise;
+    post(order);
+    await new Promise<void>((resolve) => ordersInFlight.push(resolve));
+  },
+};
+
+worker.addEventListener("message", (event) => {
+  if ((event as MessageEvent).data === "done") ordersInFlight.shift()?.();
+  else send({ type: "event", name: "stopped", text: "" });
+});
+process.on("message", (request: Request) => void answer(request));
+process.on("disconnect", () => process.exit(1));
+
+const database = await openDatabase({
+  id,
+  data,
+  members,
+  storage: { module: adapters, export: "stores", options: { data, stopAt } },
+  transport: { module: adapters, export: "transport" },
+  // Checkpoints and large transactions are frequent.
+  pageLimits: { checkpointFrames: 200, largeFrames: 32, partPages: 16 },
+  snapshots: { retainEntries },
+  onEvent(event) {
+    if (noise.has(event.type)) return;
+    send({ type: "event", name: event.type, text: JSON.stringify(event) });
+  },
+  onStarted: started.resolve,
+});
+await database.migrate([schema]);
+opened.resolve(database);
+// Node writes its compile cache when a process exits, but the test kills every member.
+flushCompileCache();
+
+async function answer({ number, method, argument }: Request): Promise<void> {
+  try {
+    send({ type: "reply", number, reply: { value: await methods[method](argument) } });
+  } catch (error) {
+    const outcome = isQuorateError(error) ? error.outcome : "unknown";
+    const failure = { code: codeOf(error) ?? "uncoded", message: messageOf(error), outcome };
+    send({ type: "reply", number, reply: { failure } });
+  }
+}
+
+function send(message: Message): void {
+  process.send?.(message);
+}

@@ -1,0 +1,120 @@
+// Stops the store of a member at an exact step of a checkpoint or of a transfer. This file runs in
+// the member's worker thread. FORMAT.md of `@quorate/sqlite` numbers the steps.
+//
+// The kernel may write a change to the disk at any time before its sync. So the stops in steps 4 to
+// 6 sync the latest change: only then would a missing earlier sync destroy data.
+
+import { basename, dirname } from "node:path";
+import type { SnapshotStore } from "@quorate/contracts";
+import type { FileSystem, OpenFile } from "@quorate/storage-file/internal";
+
+export const checkpointSteps = [
+  "1: a part of the journal is written",
+  "2: the journal is synced",
+  "3: the snapshot has its name, which is not synced",
+  "3: the snapshot is committed",
+  "4: a part of the journal is copied",
+  "5: the file is cut",
+  "6: the journal is deleted",
+] as const;
+
+export type Step = (typeof checkpointSteps)[number] | "a part of a database is received";
+
+export class Stops {
+  readonly #onStopped: () => void;
+  #step: Step | undefined;
+  #released = Promise.withResolvers<void>();
+  #isCommitting = false;
+  /** True from the commit of a snapshot until the next snapshot begins. */
+  #isCommitted = false;
+
+  constructor(onStopped: () => void) {
+    this.#onStopped = onStopped;
+  }
+
+  /** Releases a store that has stopped, and sets the step at which it stops next. */
+  set(step: Step | undefined): void {
+    this.#released.resolve();
+    this.#released = Promise.withResolvers();
+    this.#step = step;
+  }
+
+  /** Changes the object, because `openDatabase` has no option for its file system. */
+  watchFiles(fileSystem: FileSystem): void {
+    const real = { ...fileSystem };
+    fileSystem.open = async (path, mode) =>
+      this.#watchFile(basename(path), await real.open(path, mode));
+    fileSystem.rename = async (names) => {
+      await real.rename(names);
+      const isSnapshot = this.#isCommitting && basename(names.to).includes("snap");
+      if (isSnapshot) await this.#pass("3: the snapshot has its name, which is not synced");
+    };
+    fileSystem.remove = async (path) => {
+      await real.remove(path);
+      if (!basename(path).startsWith("journal-")) return;
+      await this.#pass("6: the journal is deleted", () => real.syncDirectory(dirname(path)));
+    };
+  }
+
+  watchStore(store: SnapshotStore): SnapshotStore {
+    return {
+      load: () => store.load(),
+      openLatest: () => store.openLatest(),
+      close: () => store.close(),
+      create: async (position) => {
+        this.#isCommitted = false;
+        const writer = await store.create(position);
+        return {
+          get sizeBytes() {
+            return writer.sizeBytes;
+          },
+          write: (chunk) => writer.write(chunk),
+          abort: () => writer.abort(),
+          commit: (expected) => this.#commit(() => writer.commit(expected)),
+        };
+      },
+    };
+  }
+
+  async #commit<Stored>(commit: () => Promise<Stored>): Promise<Stored> {
+    await this.#pass("2: the journal is synced");
+    this.#isCommitting = true;
+    const stored = await commit().finally(() => {
+      this.#isCommitting = false;
+    });
+    this.#isCommitted = true;
+    await this.#pass("3: the snapshot is committed");
+    return stored;
+  }
+
+  #watchFile(name: string, file: OpenFile): OpenFile {
+    const isDatabase = /^database-\d+\.sqlite$/.test(name);
+    const sync = () => file.sync();
+    return {
+      read: (target, position) => file.read(target, position),
+      datasync: () => file.datasync(),
+      sizeBytes: () => file.sizeBytes(),
+      close: () => file.close(),
+      sync,
+      write: async (bytes, position) => {
+        await file.write(bytes, position);
+        if (name.startsWith("journal-")) await this.#pass("1: a part of the journal is written");
+        if (name.startsWith("received-")) await this.#pass("a part of a database is received");
+        const isCopy = isDatabase && this.#isCommitted;
+        if (isCopy) await this.#pass("4: a part of the journal is copied", sync);
+      },
+      truncate: async (sizeBytes) => {
+        await file.truncate(sizeBytes);
+        if (isDatabase && this.#isCommitted) await this.#pass("5: the file is cut", sync);
+      },
+    };
+  }
+
+  async #pass(step: Step, beforeStop?: () => Promise<void>): Promise<void> {
+    if (step !== this.#step) return;
+    const released = this.#released.promise;
+    await beforeStop?.();
+    this.#onStopped();
+    await released;
+  }
+}
