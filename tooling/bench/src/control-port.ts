@@ -1,12 +1,13 @@
 // The benchmarks control their own programs over HTTP: the path names an action, and the body is
 // its argument.
-import { createServer } from "node:http";
-import { json } from "node:stream/consumers";
+import { once } from "node:events";
+import { createServer, type IncomingMessage, request as httpRequest } from "node:http";
+import { json, text } from "node:stream/consumers";
 import type { Member } from "./systems/system.ts";
 
 type AnyActions = Readonly<Record<string, (input: never) => unknown>>;
 
-/** Runs an action in a member's process. Rejects with its error, or after five minutes. */
+/** Runs an action in a member's process. Rejects with its error. */
 export type Ask<Actions extends AnyActions> = <Name extends keyof Actions & string>(
   member: Member,
   action: Name,
@@ -16,10 +17,12 @@ export type Ask<Actions extends AnyActions> = <Name extends keyof Actions & stri
 /** Assign this function to an `Ask` to get the types of a program's actions. */
 export async function askForAction({ id, http }: Member, action: string, ...[input]: unknown[]) {
   const body = JSON.stringify(input ?? null);
-  const response = await fetch(`http://127.0.0.1:${http}/${action}`, { method: "POST", body });
-  const text = await response.text();
-  if (!response.ok) throw new Error(`${action} failed at ${id}: ${text}`);
-  return JSON.parse(text);
+  // `fetch` would give up after five minutes, and a large import may take longer.
+  const sent = httpRequest(`http://127.0.0.1:${http}/${action}`, { method: "POST", agent: false });
+  const [response] = (await once(sent.end(body), "response")) as [IncomingMessage];
+  const answer = await text(response);
+  if (response.statusCode !== 200) throw new Error(`${action} failed at ${id}: ${answer}`);
+  return JSON.parse(answer);
 }
 
 export function serveActions(actions: AnyActions, port: number): void {

@@ -10,17 +10,29 @@ import { NewFrames } from "../wal/database-files.ts";
 import type { ImportedPages } from "./requests.ts";
 
 /**
- * Makes these pages the last pages of the database. An import that begins again so removes the
- * pages of the earlier attempt. Returns false if the database is already created.
+ * - `continue`: the pages were added.
+ * - `pause`: the pages were added, but a checkpoint is behind. The engine cannot block the next
+ *   request instead: it would wait behind the requests that wait for its lock.
+ * - `exists`: the database is already created.
  */
-export function importPages(pages: ReplicatedPages, { firstPage, bytes }: ImportedPages): boolean {
-  if (pages.versions.pending.catalog.isCreated) return false;
-  const pageCount = firstPage - 1 + bytes.length / PAGE_BYTES;
+type ImportAnswer = "continue" | "pause" | "exists";
+
+/** Adds pages, or replaces those of an earlier attempt. */
+export function importPages(
+  pages: ReplicatedPages,
+  { firstPage, bytes }: ImportedPages,
+): ImportAnswer {
+  const { header, catalog } = pages.versions.pending;
+  if (catalog.isCreated) return "exists";
+  const pageCount = Math.max(header.pageCount, firstPage - 1 + bytes.length / PAGE_BYTES);
   write(pages, { firstPage, bytes }, { pageCount, isCreated: false });
-  return true;
+  return pages.checkpoints.isOverloaded ? "pause" : "continue";
 }
 
-/** Ends an import with its page 1. Without that page, the database is empty. */
+/**
+ * Ends an import with its page 1, which has the size of the database. Without that page, the
+ * database is empty.
+ */
 export function create(pages: ReplicatedPages, firstPage: Uint8Array): boolean {
   if (pages.versions.pending.catalog.isCreated) return false;
   const pageCount = firstPage.length === 0 ? 1 : Buffer.from(firstPage).readUInt32BE(28);

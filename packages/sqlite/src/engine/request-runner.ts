@@ -9,7 +9,7 @@ import type { Result } from "../sql/statement.ts";
 import { create, importPages } from "./importer.ts";
 import { answered, failed } from "./outcomes.ts";
 import { decodePayload, type SqlRequest, type Step, type Ticket } from "./requests.ts";
-import { type Holder, IDLE_LIMIT_MS, WriteLock } from "./write-lock.ts";
+import { type Holder, IDLE_LIMIT_OF_IMPORT_MS, WriteLock } from "./write-lock.ts";
 import { Writer } from "./writer.ts";
 
 export type RunnerSettings = {
@@ -62,10 +62,11 @@ export class RequestRunner {
   /** Rolls back the transaction of a holder that has sent nothing for too long. */
   expire(elapsedMs: number): void {
     const { holder } = this.lock;
+    if (holder === undefined) return;
     // The deadline counts from the start of the last statement, which may itself have taken long.
-    const leftMs = (holder?.idleSinceMs ?? -Infinity) + IDLE_LIMIT_MS - this.#clock.now();
-    if (holder !== undefined && leftMs >= 1) holder.deadlineMs = elapsedMs + Math.floor(leftMs);
-    else this.abort(`it ran no statement for ${IDLE_LIMIT_MS} ms`);
+    const leftMs = (holder.idleSinceMs ?? -Infinity) + holder.idleLimitMs - this.#clock.now();
+    if (leftMs >= 1) holder.deadlineMs = elapsedMs + Math.floor(leftMs);
+    else this.abort(`it ran no statement for ${holder.idleLimitMs} ms`);
   }
 
   /** Takes the lock from its holder, and rolls its transaction back. */
@@ -131,6 +132,7 @@ export class RequestRunner {
         if (holder?.transaction === "open") this.#writer.commit();
         return answered(undefined);
       case "import":
+        if (holder !== undefined) holder.idleLimitMs = IDLE_LIMIT_OF_IMPORT_MS;
         return answered(importPages(this.#pages, decodePayload("import", payload)));
       case "create":
         return answered(create(this.#pages, payload));

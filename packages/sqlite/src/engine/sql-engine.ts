@@ -97,6 +97,11 @@ export class SqlEngine implements Engine {
     return this.generation === 0 && this.#open.pages.isUnused;
   }
 
+  /** Returns the checksum of a committed page, or undefined if the database ends before it. */
+  checksumOf(pageNumber: number): number | undefined {
+    return this.#open.pages.versions.findCommitted(pageNumber)?.checksum;
+  }
+
   get unstoredFrames(): number {
     return this.#replica?.pages.checkpoints.unstoredFrames ?? 0;
   }

@@ -6,7 +6,9 @@ import { transactionLost } from "../sql/errors.ts";
 import type { Ticket } from "./requests.ts";
 
 /** A holder that sends no request for this long loses the lock. */
-export const IDLE_LIMIT_MS = 5000;
+const IDLE_LIMIT_MS = 5000;
+/** An import waits for checkpoints between its requests, and keeps no other writer waiting. */
+export const IDLE_LIMIT_OF_IMPORT_MS = 60_000;
 /** The number of ended holders that are remembered. */
 const MAX_ENDED = 4096;
 
@@ -21,6 +23,7 @@ export type Holder = {
   readonly sinceMs: number;
   /** The `elapsedMs` at which the holder loses the lock. */
   deadlineMs: number;
+  idleLimitMs: number;
   /** The time of the member's clock at which the last provisional request has ended. */
   idleSinceMs?: number;
   /** The last provisional request. A repetition gets this outcome. */
@@ -58,13 +61,14 @@ export class WriteLock {
     if (this.#holder === undefined && this.isNeededBy(ticket)) {
       const token = 1 + Math.floor(this.#random() * 2 ** 48);
       const empty = { uploaded: [], undelivered: new Uint8Array(0), transaction: "none" as const };
-      this.#holder = { id: ticket.id, token, sinceMs: elapsedMs, deadlineMs: 0, ...empty };
+      const times = { sinceMs: elapsedMs, deadlineMs: 0, idleLimitMs: IDLE_LIMIT_MS };
+      this.#holder = { id: ticket.id, token, ...times, ...empty };
     }
     const holder = this.#holder;
     if (holder?.id !== ticket.id || (ticket.token !== 0 && ticket.token !== holder.token)) {
       throw transactionLost(this.#ended.get(ticket.id) ?? "the leader has changed");
     }
-    holder.deadlineMs = elapsedMs + IDLE_LIMIT_MS;
+    holder.deadlineMs = elapsedMs + holder.idleLimitMs;
     return holder;
   }
 

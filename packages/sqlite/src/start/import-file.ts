@@ -1,4 +1,4 @@
-// Sends an existing SQLite file to the leader, page by page. The file itself is only read.
+// Imports an existing SQLite file: makes a plain copy, and sends it. The file itself is only read.
 
 import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -6,19 +6,16 @@ import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/node";
-import type { Driver } from "../calls/driver.ts";
-import { encodePayload } from "../engine/requests.ts";
-import { PAGE_BYTES, setJournalMode } from "../pages/page.ts";
+import { PAGE_BYTES } from "../pages/page.ts";
 import type { Setup } from "../sql/connection.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { OpenFile } from "../wal/open-file.ts";
 import type { ExtensionSettings } from "./extension.ts";
+import { type Sender, sendPages } from "./send-pages.ts";
 
-type Parts = ExtensionSettings & { readonly driver: Driver };
+type Parts = ExtensionSettings & Sender;
 
 const COPY_NAME = "scratch-import";
-/** One page less than a slice, so that a request is one message. */
-const PAGES_PER_REQUEST = 127;
 const PAGES_PER_STEP_OF_COPY = 4096;
 
 /** Does nothing if another member has created the database meanwhile. */
@@ -27,7 +24,7 @@ export async function importFile(from: string, parts: Parts, options: CallOption
   try {
     await copyDatabase({ from, to: path }, parts);
     const copy = new OpenFile(path, "existing");
-    await sendPages(copy, parts.driver, options).finally(() => copy.close());
+    await sendPages(copy, parts, options).finally(() => copy.close());
   } finally {
     removeCopy(parts.directory);
   }
@@ -94,21 +91,4 @@ function canOpenAsImmutable(path: string): boolean {
   }
   const isInWalMode = header[19] === 2;
   return isInWalMode && header.readUInt16BE(16) === PAGE_BYTES;
-}
-
-async function sendPages(copy: OpenFile, driver: Driver, options: CallOptions): Promise<void> {
-  const firstPage = Buffer.alloc(PAGE_BYTES);
-  copy.read(firstPage, 0);
-  if (firstPage.readUInt16BE(16) !== PAGE_BYTES) throw new Error("the copy has another page size");
-  setJournalMode(firstPage, "wal");
-  const pageCount = firstPage.readUInt32BE(28);
-  const session = driver.newLockSession();
-  await session.begin(options);
-  let isWanted: unknown = true;
-  for (let next = 2; next <= pageCount && isWanted === true; next += PAGES_PER_REQUEST) {
-    const bytes = new Uint8Array(Math.min(PAGES_PER_REQUEST, pageCount - next + 1) * PAGE_BYTES);
-    copy.read(bytes, (next - 1) * PAGE_BYTES);
-    isWanted = await session.send("import", encodePayload({ firstPage: next, bytes }), options);
-  }
-  await session.send("create", firstPage, options);
 }

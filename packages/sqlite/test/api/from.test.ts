@@ -177,7 +177,7 @@ describe("a member that imports", () => {
     return { cluster, leader, importer, restart, missing };
   }
 
-  it("begins again if the leader is lost in the middle", async () => {
+  it("continues if the leader is lost in the middle", async () => {
     const { cluster, leader, restart, missing } = await interruptedImport();
 
     await restart(leader, missing);

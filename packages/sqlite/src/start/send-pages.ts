@@ -1,0 +1,90 @@
+// Sends the pages of an import to the leader. After a change of leader, it skips the pages that the
+// cluster already has. Otherwise a large file would arrive only if no election happens for long.
+
+import { type Clock, codeOf } from "@quorate/contracts";
+import type { CallOptions } from "@quorate/node";
+import type { Driver } from "../calls/driver.ts";
+import { encodePayload, type ImportedPages } from "../engine/requests.ts";
+import type { SqlEngine } from "../engine/sql-engine.ts";
+import { checksumOf, PAGE_BYTES, setJournalMode } from "../pages/page.ts";
+import type { OpenFile } from "../wal/open-file.ts";
+
+export type Sender = {
+  readonly driver: Driver;
+  readonly clock: Clock;
+  readonly extension: { readonly engine: SqlEngine };
+};
+
+/** One page less than a slice, so that a request is one message. */
+const PAGES_PER_REQUEST = 127;
+/** After this many skipped requests, an empty one keeps the lock and lets other work run. */
+const MAX_SKIPPED = 64;
+const PAUSE_MS = 100;
+
+const noPages: ImportedPages = { firstPage: 2, bytes: new Uint8Array(0) };
+
+/** Resolves when the database is created, by this member or by another one. */
+export async function sendPages(
+  file: OpenFile,
+  sender: Sender,
+  options: CallOptions,
+): Promise<void> {
+  for (;;) {
+    try {
+      return await sendMissingPages(file, sender, options);
+    } catch (error) {
+      if (codeOf(error) !== "QUORATE_TRANSACTION_LOST") throw error;
+    }
+  }
+}
+
+async function sendMissingPages(file: OpenFile, sender: Sender, options: CallOptions) {
+  const firstPage = readFirstPage(file);
+  const session = sender.driver.newLockSession();
+  await session.begin(options);
+  const send = (pages: ImportedPages) => session.send("import", encodePayload(pages), options);
+  for (const pages of missingPages(file, firstPage.readUInt32BE(28), sender.extension.engine)) {
+    // engine/importer.ts describes the answers.
+    let answer = await send(pages);
+    while (answer === "pause") {
+      await pause(sender.clock);
+      answer = await send(noPages);
+    }
+    if (answer === "exists") break;
+  }
+  await session.send("create", firstPage, options);
+}
+
+function* missingPages(file: OpenFile, pageCount: number, engine: SqlEngine) {
+  // When this request is answered, this member has all pages of the earlier holders of the lock.
+  yield noPages;
+  let skipped = 0;
+  for (let firstPage = 2; firstPage <= pageCount; firstPage += PAGES_PER_REQUEST) {
+    const count = Math.min(PAGES_PER_REQUEST, pageCount - firstPage + 1);
+    const pages = { firstPage, bytes: new Uint8Array(count * PAGE_BYTES) };
+    file.read(pages.bytes, (firstPage - 1) * PAGE_BYTES);
+    skipped = areCommitted(pages, engine) ? skipped + 1 : 0;
+    if (skipped === 0) yield pages;
+    else if (skipped % MAX_SKIPPED === 0) yield noPages;
+  }
+}
+
+function areCommitted({ firstPage, bytes }: ImportedPages, engine: SqlEngine): boolean {
+  for (let at = 0; at * PAGE_BYTES < bytes.length; at += 1) {
+    const page = bytes.subarray(at * PAGE_BYTES, (at + 1) * PAGE_BYTES);
+    if (engine.checksumOf(firstPage + at) !== checksumOf(page)) return false;
+  }
+  return true;
+}
+
+function readFirstPage(file: OpenFile): Buffer {
+  const page = Buffer.alloc(PAGE_BYTES);
+  file.read(page, 0);
+  if (page.readUInt16BE(16) !== PAGE_BYTES) throw new Error("the copy has another page size");
+  setJournalMode(page, "wal");
+  return page;
+}
+
+function pause(clock: Clock): Promise<void> {
+  return new Promise((resolve) => void clock.schedule(clock.now() + PAUSE_MS, resolve));
+}
