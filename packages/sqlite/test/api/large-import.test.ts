@@ -1,0 +1,66 @@
+// An import that takes long enough to meet elections and slow checkpoints.
+
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { DatabaseSync } from "node:sqlite";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { SqlEngine } from "../../src/engine/sql-engine.ts";
+import { FRAME_BYTES } from "../../src/wal/database-files.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+import { expectEqualFiles } from "../support/equal-files.ts";
+import { members, VirtualCluster } from "../support/virtual-cluster.ts";
+
+const FILE_BYTES = 6_000_000;
+
+function largeFile(): string {
+  const path = join(temporaryDirectory(), "old.db");
+  using source = new DatabaseSync(path);
+  source.exec(`pragma synchronous = off; create table t as select randomblob(${FILE_BYTES}) as a`);
+  return path;
+}
+
+it("an import does not send its pages again after a change of leader", async () => {
+  const cluster = new VirtualCluster({ from: largeFile() });
+  const run = vi.spyOn(SqlEngine.prototype, "run");
+  onTestFinished(() => run.mockRestore());
+  const sentBytes = () => run.mock.calls.reduce((sum, [request]) => sum + request.length, 0);
+  let transferred: Promise<unknown> | undefined;
+  cluster.isLost = ({ type, from }) => {
+    if (type === "appendRequest" && sentBytes() > 0.7 * FILE_BYTES) {
+      transferred ??= Promise.resolve().then(() =>
+        cluster.nodes.get(from)?.raft.transferLeadership(),
+      );
+    }
+    return false;
+  };
+
+  await cluster.settle(Promise.all(members.map((id) => cluster.start(id))));
+
+  expect(await transferred).toBeDefined();
+  expect(sentBytes()).toBeLessThan(1.3 * FILE_BYTES);
+  await expectEqualFiles(cluster);
+});
+
+it("an import waits for the slow checkpoints of its leader", async () => {
+  const cluster = new VirtualCluster({ from: largeFile(), limits: { checkpointFrames: 100 } });
+  const { clock } = cluster;
+  const begin = Reflect.get(SqlEngine.prototype, "beginCheckpoint");
+  const slow = vi.spyOn(SqlEngine.prototype, "beginCheckpoint");
+  onTestFinished(() => slow.mockRestore());
+  slow.mockImplementation(function (this: SqlEngine) {
+    const { pieces, end } = begin.call(this);
+    const node = [...cluster.nodes.values()].find(
+      ({ machine }) => machine.extension?.engine === this,
+    );
+    if (node?.raft.currentStatus().role !== "leader") return { pieces, end };
+    return { pieces, end: (isStored) => clock.schedule(clock.now() + 6000, () => end(isStored)) };
+  });
+
+  await cluster.settle(Promise.all(members.map((id) => cluster.start(id))));
+
+  const wal = statSync(join(cluster.leader.extension.directory, "open-wal"));
+  expect(wal.size).toBeLessThan(800 * FRAME_BYTES);
+  slow.mockRestore();
+  await clock.run(6000);
+  await expectEqualFiles(cluster);
+});
