@@ -52,6 +52,18 @@ export class Applier {
     this.#endPause();
   }
 
+  /** Repeats `attempt` while it returns false, which means that the disk is full. */
+  async untilSpace(attempt: () => boolean | Promise<boolean>): Promise<void> {
+    const { directory, onWarning, onWaitingForSpace } = this.#parts;
+    while (!(await attempt())) {
+      if (!this.isWaitingForSpace) onWarning(diskFull(directory));
+      this.isWaitingForSpace = true;
+      onWaitingForSpace();
+      await this.#pause();
+    }
+    this.isWaitingForSpace = false;
+  }
+
   #isDelayed(part: Part): boolean {
     const { pages, damage } = this.#parts.replica();
     return pages.checkpoints.isOverloaded || damage.delays(part);
@@ -69,16 +81,9 @@ export class Applier {
   }
 
   async #applyPatiently(effects: Uint8Array): Promise<void> {
-    const { directory, onWarning, onWaitingForSpace, onApplied } = this.#parts;
     while (this.#isDelayed(decodePart(effects))) await this.#pause();
-    while (!(await this.#applyInTurns(decodePart(effects)))) {
-      if (!this.isWaitingForSpace) onWarning(diskFull(directory));
-      this.isWaitingForSpace = true;
-      onWaitingForSpace();
-      await this.#pause();
-    }
-    this.isWaitingForSpace = false;
-    onApplied();
+    await this.untilSpace(() => this.#applyInTurns(decodePart(effects)));
+    this.#parts.onApplied();
   }
 
   /** Lets other work run between the parts of a change. Returns false if the disk is full. */

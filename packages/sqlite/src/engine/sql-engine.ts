@@ -12,7 +12,13 @@
 // An undo forgets the pending pages, and later pages overwrite them. Forwarding, sessions and the
 // holding of answers are the work of the call layer.
 
-import { type Engine, type EngineContext, type EngineRun, QuorateError } from "@quorate/contracts";
+import {
+  codeOf,
+  type Engine,
+  type EngineContext,
+  type EngineRun,
+  QuorateError,
+} from "@quorate/contracts";
 import type { LongWork } from "@quorate/node/internal";
 import type { Damage } from "../repair/damage.ts";
 import type { Checkpoint } from "../replication/checkpoints.ts";
@@ -41,10 +47,14 @@ export class SqlEngine implements Engine {
   readonly canBeInterrupted = false;
   /** The files that the next `restore` opens. */
   generation = 0;
+  /** Until the node has started, a full disk fails `restore`. Later it only delays that step. */
+  hasStarted = false;
   readonly #settings: EngineSettings;
   readonly #applier: Applier;
   #replica: OpenReplica | undefined;
   #isClosed = false;
+  /** True while the old files are closed, and the disk has no space to open the new files. */
+  #isBetweenFiles = false;
 
   constructor(settings: EngineSettings) {
     const onApplied = (): void => {
@@ -62,6 +72,10 @@ export class SqlEngine implements Engine {
     return this.#applier.isWaitingForSpace;
   }
 
+  get hasOpenFiles(): boolean {
+    return this.#replica !== undefined && !this.#isBetweenFiles;
+  }
+
   /** Describes the committed version. */
   get summary(): Summary {
     return this.#replica?.pages.versions.committed.summary ?? emptySummary();
@@ -73,7 +87,7 @@ export class SqlEngine implements Engine {
 
   /** A checkpoint waits for a repair, so that it copies no damaged frame to the file. */
   get isCheckpointDue(): boolean {
-    if (this.#replica === undefined || this.isSuspended) return false;
+    if (this.#replica === undefined || this.#isBetweenFiles || this.isSuspended) return false;
     const { pages, views } = this.#replica;
     // A checkpoint ends the open views, so it waits for them while the WAL has room.
     return views.isEmpty ? pages.checkpoints.isDue : pages.checkpoints.isOverdue;
@@ -112,6 +126,7 @@ export class SqlEngine implements Engine {
 
   /** The files are opened at their first use, because the node must have locked them first. */
   get #open(): OpenReplica {
+    if (this.#isBetweenFiles) throw diskFull(this.#settings.directory);
     this.#replica ??= this.#openFiles(emptySummary());
     this.#checkNotClosed();
     return this.#replica;
@@ -210,7 +225,7 @@ export class SqlEngine implements Engine {
     const { pieces, end } = pages.checkpoints.begin((pageNumber) => damage.report(pageNumber));
     const endAndTrim = (isStored: boolean): void => {
       end(isStored);
-      if (this.#isClosed) return;
+      if (this.#isClosed || this.#isBetweenFiles) return;
       this.#trimWal();
       this.wake();
     };
@@ -226,11 +241,11 @@ export class SqlEngine implements Engine {
     let hasSummary = false;
     for await (const piece of pieces) {
       if (hasSummary) this.#open.pages.keepPart(piece);
-      else this.#switchFiles(summaryOfSnapshot(piece));
+      else await this.#switchFiles(summaryOfSnapshot(piece));
       hasSummary = true;
     }
     // The cluster had only tables when this snapshot was taken.
-    if (!hasSummary) this.#switchFiles(emptySummary());
+    if (!hasSummary) await this.#switchFiles(emptySummary());
     // Old copies of both files would match each other, but this member's hashes would be wrong. As
     // a leader, it would then stop every follower.
     this.damage.verifyChecksums();
@@ -272,12 +287,24 @@ export class SqlEngine implements Engine {
     if (views.isEmpty) pages.checkpoints.trim();
   }
 
-  #switchFiles(summary: Summary): void {
+  #switchFiles(summary: Summary): Promise<void> {
     const old = this.#replica;
     this.#checkNotClosed();
     old?.close();
-    this.#replica = this.#openFiles(summary);
     if (old !== undefined && old.files.name.generation !== this.generation) old.files.remove();
+    return this.#applier.untilSpace(() => this.#tryToOpen(summary));
+  }
+
+  /** Returns false if the disk is full. A received database may have taken its last bytes. */
+  #tryToOpen(summary: Summary): boolean {
+    try {
+      this.#replica = this.#openFiles(summary);
+      this.#isBetweenFiles = false;
+    } catch (error) {
+      if (!this.hasStarted || codeOf(error) !== "QUORATE_STORAGE_FULL") throw error;
+      this.#isBetweenFiles = true;
+    }
+    return !this.#isBetweenFiles;
   }
 
   #openFiles(summary: Summary): OpenReplica {

@@ -69,7 +69,7 @@ export class Repair {
     this.#waiters = new Waiters(clock);
     this.#scrub = new Scrub({
       ...parts,
-      damage: () => engine.damage,
+      damage: () => (engine.hasOpenFiles ? engine.damage : undefined),
       onFastPassEnded: () => this.#onFastPassEnded(),
       onError: (error) => this.#fail(error),
     });

@@ -150,6 +150,7 @@ export class SqlExtension implements Extension {
     this.#node = node;
     const checkpoint = () => void this.#checkpoint("now");
     this.#repair = new Repair({ ...this.#settings, node, engine: this.engine, checkpoint });
+    this.engine.hasStarted = true;
     this.#started.resolve(node);
   }
 

@@ -1,0 +1,32 @@
+// The disk is full at the moment when a member opens a database that it has received.
+
+import { expect, it, onTestFinished, vi } from "vitest";
+import { OpenFile } from "../../src/wal/open-file.ts";
+import { VirtualCluster } from "../support/virtual-cluster.ts";
+
+const noSpace = Object.assign(new Error("no space"), { code: "ENOSPC" });
+
+it("waits for space to open a received database, and then continues", async () => {
+  const node = { snapshots: { retainEntries: 0 } };
+  const cluster = await VirtualCluster.start(["create table orders (item)"], { node });
+  const { leader, follower } = cluster;
+  cluster.isolate(follower.node.id);
+  await cluster.settle(leader.sql`insert into orders values ('tea')`);
+  await cluster.clock.run(60_000);
+  await cluster.settle(leader.node.takeSnapshot());
+  const write = vi.spyOn(OpenFile.prototype, "write").mockImplementation(() => {
+    throw noSpace;
+  });
+  onTestFinished(() => write.mockRestore());
+
+  cluster.network.heal();
+  // The scrub has its next pass within this time.
+  await cluster.clock.run(610_000);
+
+  const code = "QUORATE_STORAGE_FULL";
+  expect(follower.extension.engine.hasOpenFiles).toBe(false);
+  expect(cluster.problems.at(-1)).toMatchObject({ type: "nodeWarning", code });
+  write.mockRestore();
+  const rows = await cluster.settle(follower.sql`select item from orders`);
+  expect(rows).toEqual([{ item: "tea" }]);
+});
