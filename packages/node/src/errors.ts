@@ -85,7 +85,7 @@ export function aborted(reason: unknown, outcome: Outcome): QuorateError {
 /** Returns the error for calls to a node that was closed, or that has failed because of `cause`. */
 export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError): QuorateError {
   if (cause === undefined) {
-    const hint = "send the request to another server";
+    const hint = "make the call before close(), or on a node that is running";
     const message = `${nodeId} was closed`;
     return new QuorateError({ code: "QUORATE_CLOSED", message, hint, retryable: true, outcome });
   }

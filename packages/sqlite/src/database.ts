@@ -2,7 +2,8 @@
 // driver in calls/.
 
 import { crc32 } from "node:zlib";
-import { codeOf, messageOf } from "@quorate/contracts";
+import { isPromise } from "node:util/types";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { CallOptions, StateCallOptions, StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
@@ -10,16 +11,17 @@ import { keyShape } from "@quorate/state/internal";
 import { writeBackup } from "./backup.ts";
 import type { Driver } from "./calls/driver.ts";
 import type { OpenTransaction } from "./calls/open-transaction.ts";
-import { checkUnchanged } from "./engine/migration.ts";
+import { PendingStatements } from "./calls/pending-statements.ts";
+import { checkUnchanged, inStep } from "./engine/migration.ts";
 import {
   type Executed,
   executedOf,
   fromString,
-  fromTemplate,
   type Queries,
   queriesOf,
+  sqlOf,
 } from "./queries.ts";
-import { transactionLost } from "./sql/errors.ts";
+import { inBatch, transactionLost } from "./sql/errors.ts";
 import type { Statement } from "./sql/statement.ts";
 import type { SqlExtension } from "./start/extension.ts";
 import type { SqlArguments, SqlInput, SqlRow } from "./values.ts";
@@ -110,16 +112,18 @@ export class Database<S extends State = State>
   ): Promise<Executed<Row>[]> {
     checkArgument(shape.callback, "build", build);
     checkArgument(writeOptions, "options", options);
-    const built = build((strings, ...values) => ({ sql: fromTemplate(strings, []).sql, values }));
+    const built = build((strings, ...values) => ({ sql: sqlOf(strings), values }));
+    refusePromises(built);
     checkArgument(batchStatements, "the result of build", built);
-    const statements = built.map(({ sql, values }) => fromString(sql, values));
+    const statements = built.map((statement, index) => fromBatch(statement, index));
     const results = await this.driver.run({ place: "transaction", statements }, options);
     return results.map((result) => executedOf(result));
   }
 
   /**
    * Runs `callback` in a transaction. Commits when it resolves, and rolls back when it rejects. All
-   * other writes of the cluster wait meanwhile. The options apply to each statement.
+   * other writes of the cluster wait meanwhile. The options apply to each statement. A
+   * statement that is still pending when the callback ends is awaited, and its error rolls back.
    *
    * Rejects with `QUORATE_TRANSACTION_LOST` if the leader changes, or if the callback runs no
    * statement for 5 s. The transaction then has no effect, and the callback is not repeated.
@@ -131,11 +135,18 @@ export class Database<S extends State = State>
     checkArgument(shape.callback, "callback", callback);
     checkArgument(bounds, "options", options);
     const open = this.driver.begin(options);
-    const tx = queriesOf((statement) => open.execute([statement]));
+    const queries = queriesOf((statement) => open.execute([statement]));
+    const pending = new PendingStatements();
+    const tx: Transaction = {
+      sql: (strings, ...values) => pending.track(queries.sql(strings, ...values)),
+      execute: (sql, values) => pending.track(queries.execute(sql, values)),
+    };
     let value: Value;
     try {
       value = await this.driver.during(open, () => callback(tx));
+      await pending.finish();
     } catch (error) {
+      pending.abandon();
       throw await rollBack(open, error);
     }
     await open.commit();
@@ -148,7 +159,7 @@ export class Database<S extends State = State>
    *
    * Foreign keys are checked at the end of each step. `PRAGMA user_version` counts the steps. Waits
    * without limit, unless `timeoutMs` is given. Rejects with `QUORATE_SQL_REFUSED` if a step that
-   * has run was changed.
+   * has run was changed. `details.step` of an error is the number of its step, from 1.
    */
   async migrate(steps: readonly string[], options?: CallOptions): Promise<void> {
     checkArgument(shape.listOf(shape.string), "steps", steps);
@@ -160,8 +171,12 @@ export class Database<S extends State = State>
       // A formatter may change the white space of a step.
       const step = { number: index + 1, checksum: crc32(sql.replaceAll(/\s/g, "")) };
       const statements: Statement[] = [{ sql, isScript: true }];
-      if (index < stepsRun) checkUnchanged(this.extension.engine.summary.catalog, step);
-      else await this.driver.run({ place: "migration", statements, step }, patient);
+      try {
+        if (index < stepsRun) checkUnchanged(this.extension.engine.summary.catalog, step);
+        else await this.driver.run({ place: "migration", statements, step }, patient);
+      } catch (error) {
+        throw error instanceof QuorateError ? inStep(error, step.number) : error;
+      }
     }
   }
 
@@ -184,6 +199,30 @@ export class Database<S extends State = State>
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+}
+
+/** `db.sql` in the place of the batch's own tag has already started its statement. */
+function refusePromises(built: unknown): void {
+  const promises = [built].flat().filter((each) => isPromise(each));
+  if (promises.length === 0) return;
+  // The caller has no reference to them, so a rejection would end the process.
+  for (const promise of promises) promise.catch(() => {});
+  throw new QuorateError({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message:
+      "the callback of batch has returned a promise instead of a statement; " +
+      "any db.sql or db.execute in it runs by itself, outside of the batch",
+    hint: "use the tag that the callback receives, without async: db.batch((sql) => [sql`…`])",
+    outcome: "unknown",
+  });
+}
+
+function fromBatch({ sql, values }: BatchStatement, index: number): Statement {
+  try {
+    return fromString(sql, values);
+  } catch (error) {
+    throw error instanceof QuorateError ? inBatch(error, index) : error;
   }
 }
 

@@ -1,7 +1,7 @@
 // `openDatabase`, which calls `start` of the package `quorate` with a worker thread and the engine
 // for SQLite.
 
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { QuorateError, systemClock } from "@quorate/contracts";
 import type { AdapterModule } from "@quorate/node";
@@ -45,6 +45,7 @@ export async function openDatabase<S extends State = Record<string, never>>(
     storage: inWorker("storesWithDatabase", { directory, stores, store }),
     snapshots: tuning,
   };
+  checkIsNoFile(data);
   await checkPlatform(directory, setup);
   const database = await startDatabase({
     directory,
@@ -61,6 +62,17 @@ export async function openDatabase<S extends State = Record<string, never>>(
   });
   await markDatabaseIn(resolve(data));
   return database;
+}
+
+/** Other libraries take the path of the database file in this place. */
+function checkIsNoFile(data: string): void {
+  if (!existsSync(data) || statSync(data).isDirectory()) return;
+  throw new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `the option data must name a directory, but ${data} is a file`,
+    hint: "to begin with a SQLite file, pass it as the option from, and a directory as data",
+    details: { option: "data" },
+  });
 }
 
 /** Names an export of worker-stores.ts, so that the worker thread can import and call it. */

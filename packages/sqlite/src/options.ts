@@ -117,10 +117,12 @@ function checkNames(group: unknown, known: readonly string[], prefix: string): v
   if (typeof group !== "object" || group === null) return;
   const unknown = Object.keys(group).find((name) => !known.includes(name));
   if (unknown === undefined) return;
+  // `ephemeral` is known only so that its error can give the reason.
+  const usable = new Set(known.filter((name) => name !== "ephemeral"));
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     message: `openDatabase has no option ${prefix}${unknown}`,
-    hint: `use one of ${[...new Set(known)].toSorted().join(", ")}`,
+    hint: `use one of ${[...usable].toSorted().join(", ")}`,
     details: { option: prefix + unknown },
   });
 }

@@ -54,7 +54,7 @@ export function queriesOf<Options>(
 ): Queries<Options> {
   return {
     async sql(strings, ...values) {
-      const [result = noResult] = await run(fromTemplate(strings, values), undefined);
+      const [result = noResult] = await run(statementOf(sqlOf(strings), values), undefined);
       return rowsOf(result);
     },
     async execute(sql, values, options) {
@@ -64,14 +64,15 @@ export function queriesOf<Options>(
   };
 }
 
-export function fromTemplate(strings: TemplateStringsArray, values: SqlArguments): Statement {
+/** Returns the SQL of a template, with a `?` for each value. */
+export function sqlOf(strings: TemplateStringsArray): string {
   let sql = sqlOfTemplates.get(strings);
   if (sql === undefined) {
     checkArgument(template, "the statement", strings);
     sql = strings.join("?");
     sqlOfTemplates.set(strings, sql);
   }
-  return statementOf(sql, values);
+  return sql;
 }
 
 export function fromString(sql: string, values: SqlArguments = []): Statement {

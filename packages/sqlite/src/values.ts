@@ -2,6 +2,7 @@
 
 import { isUint8Array } from "node:util/types";
 import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkValueCount, checkValueNames } from "./parameter-check.ts";
 import type { Result, Statement, Value } from "./sql/statement.ts";
 
 /**
@@ -32,10 +33,15 @@ const plainObject = shape.is(
 
 /** Returns a statement with copies of its values. Throws `QUORATE_ARGUMENT_INVALID`. */
 export function statementOf(sql: string, args: SqlArguments): Statement {
-  if (isList(args)) return { sql, args: Array.from(args, (arg, at) => checked(arg, at)) };
+  if (isList(args)) {
+    checkValueCount(sql, args.length);
+    return { sql, args: Array.from(args, (arg, at) => checked(arg, at)) };
+  }
   checkArgument(plainObject, "values", args);
   const named = Object.entries(args).map(([name, arg]) => [name, checked(arg, name)]);
-  return { sql, args: Object.fromEntries(named) };
+  const values = Object.fromEntries(named);
+  checkValueNames(sql, values);
+  return { sql, args: values };
 }
 
 /** Returns the rows as objects. If two columns have the same name, the last one counts. */

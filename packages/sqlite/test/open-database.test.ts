@@ -5,6 +5,7 @@ import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it } from "vitest";
 import { openDatabase } from "../src/index.ts";
 import { temporaryDirectory } from "./support/directories.ts";
+import { sqliteFile } from "./support/plain-sqlite.ts";
 
 const steps = ["create table orders (id integer primary key, item text)"];
 
@@ -58,5 +59,21 @@ describe("a member that runs alone", () => {
     await using restored = await openDatabase({ data: temporaryDirectory(), from: backup });
     await restored.migrate(steps);
     expect(await restored.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
+  });
+});
+
+describe("a wrong option", () => {
+  it("data that names a file points to the option from", async () => {
+    await expect(openDatabase({ data: sqliteFile("create table t (a)") })).rejects.toMatchObject({
+      code: "QUORATE_OPTIONS_INVALID",
+      outcome: "none",
+      hint: expect.stringContaining("option from"),
+    });
+  });
+
+  it("is answered with a list that has no refused option", async () => {
+    await expect(openDatabase({ file: "shop.db" } as never)).rejects.toMatchObject({
+      hint: expect.stringMatching(/^use one of (?!.*ephemeral).*from/),
+    });
   });
 });

@@ -15,6 +15,9 @@ type Migrated = { readonly results: readonly Result[]; readonly catalog: Catalog
 type Step = NonNullable<Work["step"]>;
 
 const SQLITE_CONSTRAINT_FOREIGNKEY = 787;
+const EXISTS_HINT =
+  "if the database began with the file of the option from, leave what that file already has out " +
+  'of the steps, or write "if not exists"; otherwise correct the step';
 
 /** Runs and commits the statements. A numbered step that has already run does nothing. */
 export function migrate(connection: Connection, work: Work, catalog: Catalog): Migrated {
@@ -43,6 +46,17 @@ export function checkUnchanged({ steps }: Catalog, { number, checksum }: Step): 
     `step ${number} of migrate differs from the step that this database has run under that number`,
     "restore the step, and add your change as a new step at the end of the list",
   );
+}
+
+/** Adds the number of the failed step to an error of `migrate`. */
+export function inStep(error: QuorateError, step: number): QuorateError {
+  const { code, retryable, outcome, cause } = error;
+  const name = `step ${step} of migrate`;
+  const message = error.message.startsWith(name) ? error.message : `${name}: ${error.message}`;
+  const isDuplicate = code === "SQLITE_ERROR" && message.endsWith("already exists");
+  const hint = isDuplicate ? EXISTS_HINT : error.hint;
+  const details = { ...error.details, step };
+  return new QuorateError({ code, message, hint, retryable, outcome, details, cause });
 }
 
 /** The count of steps is in the file itself, so that it is also in a backup. */

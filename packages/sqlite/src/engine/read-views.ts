@@ -16,6 +16,9 @@ export type ReadView = {
   readonly close: () => void;
 };
 
+/** Each view has its own page cache, and one client may hold more than a hundred views. */
+const CACHE_KIB = 256;
+
 export class ReadViews {
   readonly #versions: Versions;
   readonly #setup: Setup | undefined;
@@ -36,6 +39,8 @@ export class ReadViews {
     const connection = new Connection(files, "reader", this.#setup);
     this.#connections.add(connection);
     try {
+      // This comes after `setup`, whose cache size is meant for the two lasting connections.
+      connection.runOwn(`pragma cache_size = -${CACHE_KIB}`);
       connection.runOwn("begin");
       // SQLite chooses the version at the first read, not at `begin`.
       connection.runOwn("pragma schema_version");

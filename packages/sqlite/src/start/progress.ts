@@ -8,22 +8,31 @@ import type { SqlEngine } from "../engine/sql-engine.ts";
 import { PAGE_BYTES } from "../pages/page.ts";
 
 const REPORT_EVERY_MS = 3000;
+/** Every start applies a few entries. Only this much between two reports means a long way. */
+const MANY_ENTRIES = 1000;
+const MANY_PAGES = (16 * 2 ** 20) / PAGE_BYTES;
 
 /** Emits the warning `QUORATE_MEMBER_BEHIND` at intervals, until the result is disposed of. */
 export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clock): Disposable {
-  let reportedHash = engine.hash;
+  let previous = {
+    lastApplied: node.raft.currentStatus().lastApplied,
+    pageCount: engine.summary.pageCount,
+  };
   const report = (): void => {
     cancelTimer = clock.schedule(clock.now() + REPORT_EVERY_MS, report);
     const { incomingSnapshot, lastApplied } = node.raft.currentStatus();
-    const { hash, pageCount } = engine.summary;
+    const { pageCount } = engine.summary;
+    const isFarBehind =
+      lastApplied - previous.lastApplied >= MANY_ENTRIES ||
+      pageCount - previous.pageCount >= MANY_PAGES;
     // A member that waits for a leader makes no progress. It has warnings of its own.
     if (incomingSnapshot !== undefined) {
       node.warn(behind(`${node.id} receives the database: ${describeProgress(incomingSnapshot)}`));
-    } else if (hash !== reportedHash) {
+    } else if (isFarBehind) {
       const size = `${((pageCount * PAGE_BYTES) / 2 ** 20).toFixed(1)} MiB`;
       node.warn(behind(`${node.id} applies the log: entry ${lastApplied}, database of ${size}`));
     }
-    reportedHash = hash;
+    previous = { lastApplied, pageCount };
   };
   let cancelTimer = clock.schedule(clock.now() + REPORT_EVERY_MS, report);
   return { [Symbol.dispose]: () => cancelTimer() };

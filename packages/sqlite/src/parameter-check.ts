@@ -1,0 +1,65 @@
+// Refuses a statement whose values do not match its parameters. SQLite would bind NULL to a
+// parameter without a value, so a typing mistake could erase a column. The libsql client and Hrana
+// do not use this check, because libsql binds NULL too.
+
+import { QuorateError } from "@quorate/contracts";
+import { parameterNamesOf } from "./sessions/parameters.ts";
+
+type Parameters = {
+  /** The highest position, as SQLite counts it: `?3` alone has three parameters. */
+  readonly count: number;
+  /** With their prefixes. They include `?3`, but not a plain `?`. */
+  readonly names: readonly string[];
+};
+
+const MAX_CACHED_STATEMENTS = 500;
+const MAX_CACHED_SQL_LENGTH = 20_000;
+const cache = new Map<string, Parameters>();
+
+const MISSING_HINT = "pass a value for each parameter, and null for NULL";
+const SURPLUS_HINT =
+  "a value inside quotes or a comment is not a parameter: pass the whole string as one value, " +
+  "or join it in SQL, as in like '%' || ? || '%'";
+
+/** Throws `QUORATE_ARGUMENT_INVALID` unless a list of this length fills the parameters exactly. */
+export function checkValueCount(sql: string, valueCount: number): void {
+  const { count, names } = parametersOf(sql);
+  const name = names.find((each) => !each.startsWith("?"));
+  if (name !== undefined) {
+    throw invalid(`the parameter ${name} has no value`, "pass named values in an object");
+  }
+  if (valueCount === count) return;
+  const message = `the statement has ${counted(count, "parameter")}`;
+  const hint = valueCount < count ? MISSING_HINT : SURPLUS_HINT;
+  throw invalid(`${message}, but ${counted(valueCount, "value")}`, hint);
+}
+
+/** Throws `QUORATE_ARGUMENT_INVALID` unless the object has a value for each parameter. */
+export function checkValueNames(sql: string, values: object): void {
+  const { count, names } = parametersOf(sql);
+  if (names.length < count) {
+    throw invalid("a parameter ? has no value", "pass an array, or give each parameter a name");
+  }
+  const hasValue = (name: string) =>
+    Object.hasOwn(values, name) || Object.hasOwn(values, name.slice(1));
+  const missing = names.find((name) => !hasValue(name));
+  if (missing !== undefined) throw invalid(`the parameter ${missing} has no value`, MISSING_HINT);
+}
+
+function parametersOf(sql: string): Parameters {
+  const cached = cache.get(sql);
+  if (cached !== undefined) return cached;
+  const all = /[?:@$]/.test(sql) ? parameterNamesOf(sql) : [];
+  const parameters = { count: all.length, names: all.filter((name) => name !== null) };
+  if (cache.size >= MAX_CACHED_STATEMENTS) cache.clear();
+  if (sql.length <= MAX_CACHED_SQL_LENGTH) cache.set(sql, parameters);
+  return parameters;
+}
+
+function counted(count: number, noun: string): string {
+  return count === 1 ? `1 ${noun}` : `${count} ${noun}s`;
+}
+
+function invalid(message: string, hint: string): QuorateError {
+  return new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message, hint });
+}

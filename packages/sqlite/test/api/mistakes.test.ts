@@ -1,0 +1,123 @@
+// The usual mistakes of a new user: none may lose data silently, and each error names its remedy.
+
+import { describe, expect, it } from "vitest";
+import type { SqlArguments, Transaction } from "../../src/index.ts";
+import { sqliteFile } from "../support/plain-sqlite.ts";
+import { expectEverywhere } from "../support/steps.ts";
+import { VirtualCluster } from "../support/virtual-cluster.ts";
+
+const schema = ["create table t (a unique)"];
+const code = "QUORATE_ARGUMENT_INVALID";
+
+describe("the values of a statement", () => {
+  it("are refused if a parameter has none", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const db = cluster.follower;
+    const cases: [string, SqlArguments, string][] = [
+      ["insert into t values (?)", [], "the statement has 1 parameter, but 0 values"],
+      ["insert into t values (?2)", [1], "the statement has 2 parameters, but 1 value"],
+      ["insert into t values (:a), (:b)", { a: 1 }, "the parameter :b has no value"],
+      ["insert into t values (:a), (?)", [1], "the parameter :a has no value"],
+      ["insert into t values (:a), (?)", { a: 1 }, "a parameter ? has no value"],
+    ];
+
+    for (const [sql, values, message] of cases) {
+      const calls = Promise.allSettled([
+        db.execute(sql, values),
+        db.transaction((tx) => tx.execute(sql, values)),
+        db.batch(() => [{ sql: "select 1" }, { sql, values }]),
+      ]);
+      const reason = { code, message, outcome: "none" };
+      const inBatch = { ...reason, details: { statementIndex: 1 } };
+      expect(await cluster.settle(calls)).toMatchObject([
+        { reason },
+        { reason },
+        { reason: inBatch },
+      ]);
+    }
+    await expectEverywhere(cluster, "select * from t", []);
+  });
+
+  it("are counted as SQLite counts them", async () => {
+    const { leader: db } = await VirtualCluster.start();
+    const cases: [string, SqlArguments][] = [
+      ["select ?2 + ?2 - ? as n", [0, 2, 1]],
+      ["select :a + :a + @B as n", { a: 1, "@B": 1 }],
+      ["select ? as n, 'it''s ? :a' as \"?\", 1 as [:b], 2 as `@c`, 3 as d$e /* ? */ -- ?", [3]],
+    ];
+
+    for (const [sql, values] of cases) {
+      expect(await db.stale.execute(sql, values)).toMatchObject({ rows: [{ n: 3 }] });
+    }
+  });
+
+  it("are refused inside quotes, with the remedy", async () => {
+    const { leader: db } = await VirtualCluster.start(schema);
+
+    const read = db.stale.sql`select * from t where a like '%${"tea"}%'`;
+
+    await expect(read).rejects.toMatchObject({ code, hint: expect.stringContaining("quotes") });
+  });
+});
+
+describe("a statement without await", () => {
+  it.each([
+    [1, "SQLITE_CONSTRAINT_UNIQUE"],
+    [NaN, code],
+  ])("with the value %d rolls its transaction back with %s", async (value, expected) => {
+    const cluster = await VirtualCluster.start(schema);
+
+    const ended = cluster.follower.transaction(async (tx) => {
+      void tx.sql`insert into t values (1)`;
+      void tx.sql`insert into t values (${value})`;
+    });
+
+    await expect(cluster.settle(ended)).rejects.toMatchObject({ code: expected, outcome: "none" });
+    await expectEverywhere(cluster, "select * from t", []);
+  });
+
+  it("is committed if it succeeds", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const insert = (tx: Transaction) => void tx.sql`insert into t values (1)`;
+
+    await cluster.settle(cluster.follower.transaction(insert));
+
+    await expectEverywhere(cluster, "select * from t", [{ a: 1 }]);
+  });
+});
+
+describe("the error", () => {
+  it("of a promise in a batch has the outcome unknown, because its write runs", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const db = cluster.follower;
+
+    const batch = db.batch(() => [db.sql`insert into t values (1)` as never]);
+
+    const message = expect.stringContaining("promise");
+    await expect(batch).rejects.toMatchObject({ code, message, outcome: "unknown" });
+    await cluster.clock.run(1000);
+    await expectEverywhere(cluster, "select * from t", [{ a: 1 }]);
+  });
+
+  it("of migrate names its step, and the remedy for an imported table", async () => {
+    const cluster = await VirtualCluster.start([], { from: sqliteFile("create table t (a)") });
+
+    const migrated = cluster.follower.migrate(["create table u (a)", ...schema]);
+
+    await expect(cluster.settle(migrated)).rejects.toMatchObject({
+      code: "SQLITE_ERROR",
+      message: "step 2 of migrate: table t already exists",
+      hint: expect.stringContaining("if not exists"),
+      details: { step: 2 },
+    });
+  });
+
+  it("of a call after close names that cause", async () => {
+    const cluster = await VirtualCluster.start();
+    const db = cluster.follower;
+    await cluster.crash(db.node.id);
+
+    const hint = expect.stringContaining("before close()");
+    await expect(db.sql`select 1`).rejects.toMatchObject({ hint });
+  });
+});

@@ -1,0 +1,20 @@
+// The reports of a member that applies the log while `openDatabase` waits.
+
+import { expect, it, vi } from "vitest";
+import { reportProgress } from "../src/start/progress.ts";
+import { VirtualCluster } from "./support/virtual-cluster.ts";
+
+it("reports applying the log only if the member is far behind", async () => {
+  const cluster = await VirtualCluster.start(["create table t (a)"]);
+  const { node, extension } = cluster.follower;
+  const warn = vi.spyOn(node, "warn");
+  using _ = reportProgress(node, extension.engine, cluster.clock);
+
+  await cluster.settle(cluster.leader.sql`insert into t values (1)`);
+  await cluster.clock.run(3500);
+  expect(warn).not.toHaveBeenCalled();
+
+  await cluster.settle(cluster.leader.sql`insert into t values (zeroblob(17000000))`);
+  await cluster.clock.run(3500);
+  expect(warn.mock.calls).toMatchObject([[{ message: expect.stringMatching(/applies the log/) }]]);
+});
