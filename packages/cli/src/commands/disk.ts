@@ -97,7 +97,9 @@ async function inspectSnapshots(cli: Cli, path: string): Promise<void> {
   if (statSync(path, { throwIfNoEntry: false })?.isFile() === true) {
     const { verifySnapshotFile } = await import("@quorate/server/snapshot-file/internal");
     const saved = await verifySnapshotFile(path);
-    cli.report(saved, describeSavedSnapshot(path, saved));
+    const { databaseInBackup } = await import("../offline/database.ts");
+    const database = await databaseInBackup(path);
+    cli.report({ ...saved, database }, describeSavedSnapshot(path, saved, database));
     return;
   }
   const report = await inspectSnapshotsIn(path);

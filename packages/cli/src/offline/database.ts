@@ -5,6 +5,7 @@ import { cp, open } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 import type { ClusterData, SnapshotSource } from "@quorate/node";
+import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import { syncDirectory } from "../files/output-file.ts";
 import {
   DATABASE_FOLDER,
@@ -39,6 +40,11 @@ export async function copyDatabase(
   }
   syncDirectory(folder);
   syncDirectory(to);
+}
+
+/** Returns the database in a file of `snapshot save`, if that file has one. */
+export async function databaseInBackup(file: string): Promise<DatabaseReport | undefined> {
+  return databaseOf(await openSnapshotFile(file), file);
 }
 
 async function databaseOf({ snapshot, chunks }: SnapshotSource, data: string) {

@@ -100,19 +100,25 @@ export function describeSnapshots({ snapshots, unfinished, directory }: Snapshot
 
 export function describeDatabase(database: DatabaseReport | undefined): string {
   if (database === undefined) return "";
-  const { sizeBytes, files, damage } = database;
+  const { damage } = database;
+  return describePages(database) + (damage === undefined ? verifiedLine : describeProblem(damage));
+}
+
+function describePages({ sizeBytes, files }: DatabaseReport): string {
   const place = files[0] ?? "the snapshot";
-  const line = field("database", `${bytesText(sizeBytes)} of SQLite pages in ${place}`);
-  return line + (damage === undefined ? verifiedLine : describeProblem(damage));
+  return field("database", `${bytesText(sizeBytes)} of SQLite pages in ${place}`);
 }
 
 /** Describes a verified file of `snapshot save`. */
 export function describeSavedSnapshot(
   file: string,
   saved: ChecksummedSnapshot & { readonly node: string; readonly cluster: string },
+  database: DatabaseReport | undefined,
 ): string {
   const origin = `saved from node ${saved.node} of cluster ${saved.cluster}`;
-  return field("snapshot", `${basename(file)}  ${origin}`) + describeContent(saved) + verifiedLine;
+  const title = field("snapshot", `${basename(file)}  ${origin}`);
+  const pages = database === undefined ? "" : describePages(database);
+  return title + describeContent(saved) + pages + verifiedLine;
 }
 
 function describeOwner({ identity }: Log): string {

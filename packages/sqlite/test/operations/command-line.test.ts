@@ -89,6 +89,7 @@ describe("snapshot save and restore", () => {
     await old.node.call.notes.set({ key: "motto", text: "Drink more" });
 
     expect(await quorate(["snapshot", "save", file], service)).toMatchObject({ exitCode: 0 });
+    expect((await quorate(["snapshot", "inspect", file])).stdout).toContain("of SQLite pages");
     const restore = await quorate(["snapshot", "restore", file, "--data", data]);
 
     expect(restore).toMatchObject({ exitCode: 0 });
