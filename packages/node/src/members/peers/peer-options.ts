@@ -93,7 +93,10 @@ export function checkPeerOptions(
   const both = names.join(" and ");
   for (const option of ["peers", "address", "advertise"] as const) {
     if (!isNamed || options[option] === undefined) continue;
-    const hint = `remove ${both}, so that the node draws its id; or remove ${option}`;
+    const hint =
+      option === "advertise" && names.includes("members")
+        ? "remove advertise, and list the addresses in members: { n1: { peer, http } }"
+        : `remove ${both}, so that the node draws its id; or remove ${option}`;
     throw invalid(option, { message: `${option} cannot be combined with ${both}`, hint });
   }
   if (isNamed && missing[0] !== undefined) {
