@@ -18,6 +18,7 @@ test("a leader's status names every member with its progress", async () => {
     id: "n1",
     role: "leader",
     term: 2,
+    leaderId: "n1",
     leader: { id: "n1", http: "http://127.0.0.1:8101" },
     commitIndex: 1,
     lastApplied: 1,

@@ -7,6 +7,11 @@ import { exitCodes } from "../program/exit-codes.ts";
 import { bytesText, countText, durationText, membersText } from "../program/table.ts";
 import { collectReports, type NodeReport } from "./node-reports.ts";
 
+/** The remedy for a member that the commands cannot find. */
+export const ADDRESS_HINT =
+  "Add its HTTP address to --endpoints or QUORATE_ENDPOINTS. To let the commands find it, start " +
+  "it with advertise: { http }, or with { peer, http } as its entry in members.";
+
 export type ClusterHealth = {
   readonly reports: readonly NodeReport[];
   /** The id of the cluster that this object describes. Undefined if it is unknown or disputed. */
@@ -17,6 +22,8 @@ export type ClusterHealth = {
   readonly dispute: string | undefined;
   /** The statuses of the nodes that have responded, except those of other clusters. */
   readonly statuses: readonly NodeStatus[];
+  /** The members that have no HTTP address, and respond at no endpoint. They may run. */
+  readonly unlocated: readonly string[];
   /** The leader that a majority has just confirmed. */
   readonly leaderId: string | undefined;
   /** The leader's status, or else that of the node with the highest commit index. */
@@ -40,11 +47,11 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   const hasRival = reports.some((report) => report.confirmsLeader && !own.includes(report));
   const statuses = own.flatMap(({ status }) => status ?? []);
   const confirming = own.flatMap(({ status, confirmsLeader }) =>
-    confirmsLeader && status?.leader ? status : [],
+    confirmsLeader && status && leaderIdOf(status) !== undefined ? status : [],
   );
   // The highest term counts, because the leader of an earlier term may not have stepped down yet.
   const latestFirst = confirming.toSorted((a, b) => b.term - a.term);
-  const leaderId = latestFirst[0]?.leader?.id;
+  const leaderId = latestFirst[0] && leaderIdOf(latestFirst[0]);
   const view =
     latestFirst.find(({ role }) => role === "leader") ??
     statuses.toSorted((a, b) => b.commitIndex - a.commitIndex)[0];
@@ -63,6 +70,7 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
     dispute,
     reports,
     statuses,
+    unlocated: unlocatedOf(view, own),
     leaderId,
     view,
     voters,
@@ -76,9 +84,27 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
       exitCode: view === undefined ? exitCodes.unreachable : exitCodes.noLeader,
     };
   }
+  // Only the leader can tell whether a voter without an address is well.
+  const vouched = facts.unlocated.filter(
+    (id) => voters.includes(id) && view?.id === leaderId && stateOf(view, id) === "ok",
+  );
   // The number that the leader reports also covers both majorities of a joint configuration.
-  const tolerates = Math.max(0, Math.min(connected.length - quorum, view?.tolerates ?? Infinity));
+  const tolerates = Math.max(
+    0,
+    Math.min(connected.length + vouched.length - quorum, view?.tolerates ?? Infinity),
+  );
   return { ...facts, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
+}
+
+/** Returns the leader that a node knows. Nodes of older releases report only `leader`. */
+export function leaderIdOf({ id, role, leaderId, leader }: NodeStatus): string | undefined {
+  return role === "leader" ? id : (leaderId ?? leader?.id);
+}
+
+function unlocatedOf(view: NodeStatus | undefined, reports: readonly NodeReport[]): string[] {
+  const withoutAddress = view?.members.filter(({ http }) => http === null) ?? [];
+  const ids = withoutAddress.map(({ id }) => id);
+  return ids.filter((id) => !reports.some((report) => report.id === id));
 }
 
 /** Returns the problem of a node that belongs to another cluster than the other nodes. */
@@ -155,13 +181,21 @@ export function summaryOf(health: ClusterHealth): string {
   if (view === undefined) return "no node answers";
   if (dispute !== undefined) return `cluster ${view.cluster}  NO LEADER  the cluster ids differ`;
   const members = membersText({ voters: voters.length, all: view.members.length });
-  const down = voters.filter((id) => !statuses.some((status) => status.id === id)).length;
-  const impaired = voters.length - down - connected.length;
+  const absent = voters.filter((id) => !statuses.some((status) => status.id === id));
+  const unknown = absent.filter(
+    (id) => health.unlocated.includes(id) && stateOf(view, id) !== "silent",
+  ).length;
+  const down = absent.length - unknown;
+  const impaired = voters.length - absent.length - connected.length;
   const missing: string[] = [];
   if (down > 0) missing.push(`${down} down`);
   if (impaired > 0) missing.push(`${impaired} impaired`);
+  if (unknown > 0) missing.push(`${unknown} without HTTP address`);
+  const bound = unknown > 0 ? "at least " : "";
   const verdict =
-    tolerates === undefined ? "NO LEADER" : `tolerates ${countText(tolerates, "more failure")}`;
+    tolerates === undefined
+      ? "NO LEADER"
+      : `tolerates ${bound}${countText(tolerates, "more failure")}`;
   const parts = [`cluster ${view.cluster}`, members, `quorum ${quorum}`];
   parts.push(missing.length === 0 ? verdict : `${verdict} (${missing.join(", ")})`);
   if (clusterId !== undefined) parts.push(`id ${clusterId}`);

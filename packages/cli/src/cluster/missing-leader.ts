@@ -2,7 +2,7 @@
 // from the most certain to the most general, and the first that applies is reported.
 
 import type { NodeStatus } from "@quorate/server/http";
-import { type ClusterHealth, foreignClusterOf } from "./health.ts";
+import { ADDRESS_HINT, type ClusterHealth, foreignClusterOf } from "./health.ts";
 
 const slowCodes = new Set(["QUORATE_DISK_SLOW", "QUORATE_LOOP_SLOW", "QUORATE_ELECTION_SLOW"]);
 
@@ -43,6 +43,14 @@ function explainAbsentVoters(
     if (notFormed !== undefined) return `${notFormed.detail}.`;
   }
   if (running.length >= quorum) return undefined;
+  const unlocated = down.filter((id) => health.unlocated.includes(id));
+  if (unlocated.length > 0) {
+    // These voters may run, so this text must not lead the operator to `recover`.
+    return (
+      `${quorumText(health)}. No HTTP address is known for ${unlocated.join(", ")}, so this ` +
+      `command cannot tell how many run. Check that each voter runs. ${ADDRESS_HINT}`
+    );
+  }
   const cause =
     `${quorumText(health)}, and ${down.join(", ")} cannot be reached. ` +
     `Start ${quorum - running.length} of them.`;

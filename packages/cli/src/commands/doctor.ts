@@ -6,12 +6,14 @@ import { describeCode, exitCodes } from "../program/exit-codes.ts";
 import { writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import {
+  ADDRESS_HINT,
   checkHealth,
   type ClusterHealth,
   databaseLinesOf,
   diagnosisOf,
   foreignClusterOf,
   jsonOf,
+  leaderIdOf,
   problemsOf,
   summaryOf,
 } from "../cluster/health.ts";
@@ -37,6 +39,9 @@ export function addDoctorCommand(cli: Cli): void {
     .action(async ({ bundle }: { readonly bundle?: string }) => {
       const health = await checkHealth(cli);
       const findings = health.reports.flatMap((report) => findingsOf(report, health));
+      for (const node of health.unlocated) {
+        findings.push({ node, detail: "has no known HTTP address", hint: ADDRESS_HINT });
+      }
       const streams = Object.values(await download(cli, health, "/v1/events?follow=false"));
       const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
       const result = { ...jsonOf(health), cause: explainMissingLeader(health) ?? null, findings };
@@ -73,7 +78,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
   const findings = problems.map((problem) => findingOf(node, problem));
   if (status === undefined || view === undefined) return findings;
   if (status.diagnosis === undefined && !confirmsLeader) {
-    findings.push({ node, detail: `cannot confirm that ${status.leader?.id} still leads` });
+    findings.push({ node, detail: `cannot confirm that ${leaderIdOf(status)} still leads` });
   }
   const diagnosis = diagnosisOf(status);
   if (diagnosis.length > 0) {

@@ -2,12 +2,13 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { type Cli, UsageError } from "../program/cli.ts";
+import { leaderIdOf } from "../cluster/health.ts";
 import { collectReports, type NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
 import { askCluster } from "../cluster/requests.ts";
 
 type Leadership = {
-  readonly leader: { readonly id: string; readonly http: string };
+  readonly leader: { readonly id: string; readonly http: string | null };
   readonly term: number;
 };
 
@@ -15,8 +16,11 @@ export function addLeaderCommands(cli: Cli): void {
   const group = cli.program
     .command("leader")
     .description("show the leader, and transfer leadership");
-  const print = (facts: Leadership): void =>
-    cli.report(facts, `${facts.leader.id} leads in term ${facts.term} at ${facts.leader.http}\n`);
+  const print = (facts: Leadership): void => {
+    const { id, http } = facts.leader;
+    const place = http === null ? ", and has no known HTTP address" : ` at ${http}`;
+    cli.report(facts, `${id} leads in term ${facts.term}${place}\n`);
+  };
 
   addClusterOptions(group.command("show"))
     .description("print the leader, its term, and its address")
@@ -54,9 +58,11 @@ export function addLeaderCommands(cli: Cli): void {
 /** Returns the leader of the highest term. Within a term, the leader's own report is preferred. */
 function latestClaimOf(reports: readonly NodeReport[]) {
   const claims = reports.flatMap(({ endpoint, status }) => {
-    if (!status?.leader) return [];
-    const { leader, term, role } = status;
-    return [{ leader, term, endpoint, confirmed: role === "leader" }];
+    const id = status && leaderIdOf(status);
+    if (status === undefined || id === undefined) return [];
+    const confirmed = status.role === "leader";
+    const leader = status.leader ?? { id, http: confirmed ? endpoint : null };
+    return [{ leader, term: status.term, endpoint, confirmed }];
   });
   claims.sort((a, b) => b.term - a.term || Number(b.confirmed) - Number(a.confirmed));
   return claims[0];

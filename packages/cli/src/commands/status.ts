@@ -4,6 +4,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import {
+  ADDRESS_HINT,
   checkHealth,
   type ClusterHealth,
   databaseLinesOf,
@@ -160,6 +161,9 @@ function inWords(code: string): string {
 
 function detailsOf(health: ClusterHealth): readonly string[] {
   const details = health.reports.flatMap((report) => nodeDetailsOf(report, health));
+  for (const id of health.unlocated) {
+    details.push(`${id}: has no known HTTP address. To do: ${ADDRESS_HINT}`);
+  }
   if (health.dispute === undefined) return details;
   return [...details, `QUORATE_CLUSTER_MISMATCH: ${health.dispute}`];
 }

@@ -25,6 +25,8 @@ export class MemoryCluster implements AsyncDisposable {
   readonly network = memoryNetwork();
   /** The option `formUntil` of the nodes that start from now on. */
   formUntil: string | undefined;
+  /** Whether the nodes that start from now on know the HTTP addresses of the members. */
+  listsHttp = true;
   readonly #founders: readonly string[];
   readonly #disks: Map<string, ReturnType<typeof memoryDisk>>;
   readonly #notices = new Map<string, Notice[]>();
@@ -66,7 +68,9 @@ export class MemoryCluster implements AsyncDisposable {
         [...this.#founders, id].map((member) => [
           member,
           {
-            http: `http://${member}.${isAdded && member !== id ? "told" : "test"}`,
+            ...(this.listsHttp && {
+              http: `http://${member}.${isAdded && member !== id ? "told" : "test"}`,
+            }),
             client: `${member}.test:1`,
           },
         ]),

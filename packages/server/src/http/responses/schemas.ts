@@ -41,7 +41,10 @@ export const problem: v.GenericSchema = v.looseObject({
 
 export const probe: v.GenericSchema = v.object({ status: v.literal("ok") });
 
-export const newLeader: v.GenericSchema = v.object({ leader, term: whole });
+export const newLeader: v.GenericSchema = v.object({
+  leader: v.object({ id: text, http: address }),
+  term: whole,
+});
 
 export const takenSnapshot: v.GenericSchema = answerSchema({
   node: text,

@@ -50,8 +50,8 @@ export function leadershipRoutes(service: Service): Hono {
 async function transfer(c: Context, service: Service, to: string | undefined): Promise<Response> {
   const { raft } = service.node;
   const { leaderId, term } = await scopeOf(c).writes.track(() => raft.transferLeadership(to));
-  const leader = leaderOf(service, leaderId);
-  if (leader === null) throw new Error(`${leaderId} leads, but its address is not known`);
+  // The transfer has happened, even if the new leader has no HTTP address.
+  const leader = leaderOf(service, leaderId) ?? { id: leaderId, http: null };
   const { clusterId, lastApplied: index } = raft.currentStatus();
   const facts = { clusterId, position: { index, term }, consistency: "stale" } as const;
   return jsonAnswer(c, { leader, term }, { facts });

@@ -27,6 +27,9 @@ export type MemberStatus = MemberHealth & { readonly http: string | null };
 /** The body of `GET /v1/status`. */
 export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
   readonly votedFor: string | null;
+  /** The leader that this node knows, even if that leader has no HTTP address. */
+  readonly leaderId?: string | undefined;
+  /** Null without a leader, and if the leader has no HTTP address. */
   readonly leader: { readonly id: string; readonly http: string } | null;
   /** The time since the last message of a leader, or since the start. Absent on the leader. */
   readonly leaderContactMs?: number | undefined;
@@ -84,7 +87,7 @@ const statusSchema = v.object({
   ...v.entriesFromList(["term", "commitIndex", "lastApplied", "lastIndex", "firstIndex"], whole),
   ...v.entriesFromList(["heartbeatMs", "timeMs"], v.number()),
   ...v.entriesFromList(["leaderContactMs", "tolerates"], v.optional(whole)),
-  ...v.entriesFromList(["diagnosis", "version"], v.optional(text)),
+  ...v.entriesFromList(["leaderId", "diagnosis", "version"], v.optional(text)),
   limits: v.record(text, whole),
   electionTimeoutMs: v.array(v.number()),
   clusterId: v.nullable(text),
@@ -136,6 +139,7 @@ function statusOf(service: Service): NodeStatus {
   return {
     ...serverStatus(service.node),
     votedFor: status.votedFor ?? null,
+    leaderId: status.leaderId,
     leader: leaderOf(service, status.leaderId),
     leaderContactMs:
       role === "leader"

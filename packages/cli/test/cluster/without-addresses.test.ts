@@ -1,0 +1,75 @@
+// The commands on a cluster whose members advertise no HTTP address.
+
+import { expect, test } from "vitest";
+import { MemoryCluster } from "../support/memory-cluster.ts";
+import { run } from "../support/run.ts";
+
+async function startCluster() {
+  const cluster = new MemoryCluster(3);
+  cluster.listsHttp = false;
+  await Promise.all(cluster.ids.map((id) => cluster.startNode(id)));
+  const leader = await cluster.leader();
+  const followers = cluster.ids.filter((id) => id !== leader);
+  const ask = (argv: readonly string[], ids: readonly string[]) => {
+    const env = { QUORATE_ENDPOINTS: ids.map((id) => `http://${id}.test`).join(",") };
+    return run(argv, {}, { env, fetch: (url, init) => cluster.fetch(url, init ?? {}) });
+  };
+  return { leader, followers, ask, cluster, [Symbol.asyncDispose]: () => stop(cluster) };
+}
+
+function stop(cluster: MemoryCluster): Promise<void> {
+  return cluster[Symbol.asyncDispose]();
+}
+
+test("status and doctor confirm the leader through the endpoints", async () => {
+  await using running = await startCluster();
+  const { ask, cluster } = running;
+
+  const status = await ask(["status"], cluster.ids);
+  const doctor = await ask(["doctor"], cluster.ids);
+
+  expect(status.exitCode).toBe(0);
+  expect(status.stdout).toMatch(/\.test +LEADER/);
+  expect(doctor.stdout).toContain("leads and answers");
+  expect(status.stderr + doctor.stdout).not.toContain("HTTP address");
+});
+
+test("one endpoint confirms the leader, and the others are said to lack an address", async () => {
+  await using running = await startCluster();
+  const { ask, cluster } = running;
+
+  for (const id of cluster.ids) {
+    const status = await ask(["status"], [id]);
+    const doctor = await ask(["doctor"], [id]);
+
+    expect(status.exitCode).toBe(0);
+    expect(status.stdout).toContain("without HTTP address");
+    expect(status.stderr).toContain("has no known HTTP address. To do: Add its HTTP address");
+    expect(doctor.stdout).toContain("has no known HTTP address");
+    expect(doctor.stdout).toMatch(/n\d leads and answers/);
+  }
+});
+
+test("without a leader, doctor does not call voters without an address down", async () => {
+  await using running = await startCluster();
+  await running.cluster.stopNode("n2");
+  await running.cluster.stopNode("n3");
+
+  const doctor = await running.ask(["doctor"], ["n1"]);
+
+  expect(doctor.exitCode).toBe(3);
+  expect(doctor.stdout).toContain("No HTTP address is known for n2, n3");
+});
+
+test("members list and the leader commands find the leader among the endpoints", async () => {
+  await using running = await startCluster();
+  const { ask, leader, followers } = running;
+
+  const list = await ask(["members", "list"], [...followers, leader]);
+  const show = await ask(["leader", "show"], [...followers, leader]);
+  const transfer = await ask(["leader", "transfer"], [...followers, leader]);
+
+  expect(list).toMatchObject({ exitCode: 0, stdout: expect.stringContaining("3 voters") });
+  expect(show.stdout).toContain(`at http://${leader}.test`);
+  expect(transfer).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(/^n\d leads/) });
+});
