@@ -1,11 +1,9 @@
 // An import that takes long enough to meet elections and slow checkpoints.
 
-import { statSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { SqlEngine } from "../../src/engine/sql-engine.ts";
-import { FRAME_BYTES } from "../../src/wal/database-files.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { members, VirtualCluster } from "../support/virtual-cluster.ts";
@@ -55,11 +53,17 @@ it("an import waits for the slow checkpoints of its leader", async () => {
     if (node?.raft.currentStatus().role !== "leader") return { pieces, end };
     return { pieces, end: (isStored) => clock.schedule(clock.now() + 6000, () => end(isStored)) };
   });
+  let peakBytes = 0;
+  cluster.isLost = ({ from }) => {
+    const { walBytes = 0 } = cluster.nodes.get(from)?.machine.extension?.status() ?? {};
+    peakBytes = Math.max(peakBytes, walBytes);
+    return false;
+  };
 
   await cluster.settle(Promise.all(members.map((id) => cluster.start(id))));
 
-  const wal = statSync(join(cluster.leader.extension.directory, "open-wal"));
-  expect(wal.size).toBeLessThan(800 * FRAME_BYTES);
+  expect(slow).toHaveBeenCalled();
+  expect(peakBytes).toBeLessThan(FILE_BYTES / 2);
   slow.mockRestore();
   await clock.run(6000);
   await expectEqualFiles(cluster);
