@@ -138,8 +138,9 @@ async function rejectionsOf(
     try {
       const result = await each.call(list);
       // `openDatabase({})` is correct, and starts a member.
-      if (each.name === "sqlite openDatabase")
+      if (each.name === "sqlite openDatabase") {
         await (result as AsyncDisposable)[Symbol.asyncDispose]();
+      }
     } catch (error) {
       rejections.push({ list, error });
     }
