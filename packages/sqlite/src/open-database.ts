@@ -15,6 +15,13 @@ import { checkPlatform } from "./start/platform.ts";
 import { startDatabase } from "./start/start-database.ts";
 
 /**
+ * The log that is kept for members that were away. A node would keep as much as the size of its
+ * state. But a start reads the whole log, so its time would grow with the size of the database.
+ */
+const RETAINED_BYTES = 64 * 2 ** 20;
+const RETAINED_ENTRIES = 50_000;
+
+/**
  * Starts a member of a cluster with a SQLite database. Without `peers` and `members` it runs alone
  * and opens no port, and its data can later grow into a cluster.
  *
@@ -43,7 +50,11 @@ export async function openDatabase<S extends State = Record<string, never>>(
     state: options.state ?? ({} as S),
     worker: options.worker ?? true,
     storage: inWorker("storesWithDatabase", { directory, stores, store }),
-    snapshots: tuning,
+    snapshots: {
+      ...tuning,
+      retainBytes: tuning.retainBytes ?? RETAINED_BYTES,
+      retainEntries: tuning.retainEntries ?? RETAINED_ENTRIES,
+    },
   };
   checkIsNoFile(data);
   await checkPlatform(directory, setup);

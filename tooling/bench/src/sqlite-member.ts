@@ -33,8 +33,6 @@ const opening = openDatabase({
   members: settings.members,
   data: settings.id,
   from: settings.from,
-  // The log could otherwise keep the whole import, and an empty member would need no transfer.
-  snapshots: settings.from === undefined ? undefined : { retainEntries: 2000 },
   // A large transaction or an election must not fail a call.
   timeoutMs: 240_000,
   onStarted: started.resolve,

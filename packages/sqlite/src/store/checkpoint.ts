@@ -10,7 +10,7 @@ import type { Draft, DraftContext } from "./draft.ts";
 import { JournalWriter, redoJournal } from "./journal.ts";
 import type { Manifest } from "./manifest.ts";
 import type { PageFiles } from "./page-files.ts";
-import { type PageRange, recordsIn, runsIn } from "./records.ts";
+import { batchesOf, type PageRange, recordsIn, runsIn } from "./records.ts";
 import { together } from "./together.ts";
 
 /** The files before the checkpoint. */
@@ -73,12 +73,13 @@ class Checkpoint implements Draft {
     const { generation, pageCount } = this.#header;
     const { files } = this.#base;
     const { path, summary } = this.#journal;
-    const save = (range: PageRange) => this.#context.saveForReaders(generation, range);
+    const save = (ranges: readonly PageRange[]) => this.#context.saveForReaders(generation, ranges);
     if (summary.recordCount > 0) {
       await redoJournal(place, { path, summary, files, beforeOverwrite: save });
     }
     if (pageCount < this.#base.pageCount) {
-      await save({ firstPage: pageCount + 1, pageCount: this.#base.pageCount - pageCount });
+      const cutOff = { firstPage: pageCount + 1, pageCount: this.#base.pageCount - pageCount };
+      for (const range of batchesOf(cutOff)) await save([range]);
       // This needs no sync. A start cuts the files again, and the next growth syncs them.
       await files.resize(pageCount);
     }

@@ -167,8 +167,8 @@ class DatabaseStore implements SnapshotStore {
       ...writer,
       place: this.#place,
       generations: this.#lifecycle.use(),
-      saveForReaders: async (generation, range) => {
-        for (const stream of this.#streams) await stream.save(generation, range);
+      saveForReaders: async (generation, ranges) => {
+        for (const stream of this.#streams) await stream.save(generation, ranges);
       },
     };
     if (header === undefined) return beginWithoutDatabase(context);

@@ -32,5 +32,5 @@ export type DraftContext = {
   /** Distinguishes the temporary files of concurrent writers. */
   readonly id: number;
   /** Saves the present content of pages for the open readers of a generation. Never rejects. */
-  saveForReaders(generation: number, range: PageRange): Promise<void>;
+  saveForReaders(generation: number, ranges: readonly PageRange[]): Promise<void>;
 };

@@ -11,7 +11,7 @@ import { unusableFile } from "./directory.ts";
 import { type JournalSummary, NO_JOURNAL } from "./manifest.ts";
 import { MAX_UNSYNCED_BYTES, type PageFiles } from "./page-files.ts";
 import { BATCH_RECORDS, type PageRange, runsIn } from "./records.ts";
-import { together } from "./together.ts";
+import { inGroups, together } from "./together.ts";
 
 /** Writes a journal. The file is created with the first record. */
 export class JournalWriter {
@@ -59,7 +59,7 @@ type Redo = {
   readonly path: string;
   readonly summary: JournalSummary;
   readonly files: PageFiles;
-  readonly beforeOverwrite?: (range: PageRange) => Promise<void>;
+  readonly beforeOverwrite?: (ranges: readonly PageRange[]) => Promise<void>;
 };
 
 /**
@@ -76,9 +76,9 @@ export async function redoJournal({ fileSystem }: Place, redo: Redo): Promise<vo
       throw unusableFile({ file: path, problem: "it fails its checksum" });
     }
     for await (const batch of batchesIn(file, summary)) {
-      for (const run of runsIn(batch)) {
-        await beforeOverwrite?.(run);
-        await files.write(run);
+      for (const runs of inGroups(runsIn(batch))) {
+        await beforeOverwrite?.(runs);
+        await together(runs.map((run) => files.write(run)));
       }
     }
     await files.sync();

@@ -7,10 +7,11 @@
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { serialQueue } from "@quorate/contracts/internal";
 import type { OpenFile, Place } from "@quorate/storage-file/internal";
-import { RECORD_BYTES } from "../pages/page-stream.ts";
+import { decodeRecord, RECORD_BYTES } from "../pages/page-stream.ts";
 import { remove } from "./directory.ts";
 import type { PageFiles } from "./page-files.ts";
-import { batchesOf, type PageRange } from "./records.ts";
+import type { PageRange } from "./records.ts";
+import { together } from "./together.ts";
 
 type Parts = {
   readonly place: Place;
@@ -55,15 +56,15 @@ export class SavedPages {
     return records;
   }
 
-  /** Saves the pages that are not saved yet. Never rejects: a failure ends only this reader. */
-  save({ firstPage, pageCount }: PageRange): Promise<void> {
-    const ownCount = Math.min(pageCount, this.#parts.pageCount - firstPage + 1);
+  /**
+   * Saves the pages that are not saved yet. Together, the ranges must fit into a batch. Never
+   * rejects: a failure ends only this reader.
+   */
+  save(ranges: readonly PageRange[]): Promise<void> {
     return this.#inTurn(async () => {
       if (this.#isClosed || this.#loss !== undefined) return;
       try {
-        for (const range of batchesOf({ firstPage, pageCount: ownCount })) {
-          await this.#append(range);
-        }
+        await this.#append(ranges);
       } catch (cause) {
         this.#loss = pagesLost(this.#parts.path, cause);
         await this.#removeFile();
@@ -77,20 +78,28 @@ export class SavedPages {
     return this.#inTurn(() => this.#removeFile());
   }
 
-  async #append(range: PageRange): Promise<void> {
-    const { place, path, files, pageCount } = this.#parts;
-    this.#slots ??= new Uint32Array(pageCount + 1);
-    const slots = this.#slots.subarray(range.firstPage, range.firstPage + range.pageCount);
-    const unsaved = [...slots.keys()].filter((at) => slots[at] === 0);
-    if (unsaved.length === 0) return;
-    const records = await files.read(range);
-    const parts = unsaved.map((at) => records.subarray(at * RECORD_BYTES, (at + 1) * RECORD_BYTES));
+  async #append(ranges: readonly PageRange[]): Promise<void> {
+    const { place, path, pageCount } = this.#parts;
+    const slots = (this.#slots ??= new Uint32Array(pageCount + 1));
+    const reads = ranges.map((range) => this.#readUnsaved(range, slots));
+    await together(reads);
+    const records = (await Promise.all(reads)).flat();
+    if (records.length === 0) return;
     this.#file ??= await place.fileSystem.open(path, "create");
-    await this.#file.write(Buffer.concat(parts), this.#savedCount * RECORD_BYTES);
-    for (const at of unsaved) {
+    await this.#file.write(Buffer.concat(records), this.#savedCount * RECORD_BYTES);
+    for (const record of records) {
       this.#savedCount += 1;
-      slots[at] = this.#savedCount;
+      slots[decodeRecord(record).pageNumber] = this.#savedCount;
     }
+  }
+
+  /** `slots` ends with the reader's database, so later pages are left out. */
+  async #readUnsaved({ firstPage, pageCount }: PageRange, slots: Uint32Array) {
+    const ownSlots = slots.subarray(firstPage, firstPage + pageCount);
+    const unsaved = [...ownSlots.keys()].filter((at) => ownSlots[at] === 0);
+    if (unsaved.length === 0) return [];
+    const records = await this.#parts.files.read({ firstPage, pageCount: ownSlots.length });
+    return unsaved.map((at) => records.subarray(at * RECORD_BYTES, (at + 1) * RECORD_BYTES));
   }
 
   async #removeFile(): Promise<void> {

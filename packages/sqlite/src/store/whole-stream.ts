@@ -82,8 +82,8 @@ export class WholeStream implements SnapshotReader {
   }
 
   /** Saves pages that a checkpoint is about to overwrite or cut off. Never rejects. */
-  async save(generation: number, range: PageRange): Promise<void> {
-    if (generation === this.#header.generation) await this.#saved.save(range);
+  async save(generation: number, ranges: readonly PageRange[]): Promise<void> {
+    if (generation === this.#header.generation) await this.#saved.save(ranges);
   }
 
   async close(): Promise<void> {
