@@ -44,6 +44,8 @@ export class SnapshotSender {
   readonly #chunkBytes: number;
   readonly #transfers = new Map<NodeId, Transfer>();
   readonly #opening = new Set<NodeId>();
+  /** The peers whose transfer has ended, and that may still lack the entries after it. */
+  readonly #catchingUp = new Set<NodeId>();
   #sequence = 0;
   /** No transfer begins before this time. */
   #pausedUntilMs: number | undefined;
@@ -66,6 +68,21 @@ export class SnapshotSender {
    */
   get oldestIndex(): number {
     return Math.min(...[...this.#transfers.values()].map(({ reader }) => reader.snapshot.index));
+  }
+
+  /**
+   * Returns the lowest index that a peer has reached after its transfer, or Infinity if all such
+   * peers have reached `targetIndex`.
+   */
+  oldestCatchingUp(targetIndex: number): number {
+    const { peers, firstIndex } = this.#loop.raft.status();
+    const behind = peers.filter(
+      ({ id, matchIndex }) =>
+        this.#catchingUp.has(id) && matchIndex >= firstIndex - 1 && matchIndex < targetIndex,
+    );
+    this.#catchingUp.clear();
+    for (const { id } of behind) this.#catchingUp.add(id);
+    return Math.min(...behind.map(({ matchIndex }) => matchIndex));
   }
 
   /** Returns when {@link tick} must be called next, or Infinity without transfers. */
@@ -213,6 +230,7 @@ export class SnapshotSender {
 
   #end(peer: NodeId, { reader }: Transfer): void {
     this.#transfers.delete(peer);
+    this.#catchingUp.add(peer);
     reader.close().catch(this.#loop.onStorageFailed);
   }
 }

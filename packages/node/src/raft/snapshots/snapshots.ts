@@ -127,8 +127,12 @@ export class SnapshotWork {
     // A peer that is receiving an older snapshot will need the entries after that snapshot. If they
     // exceed `pinnedBytes`, they are dropped anyway, and the peer needs the latest snapshot too.
     const sendingIndex = this.#sender.oldestIndex;
+    // The transfer of a state that is larger than the tail may take longer than the tail lasts. If
+    // its entries were dropped as soon as it ends, one transfer would follow another for ever.
+    const isLarge = this.#latest.sizeBytes > retainBytes;
+    const catchUpIndex = isLarge ? this.#sender.oldestCatchingUp(indexBeforeTail) : Infinity;
     const indexBeforePinned = Math.max(
-      sendingIndex,
+      Math.min(sendingIndex, catchUpIndex),
       this.#volume.reach(replica.last.index, pinnedBytes),
     );
     const { index } = raft.compact(Math.min(indexBeforeTail, indexBeforePinned));
