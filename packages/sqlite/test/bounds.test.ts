@@ -79,3 +79,27 @@ it("the WAL of the leader does not grow to the size of an imported file", async 
   expect(wal.size).toBeLessThan(800 * FRAME_BYTES);
   await expectEqualFiles(cluster);
 });
+
+it("writes slow down during a slow checkpoint, instead of stopping until its end", async () => {
+  const cluster = await VirtualCluster.start(schema, { limits: { checkpointFrames: 400 } });
+  const { leader, clock } = cluster;
+  const { engine } = leader.extension;
+  const begin = engine.beginCheckpoint.bind(engine);
+  vi.spyOn(engine, "beginCheckpoint").mockImplementationOnce(() => {
+    const { pieces, end } = begin();
+    return { pieces, end: (isStored) => clock.schedule(clock.now() + 1000, () => end(isStored)) };
+  });
+  const endedAtMs = [clock.now()];
+  const write = async (): Promise<void> => {
+    for (let done = 0; done < 200; done += 1) {
+      await leader.sql`insert into t values (zeroblob(32000))`;
+      endedAtMs.push(clock.now());
+    }
+  };
+
+  await cluster.settle(write());
+
+  const pausesMs = endedAtMs.slice(1).map((atMs, at) => atMs - (endedAtMs[at] ?? 0));
+  expect(Math.max(...pausesMs)).toBe(50);
+  await expectEqualFiles(cluster);
+});

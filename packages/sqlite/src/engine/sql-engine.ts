@@ -30,6 +30,7 @@ import { Applier, type ApplierSettings, diskFull } from "./applier.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
 import type { ReadView } from "./read-views.ts";
 import { decodeRequest } from "./requests.ts";
+import { Throttle } from "./throttle.ts";
 import type { Holder } from "./write-lock.ts";
 
 export type EngineSettings = ReplicaSettings &
@@ -51,6 +52,7 @@ export class SqlEngine implements Engine {
   hasStarted = false;
   readonly #settings: EngineSettings;
   readonly #applier: Applier;
+  readonly #throttle: Throttle;
   #replica: OpenReplica | undefined;
   #isClosed = false;
   /** True while the old files are closed, and the disk has no space to open the new files. */
@@ -62,6 +64,7 @@ export class SqlEngine implements Engine {
       this.#onCommitted();
     };
     this.#settings = settings;
+    this.#throttle = new Throttle(settings);
     this.#applier = new Applier({ ...settings, replica: () => this.#open, onApplied });
   }
 
@@ -137,7 +140,7 @@ export class SqlEngine implements Engine {
   isBlocked(request: Uint8Array): boolean {
     const { pages, runner } = this.#open;
     if (pages.writes.isSpreading || this.isSuspended) return true;
-    const isLockFree = runner.lock.holder === undefined && !pages.checkpoints.isOverloaded;
+    const isLockFree = runner.lock.holder === undefined && !this.#throttle.blocks(pages);
     return !isLockFree && runner.lock.isNeededBy(decodeRequest(request).ticket);
   }
 
@@ -268,6 +271,7 @@ export class SqlEngine implements Engine {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    this.#throttle.close();
     this.#replica?.close();
     this.#applier.wake();
   }

@@ -15,6 +15,8 @@ export type Checkpoint = {
 
 /** Writes wait for a checkpoint in progress if the WAL has this many times its usual size. */
 const OVERLOAD_FACTOR = 4;
+/** From this factor on, the leader slows its writes. */
+const BEHIND_FACTOR = 3;
 
 export class Checkpoints {
   readonly #versions: Versions;
@@ -65,6 +67,12 @@ export class Checkpoints {
     // already due, and it leaves fewer frames.
     const kept = this.#versions.pending.header.frameCount - this.#storedFrames;
     return kept <= OVERLOAD_FACTOR * this.#dueFrames();
+  }
+
+  /** True if the WAL nears its limit before the checkpoint in progress has ended. */
+  get isBehind(): boolean {
+    const { frameCount } = this.#versions.pending.header;
+    return this.#isInProgress && frameCount >= BEHIND_FACTOR * this.#dueFrames();
   }
 
   /** True if writes must wait. Otherwise the WAL on a slow disk would grow without limit. */
