@@ -1,11 +1,12 @@
 // Writes the pages of the latest snapshot to an ordinary SQLite file.
 
 import { randomUUID } from "node:crypto";
-import { type FileHandle, open, realpath, rename, rm } from "node:fs/promises";
 import { existsSync } from "node:fs";
+import { realpath, rename, rm } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { isQuorateError, messageOf, QuorateError, type SnapshotReader } from "@quorate/contracts";
-import { setJournalMode } from "./pages/page.ts";
+import { nodeFileSystem, type OpenFile } from "@quorate/storage-file/internal";
+import { PAGE_BYTES, setJournalMode } from "./pages/page.ts";
 import { decodeHeader, decodeRecord, HEADER_BYTES, RECORD_BYTES } from "./pages/page-stream.ts";
 import type { SqlExtension } from "./start/extension.ts";
 
@@ -21,17 +22,14 @@ export async function writeBackup(
   const unfinished = `${path}.${randomUUID()}.tmp`;
   try {
     await checkTarget(path, extension.directory);
-    await using file = await open(unfinished, "wx", 0o600);
-    const reader = await extension.openSnapshot();
+    const file = await nodeFileSystem.open(unfinished, "create");
     try {
-      await copyPages(reader, file, signal);
+      await copySnapshot(extension, file, signal);
     } finally {
-      await reader.close();
+      await file.close();
     }
-    await file.sync();
     await rename(unfinished, path);
-    await using directory = await open(dirname(path));
-    await directory.sync();
+    await nodeFileSystem.syncDirectory(dirname(path));
   } catch (cause) {
     await rm(unfinished, { force: true }).catch(() => {});
     throw isQuorateError(cause) ? cause : backupFailed(path, cause, signal);
@@ -48,7 +46,17 @@ async function checkTarget(path: string, ownDirectory: string): Promise<void> {
   if (journal !== undefined) throw invalidPath(`${journal} exists, so ${path} may be in use`);
 }
 
-async function copyPages(reader: SnapshotReader, file: FileHandle, signal?: AbortSignal) {
+async function copySnapshot(extension: SqlExtension, file: OpenFile, signal?: AbortSignal) {
+  const reader = await extension.openSnapshot();
+  try {
+    await copyPages(reader, file, signal);
+  } finally {
+    await reader.close();
+  }
+  await file.sync();
+}
+
+async function copyPages(reader: SnapshotReader, file: OpenFile, signal?: AbortSignal) {
   const { pageCount = 0 } = decodeHeader(await reader.read(0, HEADER_BYTES)) ?? {};
   for (let done = 0; done < pageCount; done += PAGES_PER_READ) {
     signal?.throwIfAborted();
@@ -58,7 +66,7 @@ async function copyPages(reader: SnapshotReader, file: FileHandle, signal?: Abor
     const pages = Buffer.concat(Array.from({ length: count }, (_, at) => pageAt(at)));
     // A database in WAL mode cannot be opened in a read-only directory.
     if (done === 0) setJournalMode(pages, "rollback");
-    await file.writeFile(pages);
+    await file.write(pages, done * PAGE_BYTES);
     if (done > 0 && done % PAGES_PER_SYNC === 0) await file.datasync();
   }
 }
