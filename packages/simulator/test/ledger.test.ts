@@ -4,7 +4,12 @@ import { expect, test } from "vitest";
 import { simulateLedger } from "./ledger/simulate-ledger.ts";
 import { sumOf } from "./support/sums.ts";
 
-const SEEDS = 40;
+const MIN_SEEDS = 40;
+/**
+ * The rarest situation occurs in one of twenty seeds, and any change of timing moves it to other
+ * seeds. So the test continues until all situations have occurred.
+ */
+const MAX_SEEDS = 200;
 
 /** The situations that must occur. Without them, the test would pass for the wrong reason. */
 const situations = [
@@ -32,11 +37,13 @@ const situations = [
 
 test("each call takes effect as its result says, in a linearizable order", async () => {
   const runs: Record<string, number>[] = [];
-  for (let seed = 1; seed <= SEEDS; seed += 1) {
+  const missing = () => situations.filter((name) => sumOf(runs, (run) => run[name] ?? 0) === 0);
+  for (let seed = 1; seed <= MAX_SEEDS; seed += 1) {
+    if (seed > MIN_SEEDS && missing().length === 0) break;
     const { counts, faults, reached } = await simulateLedger(seed);
     runs.push({ ...counts, ...faults, ...reached });
   }
-  expect(situations.filter((name) => sumOf(runs, (run) => run[name] ?? 0) === 0)).toEqual([]);
+  expect(missing()).toEqual([]);
 });
 
 test("a seed repeats its run", async () => {
