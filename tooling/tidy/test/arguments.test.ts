@@ -69,9 +69,9 @@ type Export = {
 // Only Quorate's own typed code calls the exports of an entry point named `internal`.
 const forUsers = entryPoints().filter(({ entry }) => !entry.endsWith("/internal"));
 const exported = (await Promise.all(forUsers.map(exportsOf))).flat();
-// The package `quorate` exports functions of the others again. They are called under their first
-// name.
-const isOfOther = ({ entry }: Export) => !/^quorate\b/.test(entry);
+// The packages `quorate` and `sqlite` export functions of the others again. They are called under
+// their first name.
+const isOfOther = ({ entry }: Export) => !/^(quorate|sqlite)\b/.test(entry);
 const ofOthers = new Set(exported.filter(isOfOther).map(({ value }) => value));
 const all = exported.filter((each) => isOfOther(each) || !ofOthers.has(each.value));
 const excepted = exceptions.flatMap(({ names }) => names);
