@@ -35,6 +35,9 @@ export function hasOutgrown(
 /** An index, and the bytes of all entries that were applied up to it since the start. */
 export type Mark = { readonly index: number; readonly totalBytes: number };
 
+/** The entries that were applied before the start, and are still in the log. */
+type Uncounted = { readonly afterIndex: number; readonly count: number };
+
 /** The distance between two marks. A mark for each entry would need too much memory. */
 const MARK_BYTES = 64 * 1024;
 
@@ -46,6 +49,11 @@ export class LogVolume {
   #totalBytes = 0;
   /** Oldest first. */
   #marks: Mark[] = [];
+  readonly #uncounted: Uncounted;
+
+  constructor(uncounted: Uncounted = { afterIndex: 0, count: 0 }) {
+    this.#uncounted = uncounted;
+  }
 
   get totalBytes(): number {
     return this.#totalBytes;
@@ -63,13 +71,14 @@ export class LogVolume {
   }
 
   /**
-   * Returns the lowest index after which the entries up to `upTo` have at most `bytes`. Returns 0
-   * if all counted entries fit. The result may be too high by the distance between two marks.
+   * Returns the lowest index after which the entries up to `upTo` have at most `bytes`. The result
+   * may be too high by the distance between two marks. Among the uncounted entries it is an
+   * estimate.
    */
   reach(upTo: number, bytes: number): number {
     const end = this.#marks.find(({ index }) => index >= upTo)?.totalBytes ?? this.#totalBytes;
     const position = this.#marks.findIndex(({ totalBytes }) => end - totalBytes <= bytes);
-    if (position === 0) return 0;
+    if (position === 0) return this.#reachUncounted(end / Math.max(1, bytes));
     return Math.min(upTo, this.#marks[position]?.index ?? upTo);
   }
 
@@ -77,5 +86,14 @@ export class LogVolume {
   forget(index: number): void {
     const position = this.#marks.findLastIndex((mark) => mark.index <= index);
     this.#marks = this.#marks.slice(Math.max(0, position));
+  }
+
+  /**
+   * Assumes that the uncounted entries fill the limit, of which the counted entries take `share`.
+   * Otherwise the log of a member that restarts often would never reach its limit in bytes.
+   */
+  #reachUncounted(share: number): number {
+    const { afterIndex, count } = this.#uncounted;
+    return afterIndex + Math.floor(count * Math.min(1, share));
   }
 }

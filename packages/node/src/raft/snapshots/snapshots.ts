@@ -29,7 +29,7 @@ type Parts = Loop & {
 /** The snapshot work of one node. */
 export class SnapshotWork {
   readonly #parts: Parts;
-  readonly #volume = new LogVolume();
+  readonly #volume: LogVolume;
   readonly #sender: SnapshotSender;
   readonly #receiver: SnapshotReceiver;
   /** The latest snapshot, taken here or received, and the bytes of the entries up to its index. */
@@ -47,6 +47,8 @@ export class SnapshotWork {
   constructor(parts: Parts, sizeBytes: number) {
     this.#parts = parts;
     this.#latest = { index: parts.replica.last.index, sizeBytes, totalBytes: 0 };
+    const afterIndex = parts.raft.status().firstIndex - 1;
+    this.#volume = new LogVolume({ afterIndex, count: this.#latest.index - afterIndex });
     this.#sender = new SnapshotSender(parts, parts.store);
     this.#receiver = new SnapshotReceiver(parts, parts.store, (error) => this.#onFailed(error));
   }

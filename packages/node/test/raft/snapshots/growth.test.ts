@@ -2,6 +2,7 @@
 import type { CommittedCommand, SnapshotContent, StateMachine } from "@quorate/contracts";
 import { memorySnapshotStore } from "@quorate/memory";
 import { afterEach, expect, test } from "vitest";
+import type { SnapshotTuning } from "../../../src/api.ts";
 import { hasOutgrown } from "../../../src/raft/snapshots/growth.ts";
 import { TestCluster, type TestNode } from "../../support/cluster.ts";
 
@@ -34,10 +35,10 @@ class SizedState implements StateMachine<"all", readonly string[], number> {
   restore(): void {}
 }
 
-async function start(stateMachine: SizedState): Promise<TestNode> {
+async function start(stateMachine: SizedState, tuning: SnapshotTuning = {}): Promise<TestNode> {
   const store = memorySnapshotStore(cluster.disks.get("n1"));
   // A large snapshot is installed over many turns of the clock.
-  const started = cluster.start("n1", { stateMachine, snapshots: { store } });
+  const started = cluster.start("n1", { stateMachine, snapshots: { ...tuning, store } });
   await Promise.all([started, cluster.clock.run(100)]);
   return cluster.node(await cluster.elect());
 }
@@ -80,6 +81,22 @@ test("a restart changes nothing about when the next snapshot is due", async () =
   await leader.close();
   const again = await start(new SizedState(6));
   expect(await write(again, 20)).toEqual([24 - 10]);
+});
+
+test("the log stays near retainBytes if each run writes less than that", async () => {
+  cluster = new TestCluster(1);
+  let retainedEntries = 0;
+  for (let run = 0; run < 8; run += 1) {
+    const leader = await start(new SizedState(1), { retainBytes: 8 * MiB });
+    await write(leader, 4);
+    await cluster.clock.settle(leader.takeSnapshot());
+    await cluster.clock.run(5);
+    const { firstIndex, lastIndex } = leader.currentStatus();
+    retainedEntries = lastIndex - firstIndex + 1;
+    await leader.close();
+  }
+  expect(retainedEntries).toBeGreaterThanOrEqual(8);
+  expect(retainedEntries).toBeLessThanOrEqual(12);
 });
 
 test("a state that has shrunk is stored more often after its next snapshot", async () => {

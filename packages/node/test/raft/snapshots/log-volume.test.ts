@@ -31,9 +31,11 @@ test("a reach covers no more bytes than asked for, and at most a mark less", () 
   }
 });
 
-test("entries before the first counted entry have an unknown size, and limit nothing", () => {
-  expect(volumeOf(501, 510).reach(510, 64 * KiB)).toBeGreaterThan(501);
-  expect(volumeOf(501, 510).reach(510, 1000 * KiB)).toBe(0);
+test("the counted entries displace their share of the entries from before the start", () => {
+  const volume = new LogVolume({ afterIndex: 100, count: 400 });
+  volume.add(entries(501, 510));
+  expect(volume.reach(510, 64 * KiB)).toBeGreaterThan(501);
+  expect(volume.reach(510, 4 * 320 * KiB)).toBe(200);
   expect(new LogVolume().reach(500, 1)).toBe(500);
 });
 
