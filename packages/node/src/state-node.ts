@@ -5,6 +5,7 @@
 import {
   type ChecksummedSnapshot,
   codeOf,
+  isQuorateError,
   type QuorateError,
   type StoredSnapshot,
 } from "@quorate/contracts";
@@ -344,6 +345,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
       return { snapshot, chunks: () => chunksOf(reader) };
     } catch (error) {
       await reader.close();
+      // The operator must learn of the damage, and the warning makes a database repair its pages.
+      if (isQuorateError(error) && error.code === "QUORATE_SNAPSHOT_CORRUPT") this.warn(error);
       throw error;
     }
   }

@@ -136,7 +136,7 @@ export class SqlExtension implements Extension {
   attach(node: DatabaseNode): void {
     const unsubscribe = node.monitor.history.subscribe((event) => {
       if (event.type === "peerDisconnected") this.engine.abortTransactionOf(event.peer);
-      // The worker has met a damaged page while it sent the database to a peer.
+      // The store has met a damaged page while it read the database for a peer or a backup.
       if (event.type === "nodeWarning") this.#repair?.suspect(event.code);
     });
     const close = (): void => {

@@ -360,6 +360,16 @@ describe("Damaged page, in unusual places", () => {
     },
   );
 
+  test("a snapshot for `snapshot save` that meets it is rejected, and begins a repair", async () => {
+    const { cluster, leader } = await start();
+    damage(leader, COLD);
+    const rejected = { code: "QUORATE_SNAPSHOT_CORRUPT", retryable: true };
+    await expect(cluster.settle(leader.node.openSnapshot())).rejects.toMatchObject(rejected);
+    await cluster.clock.run(1000);
+    expect(codesOf(cluster, leader)).toEqual([rejected.code, ...repaired]);
+    await expectIntact(cluster, 0);
+  });
+
   test("a backup that meets it is written after the repair", async () => {
     const { cluster, leader } = await start();
     damage(leader, COLD);
