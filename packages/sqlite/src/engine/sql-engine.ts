@@ -75,10 +75,6 @@ export class SqlEngine implements Engine {
     return this.#applier.isWaitingForSpace;
   }
 
-  get hasOpenFiles(): boolean {
-    return this.#replica !== undefined && !this.#isBetweenFiles;
-  }
-
   /** Describes the committed version. */
   get summary(): Summary {
     return this.#replica?.pages.versions.committed.summary ?? emptySummary();
@@ -98,7 +94,7 @@ export class SqlEngine implements Engine {
 
   /** The damage of the present files. A received snapshot replaces this object. */
   get damage(): Damage {
-    return this.#open.damage;
+    return (this.#replica ?? this.#open).damage;
   }
 
   /** True while damage keeps SQL from running. The caller of `read` must wait for its end. */
@@ -295,6 +291,7 @@ export class SqlEngine implements Engine {
     const old = this.#replica;
     this.#checkNotClosed();
     old?.close();
+    old?.damage.discard();
     if (old !== undefined && old.files.name.generation !== this.generation) old.files.remove();
     return this.#applier.untilSpace(() => this.#tryToOpen(summary));
   }

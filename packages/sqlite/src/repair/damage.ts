@@ -16,13 +16,14 @@ import { PageSet } from "./page-set.ts";
 const page = new Uint8Array(PAGE_BYTES);
 
 export class Damage {
-  readonly pages: PageSet = new PageSet();
+  pages: PageSet = new PageSet();
   /** The pages that were found since the file was last in use, including the repaired ones. */
   foundCount = 0;
   /** The pages for which a peer is being asked. */
   requested: readonly number[] = [];
   readonly #replicated: ReplicatedPages;
   readonly #onFirst: (pageNumber: number) => void;
+  #isDiscarded = false;
 
   /** `onFirst` is called when `isSuspended` becomes true. */
   constructor(replicated: ReplicatedPages, onFirst: (pageNumber: number) => void) {
@@ -52,7 +53,7 @@ export class Damage {
    */
   check(pageNumber: number): PageRecord | undefined {
     const { versions } = this.#replicated;
-    const version = versions.findCommitted(pageNumber);
+    const version = this.#isDiscarded ? undefined : versions.findCommitted(pageNumber);
     if (version === undefined) {
       this.pages.delete(pageNumber);
       return undefined;
@@ -85,9 +86,10 @@ export class Damage {
    * would copy those bytes to the file after the frame was repaired.
    */
   overwrite({ pageNumber, page: copy }: PageRecord): boolean {
+    if (!this.pages.has(pageNumber)) return true;
     const { versions, checkpoints } = this.#replicated;
     const version = versions.findCommitted(pageNumber);
-    if (version === undefined || !this.pages.has(pageNumber)) return true;
+    if (version === undefined) return true;
     const { frame } = version;
     if (frame !== undefined && checkpoints.isInProgress) return false;
     versions.files.overwrite(version, copy);
@@ -116,6 +118,13 @@ export class Damage {
     if (hash.toString() !== new PageHash().toString()) {
       throw checksumsDamaged(checksumsPath(files.name));
     }
+  }
+
+  /** Ends the repair of replaced files. The disk may have no space yet to open the next files. */
+  discard(): void {
+    this.#isDiscarded = true;
+    this.pages = new PageSet();
+    this.foundCount = 0;
   }
 }
 

@@ -69,7 +69,7 @@ export class Repair {
     this.#waiters = new Waiters(clock);
     this.#scrub = new Scrub({
       ...parts,
-      damage: () => (engine.hasOpenFiles ? engine.damage : undefined),
+      damage: () => engine.damage,
       onFastPassEnded: () => this.#onFastPassEnded(),
       onError: (error) => this.#fail(error),
     });
@@ -110,7 +110,8 @@ export class Repair {
   /** Call it when the engine has suspended its SQL. */
   onDamage(pageNumber: number): void {
     const { node, engine } = this.#parts;
-    if (node.signal.aborted) return;
+    // A received database may have replaced the damaged files since the finding.
+    if (node.signal.aborted || !engine.isSuspended) return;
     node.warn(damageFound({ pageNumber, path: engine.damage.pathOf(pageNumber) }));
     // Damage is rarely limited to one page.
     this.#scrub.hurry();

@@ -7,8 +7,8 @@ import type { Damage } from "./damage.ts";
 type Parts = {
   readonly clock: Clock;
   readonly random: Random;
-  /** Returns the damage of the present files, if any are open. */
-  readonly damage: () => Damage | undefined;
+  /** Returns the damage of the present files. */
+  readonly damage: () => Damage;
   readonly onFastPassEnded: () => void;
   readonly onError: (error: unknown) => void;
 };
@@ -64,10 +64,6 @@ export class Scrub {
 
   #step(): void {
     const damage = this.#parts.damage();
-    if (damage === undefined) {
-      this.#stepAfter(SLOW_PAUSE_MS);
-      return;
-    }
     const { pageCount } = damage;
     // A member that restarts often would otherwise never reach its last pages.
     this.#pageNumber ??= Math.floor(this.#parts.random() * pageCount);

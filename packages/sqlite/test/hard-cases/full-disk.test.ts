@@ -1,6 +1,8 @@
 // The disk is full at the moment when a member opens a database that it has received.
 
+import { writeFileSync } from "node:fs";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { databasePath } from "../../src/pages/file-names.ts";
 import { OpenFile } from "../../src/wal/open-file.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
 
@@ -24,8 +26,33 @@ it("waits for space to open a received database, and then continues", async () =
   await cluster.clock.run(610_000);
 
   const code = "QUORATE_STORAGE_FULL";
-  expect(follower.extension.engine.hasOpenFiles).toBe(false);
+  expect(follower.extension.engine.isWaitingForSpace).toBe(true);
   expect(cluster.problems.at(-1)).toMatchObject({ type: "nodeWarning", code });
+  write.mockRestore();
+  const rows = await cluster.settle(follower.sql`select item from orders`);
+  expect(rows).toEqual([{ item: "tea" }]);
+});
+
+it("ends the repair of the old database while it waits for that space", async () => {
+  const node = { snapshots: { retainEntries: 0 } };
+  const cluster = await VirtualCluster.start(["create table orders (item)"], { node });
+  const { leader, follower } = cluster;
+  await cluster.files();
+  cluster.isolate(follower.node.id);
+  writeFileSync(databasePath({ directory: follower.extension.directory, generation: 0 }), "oops");
+  follower.extension.engine.damage.check(2);
+  await cluster.settle(leader.sql`insert into orders values ('tea')`);
+  await cluster.settle(leader.node.takeSnapshot());
+  const write = vi.spyOn(OpenFile.prototype, "write").mockImplementation(() => {
+    throw noSpace;
+  });
+  onTestFinished(() => write.mockRestore());
+
+  cluster.network.heal();
+  await cluster.clock.run(10_000);
+
+  expect(follower.extension.engine.isWaitingForSpace).toBe(true);
+  expect(cluster.problems.filter(({ type }) => type === "failed")).toEqual([]);
   write.mockRestore();
   const rows = await cluster.settle(follower.sql`select item from orders`);
   expect(rows).toEqual([{ item: "tea" }]);
