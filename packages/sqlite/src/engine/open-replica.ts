@@ -1,5 +1,6 @@
 // One generation of a member's database files, with everything that has them open.
 
+import type { QuorateError } from "@quorate/contracts";
 import type { FilesName } from "../pages/file-names.ts";
 import { Damage } from "../repair/damage.ts";
 import { type PageLimits, ReplicatedPages } from "../replication/replicated-pages.ts";
@@ -13,6 +14,8 @@ export type ReplicaSettings = RunnerSettings & {
   readonly limits: PageLimits;
   /** Called for the first damaged page. No SQL may run until that damage is repaired. */
   readonly onDamage: (pageNumber: number) => void;
+  /** Called if another program has removed or replaced a file. It must stop the member. */
+  readonly onFileLost: (error: QuorateError) => void;
 };
 
 export class OpenReplica {
@@ -31,7 +34,7 @@ export class OpenReplica {
   constructor(name: FilesName, summary: Summary, settings: ReplicaSettings) {
     const { limits, setup } = settings;
     const onDamage = (pageNumber: number): void => this.damage.report(pageNumber);
-    this.files = new DatabaseFiles(name);
+    this.files = new DatabaseFiles(name, settings.onFileLost);
     this.pages = new ReplicatedPages({ files: this.files, limits, onDamage }, summary);
     this.reader = new Reader(this.pages.versions, setup);
     this.views = new ReadViews(this.pages.versions, setup);

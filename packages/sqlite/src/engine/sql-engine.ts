@@ -218,6 +218,7 @@ export class SqlEngine implements Engine {
 
   /** Begins a checkpoint. The snapshot that it belongs to must be taken at the same moment. */
   beginCheckpoint(): Checkpoint {
+    this.#open.files.checkInPlace();
     this.#open.views.closeAll();
     this.#trimWal();
     const { pages, damage } = this.#open;

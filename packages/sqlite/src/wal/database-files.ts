@@ -10,6 +10,7 @@
 import { linkSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { DatabaseSync, DatabaseSyncOptions } from "node:sqlite";
+import { QuorateError } from "@quorate/contracts";
 import { checksumsPath, databasePath, type FilesName } from "../pages/file-names.ts";
 import { CHECKSUM_BYTES, PAGE_BYTES } from "../pages/page.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
@@ -37,10 +38,15 @@ export class DatabaseFiles {
   readonly #wal: OpenFile;
   readonly #checksum = Buffer.alloc(CHECKSUM_BYTES);
   readonly #opened: { close(): void }[] = [];
+  readonly #onLost: ((error: QuorateError) => void) | undefined;
 
-  /** Begins with an empty WAL. The log of Raft has everything after the last checkpoint. */
-  constructor(name: FilesName) {
+  /**
+   * Begins with an empty WAL. The log of Raft has everything after the last checkpoint. `onLost`
+   * receives the error of `checkInPlace`, and must stop the member.
+   */
+  constructor(name: FilesName, onLost?: (error: QuorateError) => void) {
     this.name = name;
+    this.#onLost = onLost;
     this.#link = join(name.directory, "open");
     try {
       this.#removeScratchFiles();
@@ -61,7 +67,24 @@ export class DatabaseFiles {
 
   /** Opens a connection. The caller closes it before these files. */
   connect(options: DatabaseSyncOptions): DatabaseSync {
+    this.checkInPlace();
     return this.#connect(options, openWal);
+  }
+
+  /**
+   * Throws `QUORATE_STORAGE_FAILED` if another program has removed or replaced one of the files.
+   *
+   * A new connection opens the files by name. So it would write to another WAL than the engine
+   * reads, and a leader would replicate wrong pages with matching checksums. A checkpoint would go
+   * to a file that the next start does not find.
+   */
+  checkInPlace(): void {
+    const files = [this.#database, this.#checksums, this.#wal, this.index.file];
+    const lost = files.find((file) => !file.isAtPath);
+    if (lost === undefined) return;
+    const error = fileLost(lost.path);
+    this.#onLost?.(error);
+    throw error;
   }
 
   #connect(options: DatabaseSyncOptions, prepare: typeof openWal): DatabaseSync {
@@ -193,6 +216,15 @@ function openWalDespiteDamage(connection: DatabaseSync): void {
   } catch (error) {
     if (!isDamageReport(sqlErrorOf(error).code)) throw error;
   }
+}
+
+function fileLost(file: string): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STORAGE_FAILED",
+    message: `${file} was removed or replaced while this member was running`,
+    hint: "keep other programs away from the data directory, and start this member again",
+    details: { file },
+  });
 }
 
 function endOfFrames(frameCount: number): number {

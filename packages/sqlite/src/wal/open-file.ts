@@ -1,7 +1,15 @@
 // A file with synchronous reads and writes. The engine never syncs a file, so these calls only copy
 // from and to the page cache of the operating system, like the calls of SQLite itself.
 
-import { closeSync, ftruncateSync, openSync, readSync, writeSync } from "node:fs";
+import {
+  closeSync,
+  fstatSync,
+  ftruncateSync,
+  openSync,
+  readSync,
+  statSync,
+  writeSync,
+} from "node:fs";
 import { codeOf, QuorateError } from "@quorate/contracts";
 
 /** Other users of the machine must not read the data of a cluster. */
@@ -15,6 +23,12 @@ export class OpenFile {
   constructor(path: string, mode: "existing" | "create") {
     this.path = path;
     this.#descriptor = openSync(path, mode === "create" ? "w+" : "r+", PRIVATE_PERMISSIONS);
+  }
+
+  /** False if the file was removed, moved or replaced since it was opened. */
+  get isAtPath(): boolean {
+    const found = statSync(this.path, { bigint: true, throwIfNoEntry: false });
+    return found?.ino === fstatSync(this.#open, { bigint: true }).ino;
   }
 
   /** Fills `target`. Bytes beyond the end of the file are zeros. */

@@ -35,14 +35,14 @@ const HASH_FACTOR = 383;
 const RESERVED_WORDS = 34;
 
 export class WalIndex {
-  readonly #file: OpenFile;
+  readonly file: OpenFile;
   readonly #block = new Uint8Array(BLOCK_BYTES);
   #shown: WalHeader | undefined;
   #lastChange = 0;
 
   /** SQLite must have created the file. */
   constructor(path: string) {
-    this.#file = new OpenFile(path, "existing");
+    this.file = new OpenFile(path, "existing");
   }
 
   /**
@@ -70,14 +70,14 @@ export class WalIndex {
    */
   show(header: WalHeader): void {
     if (header === this.#shown) return;
-    this.#file.write(header.bytes, 0);
+    this.file.write(header.bytes, 0);
     this.#shown = header;
   }
 
   /** Returns the header that SQLite has written at its last commit, or else the shown header. */
   readHeader(): WalHeader {
     const bytes = new Uint8Array(2 * HEADER_BYTES);
-    this.#file.read(bytes, 0);
+    this.file.read(bytes, 0);
     const words = new Uint32Array(bytes.buffer);
     const frameCount = words[field.frameCount] ?? 0;
     if (this.#shown?.frameCount === frameCount) return this.#shown;
@@ -93,7 +93,7 @@ export class WalIndex {
       const { blockStart, word } = placeAfter(after + done);
       const taken = Math.min(count - done, BLOCK_FRAMES - word);
       const target = new Uint8Array(pageNumbers.buffer, 4 * done, 4 * taken);
-      this.#file.read(target, blockStart + 4 * word);
+      this.file.read(target, blockStart + 4 * word);
       done += taken;
     }
     return pageNumbers;
@@ -110,7 +110,7 @@ export class WalIndex {
   }
 
   close(): void {
-    this.#file.close();
+    this.file.close();
   }
 
   #addToBlock({ blockStart, word }: Place, added: Uint32Array): void {
@@ -119,7 +119,7 @@ export class WalIndex {
     const slots = new Uint16Array(this.#block.buffer, 4 * BLOCK_FRAMES, HASH_SLOTS);
     const content = this.#block.subarray(4 * firstWord);
     let count = word - firstWord;
-    this.#file.read(content, blockStart + 4 * firstWord);
+    this.file.read(content, blockStart + 4 * firstWord);
     // The entries of undone frames would make SQLite take a new frame for another page.
     if (count === 0 || pageNumbers[count] !== 0) {
       pageNumbers.fill(0, count);
@@ -132,7 +132,7 @@ export class WalIndex {
       while (slots[slot] !== 0) slot = (slot + 1) % HASH_SLOTS;
       slots[slot] = count;
     }
-    this.#file.write(content, blockStart + 4 * firstWord);
+    this.file.write(content, blockStart + 4 * firstWord);
   }
 }
 

@@ -1,0 +1,60 @@
+// An operator or another program removes, replaces or changes the files of a member.
+
+import { copyFileSync, renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import type { Database } from "../../src/database.ts";
+import { expectEqualFiles } from "../support/equal-files.ts";
+import { VirtualCluster } from "../support/virtual-cluster.ts";
+
+const steps = ["create table orders (item); insert into orders values ('tea')"];
+
+function pathOf({ extension }: Database, name: string): string {
+  return join(extension.directory, name);
+}
+
+function replaceByCopy(path: string): void {
+  copyFileSync(path, `${path}.copy`);
+  renameSync(`${path}.copy`, path);
+}
+
+function failureOf({ node }: Database, name: string) {
+  const detail = expect.stringContaining(`${name} was removed or replaced`);
+  return { type: "failed", member: node.id, code: "QUORATE_STORAGE_FAILED", detail };
+}
+
+describe("a running member", () => {
+  it.each(["open-wal", "open-shm", "database-0.sqlite"])(
+    "stops before it writes as the leader without its file %s",
+    async (name) => {
+      const cluster = await VirtualCluster.start(steps);
+      await cluster.settle(cluster.leader.node.raft.transferLeadership());
+      const { leader, follower } = cluster;
+      rmSync(pathOf(leader, name));
+
+      await cluster.settle(follower.sql`insert into orders values ('milk')`);
+
+      expect(cluster.problems.splice(0)).toMatchObject([failureOf(leader, name)]);
+      await cluster.crash(leader.node.id);
+      const rows = await cluster.settle(follower.sql`select item from orders`);
+      expect(rows).toEqual([{ item: "tea" }, { item: "milk" }]);
+      await expectEqualFiles(cluster);
+    },
+  );
+
+  it.each(["database-0.sqlite", "database-0.checksums"])(
+    "stops before it writes a checkpoint that the replaced file %s would lack",
+    async (name) => {
+      const cluster = await VirtualCluster.start(steps);
+      const { follower } = cluster;
+      replaceByCopy(pathOf(follower, name));
+
+      await expect(cluster.settle(follower.node.takeSnapshot())).rejects.toThrow(name);
+
+      expect(cluster.problems.splice(0)).toMatchObject([failureOf(follower, name)]);
+      await cluster.crash(follower.node.id);
+      await cluster.settle(cluster.start(follower.node.id));
+      await expectEqualFiles(cluster);
+    },
+  );
+});
