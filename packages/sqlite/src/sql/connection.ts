@@ -1,5 +1,6 @@
 // One connection to the database. It compiles, caches and runs the user's statements.
 
+import { constants } from "node:buffer";
 import type { DatabaseSync, SQLInputValue, StatementSync } from "node:sqlite";
 import { isPromise } from "node:util/types";
 import type { DatabaseFiles } from "../wal/database-files.ts";
@@ -50,6 +51,8 @@ export class Connection {
       readOnly,
       defensive: true,
       allowExtension: setup !== undefined,
+      // For a longer string, `node:sqlite` returns no rows and no error, or ends the process.
+      limits: { length: constants.MAX_STRING_LENGTH },
     });
     this.#database = database;
     try {

@@ -1,5 +1,6 @@
 // `sql`, `execute`, `batch`, `stale` and `transaction`: their values, results, options and errors.
 
+import { constants } from "node:buffer";
 import { describe, expect, it } from "vitest";
 import type { Database, SqlInput } from "../../src/index.ts";
 import {
@@ -56,6 +57,21 @@ describe("values", () => {
       const refusal = { ...invalid, message: expect.stringContaining("values[1] must be") };
       await expect(leader.sql`select ${1}, ${value as never}`).rejects.toMatchObject(refusal);
     }
+  });
+
+  it("are refused if they are longer than a string of JavaScript can be", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const db = cluster.follower;
+    const text = `cast(zeroblob(${constants.MAX_STRING_LENGTH + 1}) as text)`;
+
+    const calls = Promise.allSettled([
+      db.execute(`select ${text}`),
+      db.execute(`insert into t values (1, 1) returning ${text}`),
+    ]);
+
+    const reason = { code: "SQLITE_TOOBIG", outcome: "none" };
+    expect(await cluster.settle(calls)).toMatchObject([{ reason }, { reason }]);
+    await expectEverywhere(cluster, "select * from t", []);
   });
 
   it("are copied when the call begins", async () => {
