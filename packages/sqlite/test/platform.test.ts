@@ -20,7 +20,7 @@ const unsupported = (reason: string) =>
 
 describe("the runtime", () => {
   const sqlite = { version: "3.51.3", lacks: [] };
-  const oldest: Runtime = { platform: "linux", nodeVersion: "24.15.0", sqlite };
+  const oldest: Runtime = { platform: "linux", nodeVersion: "24.16.0", sqlite };
 
   it.each<Partial<Runtime>>([
     {},
@@ -32,6 +32,7 @@ describe("the runtime", () => {
 
   it.each<[string, Partial<Runtime>]>([
     ["this is Node 22.24.0", { nodeVersion: "22.24.0" }],
+    ["this is Node 24.15.0", { nodeVersion: "24.15.0" }],
     ["this is Bun", { otherRuntime: "Bun" }],
     ["lacks setAuthorizer", { sqlite: { ...sqlite, lacks: ["setAuthorizer"] } }],
     ["has 3.51.2", { sqlite: { ...sqlite, version: "3.51.2" } }],

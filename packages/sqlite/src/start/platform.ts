@@ -20,7 +20,8 @@ export type Runtime = {
   readonly sqlite: { readonly version: string; readonly lacks: readonly string[] } | undefined;
 };
 
-const MIN_NODE = "24";
+/** Earlier versions silently cut off a string that they read at its first NUL character. */
+const MIN_NODE = "24.16";
 /** Earlier versions have a race in their WAL that can damage a database. */
 const MIN_SQLITE = "3.51.3";
 const UPDATE_NODE = "use the latest release of Node 24, or a later Node";
