@@ -123,7 +123,7 @@ export class Database<S extends State = State>
   /**
    * Runs `callback` in a transaction. Commits when it resolves, and rolls back when it rejects. All
    * other writes of the cluster wait meanwhile. The options apply to each statement. A
-   * statement that is still pending when the callback ends is awaited, and its error rolls back.
+   * statement that the callback has not awaited is awaited at its end, and its error rolls back.
    *
    * Rejects with `QUORATE_TRANSACTION_LOST` if the leader changes, or if the callback runs no
    * statement for 5 s. The transaction then has no effect, and the callback is not repeated.
@@ -146,7 +146,6 @@ export class Database<S extends State = State>
       value = await this.driver.during(open, () => callback(tx));
       await pending.finish();
     } catch (error) {
-      pending.abandon();
       throw await rollBack(open, error);
     }
     await open.commit();

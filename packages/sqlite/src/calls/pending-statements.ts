@@ -1,28 +1,46 @@
-// The statements of a transaction that have not settled. A callback that forgets an `await` never
-// sees the error of that statement, and would commit the other statements without it.
+// The statements of a transaction whose results its callback has not received. A callback that
+// forgets an `await` never sees the error of that statement, and would commit the other statements
+// without it.
 
 export class PendingStatements {
   readonly #pending = new Set<Promise<unknown>>();
   #previous: Promise<unknown> = Promise.resolve();
 
-  /** Returns the promise for the caller. If nobody awaits it, its rejection is unhandled. */
+  /** Returns the promise for the caller. Its rejection never counts as unhandled. */
   track<Value>(statement: Promise<Value>): Promise<Value> {
     // A wrong argument rejects at once, and would no longer be pending when the callback ends.
     const inOrder = this.#previous.then(() => statement);
     statement.catch(() => {});
     this.#previous = inOrder.catch(() => {});
-    const tracked: Promise<Value> = inOrder.finally(() => this.#pending.delete(tracked));
-    this.#pending.add(tracked);
-    return tracked;
+    this.#pending.add(inOrder);
+    const forget = () => void this.#pending.delete(inOrder);
+    inOrder.then(forget, () => {});
+    return ObservedPromise.of(inOrder, () => void inOrder.catch(forget));
   }
 
-  /** Resolves when no statement is pending. Rejects with the first error among them. */
+  /** Resolves when no statement is pending. Rejects with the first error that was not received. */
   async finish(): Promise<void> {
     while (this.#pending.size > 0) await Promise.all(this.#pending);
   }
+}
 
-  /** Keeps the pending statements of a failed transaction from ending the process. */
-  abandon(): void {
-    for (const statement of this.#pending) statement.catch(() => {});
+/** Reports each use of its result. `await` calls `then` only for a subclass of `Promise`. */
+class ObservedPromise<Value> extends Promise<Value> {
+  #onUse = (): void => {};
+
+  static of<Value>(source: Promise<Value>, onUse: () => void): Promise<Value> {
+    const promise = new ObservedPromise<Value>((resolve) => resolve(source));
+    promise.catch(() => {});
+    promise.#onUse = onUse;
+    return promise;
+  }
+
+  // oxlint-disable-next-line unicorn/no-thenable -- This class is a promise.
+  override then<Fulfilled = Value, Rejected = never>(
+    onFulfilled?: ((value: Value) => Fulfilled | PromiseLike<Fulfilled>) | null,
+    onRejected?: ((reason: unknown) => Rejected | PromiseLike<Rejected>) | null,
+  ): Promise<Fulfilled | Rejected> {
+    this.#onUse();
+    return super.then(onFulfilled, onRejected);
   }
 }

@@ -76,6 +76,31 @@ describe("a statement without await", () => {
     await expectEverywhere(cluster, "select * from t", []);
   });
 
+  it("rolls its transaction back even if it fails before the callback ends", async () => {
+    const cluster = await VirtualCluster.start(schema);
+
+    const ended = cluster.follower.transaction(async (tx) => {
+      void tx.sql`insert into t values (1), (1)`;
+      await tx.sql`insert into t values (2)`;
+    });
+
+    await expect(cluster.settle(ended)).rejects.toMatchObject({ code: "SQLITE_CONSTRAINT_UNIQUE" });
+    await expectEverywhere(cluster, "select * from t", []);
+  });
+
+  it("lets its transaction commit if the callback catches the error later", async () => {
+    const cluster = await VirtualCluster.start(schema);
+
+    const ended = cluster.follower.transaction(async (tx) => {
+      const failed = tx.sql`insert into t values (1), (1)`;
+      await tx.sql`insert into t values (2)`;
+      await failed.catch(() => {});
+    });
+
+    await cluster.settle(ended);
+    await expectEverywhere(cluster, "select * from t", [{ a: 2 }]);
+  });
+
   it("is committed if it succeeds", async () => {
     const cluster = await VirtualCluster.start(schema);
     const insert = (tx: Transaction) => void tx.sql`insert into t values (1)`;
