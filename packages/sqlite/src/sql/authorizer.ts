@@ -21,6 +21,8 @@ export type Traits = {
   /** The statement itself inserts, and not only its triggers. */
   inserts?: true;
   isPragma?: true;
+  /** `ANALYZE` or `PRAGMA optimize`. */
+  analyzes?: true;
 };
 
 /** The pragmas whose argument selects something to read, or is stored in the database. */
@@ -52,6 +54,7 @@ const SQLITE_PRAGMA = 19;
 const SQLITE_TRANSACTION = 22;
 const SQLITE_ATTACH = 24;
 const SQLITE_DETACH = 25;
+const SQLITE_ANALYZE = 28;
 const SQLITE_FUNCTION = 31;
 const SQLITE_SAVEPOINT = 32;
 
@@ -136,6 +139,9 @@ export class Authorizer {
       case SQLITE_TRANSACTION:
         traits.controlsTransaction = first ?? "";
         return SQLITE_IGNORE;
+      case SQLITE_ANALYZE:
+        traits.analyzes = true;
+        return SQLITE_OK;
       case SQLITE_SAVEPOINT:
         traits.usesSavepoint = true;
         return SQLITE_OK;
@@ -154,6 +160,7 @@ export class Authorizer {
 
   #decidePragma(name: string, argument: string | undefined, traits: Traits): number {
     traits.isPragma = true;
+    if (name === "optimize") traits.analyzes = true;
     if (name === "wal_checkpoint") {
       traits.refusal = refused(
         "PRAGMA wal_checkpoint is not supported, because it would store uncommitted writes",

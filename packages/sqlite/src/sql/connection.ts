@@ -200,6 +200,7 @@ export class Connection {
     if (place === "read" || !rowKeywords.has(keyword)) {
       const rows = rowsOf(statement, args);
       if (place === "read" && traits.reportsOnWrite) throw noPreviousWrite(traits.reportsOnWrite);
+      if (place !== "read" && traits.analyzes) this.#database.exec(CHANGE_SCHEMA_NUMBER);
       return { ...noResult, ...columns, rows };
     }
     if (columns.columns.length === 0) {
@@ -222,6 +223,13 @@ function callSetup(setup: Setup, database: DatabaseSync): void {
   throw new Error("it has returned a promise, but statements cannot wait for it");
 }
 
+/**
+ * Other connections load new statistics only with a new schema. Without this change, `ANALYZE` would
+ * have no effect on reads. Defensive mode ignores `PRAGMA schema_version = …`.
+ */
+const CHANGE_SCHEMA_NUMBER =
+  "savepoint quorate; create view quorate_analyzed as select 1; " +
+  "drop view quorate_analyzed; release quorate";
 const COUNTS = "select total_changes(), changes(), last_insert_rowid()";
 
 function changesOf({ inserts }: Traits, [count, rowid]: readonly Value[]) {

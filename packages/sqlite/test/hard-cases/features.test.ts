@@ -141,6 +141,27 @@ describe("random(), 'now', defaults, application functions and the other feature
     await expectEverywhere(cluster, "select * from t", [{ a: 1 }]);
   });
 
+  it.each(["analyze", "pragma optimize = 0x10002"])(
+    "%s changes the plans of reads",
+    async (sql) => {
+      const cluster = await VirtualCluster.start([
+        `create table t (a, b); create index by_a on t (a); create index by_b on t (b);
+       insert into t values (1, 0), (2, 0), (3, 0), (4, 0); analyze; delete from t`,
+      ]);
+      const db = cluster.follower;
+      const plan = "explain query plan select * from t where a = 0 and b = 0";
+      const using = (index: string) => ({ rows: [{ detail: expect.stringContaining(index) }] });
+      expect(await db.stale.execute(plan)).toMatchObject(using("by_a"));
+      const values = JSON.stringify(Array.from({ length: 500 }, (_, at) => at));
+      await cluster.settle(db.sql`insert into t select 0, value from json_each(${values})`);
+
+      await cluster.settle(db.execute(sql));
+
+      expect(await db.stale.execute(plan)).toMatchObject(using("by_b"));
+      await expectEverywhere(cluster, "select name from sqlite_schema where type = 'view'", []);
+    },
+  );
+
   it("INSERT OR ROLLBACK and a deferred foreign key fail only their own call", async () => {
     const cluster = await VirtualCluster.start([
       "create table t (id integer primary key, p references t deferrable initially deferred)",
