@@ -16,8 +16,8 @@ export type Traits = {
   setsForeignKeys?: "on" | "off";
   usesSavepoint?: true;
   usesTemporaryObject?: true;
-  /** The name of a function that reports on the previous write of the connection. */
-  reportsOnWrite?: string;
+  /** The functions that report on the previous write of the connection, even in triggers. */
+  reportsOnWrite?: readonly string[];
   /** The statement itself inserts, and not only its triggers. */
   inserts?: true;
   isPragma?: true;
@@ -146,9 +146,8 @@ export class Authorizer {
         traits.usesSavepoint = true;
         return SQLITE_OK;
       case SQLITE_FUNCTION:
-        // In a trigger, these functions report on the statement that has fired it.
-        if (inside === null && second !== null && functionsOnWrite.has(second)) {
-          traits.reportsOnWrite = second;
+        if (second !== null && functionsOnWrite.has(second)) {
+          traits.reportsOnWrite = [...(traits.reportsOnWrite ?? []), second];
         }
         return SQLITE_OK;
       default:

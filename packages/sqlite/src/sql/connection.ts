@@ -6,7 +6,7 @@ import { isPromise } from "node:util/types";
 import type { DatabaseFiles } from "../wal/database-files.ts";
 import { Authorizer, type Traits } from "./authorizer.ts";
 import { inBatch, refused, setupFailed, sqlErrorOf } from "./errors.ts";
-import { checkPlace, noPreviousWrite, type Place } from "./places.ts";
+import { checkPlace, type Place, type Situation } from "./places.ts";
 import {
   isBlank,
   keywordOf,
@@ -44,6 +44,9 @@ export class Connection {
   readonly #own = new Map<string, StatementSync>();
   /** True if a rollback could still change the columns of a statement. */
   #hasUncommittedSchema = false;
+  /** True after an insert of the open transaction. */
+  #hasInserted = false;
+  readonly #hasForeignKeys: boolean;
 
   constructor(files: DatabaseFiles, role: "reader" | "writer", setup: Setup | undefined) {
     const readOnly = role === "reader";
@@ -62,6 +65,7 @@ export class Connection {
       database.setAuthorizer(this.#authorizer.callback);
       if (setup !== undefined) this.#runSetup(setup);
       if (!readOnly) database.exec("pragma query_only = off");
+      this.#hasForeignKeys = this.runOwn("pragma foreign_keys")[0]?.[0] === 1n;
     } catch (error) {
       if (database.isOpen) database.close();
       throw error;
@@ -124,6 +128,16 @@ export class Connection {
 
   #noteEndOfTransaction(): void {
     this.#hasUncommittedSchema &&= this.#database.isTransaction;
+    this.#hasInserted &&= this.#database.isTransaction;
+  }
+
+  #situationAt(place: Place): Situation {
+    return {
+      place,
+      isInTransaction: this.isInTransaction,
+      hasInserted: this.#hasInserted,
+      hasForeignKeys: this.#hasForeignKeys,
+    };
   }
 
   #runScript({ sql }: Statement, place: Place): Result {
@@ -190,7 +204,8 @@ export class Connection {
 
   #execute(compiled: Compiled, args: NonNullable<Statement["args"]>, place: Place): Result {
     const { statement, traits, keyword, columns } = compiled;
-    if (checkPlace(traits, place) === "skip") return noResult;
+    if (checkPlace(compiled, this.#situationAt(place)) === "skip") return noResult;
+    if (traits.inserts && rowKeywords.has(keyword)) this.#hasInserted = true;
     if (traits.usesTemporaryObject) this.hasUsedTemporaryObject = true;
     // A cached `select *` would keep its old columns.
     if (schemaKeywords.has(keyword)) {
@@ -199,7 +214,6 @@ export class Connection {
     }
     if (place === "read" || !rowKeywords.has(keyword)) {
       const rows = rowsOf(statement, args);
-      if (place === "read" && traits.reportsOnWrite) throw noPreviousWrite(traits.reportsOnWrite);
       if (place !== "read" && traits.analyzes) this.#database.exec(CHANGE_SCHEMA_NUMBER);
       return { ...noResult, ...columns, rows };
     }

@@ -1,6 +1,5 @@
 // The places in which a statement can run, and the statements that each place refuses.
 
-import type { QuorateError } from "@quorate/contracts";
 import type { Traits } from "./authorizer.ts";
 import { refused } from "./errors.ts";
 
@@ -12,8 +11,21 @@ import { refused } from "./errors.ts";
  */
 export type Place = "read" | "alone" | "transaction" | "migration";
 
+/** The place of a statement, and the state of its connection. */
+export type Situation = {
+  readonly place: Place;
+  readonly isInTransaction: boolean;
+  /** True after an insert of the open transaction. */
+  readonly hasInserted: boolean;
+  /** False if `setup` has switched foreign keys off. */
+  readonly hasForeignKeys: boolean;
+};
+
+type Inspected = { readonly statement: { readonly sourceSQL: string }; readonly traits: Traits };
+
 /** Returns `skip` for a statement that has no meaning here. Throws `QUORATE_SQL_REFUSED`. */
-export function checkPlace(traits: Traits, place: Place): "run" | "skip" {
+export function checkPlace({ statement, traits }: Inspected, situation: Situation): "run" | "skip" {
+  const { place, isInTransaction, hasForeignKeys } = situation;
   const { controlsTransaction, setsForeignKeys, usesSavepoint, reportsOnWrite } = traits;
   if (place === "migration" && controlsTransaction === "ROLLBACK") {
     throw refused(
@@ -29,22 +41,33 @@ export function checkPlace(traits: Traits, place: Place): "run" | "skip" {
       "use transaction or batch",
     );
   }
-  if (setsForeignKeys === "off") {
+  if (setsForeignKeys === "off" && hasForeignKeys) {
     throw refused(
       "PRAGMA foreign_keys = OFF has no effect here, so dropping a table would delete its children",
       "run these statements with migrate, which switches foreign keys off",
     );
   }
-  if (usesSavepoint && (place === "read" || place === "alone")) {
+  if (setsForeignKeys === "on" && !hasForeignKeys) {
+    throw refused(
+      "PRAGMA foreign_keys = ON has no effect here, and setup has switched foreign keys off",
+      "remove that pragma from the option setup of openDatabase",
+    );
+  }
+  if (usesSavepoint && !isInTransaction) {
     throw refused("a savepoint cannot be used outside of a transaction", "use transaction");
   }
-  if (reportsOnWrite !== undefined && place === "alone") throw noPreviousWrite(reportsOnWrite);
-  return setsForeignKeys === "on" ? "skip" : "run";
+  for (const name of reportsOnWrite ?? []) checkPreviousWrite(name, statement.sourceSQL, situation);
+  return setsForeignKeys ? "skip" : "run";
 }
 
-/** Returns the error for a function such as `last_insert_rowid` outside of a transaction. */
-export function noPreviousWrite(name: string): QuorateError {
-  return refused(
+/** Keeps a function such as `last_insert_rowid` from reporting on the write of another caller. */
+function checkPreviousWrite(name: string, sql: string, { place, hasInserted }: Situation): void {
+  const mayHaveWritten = place === "transaction" || place === "migration";
+  if (name === "last_insert_rowid" ? hasInserted : mayHaveWritten) return;
+  // In a trigger, the function reports on the statement that has fired it. The authorizer cannot
+  // tell a trigger from a common table expression, but only the latter is a part of the statement.
+  if (!new RegExp(`\\b${name}\\W*\\(`, "i").test(sql)) return;
+  throw refused(
     `${name}() reports on the previous write of a connection, and all callers share connections`,
     "use RETURNING or the result of execute, or run both statements in one batch or transaction",
   );

@@ -163,14 +163,54 @@ describe("Connection state", () => {
     const calls = Promise.allSettled([
       db.sql`select last_insert_rowid()`,
       db.sql`insert into t values (last_insert_rowid())`,
+      db.sql`with r as (select last_insert_rowid()) insert into t select * from r`,
       db.batch((sql) => [sql`insert into t values (7)`, sql`select last_insert_rowid() as id`]),
+      db.transaction((tx) => tx.sql`insert into t values (last_insert_rowid())`),
+      db.batch((sql) => [sql`delete from t`, sql`select last_insert_rowid()`]),
     ]);
 
     expect(await cluster.settle(calls)).toMatchObject([
       { reason: refusal("last_insert_rowid") },
       { reason: refusal("last_insert_rowid") },
+      { reason: refusal("last_insert_rowid") },
       { value: [{}, { rows: [{ id: 1 }] }] },
+      { reason: refusal("last_insert_rowid") },
+      { reason: refusal("last_insert_rowid") },
     ]);
+  });
+
+  it("a trigger can use the rowid of the statement that has fired it", async () => {
+    const cluster = await VirtualCluster.start([
+      `create table t (a); create table log (id);
+       create trigger g after insert on t begin insert into log values (last_insert_rowid()); end`,
+    ]);
+
+    await cluster.settle(cluster.follower.sql`insert into t (rowid) values (7)`);
+
+    await expectEverywhere(cluster, "select * from log", [{ id: 7 }]);
+  });
+
+  it("foreign keys cannot seem to be switched on if setup has switched them off", async () => {
+    const cluster = await VirtualCluster.start(schema, {
+      setup: (connection) => connection.exec("pragma foreign_keys = off"),
+    });
+    const { sql } = cluster.follower;
+
+    await cluster.settle(sql`pragma foreign_keys = off`);
+    const switchedOn = cluster.settle(sql`pragma foreign_keys = on`);
+
+    await expect(switchedOn).rejects.toMatchObject(refusal("setup"));
+  });
+
+  it("a read transaction may have savepoints", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const tx = await libsql(cluster.follower).transaction("read");
+
+    await cluster.settle(tx.executeMultiple("savepoint s; select * from t; rollback to s"));
+    await cluster.settle(cluster.follower.sql`insert into t values (1)`);
+
+    const results = await cluster.settle(tx.batch(["release s", "select * from t"]));
+    expect(results).toMatchObject([{}, { rows: [] }]);
   });
 
   it("the pragmas of setup hold for reads and writes", async () => {
