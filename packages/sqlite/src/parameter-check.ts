@@ -34,7 +34,7 @@ export function checkValueCount(sql: string, valueCount: number): void {
   throw invalid(`${message}, but ${counted(valueCount, "value")}`, hint);
 }
 
-/** Throws `QUORATE_ARGUMENT_INVALID` unless the object has a value for each parameter. */
+/** Throws `QUORATE_ARGUMENT_INVALID` unless the object fills the parameters exactly. */
 export function checkValueNames(sql: string, values: object): void {
   const { count, names } = parametersOf(sql);
   if (names.length < count) {
@@ -44,6 +44,9 @@ export function checkValueNames(sql: string, values: object): void {
     Object.hasOwn(values, name) || Object.hasOwn(values, name.slice(1));
   const missing = names.find((name) => !hasValue(name));
   if (missing !== undefined) throw invalid(`the parameter ${missing} has no value`, MISSING_HINT);
+  const known = new Set(names.flatMap((name) => [name, name.slice(1)]));
+  const surplus = Object.keys(values).find((key) => !known.has(key));
+  if (surplus !== undefined) throw invalid(`the value ${surplus} has no parameter`, SURPLUS_HINT);
 }
 
 function parametersOf(sql: string): Parameters {

@@ -19,6 +19,7 @@ describe("the values of a statement", () => {
       ["insert into t values (:a), (:b)", { a: 1 }, "the parameter :b has no value"],
       ["insert into t values (:a), (?)", [1], "the parameter :a has no value"],
       ["insert into t values (:a), (?)", { a: 1 }, "a parameter ? has no value"],
+      ["insert into t values (:a), (':b')", { a: 1, b: 2 }, "the value b has no parameter"],
     ];
 
     for (const [sql, values, message] of cases) {
