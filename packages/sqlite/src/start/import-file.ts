@@ -17,6 +17,7 @@ type Parts = ExtensionSettings & Sender;
 
 const COPY_NAME = "scratch-import";
 const PAGES_PER_STEP_OF_COPY = 4096;
+const SQLITE_READONLY_ROLLBACK = 776;
 
 /** Does nothing if another member has created the database meanwhile. */
 export async function importFile(from: string, parts: Parts, options: CallOptions): Promise<void> {
@@ -46,6 +47,8 @@ async function copyDatabase({ from, to }: { from: string; to: string }, { setup 
     using source = new (nodeSqlite().DatabaseSync)(location, {
       readOnly: true,
       allowExtension: true,
+      // A copy to another size of pages compiles the schema again, which may be that old.
+      enableDoubleQuotedStringLiterals: true,
     });
     await writeCopy(source, to, setup);
     if (isImmutable && statSync(from).mtimeMs !== before.mtimeMs) {
@@ -55,11 +58,22 @@ async function copyDatabase({ from, to }: { from: string; to: string }, { setup 
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       message: `the file ${from} of the option from cannot be copied: ${messageOf(cause)}`,
-      hint: "name an intact SQLite file, and check that the data directory has space for a copy",
+      hint: hintFor(cause, from),
       details: { option: "from" },
       cause,
     });
   }
+}
+
+/** SQLite reports a journal that it may not roll back as an attempt to write. */
+function hintFor(cause: unknown, from: string): string {
+  if (Object(cause).errcode !== SQLITE_READONLY_ROLLBACK) {
+    return "name an intact SQLite file, and check that the data directory has space for a copy";
+  }
+  return (
+    `${from}-journal has an unfinished transaction. Do not delete it: ` +
+    "run any query on the file with sqlite3 or its own program, which will roll it back"
+  );
 }
 
 async function writeCopy(source: DatabaseSync, to: string, setup: Setup | undefined) {

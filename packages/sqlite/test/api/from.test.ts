@@ -1,6 +1,13 @@
 // The way in: the option `from`, and a cluster that had only tables.
 
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { defineState, table } from "@quorate/state";
@@ -59,6 +66,29 @@ describe("the file of from", () => {
     const cluster = await VirtualCluster.start([], { from });
 
     await expectEverywhere(cluster, count, [{ n: 1 }]);
+  });
+
+  it("is refused with the remedy if its program has crashed in a transaction", async () => {
+    const original = sqliteFile(manyRows);
+    using crashed = new DatabaseSync(original);
+    crashed.exec("pragma cache_size = 2; begin; update t set a = zeroblob(3000)");
+    const from = `${original}.copy`;
+    for (const suffix of ["", "-journal"]) copyFileSync(original + suffix, from + suffix);
+
+    const started = VirtualCluster.start([], { from });
+
+    await expect(started).rejects.toMatchObject({ hint: expect.stringContaining("roll it back") });
+  });
+
+  it("may have strings in double quotes in its schema, with any size of pages", async () => {
+    const from = sqliteFile("");
+    using old = new DatabaseSync(from, { enableDoubleQuotedStringLiterals: true });
+    old.exec(`pragma page_size = 1024; create table t (a check (a <> "no"))`);
+
+    const cluster = await VirtualCluster.start([], { from });
+
+    const inserted = cluster.settle(cluster.follower.sql`insert into t values ('no')`);
+    await expect(inserted).rejects.toMatchObject({ code: "SQLITE_CONSTRAINT_CHECK" });
   });
 
   it("may be empty", async () => {
