@@ -87,7 +87,9 @@ function checkForeignKeys(connection: Connection): void {
   throw new QuorateError({
     code: "SQLITE_CONSTRAINT_FOREIGNKEY",
     message: `after the migration, row ${rowid} of ${table} would have no parent in ${parent}`,
-    hint: "update or delete such rows in the same step",
+    hint:
+      "update or delete such rows in the same step. They may be older than this migration: " +
+      "PRAGMA foreign_key_check lists them",
     details: { errcode: SQLITE_CONSTRAINT_FOREIGNKEY },
   });
 }
