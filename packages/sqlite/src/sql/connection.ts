@@ -132,12 +132,9 @@ export class Connection {
   }
 
   #situationAt(place: Place): Situation {
-    return {
-      place,
-      isInTransaction: this.isInTransaction,
-      hasInserted: this.#hasInserted,
-      hasForeignKeys: this.#hasForeignKeys,
-    };
+    const { isInTransaction } = this;
+    const hasInserted = isInTransaction && this.#hasInserted;
+    return { place, isInTransaction, hasInserted, hasForeignKeys: this.#hasForeignKeys };
   }
 
   #runScript({ sql }: Statement, place: Place): Result {

@@ -179,6 +179,15 @@ describe("Connection state", () => {
     ]);
   });
 
+  it("a script cannot use the rowid of an earlier statement that has committed", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const script = "insert into t values (1); insert into t values (last_insert_rowid())";
+
+    const ran = cluster.settle(libsql(cluster.follower).executeMultiple(script));
+
+    await expect(ran).rejects.toMatchObject({ code: "QUORATE_SQL_REFUSED" });
+  });
+
   it("a trigger can use the rowid of the statement that has fired it", async () => {
     const cluster = await VirtualCluster.start([
       `create table t (a); create table log (id);
