@@ -137,9 +137,11 @@ export class Database<S extends State = State>
     const open = this.driver.begin(options);
     const queries = queriesOf((statement) => open.execute([statement]));
     const pending = new PendingStatements();
+    // After the end, only an unhandled rejection can report a statement without `await`.
+    const track = <Result>(sent: Promise<Result>) => (open.isOpen ? pending.track(sent) : sent);
     const tx: Transaction = {
-      sql: (strings, ...values) => pending.track(queries.sql(strings, ...values)),
-      execute: (sql, values) => pending.track(queries.execute(sql, values)),
+      sql: (strings, ...values) => track(queries.sql(strings, ...values)),
+      execute: (sql, values) => track(queries.execute(sql, values)),
     };
     let value: Value;
     try {
