@@ -24,6 +24,11 @@ export const allowList: readonly Allowance[] = [
     reason: "The demo depends on this package, so a dependency on the demo would form a cycle.",
   },
   {
+    rule: "lintExceptions",
+    path: "packages/sqlite/src/calls/pending-statements.ts",
+    reason: "Its class is a promise, and only its own `then` can notice a missing `await`.",
+  },
+  {
     rule: "manifests",
     path: "packages/storage-sqlite/package.json",
     reason: "It needs Node 22.13: in 22.12, node:sqlite exists only behind a flag.",

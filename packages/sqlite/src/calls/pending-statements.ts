@@ -35,7 +35,7 @@ class ObservedPromise<Value> extends Promise<Value> {
     return promise;
   }
 
-  // oxlint-disable-next-line unicorn/no-thenable -- This class is a promise.
+  // oxlint-disable-next-line unicorn/no-thenable
   override then<Fulfilled = Value, Rejected = never>(
     onFulfilled?: ((value: Value) => Fulfilled | PromiseLike<Fulfilled>) | null,
     onRejected?: ((reason: unknown) => Rejected | PromiseLike<Rejected>) | null,

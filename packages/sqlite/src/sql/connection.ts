@@ -235,8 +235,8 @@ function callSetup(setup: Setup, database: DatabaseSync): void {
 }
 
 /**
- * Other connections load new statistics only with a new schema. Without this change, `ANALYZE` would
- * have no effect on reads. Defensive mode ignores `PRAGMA schema_version = …`.
+ * Other connections load new statistics only with a new schema. Without this change, `ANALYZE`
+ * would have no effect on reads. Defensive mode ignores `PRAGMA schema_version = …`.
  */
 const CHANGE_SCHEMA_NUMBER =
   "savepoint quorate; create view quorate_analyzed as select 1; " +

@@ -208,7 +208,7 @@ export class Generator {
   }
 }
 
-/** A connection keeps old statistics after `ANALYZE`, so its plans may have another order. */
+/** Without `order by`, the order of rows depends on the plan that a connection has chosen. */
 function orderOf({ columns }: Table): string {
   return `order by ${columns.map((column) => `quote(${column})`).join(", ")}`;
 }
