@@ -1,5 +1,6 @@
 // `openDatabase` with its worker thread and real files, on one member.
 
+import { utimesSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it } from "vitest";
@@ -32,6 +33,25 @@ describe("a member that runs alone", () => {
 
     await db.sql`insert into orders (item) values (${"tea"})`;
     expect(await db.sql`select * from orders`).toEqual([{ id: 1, item: "tea" }]);
+  });
+
+  it("returns no row that another program has changed while it was stopped", async () => {
+    const data = temporaryDirectory();
+    const first = await openDatabase({ data });
+    await first.migrate([...steps, "insert into orders (item) values ('tea')"]);
+    await first.node.takeSnapshot();
+    await first.close();
+    utimesSync(join(data, "sqlite", "database-0.checksums"), 0, 0);
+    const outside = new DatabaseSync(join(data, "sqlite", "database-0.sqlite"));
+    outside.exec("update orders set item = 'gin'");
+    outside.close();
+
+    const read = async () => {
+      await using second = await openDatabase({ data, onEvent: () => {} });
+      return await second.stale.sql`select item from orders`;
+    };
+
+    await expect(read()).rejects.toMatchObject({ code: "QUORATE_STATE_CORRUPT" });
   });
 
   it("frees its directory if the signal aborts its start", async () => {

@@ -41,6 +41,8 @@ export type EngineSettings = ReplicaSettings &
     readonly onCheckpointDue: () => void;
     /** Called when a call that `isBlocked` has refused may be able to run. */
     readonly onUnblocked: () => void;
+    /** Compares every page with its checksum before any SQL runs. */
+    readonly checksPagesAtStart?: boolean | undefined;
   };
 
 export class SqlEngine implements Engine {
@@ -249,6 +251,8 @@ export class SqlEngine implements Engine {
     // Old copies of both files would match each other, but this member's hashes would be wrong. As
     // a leader, it would then stop every follower.
     this.damage.verifyChecksums();
+    const { checksPagesAtStart, clock } = this.#settings;
+    if (checksPagesAtStart === true && !this.hasStarted) await this.damage.checkAll(clock);
   }
 
   /** Continues a paused `apply` and the blocked calls, whose obstacle may be gone. */

@@ -3,7 +3,7 @@
 // The expected checksum of a page stays right while its bytes are wrong, because a follower stores
 // the leader's checksum with each change. So the member can always tell when a page is whole again.
 
-import { codeOf } from "@quorate/contracts";
+import { type Clock, codeOf } from "@quorate/contracts";
 import { checksumsPath } from "../pages/file-names.ts";
 import { checksumOf, PAGE_BYTES } from "../pages/page.ts";
 import { PageHash } from "../pages/page-hash.ts";
@@ -12,6 +12,9 @@ import type { Part } from "../replication/effects.ts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import { checksumsDamaged } from "./errors.ts";
 import { PageSet } from "./page-set.ts";
+
+/** The pages that `checkAll` reads before it lets other work run. */
+const PAGES_PER_TURN = 1024;
 
 const page = new Uint8Array(PAGE_BYTES);
 
@@ -66,6 +69,14 @@ export class Damage {
     }
     this.pages.delete(pageNumber);
     return { pageNumber, checksum, page };
+  }
+
+  async checkAll(clock: Clock): Promise<void> {
+    for (let pageNumber = 1; pageNumber <= this.pageCount; pageNumber += 1) {
+      this.check(pageNumber);
+      if (pageNumber % PAGES_PER_TURN > 0) continue;
+      await new Promise<void>((resolve) => clock.defer(resolve));
+    }
   }
 
   /**

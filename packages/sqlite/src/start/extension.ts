@@ -34,6 +34,7 @@ export type ExtensionSettings = {
   readonly from?: string | undefined;
   readonly setup?: Setup | undefined;
   readonly statementHangMs?: number | undefined;
+  readonly checksPagesAtStart?: boolean | undefined;
   readonly clock: Clock;
   readonly random: Random;
   /** Tests use small limits. */
