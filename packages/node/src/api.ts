@@ -189,7 +189,8 @@ export type SnapshotTuning = {
   readonly retainEntries?: number | undefined;
   /**
    * The most bytes that the retained entries may have. Default 32 MiB. A durable log keeps as many
-   * bytes as the snapshot has, if that is more.
+   * bytes as the snapshot has, if that is more. The size of the entries from before the start of
+   * the node is only estimated.
    */
   readonly retainBytes?: number | undefined;
   /**
