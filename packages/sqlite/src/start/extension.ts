@@ -82,7 +82,7 @@ export class SqlExtension implements Extension {
       onDamage: (pageNumber) => {
         void this.#started.promise.then(() => this.repair.onDamage(pageNumber));
       },
-      onFileLost: (error) => void this.#started.promise.then((node) => node.raft.fail(error)),
+      onFileLost: (loss) => void this.#started.promise.then((node) => node.raft.fail(loss)),
       onWaitingForSpace: () => this.#space.onWriteFailed(),
       onSqlError: (code) => {
         if (mayBeForLackOfSpace(code)) this.#space.onWriteFailed();
