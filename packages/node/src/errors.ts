@@ -99,6 +99,12 @@ export function stopped(nodeId: NodeId, outcome: Outcome, cause?: QuorateError):
   });
 }
 
+/** Like {@link stopped}. It takes the cause from the node's `signal`. */
+export function stoppedBy(signal: AbortSignal, nodeId: NodeId, outcome: Outcome): QuorateError {
+  const reason: unknown = signal.reason;
+  return stopped(nodeId, outcome, isQuorateError(reason) ? reason : undefined);
+}
+
 /** The leader `leaderId` lacks entries that this node has committed up to `commitIndex`. */
 export type LostWrites = { readonly leaderId: NodeId; readonly commitIndex: number };
 

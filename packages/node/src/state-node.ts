@@ -395,7 +395,13 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const deadlineMs = clock.now() + timeoutMs;
     const { index } = await this.#calls.keepSession({ ...options, timeoutMs });
     const place = { id: this.id, minIndex: index, statuses: () => this.raft.status() };
-    await untilInPlace({ ...place, clock, deadlineMs, signal: options.signal });
+    await untilInPlace({
+      ...place,
+      ending: this.signal,
+      clock,
+      deadlineMs,
+      signal: options.signal,
+    });
     if (this.machine.outdated !== undefined) throw this.machine.outdated;
   }
 

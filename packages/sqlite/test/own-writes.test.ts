@@ -33,6 +33,21 @@ it("a member that is elected while an answer is on its way reads that write", as
   expect(await cluster.settle(read)).toEqual([{ item: "tea" }]);
 });
 
+it("a stale read waits for its member's write until the timeout of the database", async () => {
+  const cluster = await VirtualCluster.start(["create table orders (item)"], { timeoutMs: 20_000 });
+  const { follower } = cluster;
+  cluster.isLost = ({ to, type }) => to === follower.node.id && type === "appendRequest";
+  await cluster.settle(
+    follower.execute("insert into orders values ('tea')", [], { timeoutMs: 500 }),
+  );
+
+  const read = follower.stale.sql`select * from orders`.catch((error: unknown) => error);
+  await cluster.clock.run(15_000);
+  cluster.isLost = () => false;
+
+  expect(await cluster.settle(read)).toEqual([{ item: "tea" }]);
+});
+
 function nextMillisecond({ clock }: VirtualCluster): Promise<void> {
   return new Promise((resolve) => void clock.schedule(clock.now() + 1, resolve));
 }

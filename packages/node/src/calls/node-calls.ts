@@ -4,11 +4,11 @@
 //   runHere   a request of a client, tried once                      callers/client-requests.ts
 //   answer    the requests that a follower has forwarded             callers/forwarding.ts
 
-import { type Clock, isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
+import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { type CallRequest, type CallResult, type Request, TABLES } from "@quorate/state/internal";
 import type { CallOptions, Proposed } from "../api.ts";
-import { aborted, failureOf, notLeader, stopped } from "../errors.ts";
+import { aborted, failureOf, notLeader, stopped, stoppedBy } from "../errors.ts";
 import type { Operation } from "../monitor/measurements.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
 import type { StateRaft } from "../state/state-raft.ts";
@@ -143,8 +143,7 @@ export class NodeCalls {
   }
 
   #stopped(outcome: Outcome): QuorateError {
-    const reason: unknown = this.#dependencies.ending.reason;
-    return stopped(this.#dependencies.id, outcome, isQuorateError(reason) ? reason : undefined);
+    return stoppedBy(this.#dependencies.ending, this.#dependencies.id, outcome);
   }
 
   #close(): void {

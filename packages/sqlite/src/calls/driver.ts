@@ -4,6 +4,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, codeOf, QuorateError, type Random } from "@quorate/contracts";
 import type { CallOptions, StateCallOptions } from "@quorate/node";
+import { stoppedBy } from "@quorate/node/internal";
 import { encodePayload, type Work } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Repair } from "../repair/repair.ts";
@@ -65,7 +66,7 @@ export class Driver {
     const { link } = this;
     const minIndex = link.unappliedIndex;
     // The `await` is needed in any case: the caller may be a function inside a running statement.
-    await (minIndex && link.node.catchUp({ consistency: "stale", minIndex, ...options }));
+    await (minIndex && link.untilApplied(minIndex, options));
     if (link.unappliedIndex === minIndex) link.unappliedIndex = undefined;
     return this.#readFile(statements, options);
   }
@@ -109,6 +110,8 @@ export class Driver {
   }
 
   #readFile(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {
+    const { node } = this.link;
+    if (node.signal.aborted) throw stoppedBy(node.signal, node.id, "none");
     const read = () => this.#engine.read(statements);
     return this.#repair.whenIntact(read, this.link.boundsOf(options));
   }

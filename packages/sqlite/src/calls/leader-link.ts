@@ -43,8 +43,13 @@ export class LeaderLink {
     const call = { body: encodeRequest(request), travelsAlone: request.ticket !== undefined };
     const result = await this.node.callExtension(call, { ...options, ...bounds });
     const mustWait = result.index > 0 && !this.#hasConfirmed(result);
-    if (mustWait) await this.#untilApplied(result.index, bounds);
+    if (mustWait) await this.#awaitOwnWrite(result.index, bounds);
     return answerOf(result);
+  }
+
+  /** Resolves when this member has applied the log up to `minIndex`. */
+  untilApplied(minIndex: number, options: CallOptions): Promise<void> {
+    return this.node.catchUp({ consistency: "stale", minIndex, ...this.boundsOf(options) });
   }
 
   /**
@@ -56,9 +61,9 @@ export class LeaderLink {
   }
 
   /** Waits until stale reads of this member include the write. */
-  async #untilApplied(minIndex: number, bounds: CallOptions): Promise<void> {
+  async #awaitOwnWrite(minIndex: number, bounds: CallOptions): Promise<void> {
     try {
-      await this.node.catchUp({ consistency: "stale", minIndex, ...bounds });
+      await this.untilApplied(minIndex, bounds);
     } catch {
       // The write is committed, so its call must not fail. The next stale read waits instead.
       this.unappliedIndex = Math.max(minIndex, this.unappliedIndex ?? 0);

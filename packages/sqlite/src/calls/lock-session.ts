@@ -81,7 +81,7 @@ export class LockSession {
       return step;
     } catch (error) {
       const isLost = isQuorateError(error) && error.code === "QUORATE_TRANSACTION_LOST";
-      this.#failure = isLost ? error : failedStatement(error);
+      this.#failure = isLost ? error : failedStatement(error, this.#link.node.signal);
       this.#releaseLock();
       throw this.#failure;
     }
@@ -100,10 +100,12 @@ export class LockSession {
 }
 
 /** The transaction can no longer commit, so the outcome is `none` whatever the cause says. */
-function failedStatement(cause: unknown): QuorateError {
-  const isCallersWish = ["QUORATE_ABORTED", "QUORATE_CLOSED"].includes(codeOf(cause) ?? "");
-  if (isCallersWish && isQuorateError(cause)) {
-    return new QuorateError({ code: cause.code, message: cause.message, outcome: "none", cause });
+function failedStatement(cause: unknown, ending: AbortSignal): QuorateError {
+  // Callers repeat a lost transaction. That is useless after their abort, or on a stopped member.
+  const isFinal = ending.aborted || codeOf(cause) === "QUORATE_ABORTED";
+  if (isFinal && isQuorateError(cause)) {
+    const { code, message, hint } = cause;
+    return new QuorateError({ code, message, hint, outcome: "none", cause });
   }
   return transactionLost(`a request to the leader has failed: ${messageOf(cause)}`, cause);
 }

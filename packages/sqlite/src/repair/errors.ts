@@ -52,10 +52,6 @@ export function checkFailed(directory: string, cause: unknown): QuorateError {
   return new QuorateError({ code: "QUORATE_STORAGE_FAILED", message, cause });
 }
 
-export function closed(): QuorateError {
-  return new QuorateError({ code: "QUORATE_CLOSED", message: "the database is closed" });
-}
-
 const rebuildOrRestore =
   "check the disk. If other members have an intact database, start this member with an empty " +
   "directory: it copies the database. Otherwise keep its files, and restore a backup";

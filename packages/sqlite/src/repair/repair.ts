@@ -9,13 +9,13 @@
 
 import { type Clock, codeOf, isQuorateError, type Random } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/node";
+import { stoppedBy } from "@quorate/node/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { isDamageReport } from "../sql/errors.ts";
 import { isDiskFull } from "../wal/open-file.ts";
 import {
   checkFailed,
-  closed,
   damagedAlone,
   damageFound,
   damageRepaired,
@@ -196,8 +196,7 @@ export class Repair {
 
   async #wait(deadlineMs: number, { signal, timeoutMs = Infinity }: CallOptions): Promise<void> {
     const { node, directory, clock } = this.#parts;
-    const { aborted, reason } = node.signal;
-    if (aborted) throw isQuorateError(reason) ? reason : closed();
+    if (node.signal.aborted) throw stoppedBy(node.signal, node.id, "none");
     if (clock.now() >= deadlineMs) throw notRepairedYet(directory, timeoutMs);
     await this.#waiters.next(deadlineMs, signal);
   }

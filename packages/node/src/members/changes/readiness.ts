@@ -4,12 +4,14 @@
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "../../api.ts";
-import { stopped } from "../../errors.ts";
+import { stoppedBy } from "../../errors.ts";
 import { Waiting } from "../../raft/waiting.ts";
 
 type Wait = {
   readonly statuses: () => AsyncIterable<NodeStatus>;
   readonly id: string;
+  /** The signal of the node. It has the cause of a failure. */
+  readonly ending: AbortSignal;
   /**
    * The member must have applied this index. While it catches up, it passes through earlier
    * configurations, which must not count.
@@ -54,7 +56,7 @@ export async function untilInPlace(wait: Wait): Promise<void> {
   }
 }
 
-async function followStatus({ statuses, id, minIndex }: Wait, caller: Waiting<void>) {
+async function followStatus({ statuses, id, ending, minIndex }: Wait, caller: Waiting<void>) {
   for await (const status of statuses()) {
     if (caller.isSettled) return;
     // The commit index is not enough, because the member may still be installing a snapshot.
@@ -63,7 +65,7 @@ async function followStatus({ statuses, id, minIndex }: Wait, caller: Waiting<vo
       return;
     }
   }
-  caller.reject(stopped(id, "none"));
+  caller.reject(stoppedBy(ending, id, "none"));
 }
 
 function notInPlace(id: string): QuorateError {
