@@ -2,7 +2,12 @@
 // broken, and it outlives the processes that use it.
 
 import { join } from "node:path";
-import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
+import {
+  type LogStorage,
+  type LogWrite,
+  QuorateError,
+  type SnapshotStore,
+} from "@quorate/contracts";
 import { memoryDisk, memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import type { FileSystem, OpenFile } from "@quorate/storage-file/internal";
 import { databaseStore } from "../../src/store/database-store.ts";
@@ -39,10 +44,23 @@ export class Disk {
     const inner = memoryLogStorage(this.#memory);
     const isFull = () => this.isFull;
     let previous: Promise<unknown> = Promise.resolve();
+    let hasFailed = false;
     const inOrder = <Result>(mostMs: number, work: () => Promise<Result>): Promise<Result> => {
-      const done = previous.then(() => process.io(this.#world.chance.between(0, mostMs), work));
+      // As `LogStorage` requires, no call takes effect after a failed write. A compaction could
+      // otherwise become durable without the term that was written before it.
+      const unlessFailed = () => (hasFailed ? Promise.reject(brokenDisk()) : work());
+      const done = previous.then(() =>
+        process.io(this.#world.chance.between(0, mostMs), unlessFailed),
+      );
       previous = done.catch(() => {});
       return done;
+    };
+    const writeOrBreak = async (write: LogWrite): Promise<void> => {
+      if (!this.isBroken) return inner.write(write);
+      this.isBroken = false;
+      hasFailed = true;
+      if (this.#world.chance.happens(0.5)) await inner.write(write);
+      throw brokenDisk();
     };
     return {
       ...inner,
@@ -50,7 +68,7 @@ export class Disk {
       get isShortOfSpace() {
         return isFull();
       },
-      write: (write) => inOrder(this.logMs, () => this.#orBreak(() => inner.write(write))),
+      write: (write) => inOrder(this.logMs, () => writeOrBreak(write)),
       writeNotes: (notes) => inOrder(0, () => inner.writeNotes(notes)),
       read: (range) => inOrder(0, () => inner.read(range)),
       compact: (base) => inOrder(0, () => inner.compact(base)),
@@ -61,13 +79,6 @@ export class Disk {
     const store = memorySnapshotStore(this.#memory);
     const fileSystem = this.#fileSystem(process);
     return databaseStore({ directory: this.directory, store, fileSystem });
-  }
-
-  async #orBreak(write: () => Promise<void>): Promise<void> {
-    if (!this.isBroken) return write();
-    this.isBroken = false;
-    if (this.#world.chance.happens(0.5)) await write();
-    throw new QuorateError({ code: "QUORATE_STORAGE_FAILED", message: BROKEN });
   }
 
   #fileSystem(process: Process): FileSystem {
@@ -96,4 +107,8 @@ export class Disk {
       syncDirectory: sync,
     };
   }
+}
+
+function brokenDisk(): QuorateError {
+  return new QuorateError({ code: "QUORATE_STORAGE_FAILED", message: BROKEN });
 }
