@@ -50,12 +50,12 @@ export class SqlEngine implements Engine {
   readonly canBeInterrupted = false;
   /** The files that the next `restore` opens. */
   generation = 0;
-  /** Until the node has started, a full disk fails `restore`. Later it only delays that step. */
-  hasStarted = false;
   readonly #settings: EngineSettings;
   readonly #applier: Applier;
   readonly #throttle: Throttle;
   #replica: OpenReplica | undefined;
+  /** Until the node has started, a full disk fails `restore`. Later it only delays that step. */
+  #hasStarted = false;
   #isClosed = false;
   /** True while the old files are closed, and the disk has no space to open the new files. */
   #isBetweenFiles = false;
@@ -68,6 +68,17 @@ export class SqlEngine implements Engine {
     this.#settings = settings;
     this.#throttle = new Throttle(settings);
     this.#applier = new Applier({ ...settings, replica: () => this.#open, onApplied });
+  }
+
+  /**
+   * Call it when the node has started. Opens the files, unless the log or a snapshot has done so.
+   *
+   * That step needs space on the disk. If it were left to the first use, even a background check
+   * could stop the member, on a disk that has filled since the start.
+   */
+  start(): void {
+    if (!this.#isClosed) this.#replica ??= this.#openFiles(emptySummary());
+    this.#hasStarted = true;
   }
 
   // The state, for the extension and the monitor
@@ -125,7 +136,7 @@ export class SqlEngine implements Engine {
     return this.#replica?.runner.lock.holder;
   }
 
-  /** The files are opened at their first use, because the node must have locked them first. */
+  /** The constructor cannot open the files, because the node must have locked them first. */
   get #open(): OpenReplica {
     if (this.#isBetweenFiles) throw diskFull(this.#settings.directory);
     this.#replica ??= this.#openFiles(emptySummary());
@@ -252,7 +263,7 @@ export class SqlEngine implements Engine {
     // a leader, it would then stop every follower.
     this.damage.verifyChecksums();
     const { checksPagesAtStart, clock } = this.#settings;
-    if (checksPagesAtStart === true && !this.hasStarted) await this.damage.checkAll(clock);
+    if (checksPagesAtStart === true && !this.#hasStarted) await this.damage.checkAll(clock);
   }
 
   /** Continues a paused `apply` and the blocked calls, whose obstacle may be gone. */
@@ -307,7 +318,7 @@ export class SqlEngine implements Engine {
       this.#replica = this.#openFiles(summary);
       this.#isBetweenFiles = false;
     } catch (error) {
-      if (!this.hasStarted || codeOf(error) !== "QUORATE_STORAGE_FULL") throw error;
+      if (!this.#hasStarted || codeOf(error) !== "QUORATE_STORAGE_FULL") throw error;
       this.#isBetweenFiles = true;
     }
     return !this.#isBetweenFiles;

@@ -149,10 +149,10 @@ export class SqlExtension implements Extension {
     };
     if (node.signal.aborted) close();
     node.signal.addEventListener("abort", close);
+    this.engine.start();
     this.#node = node;
     const checkpoint = () => void this.#checkpoint("now");
     this.#repair = new Repair({ ...this.#settings, node, engine: this.engine, checkpoint });
-    this.engine.hasStarted = true;
     this.#started.resolve(node);
   }
 

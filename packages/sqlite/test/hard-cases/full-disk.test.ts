@@ -1,4 +1,4 @@
-// The disk is full at the moment when a member opens a database that it has received.
+// The disk is full at a moment when a member could open the files of a database.
 
 import { writeFileSync } from "node:fs";
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -56,4 +56,30 @@ it("ends the repair of the old database while it waits for that space", async ()
   write.mockRestore();
   const rows = await cluster.settle(follower.sql`select item from orders`);
   expect(rows).toEqual([{ item: "tea" }]);
+});
+
+it("keeps running if the disk fills before an empty member has received anything", async () => {
+  const cluster = await VirtualCluster.start(["create table orders (item)"]);
+  const { id } = cluster.follower.node;
+  await cluster.settle(cluster.leader.sql`insert into orders values ('tea')`);
+  await cluster.crash(id);
+  cluster.loseDisk(id);
+  cluster.isolate(id);
+  const started = Promise.withResolvers<unknown>();
+  const starting = cluster.start(id, { onStarted: started.resolve });
+  await cluster.settle(started.promise);
+  const write = vi.spyOn(OpenFile.prototype, "write").mockImplementation(() => {
+    throw noSpace;
+  });
+  onTestFinished(() => write.mockRestore());
+
+  // The scrub has its first pass within this time.
+  await cluster.clock.run(10_000);
+  cluster.network.heal();
+  await cluster.clock.run(10_000);
+
+  expect(cluster.problems.filter(({ type }) => type === "failed")).toEqual([]);
+  write.mockRestore();
+  const member = await cluster.settle(starting);
+  expect(await cluster.settle(member.sql`select item from orders`)).toEqual([{ item: "tea" }]);
 });
