@@ -280,6 +280,11 @@ export function npmSettings({ registry, upstream, projects: folder }: Rehearsal)
     `cache=${folder}/npm-cache`,
     "audit=false",
     "fund=false",
+    // By default, npm waits five minutes for a stalled request, and two of them fail a stage.
+    "fetch-timeout=60000",
+    "fetch-retries=5",
+    "fetch-retry-mintimeout=1000",
+    "fetch-retry-maxtimeout=10000",
   ];
   return `${lines.join("\n")}\n`;
 }
