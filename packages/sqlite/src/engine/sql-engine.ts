@@ -26,6 +26,7 @@ import { summaryOfSnapshot } from "../replication/replicated-pages.ts";
 import { emptySummary, type Summary } from "../replication/summary.ts";
 import { sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
+import { isDiskFull } from "../wal/open-file.ts";
 import { Applier, type ApplierSettings, diskFull } from "./applier.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
 import type { ReadView } from "./read-views.ts";
@@ -220,12 +221,13 @@ export class SqlEngine implements Engine {
 
   /** Runs statements on the committed version. Throws their error. */
   read(statements: readonly Statement[]): Result[] {
-    return this.#settings.longWork.run(() => this.#open.reader.read(statements));
+    const read = () => this.#open.reader.read(statements);
+    return this.#settings.longWork.run(() => withFullError(read));
   }
 
   /** Returns a view that keeps seeing the committed version. The caller closes it. */
   openView(): ReadView {
-    const { read, close } = this.#open.views.open();
+    const { read, close } = withFullError(() => this.#open.views.open());
     return { read: (statements) => this.#settings.longWork.run(() => read(statements)), close };
   }
 
@@ -338,5 +340,14 @@ export class SqlEngine implements Engine {
   #checkNotClosed(): void {
     if (!this.#isClosed) return;
     throw new QuorateError({ code: "QUORATE_CLOSED", message: "the database is closed" });
+  }
+}
+
+/** A read may have to open a connection first, and the link for that needs space. */
+function withFullError<Value>(read: () => Value): Value {
+  try {
+    return read();
+  } catch (error) {
+    throw isDiskFull(error) ? sqlErrorOf(error) : error;
   }
 }

@@ -17,7 +17,9 @@ const constraintNames = (
 /** `SQLITE_IOERR_SHMSIZE`: the index of the WAL could not grow. */
 const INDEX_CANNOT_GROW = 4874;
 
-const fullHint = "free space on the leader's disk; a restart is not necessary";
+const fullHint =
+  "free space on the leader's disk, or on this member's disk if a read has failed; " +
+  "a restart is not necessary";
 const damageHint =
   "try again: the member that ran the statement checks its pages, and repairs damaged ones. " +
   "If the error stays, run PRAGMA integrity_check";

@@ -5,7 +5,7 @@
 // the fastest member would create an empty one, and the data would silently be missing.
 
 import { existsSync } from "node:fs";
-import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
+import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/node";
 import type { Driver } from "../calls/driver.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
@@ -65,6 +65,8 @@ async function tryToCreate(parts: Parts, options: CallOptions): Promise<string |
     return undefined;
   } catch (error) {
     if (isQuorateError(error) && error.retryable) return error.message;
+    // That leader hands over, or continues when its disk has space.
+    if (codeOf(error) === "SQLITE_FULL") return "the leader's disk is full";
     throw error;
   }
 }

@@ -55,6 +55,8 @@ export class DatabaseFiles {
       this.#wal = this.#own(new OpenFile(`${this.#link}-wal`, "create"));
       // SQLite opens a WAL that is not empty before it reads page 1, which may be damaged.
       this.#wal.write(new Uint8Array(WAL_HEADER_BYTES), 0);
+      // SQLite would report a lack of space for this file as SQLITE_CANTOPEN, like any other cause.
+      new OpenFile(`${this.#link}-shm`, "create").close();
       // SQLite rebuilds the index when its first connection opens. This idle connection keeps every
       // later connection from being the first.
       this.#own(this.#connect({ readOnly: true }, openWalDespiteDamage));
