@@ -14,16 +14,28 @@ import type { ExtensionSettings } from "./extension.ts";
 import { type Sender, sendPages } from "./send-pages.ts";
 
 type Parts = ExtensionSettings & Sender;
+type Copying = {
+  readonly to: string;
+  readonly setup: Setup | undefined;
+  /** Ends the copy, which would otherwise delay the end of the process by minutes. */
+  readonly isEnded: () => boolean;
+};
 
 const COPY_NAME = "scratch-import";
 const PAGES_PER_STEP_OF_COPY = 4096;
 const SQLITE_READONLY_ROLLBACK = 776;
 
-/** Does nothing if another member has created the database meanwhile. */
+/**
+ * Does nothing if another member has created the database meanwhile. It also returns early if the
+ * signal aborts or the node stops during the copy; the next call of the node reports that.
+ */
 export async function importFile(from: string, parts: Parts, options: CallOptions): Promise<void> {
   const path = join(parts.directory, COPY_NAME);
+  const { node } = parts.driver.link;
+  const isEnded = (): boolean => node.signal.aborted || options.signal?.aborted === true;
   try {
-    await copyDatabase({ from, to: path }, parts);
+    await copyDatabase(from, { to: path, setup: parts.setup, isEnded });
+    if (isEnded()) return;
     const copy = new OpenFile(path, "existing");
     await sendPages(copy, parts, options).finally(() => copy.close());
   } finally {
@@ -39,7 +51,7 @@ export function removeCopy(directory: string): void {
 }
 
 /** The file may have a WAL or another size of pages, so SQLite makes a plain copy first. */
-async function copyDatabase({ from, to }: { from: string; to: string }, { setup }: Parts) {
+async function copyDatabase(from: string, copying: Copying) {
   try {
     const before = statSync(from);
     const isImmutable = canOpenAsImmutable(from);
@@ -50,11 +62,12 @@ async function copyDatabase({ from, to }: { from: string; to: string }, { setup 
       // A copy to another size of pages compiles the schema again, which may be that old.
       enableDoubleQuotedStringLiterals: true,
     });
-    await writeCopy(source, to, setup);
+    await writeCopy(source, copying);
     if (isImmutable && statSync(from).mtimeMs !== before.mtimeMs) {
       throw new Error("another program has changed it during the copy");
     }
   } catch (cause) {
+    if (copying.isEnded()) return;
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       message: `the file ${from} of the option from cannot be copied: ${messageOf(cause)}`,
@@ -76,11 +89,14 @@ function hintFor(cause: unknown, from: string): string {
   );
 }
 
-async function writeCopy(source: DatabaseSync, to: string, setup: Setup | undefined) {
+async function writeCopy(source: DatabaseSync, { to, setup, isEnded }: Copying) {
   const { page_size: pageBytes } = source.prepare("pragma page_size").get() ?? {};
   const { page_count: pageCount } = source.prepare("pragma page_count").get() ?? {};
   if (pageBytes === PAGE_BYTES && pageCount !== 0) {
-    await nodeSqlite().backup(source, to, { rate: PAGES_PER_STEP_OF_COPY });
+    const progress = (): void => {
+      if (isEnded()) throw new Error("the start has ended");
+    };
+    await nodeSqlite().backup(source, to, { rate: PAGES_PER_STEP_OF_COPY, progress });
     return;
   }
   // Rebuilding an index may need the user's functions.

@@ -1,9 +1,11 @@
-// An import that takes long enough to meet elections and slow checkpoints.
+// An import that takes long enough to meet elections, slow checkpoints and a shutdown.
 
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { SqlEngine } from "../../src/engine/sql-engine.ts";
+import { openDatabase } from "../../src/index.ts";
+import { nodeSqlite } from "../../src/sql/node-sqlite.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { members, VirtualCluster } from "../support/virtual-cluster.ts";
@@ -67,4 +69,27 @@ it("an import waits for the slow checkpoints of its leader", async () => {
   slow.mockRestore();
   await clock.run(6000);
   await expectEqualFiles(cluster);
+});
+
+it.each([
+  ["signal", "QUORATE_ABORTED"],
+  ["close", "QUORATE_CLOSED"],
+])("%s ends the copy of the file with %s", async (ending, code) => {
+  const sqlite = nodeSqlite();
+  const { backup } = sqlite;
+  const aborter = new AbortController();
+  const started = Promise.withResolvers<{ close(): Promise<void> }>();
+  const copy = vi.spyOn(sqlite, "backup").mockImplementation(async (source, to, options) => {
+    const node = await started.promise;
+    if (ending === "signal") aborter.abort();
+    else await node.close();
+    return backup(source, to, { ...options, rate: 1 });
+  });
+  onTestFinished(() => copy.mockRestore());
+  const options = { data: temporaryDirectory(), from: largeFile(), signal: aborter.signal };
+
+  const opening = openDatabase({ ...options, onStarted: started.resolve });
+
+  await expect(opening).rejects.toMatchObject({ code });
+  expect(copy.mock.settledResults).toMatchObject([{ type: "rejected" }]);
 });
