@@ -2,7 +2,7 @@
 // with the exact values of SQLite. `Database` and the libsql client are thin layers on top of it.
 
 import { AsyncLocalStorage } from "node:async_hooks";
-import { type Clock, codeOf, QuorateError, type Random } from "@quorate/contracts";
+import { type Clock, codeOf, isQuorateError, QuorateError, type Random } from "@quorate/contracts";
 import type { CallOptions, StateCallOptions } from "@quorate/node";
 import { stoppedBy } from "@quorate/node/internal";
 import { encodePayload, type Work } from "../engine/requests.ts";
@@ -135,9 +135,22 @@ export class Driver {
     const results =
       payload.length <= sliceBytes
         ? await this.link.send({ type: "write", ticket: undefined, payload }, options)
-        : await this.newLockSession().send("write", payload, options);
+        : await this.#writeInSlices(payload, options);
     // The engine answers a write with its results.
     return results as Result[];
+  }
+
+  /**
+   * A new leader lacks the slices that its predecessor has received, so the write begins again.
+   * It does so only once, because the write itself may be what stops each leader.
+   */
+  async #writeInSlices(payload: Uint8Array, options: StateCallOptions): Promise<unknown> {
+    try {
+      return await this.newLockSession().send("write", payload, options);
+    } catch (error) {
+      if (!isLostByLeader(error)) throw error;
+    }
+    return this.newLockSession().send("write", payload, options);
   }
 
   #checkOutsideOfCallback(): void {
@@ -158,6 +171,12 @@ function tooLargeForKey(details: { sizeBytes: number; limitBytes: number }): Quo
     hint: "split the write, or store the key in a column with a UNIQUE constraint",
     details,
   });
+}
+
+/** An error with a cause stands for a failed request, such as one that has used up its timeout. */
+function isLostByLeader(error: unknown): boolean {
+  const isLost = isQuorateError(error) && error.code === "QUORATE_TRANSACTION_LOST";
+  return isLost && error.cause === undefined;
 }
 
 function beginsLikeWrite({ sql }: Statement): boolean {

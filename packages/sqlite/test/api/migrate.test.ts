@@ -1,6 +1,7 @@
 // `migrate` through the releases of an application.
 
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { SqlEngine } from "../../src/engine/sql-engine.ts";
 import { sqliteFile } from "../support/plain-sqlite.ts";
 import { expectEverywhere } from "../support/steps.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
@@ -85,6 +86,19 @@ describe("migrate", () => {
 
     const counts = "select (select count(*) from t) as t, (select count(*) from log) as log";
     await expectEverywhere(cluster, counts, [{ t: 1999, log: 2000 }]);
+  });
+
+  it.each([2, 3])("repeats a large step if the leader is lost at slice %i", async (slice) => {
+    const cluster = await VirtualCluster.start([first]);
+    const { leader, follower } = cluster;
+    const run = vi.spyOn(SqlEngine.prototype, "run");
+    onTestFinished(() => run.mockRestore());
+    cluster.isLost = ({ from }) => from === leader.node.id && run.mock.calls.length >= slice;
+
+    await cluster.settle(follower.migrate([first, `${second} -- ${"x".repeat(1_100_000)}`]));
+
+    expect(cluster.leader).not.toBe(leader);
+    expect(await follower.stale.sql`select * from t`).toEqual(bothRows);
   });
 
   it("continues after the steps that an imported file has run", async () => {
