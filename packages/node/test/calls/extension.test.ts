@@ -1,6 +1,7 @@
 // The calls of members to a second engine, on the leader and through forwarding.
 import { encodeRequest } from "@quorate/state/internal";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { NodeCalls } from "../../src/calls/node-calls.ts";
 import { withSnapshots } from "../../src/index.ts";
 import { Cluster, counters, hit, members, type Node } from "../support/state-cluster.ts";
 import { LOCK, PEEK, Tape, UNLOCK } from "../support/tape.ts";
@@ -75,6 +76,21 @@ test("a forwarded call that is blocked through many attempts takes effect once",
   await cluster.settle(Promise.all([send(leader, UNLOCK), blocked]));
 
   expect(tape.runs).toEqual([LOCK, UNLOCK, 1]);
+});
+
+test("the leader keeps only one attempt of a blocked call unanswered", async () => {
+  const { cluster, leader, follower } = await started();
+  await cluster.settle(send(leader, LOCK));
+  const answers = vi.spyOn(NodeCalls.prototype, "answer");
+  onTestFinished(() => answers.mockRestore());
+  const blocked = send(follower, 1);
+
+  await cluster.clock.run(5000);
+
+  const unanswered = answers.mock.settledResults.filter(({ type }) => type === "incomplete");
+  expect(answers.mock.calls.length).toBeGreaterThan(3);
+  expect(unanswered).toHaveLength(1);
+  await cluster.settle(Promise.all([send(leader, UNLOCK), blocked]));
 });
 
 test.each(["leader", "follower"] as const)(

@@ -75,7 +75,8 @@ describe("blocked calls", () => {
     await leader.submit(call(UNLOCK));
     await log.commitAll();
 
-    expect([first, duplicate]).toMatchObject([answered, { result: { replayed: true } }]);
+    // The duplicate has taken the place of the first attempt.
+    expect([first, duplicate]).toMatchObject([{ error: { code: "QUORATE_BUSY" } }, answered]);
     expect(tape.runs).toEqual([LOCK, UNLOCK, 1, LOCK]);
   });
 

@@ -2,20 +2,14 @@
 // They wait here in their order, so that the leader can run the calls of other engines.
 
 import type { Engine } from "@quorate/contracts";
-import { sizeOf, type Submission, SubmissionQueue } from "../submission.ts";
+import { busy } from "../../errors.ts";
+import { sizeOf, type Submission } from "../submission.ts";
 
 export class BlockedCalls {
   sizeBytes = 0;
   readonly #engines: readonly Engine[];
-  /**
-   * The attempts of each call, oldest call first.
-   *
-   * A follower repeats a call that waits for long, and then awaits only the latest attempt. If that
-   * attempt had a place of its own, it could wait for the lock that the first attempt has taken.
-   */
-  readonly #attempts = new Map<unknown, Submission[]>();
-  /** The remaining attempts of the call that has most recently left `#attempts`. */
-  readonly #released = new SubmissionQueue();
+  /** One submission for each call, oldest call first. */
+  readonly #calls = new Map<unknown, Submission>();
 
   constructor(engines: readonly Engine[]) {
     this.#engines = engines;
@@ -23,45 +17,51 @@ export class BlockedCalls {
 
   /** The number of calls that wait. */
   get size(): number {
-    return this.#attempts.size;
+    return this.#calls.size;
   }
 
   /** True if `take` has a call. */
   get canContinue(): boolean {
-    if (this.#released.size > 0) return true;
-    if (this.#attempts.size === 0) return false;
-    const request = this.#attempts.values().next().value?.[0]?.request;
+    if (this.#calls.size === 0) return false;
+    const request = this.#calls.values().next().value?.request;
     return request?.type === "call" && !this.#engines[request.engine]?.isBlocked(request.body);
   }
 
+  /**
+   * A follower repeats a call that waits for long, and then awaits only the latest attempt. That
+   * attempt takes the place of the earlier one.
+   *
+   * In a place of its own, it could wait for the lock that the earlier attempt has taken. And
+   * unanswered attempts would fill the limit for calls between members, so that this leader would
+   * drop the calls of the lock's holder.
+   */
   add(submission: Submission): void {
     const call = identityOf(submission);
-    const earlier = this.#attempts.get(call) ?? [];
-    this.#attempts.set(call, [...earlier, submission]);
-    this.sizeBytes += sizeOf(submission);
+    const earlier = this.#calls.get(call);
+    if (earlier === undefined) {
+      this.#calls.set(call, submission);
+      this.sizeBytes += sizeOf(submission);
+      return;
+    }
+    this.#calls.set(call, inPlaceOf(earlier, submission));
+    earlier.onFailure(busy("calls"));
   }
 
   /** Returns the oldest call, unless its engine still blocks it. */
   take(): Submission | undefined {
-    if (!this.canContinue) return undefined;
-    if (this.#released.size === 0) this.#releaseOldest();
-    return this.#released.take();
+    const oldest = this.canContinue ? this.#calls.entries().next().value : undefined;
+    if (oldest === undefined) return undefined;
+    const [call, submission] = oldest;
+    this.#calls.delete(call);
+    this.sizeBytes -= sizeOf(submission);
+    return submission;
   }
 
   takeAll(): Submission[] {
-    const all = [...this.#released.takeAll(), ...[...this.#attempts.values()].flat()];
-    this.#attempts.clear();
+    const all = [...this.#calls.values()];
+    this.#calls.clear();
     this.sizeBytes = 0;
     return all;
-  }
-
-  #releaseOldest(): void {
-    const [call, attempts = []] = this.#attempts.entries().next().value ?? [];
-    this.#attempts.delete(call);
-    for (const attempt of attempts) {
-      this.sizeBytes -= sizeOf(attempt);
-      this.#released.add(attempt);
-    }
   }
 }
 
@@ -69,4 +69,18 @@ function identityOf(submission: Submission): unknown {
   const { request } = submission;
   const numbered = request.type === "call" ? request.numbered : undefined;
   return numbered === undefined ? submission : `${numbered.session}/${numbered.sequence}`;
+}
+
+/** Keeps the earlier request. The later one is marked as a retry, but no leader was lost. */
+function inPlaceOf({ request }: Submission, latest: Submission): Submission {
+  return {
+    request,
+    isOfMember: latest.isOfMember === true,
+    get isAbandoned() {
+      return latest.isAbandoned;
+    },
+    onRun: () => latest.onRun(),
+    onResult: (result) => latest.onResult(result),
+    onFailure: (error) => latest.onFailure(error),
+  };
 }
