@@ -17,6 +17,7 @@ import {
   batchCaller,
   Bundler,
   type Call,
+  type CallRequest,
   type CallResult,
   changeFollowers,
   commandCallers,
@@ -266,7 +267,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * @internal
    */
   callExtension(
-    request: { readonly body: Uint8Array; readonly travelsAlone: boolean },
+    request: Pick<CallRequest, "body" | "travelsAlone" | "holdsLock">,
     options: StateCallOptions,
   ): Promise<CallResult> {
     const key = options.idempotencyKey;

@@ -103,3 +103,22 @@ it("writes slow down during a slow checkpoint, instead of stopping until its end
   expect(Math.max(...pausesMs)).toBe(50);
   await expectEqualFiles(cluster);
 });
+
+it.each([
+  { limit: "number", node: { stateLimits: { maxInFlight: 8 } }, length: 1 },
+  { limit: "size", node: { limits: { maxUncommittedBytes: 2 ** 21 } }, length: 500_000 },
+])("a transaction commits while waiting writes are at their $limit limit", async (given) => {
+  const cluster = await VirtualCluster.start(schema, { node: given.node });
+  const db = cluster.leader;
+  const tx = db.driver.begin();
+  const insert = [{ sql: "insert into t values (1)" }];
+  await cluster.settle(tx.execute(insert));
+  const write = () => db.sql`insert into t values (length(${"x".repeat(given.length)}))`;
+  const writes = Promise.allSettled(Array.from({ length: 20 }, write));
+
+  await cluster.settle(tx.execute(insert));
+  await cluster.settle(tx.commit());
+
+  const last = (await cluster.settle(writes)).at(-1);
+  expect(last).toMatchObject({ reason: { code: "QUORATE_BUSY" } });
+});

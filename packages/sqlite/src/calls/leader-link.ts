@@ -39,8 +39,12 @@ export class LeaderLink {
   /** Resolves with the answer, or rejects with the error of the request. */
   async send(request: SqlRequest, options: StateCallOptions): Promise<unknown> {
     const bounds = this.boundsOf(options);
+    const { ticket } = request;
     // Other requests may wait for the write lock, so they must not share a message with its holder.
-    const call = { body: encodeRequest(request), travelsAlone: request.ticket !== undefined };
+    const travelsAlone = ticket !== undefined;
+    // A ticket gets its token together with the lock.
+    const holdsLock = ticket !== undefined && ticket.token !== 0;
+    const call = { body: encodeRequest(request), travelsAlone, holdsLock };
     const result = await this.node.callExtension(call, { ...options, ...bounds });
     const mustWait = result.index > 0 && !this.#hasConfirmed(result);
     if (mustWait) await this.#awaitOwnWrite(result.index, bounds);

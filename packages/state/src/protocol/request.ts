@@ -57,6 +57,11 @@ export type CallRequest = CallName & {
    * requests may wait for it. This field is not sent.
    */
   readonly travelsAlone?: boolean | undefined;
+  /**
+   * True if the caller holds a lock of the engine. Its member accepts the request even if too many
+   * calls wait, because those calls wait for that lock. This field is not sent.
+   */
+  readonly holdsLock?: boolean | undefined;
 };
 
 export type Request =

@@ -71,7 +71,7 @@ export class MemberCalls implements CallOwner {
     if (this.#errorOfClose !== undefined) throw this.#errorOfClose("none");
     if (signal?.aborted === true) throw aborted(signal.reason, "none");
     const isFull = this.#calls.size >= MAX_CALLS || this.#sizeBytes >= this.#dependencies.maxBytes;
-    if (isFull) throw busy("calls of this member");
+    if (isFull && !holdsLock(task)) throw busy("calls of this member");
     const startMs = this.#dependencies.clock.now();
     // Replace a session that was idle for half of its timeout. If it expired while this call is in
     // flight, the outcome of the call would be unknown.
@@ -207,6 +207,7 @@ export class MemberCalls implements CallOwner {
       survivals,
       isBundle,
       travelsAlone,
+      holdsLock: task.holdsLock,
     };
   }
 
@@ -216,7 +217,7 @@ export class MemberCalls implements CallOwner {
    */
   #onWindowFull(call: OutgoingCall, full: CallerSession): void {
     call.dropNumber();
-    if (this.#calls.size > full.maxInFlight / 2) {
+    if (this.#calls.size > full.maxInFlight / 2 && !holdsLock(call.task)) {
       call.reject(busy("calls of this member"));
       return;
     }
@@ -307,6 +308,10 @@ export class MemberCalls implements CallOwner {
       this.submit({ type: "keepSession" }, { timeoutMs }).catch(() => {});
     });
   }
+}
+
+function holdsLock(task: Task): boolean {
+  return task.type === "call" && task.holdsLock === true;
 }
 
 function sizeOf(task: Task): number {

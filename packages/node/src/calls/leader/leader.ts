@@ -110,9 +110,10 @@ export class Leader {
   submit(submission: Submission): void {
     const { maxUncommittedBytes } = this.#dependencies.log;
     // Requests about sessions have a higher limit. The calls that fill the queue may be waiting for
-    // the memory that an acknowledgement frees.
-    const isCall = submission.request.type === "call";
-    const limitBytes = isCall ? maxUncommittedBytes : 2 * maxUncommittedBytes;
+    // the memory that an acknowledgement frees. They may likewise wait for the holder of a lock.
+    const { request } = submission;
+    const isOrdinary = request.type === "call" && request.holdsLock !== true;
+    const limitBytes = isOrdinary ? maxUncommittedBytes : 2 * maxUncommittedBytes;
     if (this.#queue.sizeBytes + this.#retries.sizeBytes >= limitBytes) {
       submission.onFailure(busy("calls"));
       return;
