@@ -4,7 +4,7 @@
 //   pipeline-route.ts   rights, limits and errors of one HTTP request
 //   batons.ts           streams between their requests
 //   stream.ts           runs requests in a session; see also batch.ts and describe.ts
-//   requests.ts, responses.ts   the JSON
+//   requests.ts, responses.ts   the JSON; room-for-rows.ts limits its size
 
 import { checkArgument, shape } from "@quorate/contracts/internal";
 import { operation, requireRole } from "@quorate/server/http";

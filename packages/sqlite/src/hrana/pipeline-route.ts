@@ -42,6 +42,12 @@ export class PipelineRoute {
     }
     const { stream, owner, requests } = admitted;
     const { writes, caller } = scopeOf(c);
+    // The baton would reach no client, so a transaction would keep the write lock until it expires.
+    // And the remaining statements could take effect long after the client has repeated them.
+    const { signal } = c.req.raw;
+    const close = (): void => stream.close();
+    signal.addEventListener("abort", close);
+    if (signal.aborted) close();
     try {
       const run = () => stream.runPipeline(requests);
       // A later failure of this request must not report the outcome `none`.
@@ -51,8 +57,10 @@ export class PipelineRoute {
       const body = stringify({ baton, base_url: null, results });
       return c.body(body, 200, { "content-type": "application/json" });
     } catch (error) {
-      stream.close();
+      close();
       throw error;
+    } finally {
+      signal.removeEventListener("abort", close);
     }
   }
 

@@ -1,10 +1,10 @@
 // A stream of Hrana: a session, and the strings of SQL that its client has stored.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, type Outcome, QuorateError } from "@quorate/contracts";
 import type { Driver } from "../calls/driver.ts";
 import { bind } from "../sessions/parameters.ts";
 import { Session } from "../sessions/session.ts";
-import type { Statement } from "../sql/statement.ts";
+import { keywordOf, type Statement } from "../sql/statement.ts";
 import { runBatch } from "./batch.ts";
 import { describe } from "./describe.ts";
 import {
@@ -15,6 +15,7 @@ import {
   type StreamRequest,
 } from "./requests.ts";
 import { encodeError, encodeResult, type HranaError } from "./responses.ts";
+import { RoomForRows } from "./room-for-rows.ts";
 
 const MAX_STORED_STRINGS = 256;
 /** The characters of all stored strings together. */
@@ -24,7 +25,6 @@ export class Stream {
   readonly #session: Session;
   readonly #mayWrite: boolean;
   readonly #stored = new Map<number, string>();
-  #isClosed = false;
 
   constructor(driver: Driver, mayWrite: boolean) {
     this.#session = new Session(driver, { mayWrite });
@@ -32,7 +32,7 @@ export class Stream {
   }
 
   get isClosed(): boolean {
-    return this.#isClosed;
+    return this.#session.isClosed;
   }
 
   get isInTransaction(): boolean {
@@ -42,9 +42,10 @@ export class Stream {
   /** Returns a result for each request. In Hrana, an error does not stop the later requests. */
   async runPipeline(requests: readonly StreamRequest[]): Promise<object[]> {
     const results: object[] = [];
+    const room = new RoomForRows();
     for (const request of requests) {
       try {
-        const members = await this.#run(request);
+        const members = await this.#run(request, room);
         results.push({ type: "ok", response: { type: request.type, ...members } });
       } catch (error) {
         results.push({ type: "error", error: this.#encodeError(error) });
@@ -53,22 +54,23 @@ export class Stream {
     return results;
   }
 
-  /** Rolls an open transaction back. Idempotent. */
+  /** Rolls an open transaction back, and begins no further statement. Idempotent. */
   close(): void {
-    this.#isClosed = true;
     this.#session.close();
   }
 
-  async #run(request: StreamRequest): Promise<object> {
+  async #run(request: StreamRequest, room: RoomForRows): Promise<object> {
     const session = this.#session;
-    if (this.#isClosed) throw invalidRequest("the stream is closed");
+    if (session.isClosed) throw invalidRequest("the stream is closed");
     switch (request.type) {
       case "execute": {
-        const result = await session.execute(this.#statementOf(request.stmt));
+        const statement = this.#statementOf(request.stmt);
+        const result = await session.execute(statement);
+        if (request.stmt.want_rows) room.take([result], this.#outcomeOf([statement]));
         return { result: encodeResult(result, request.stmt.want_rows) };
       }
       case "batch":
-        return { result: await this.#runBatch(request.batch.steps) };
+        return { result: await this.#runBatch(request.batch.steps, room) };
       case "sequence":
         await session.executeScript(this.#sqlOf(request));
         return {};
@@ -88,11 +90,15 @@ export class Stream {
     }
   }
 
-  async #runBatch(hranaSteps: readonly HranaStep[]): Promise<object> {
+  async #runBatch(hranaSteps: readonly HranaStep[], room: RoomForRows): Promise<object> {
     const steps = hranaSteps.map(({ condition, stmt }) => {
       return { condition: condition ?? undefined, statement: this.#statementOf(stmt) };
     });
     const outcomes = await runBatch(this.#session, steps);
+    const wanted = outcomes.flatMap((outcome, at) => {
+      return outcome.type === "ok" && hranaSteps[at]?.stmt.want_rows ? [outcome.result] : [];
+    });
+    room.take(wanted, this.#outcomeOf(steps.map(({ statement }) => statement)));
     return {
       step_results: outcomes.map((outcome, at) => {
         const wantsRows = hranaSteps[at]?.stmt.want_rows === true;
@@ -102,6 +108,12 @@ export class Stream {
         return outcome.type === "error" ? this.#encodeError(outcome.error) : null;
       }),
     };
+  }
+
+  /** The outcome of an error that occurs after these statements have run. */
+  #outcomeOf(statements: readonly Statement[]): Outcome {
+    const onlySelects = statements.every(({ sql }) => keywordOf(sql) === "select");
+    return this.#mayWrite && !onlySelects ? "unknown" : "none";
   }
 
   #statementOf(statement: HranaStatement): Statement {

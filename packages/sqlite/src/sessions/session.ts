@@ -23,6 +23,7 @@ export class Session {
   #transaction: OpenTransaction | ReadTransaction | undefined;
   /** The latest transaction whose loss the caller has seen. */
   #lost: OpenTransaction | ReadTransaction | undefined;
+  #isClosed = false;
 
   constructor(driver: Driver, { mayWrite = true }: { readonly mayWrite?: boolean } = {}) {
     this.#driver = driver;
@@ -33,8 +34,14 @@ export class Session {
     return this.#transaction !== undefined;
   }
 
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
   /** Runs any statement, including `BEGIN`, `COMMIT` and `ROLLBACK`. */
   async execute(statement: Statement): Promise<Result> {
+    // The rest of a script or batch would otherwise commit without its transaction.
+    if (this.#isClosed) throw closed();
     const control = controlOf(statement.sql);
     if (control === "begin") this.begin("write");
     else if (control === "beginRead") this.begin("read");
@@ -110,8 +117,9 @@ export class Session {
     }
   }
 
-  /** Rolls an open transaction back, without waiting. */
+  /** Rolls an open transaction back, without waiting. `execute` refuses later statements. */
   close(): void {
+    this.#isClosed = true;
     if (this.isInTransaction) this.end("rollback").catch(() => {});
   }
 
@@ -137,6 +145,10 @@ function afterCommit(cause: unknown): unknown {
 
 function only(results: readonly Result[]): Result {
   return results[0] ?? noResult;
+}
+
+function closed(): QuorateError {
+  return new QuorateError({ code: "QUORATE_CLOSED", message: "the session was closed" });
 }
 
 function misplaced(message: string): QuorateError {

@@ -1,6 +1,8 @@
 // The requests of Hrana that the client of libsql does not send, and the mistakes of other clients.
 
 import { describe, expect, it, vi } from "vitest";
+import { RoomForRows } from "../../src/hrana/room-for-rows.ts";
+import { noResult } from "../../src/sql/statement.ts";
 import { HranaService } from "../support/hrana-service.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
 
@@ -20,7 +22,8 @@ const batch = (...steps: (readonly [string, object?])[]) => ({
 async function start() {
   const cluster = await VirtualCluster.start(schema);
   const service = await HranaService.start(cluster.follower);
-  const post = (body: unknown, path?: string) => cluster.settle(service.post("write", body, path));
+  const post = (body: unknown, path?: string) =>
+    cluster.settle(service.post("write", body, { path }));
   return { cluster, service, post };
 }
 
@@ -125,6 +128,54 @@ describe("a pipeline", () => {
     expect(await post(" ".repeat(2 ** 20 + 1))).toMatchObject({ status: 413 });
     const { results } = await post({ requests: [execute("select count(*) from users")] });
     expect(results).toMatchObject([ok({ result: { rows: [[{ value: "1" }]] } })]);
+  });
+});
+
+describe("a client that disconnects during a request", () => {
+  const statements = ["begin", "delete from posts", "delete from users", "commit"];
+
+  it.each([
+    { form: "an open transaction", requests: statements.slice(0, 2).map((sql) => execute(sql)) },
+    { form: "a pipeline", requests: statements.map((sql) => execute(sql)) },
+    { form: "a batch", requests: [batch(...statements.map((sql) => [sql] as const))] },
+    { form: "a script", requests: [{ type: "sequence", sql: statements.join(";") }] },
+  ])("with $form leaves neither a write nor the write lock behind", async ({ requests }) => {
+    const { cluster, service, post } = await start();
+    const { baton } = await post({ requests: [execute("begin"), execute("select 1")] });
+    const connection = new AbortController();
+    const waiting = service.post("write", { requests }, { signal: connection.signal });
+    await cluster.clock.run(100);
+
+    connection.abort();
+    await post({ baton, requests: [{ type: "close" }] });
+    await cluster.settle(waiting);
+
+    const { leader } = cluster;
+    await cluster.settle(leader.execute("insert into posts values (1)", [], { timeoutMs: 500 }));
+    expect(await cluster.settle(leader.sql`select * from posts`)).toHaveLength(2);
+  });
+});
+
+describe("rows that exceed the limit of a response", () => {
+  const large = "select zeroblob(51000000)";
+  const tooLarge = (outcome: string) => ({ error: { code: "QUORATE_TOO_LARGE", outcome } });
+
+  it("fail only their request, whose outcome is unknown if it may have written", async () => {
+    const { post } = await start();
+    const requests = [execute(large), batch(["delete from posts"], [large]), execute("select 1")];
+
+    const { results } = await post({ requests });
+
+    expect(results).toMatchObject([tooLarge("none"), tooLarge("unknown"), ok({})]);
+  });
+
+  it("are counted over all requests of the pipeline", () => {
+    const room = new RoomForRows();
+    const result = { ...noResult, rows: [[new Uint8Array(30_000_000)]] };
+
+    room.take([result], "none");
+
+    expect(() => room.take([result], "none")).toThrow("the limit");
   });
 });
 

@@ -10,6 +10,7 @@ import { hrana } from "../../src/hrana/index.ts";
 const tokens = { read: createToken(), write: createToken(), admin: createToken() };
 
 type Role = keyof typeof tokens;
+type Sending = { readonly path?: string | undefined; readonly signal?: AbortSignal };
 type Reply = {
   readonly status: number;
   readonly baton: string | null;
@@ -42,9 +43,14 @@ export class HranaService {
   }
 
   /** Sends a body, which is JSON unless it is a string. Returns the status and the JSON. */
-  async post(role: Role, body: unknown, path = "/v2/pipeline"): Promise<Reply> {
+  async post(
+    role: Role,
+    body: unknown,
+    { path = "/v2/pipeline", signal }: Sending = {},
+  ): Promise<Reply> {
     const request = new Request(`http://localhost${path}`, {
       method: "POST",
+      signal: signal ?? null,
       headers: { authorization: `Bearer ${tokens[role].token}` },
       body: typeof body === "string" ? body : JSON.stringify(body),
     });
