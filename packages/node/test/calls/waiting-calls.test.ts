@@ -75,8 +75,9 @@ describe("blocked calls", () => {
     await leader.submit(call(UNLOCK));
     await log.commitAll();
 
-    // The duplicate has taken the place of the first attempt.
-    expect([first, duplicate]).toMatchObject([{ error: { code: "QUORATE_BUSY" } }, answered]);
+    // The duplicate has taken the place of the first attempt, which must not promise "no effect".
+    expect(first).toMatchObject({ error: { outcome: "unknown", retryable: true } });
+    expect(duplicate).toMatchObject(answered);
     expect(tape.runs).toEqual([LOCK, UNLOCK, 1, LOCK]);
   });
 

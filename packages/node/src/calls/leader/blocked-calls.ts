@@ -2,7 +2,7 @@
 // They wait here in their order, so that the leader can run the calls of other engines.
 
 import type { Engine } from "@quorate/contracts";
-import { busy } from "../../errors.ts";
+import { outcomeUnknown } from "../../errors.ts";
 import { sizeOf, type Submission } from "../submission.ts";
 
 export class BlockedCalls {
@@ -44,7 +44,9 @@ export class BlockedCalls {
       return;
     }
     this.#calls.set(call, inPlaceOf(earlier, submission));
-    earlier.onFailure(busy("calls"));
+    // A refusal would promise that the call has no effect. But if the transport has duplicated a
+    // message, the caller knows of only one attempt, and its call still runs.
+    earlier.onFailure(outcomeUnknown("a later attempt of the call waits in its place"));
   }
 
   /** Returns the oldest call, unless its engine still blocks it. */
