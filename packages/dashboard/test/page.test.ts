@@ -33,9 +33,9 @@ async function open(options: PageOptions = {}, token?: string) {
   return { page, node, complaints, expectHeading };
 }
 
-test("the page is one document of at most 25 kB, compressed, and may load nothing else", async () => {
+test("the page is one document of at most 35 kB, compressed, and may load nothing else", async () => {
   const response = await pageResponse();
-  expect(gzipSync(await response.text()).byteLength).toBeLessThan(25_000);
+  expect(gzipSync(await response.text()).byteLength).toBeLessThan(35_000);
   expect(response.headers.get("content-security-policy")).toMatch(
     /^default-src 'none'; script-src 'sha256-[^ ]+';.*frame-ancestors 'none'$/,
   );

@@ -7,6 +7,7 @@ import { type Headline, headlineOf, leaderOf } from "../explain.ts";
 import type { Action, Picture } from "../picture.ts";
 import { Ring } from "../views/ring.tsx";
 import { formatCount, formatNumber } from "../format.ts";
+import { LanguageSwitch } from "./language-switch.tsx";
 import { LastMinute } from "./last-minute.tsx";
 import { postAction } from "./requests.ts";
 import { linksOf, nodesOf } from "./ring-content.ts";
@@ -113,6 +114,7 @@ function Header({ picture, failure, children }: Props & { readonly children: Com
         ● {state} · {picture.viewer === undefined ? "all nodes" : `view of ${picture.viewer}`}
       </span>
       {children}
+      <LanguageSwitch />
     </header>
   );
 }

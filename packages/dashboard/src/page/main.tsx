@@ -1,9 +1,11 @@
 // The entry point of the page in the browser. It polls the server, asks for a token if the server
 // requires a token, and renders each picture.
 
-import { render } from "preact";
+import { type ComponentChild, render } from "preact";
+import { language } from "../language.ts";
 import type { Picture } from "../picture.ts";
 import { ClusterPage } from "./cluster-page.tsx";
+import { startLanguage } from "./language-switch.tsx";
 import { readDemo, readNode, ResponseError, token } from "./requests.ts";
 
 const isDemo = document.body.dataset["source"] === "demo";
@@ -11,6 +13,13 @@ const POLL_MS = isDemo ? 100 : 250;
 const RETRY_MS = 1000;
 
 let picture: Picture | undefined;
+let currentView = (): ComponentChild => null;
+
+/** Renders a view, and keeps it so that a change of the language can render it again. */
+function show(view: () => ComponentChild): void {
+  currentView = view;
+  render(view(), document.body);
+}
 
 async function poll(): Promise<void> {
   let failure: string | undefined;
@@ -18,15 +27,16 @@ async function poll(): Promise<void> {
     picture = await (isDemo ? readDemo() : readNode());
   } catch (error) {
     if (error instanceof ResponseError && error.status === 401) {
-      render(<TokenForm />, document.body);
+      show(() => <TokenForm />);
       return;
     }
     failure = error instanceof ResponseError ? error.message : "The server does not respond.";
   }
-  if (picture === undefined) {
-    render(<main class="entrance">{failure} Trying again …</main>, document.body);
+  const latest = picture;
+  if (latest === undefined) {
+    show(() => <main class="entrance">{failure} Trying again …</main>);
   } else {
-    render(<ClusterPage picture={picture} failure={failure} />, document.body);
+    show(() => <ClusterPage picture={latest} failure={failure} />);
   }
   const hasEnded = picture?.demo?.verdict !== undefined;
   if (!hasEnded) setTimeout(() => void poll(), failure === undefined ? POLL_MS : RETRY_MS);
@@ -36,7 +46,7 @@ function TokenForm() {
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     token.set(document.querySelector("input")?.value.trim() ?? "");
-    render(null, document.body);
+    show(() => null);
     void poll();
   };
   return (
@@ -72,4 +82,6 @@ function TokenForm() {
 // browser's history and in the logs of proxies.
 const printed = isDemo ? new URLSearchParams(location.search).get("token") : null;
 if (printed !== null) token.set(encodeURIComponent(printed));
+startLanguage();
+language.subscribe(() => show(currentView));
 void poll();
