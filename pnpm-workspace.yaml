@@ -6,6 +6,7 @@ packages:
 
 catalog:
   "@arethetypeswrong/cli": 0.18.5
+  "@astrojs/starlight": 0.43.1
   "@biomejs/biome": 2.6.8
   "@changesets/cli": 3.0.3
   "@hono/node-server": 2.1.8
@@ -21,6 +22,7 @@ catalog:
   "@valibot/to-json-schema": ^1.8.1
   "@vitest/coverage-v8": 5.1.1
   "@types/node-forge": ^1.3.14
+  astro: 7.5.1
   axe-core: 4.14.1
   close-with-grace: ^2.5.0
   commander: ^15.1.0
@@ -53,6 +55,7 @@ catalog:
   valibot: ^1.5.0
   vite: 8.3.8
   vitest: 5.1.1
+  yaml: 2.9.1
   ajv: 8.20.0
   "@prometheus-io/client": 0.16.1
   dockerfile-utils: 0.16.3
@@ -77,3 +80,7 @@ saveExact: true
 # msgpackr works without its native helper, so nothing has to be compiled.
 allowBuilds:
   msgpackr-extract: false
+
+# Astro would resize pictures with it. The site serves its pictures as they are.
+ignoredOptionalDependencies:
+  - sharp

@@ -121,6 +121,11 @@ const table: Readonly<Record<string, Arrows>> = {
     testsMayImport: ["programs"],
     bundles: ["preact", "rolldown"],
   },
+  "apps/docs": {
+    mayImport: ["core", "contracts", "simulator", "dashboard"],
+    testsMayImport: ["programs"],
+    outsideLibraries: Infinity,
+  },
   "apps/playground": {
     mayImport: ["contracts", "simulator", "dashboard"],
     testsMayImport: ["programs"],

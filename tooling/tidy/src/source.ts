@@ -44,6 +44,8 @@ export function lineAt(text: string, offset: number): number {
 
 /** Returns the package of a specifier: `@quorate/core` of `@quorate/core/internal`. */
 export function packageName(specifier: string): string {
+  // Astro provides modules such as `astro:content`.
+  if (specifier.startsWith("astro:")) return "astro";
   return /^(@[^/]*\/)?[^/]*/.exec(specifier)?.[0] ?? specifier;
 }
 

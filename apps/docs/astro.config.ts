@@ -1,0 +1,41 @@
+// Builds the site: a folder of static files that loads nothing from other hosts.
+import starlight from "@astrojs/starlight";
+import { defineConfig, passthroughImageService } from "astro/config";
+
+/** The public address of the site, with its base path, such as https://example.org/quorate. */
+const home = URL.parse(process.env["SITE_URL"] ?? "");
+
+/** With "quorate-source", the packages of the workspace are read from their sources. */
+const conditions = ["quorate-source", "module", "development|production"];
+const onServer = { resolve: { conditions: [...conditions, "node"], noExternal: [/^@quorate\//] } };
+
+export default defineConfig({
+  ...(home === null ? {} : { site: home.origin, base: home.pathname }),
+  trailingSlash: "always",
+  // The simulator's links to failed runs point to this port by default.
+  server: { port: 7420 },
+  image: { service: passthroughImageService() },
+  devToolbar: { enabled: false },
+  integrations: [
+    starlight({
+      title: "Quorate",
+      locales: {
+        root: { label: "English", lang: "en" },
+        "zh-cn": { label: "简体中文", lang: "zh-CN" },
+      },
+      customCss: ["./src/site/theme.css"],
+      sidebar: [],
+    }),
+  ],
+  vite: {
+    resolve: { dedupe: ["preact"] },
+    environments: {
+      client: { resolve: { conditions: [...conditions, "browser"] } },
+      ssr: onServer,
+      prerender: onServer,
+      astro: onServer,
+    },
+    oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
+    worker: { format: "es" },
+  },
+});
