@@ -1,5 +1,5 @@
 # Three nodes with TLS and tokens, and a backup every hour.
-# ../README.md has the commands that create the missing files.
+# ../README.md links to the commands that create the missing files.
 name: quorate
 
 x-container: &container

@@ -1,5 +1,5 @@
-# ../README.md has the commands that create the missing files. The namespace is part of "peers" in
-# cluster.json.
+# ../README.md links to the commands that create the missing files.
+# The namespace is part of "peers" in cluster.json.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: quorate-locks

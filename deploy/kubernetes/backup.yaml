@@ -1,4 +1,4 @@
-# A backup every hour: see ../BACKUP.md.
+# A backup every hour: see docs/operate/backup.md of Quorate.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: quorate-backups }

@@ -1,4 +1,4 @@
-// Replaces the certificate authority by hand, in the steps of TRANSPORT.md, while a client writes.
+// Replaces the certificate authority by hand, in the steps of the guide, while a client writes.
 
 import { appendFileSync, copyFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-// The steps of MEMBERSHIP.md that depend on cluster ids, lists and addresses, over TCP and NATS.
+// The steps of the guides that depend on cluster ids, lists and addresses, over TCP and NATS.
 
 import { cpSync, rmSync } from "node:fs";
 import { NatsServer } from "@quorate/transport-nats/test-server";
@@ -149,7 +149,7 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     await operator.run(three, "counter add hits 100");
     await site.stop(["n1", "n2"]);
     // The procedure stops all nodes, but this test leaves n3 running. Until n3 steps down, it could
-    // copy the old log to the empty n2. That majority would stop n1, as BACKUP.md describes.
+    // copy the old log to the empty n2. That majority would stop n1, as the guide describes.
     const logOffset = site.logs["n3"]?.length;
     await until(() => site.logs["n3"]?.includes("started a pre-vote", logOffset) === true);
     for (const id of ["n1", "n2"]) operator.wipe(id);

@@ -4,7 +4,8 @@
 // calls. A smaller answer shows a lost write, and a larger answer shows a duplicated write.
 
 import { X509Certificate } from "node:crypto";
-import { readFileSync, rmSync } from "node:fs";
+import { globSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { connect } from "@quorate/client";
 import { codeOf } from "@quorate/contracts";
 import { NatsServer } from "@quorate/transport-nats/test-server";
@@ -44,11 +45,8 @@ test("no write is lost or doubled in a day of an operator", { timeout: 900_000 }
   const logs = Object.values(site.logs).join("");
   expect(logs).toMatch(/"client":"operator".*"action":"DELETE \/v1\/cluster\/members\//);
   expect(logs).not.toMatch(/"msg":"defect"|quorate_\w/);
-  const ofCli = ["README", "ACCESS", "MEMBERSHIP", "TRANSPORT"].map(
-    (name) => `../../../packages/cli/${name}.md`,
-  );
-  const guides = ["../README.md", ...ofCli]
-    .map((path) => readFileSync(new URL(path, import.meta.url), "utf8"))
+  const guides = globSync(join(import.meta.dirname, "../../../docs/{deploy,operate,use}/*.md"))
+    .map((path) => readFileSync(path, "utf8"))
     .join("");
   const used = site.commands.flatMap((line) => line.match(/^[a-z]+(?: [a-z]+)?|--[a-z-]+/g) ?? []);
   expect(used.filter((words) => !guides.includes(words))).toEqual([]);

@@ -1,4 +1,4 @@
-// The bytes between clients and servers, as PROTOCOL.md of @quorate/server describes them.
+// The bytes between clients and servers, as docs/extend/client-protocol.md describes them.
 import { encodeCall } from "@quorate/state/internal";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";

@@ -1,4 +1,5 @@
-// The cases of DEPLOYING.md: members that restart on empty disks, one after the other or together.
+// The cases of docs/deploy/fixed-names.md: members that restart on empty disks, one after the
+// other or together.
 
 import { expect, test, vi } from "vitest";
 import { pass, settle, startCluster } from "./support/cluster.ts";

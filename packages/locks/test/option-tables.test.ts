@@ -1,5 +1,5 @@
-// The README says what each option of each scheduler means on several instances. This test fails if
-// a new version of a scheduler adds an option that the README does not list.
+// The guide says what each option of each scheduler means on several instances. This test fails if
+// a new version of a scheduler adds an option that the guide does not list.
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -15,7 +15,8 @@ function membersOf(declarations: string, head: string): string[] {
 
 /** Returns the names in the first column of the table below a heading. */
 function documentedIn(heading: string): string[] {
-  const section = read("README.md").split(`\n### ${heading}\n`)[1]?.split("\n#")[0] ?? "";
+  const section =
+    read("../../docs/use/schedulers.md").split(`\n### ${heading}\n`)[1]?.split("\n#")[0] ?? "";
   const cells = Array.from(section.matchAll(/^\|([^|]+)\|/gm), ([, cell]) => cell).join();
   return Array.from(cells.matchAll(/`@?(\w+)`/g), ([, option = ""]) => option.toLowerCase());
 }

@@ -1,5 +1,5 @@
 // Verifies the files that `@quorate/sqlite` keeps beside the snapshots, without changing them. The
-// FORMAT.md of that package describes them.
+// docs/understand/sqlite-format.md describes them.
 //
 // The command line cannot import that package, which needs a later version of Node.
 

@@ -59,9 +59,10 @@ export function publishReport(
   );
   if (!toDocuments) return;
   writeFileSync(join(root, "docs/benchmarks.svg"), pictureOf(figures));
-  replaceFigures(join(root, "docs/scaling.md"), report);
+  // The guide is one folder below its picture.
+  replaceFigures(join(root, "docs/understand/scaling.md"), report.replace("](", "](../"));
   const picture = `![${altText}](docs/benchmarks.svg)`;
-  const summary = `${picture}\n\n${conditions}\n[All figures](docs/scaling.md).`;
+  const summary = `${picture}\n\n${conditions}\n[All figures](docs/understand/scaling.md).`;
   for (const name of readdirSync(root)) {
     if (/^README.*\.md$/.test(name)) replaceFigures(join(root, name), summary);
   }

@@ -3,22 +3,23 @@
 
 /** For each test file, the files and folders that it reads. Paths are relative to the root. */
 export const readers: Readonly<Record<string, readonly string[]>> = {
-  "apps/counter/test/cli/restore-steps.test.ts": ["deploy/BACKUP.md"],
-  "packages/cli/test/config/documents.test.ts": ["packages/cli/LIMITS.md", "packages/cli/KEYS.md"],
-  "apps/counter/test/deploy/files.test.ts": ["deploy/", "packages/create-quorate/templates/app/"],
-  "apps/counter/test/monitoring/metrics.test.ts": ["deploy/monitoring/", "docs/monitoring.md"],
-  "apps/counter/test/operator-day.test.ts": [
-    "apps/counter/README.md",
-    "packages/cli/ACCESS.md",
-    "packages/cli/MEMBERSHIP.md",
-    "packages/cli/README.md",
-    "packages/cli/TRANSPORT.md",
+  "apps/counter/test/cli/restore-steps.test.ts": ["docs/operate/restore.md"],
+  "packages/cli/test/config/documents.test.ts": [
+    "docs/deploy/limits.md",
+    "docs/deploy/configuration-keys.md",
   ],
+  "apps/counter/test/deploy/files.test.ts": [
+    "deploy/",
+    "docs/deploy/",
+    "packages/create-quorate/templates/app/",
+  ],
+  "apps/counter/test/monitoring/metrics.test.ts": ["deploy/monitoring/", "docs/operate/metrics.md"],
+  "apps/counter/test/operator-day.test.ts": ["docs/deploy/", "docs/operate/", "docs/use/"],
   "examples/test/instances.test.ts": ["packages/locks/README.md"],
   "packages/quorate/test/ten-lines.test.ts": ["README.md", "packages/quorate/README.md"],
-  "packages/locks/test/option-tables.test.ts": ["packages/locks/README.md"],
-  "packages/simulator/test/application.test.ts": ["packages/simulator/APPLICATIONS.md"],
-  "packages/sqlite/test/operations/monitoring.test.ts": ["docs/sqlite-operations.md"],
+  "packages/locks/test/option-tables.test.ts": ["docs/use/schedulers.md"],
+  "packages/simulator/test/application.test.ts": ["docs/use/simulate.md"],
+  "packages/sqlite/test/operations/monitoring.test.ts": ["docs/operate/sqlite.md"],
   "packages/transport-nats/test/permissions.test.ts": ["packages/transport-nats/README.md"],
   "packages/transport-nats/test/tls.test.ts": ["packages/transport-nats/README.md"],
   "tooling/release-check/test/links.test.ts": [

@@ -82,7 +82,7 @@ describe("in this repository", () => {
 
   test("a document selects tidy, and the tests that read it", () => {
     expect(selected("SECURITY.md", packages)).toEqual(["tooling/tidy"]);
-    expect(selected("deploy/BACKUP.md", packages)).toContain(
+    expect(selected("docs/operate/restore.md", packages)).toContain(
       "apps/counter/test/cli/restore-steps.test.ts",
     );
   });

@@ -9,8 +9,8 @@ import { root } from "../../checks/src/workspace.ts";
 const filesById = findTestFiles();
 
 describe.each([
-  { letter: "S", document: "docs/scenarios.md" },
-  { letter: "P", document: "docs/pitfalls.md" },
+  { letter: "S", document: "docs/understand/scenarios.md" },
+  { letter: "P", document: "docs/understand/pitfalls.md" },
 ])("$document", ({ letter, document }) => {
   const path = join(root, document);
   const sections = readFileSync(path, "utf8").split(/^(?=#)/m);
@@ -50,6 +50,6 @@ function withLinks(section: string): string {
   if (id === undefined) return section;
   const description = section.replaceAll(/^- \[.*\n/gm, "").trimEnd();
   const files = [...(filesById.get(id) ?? [])].toSorted();
-  const links = files.map((file) => `- [${file.replace("packages/", "")}](../${file})`);
+  const links = files.map((file) => `- [${file.replace("packages/", "")}](../../${file})`);
   return `${description}\n\n${links.join("\n")}`;
 }

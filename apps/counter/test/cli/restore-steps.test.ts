@@ -1,10 +1,10 @@
-// `snapshot restore` prints the same steps as deploy/BACKUP.md, and these steps restore a cluster.
+// `snapshot restore` prints the same steps as the guide, and these steps restore a cluster.
 
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { Site } from "../support/site.ts";
 
-const guide = readFileSync(new URL("../../../../deploy/BACKUP.md", import.meta.url), "utf8");
+const guide = readFileSync(new URL("../../../../docs/operate/restore.md", import.meta.url), "utf8");
 const steps = [
   "move their data directories away",
   "longest time to live",

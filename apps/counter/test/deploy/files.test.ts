@@ -1,4 +1,4 @@
-// Checks the files in deploy/. The tests run the set-up commands of its README on a copy, and then
+// Checks the files in deploy/. The tests run the set-up commands of the guides on a copy, and then
 // validate each file with the tool for its format.
 
 import { spawn } from "node:child_process";
@@ -60,9 +60,12 @@ beforeAll(async () => {
   const template = new URL("../../../../packages/create-quorate/templates/app", import.meta.url);
   cpSync(template, join(copy, "app"), { recursive: true });
   await shell("app", /```sh\n(echo "SECRET[^`]+)```/.exec(read("app/README.md"))?.[1] ?? "false");
-  for (const [, folder = "", lines = ""] of read("README.md").matchAll(
-    /```sh\ncd (\w+)\n([^`]+)\n```/g,
-  )) {
+  const guides = ["compose", "systemd", "kubernetes"].map((name) =>
+    readFileSync(new URL(`../../../../docs/deploy/${name}.md`, import.meta.url), "utf8"),
+  );
+  for (const [, folder = "", lines = ""] of guides
+    .join("")
+    .matchAll(/```sh\ncd (\w+)\n([^`]+)\n```/g)) {
     for (const line of lines.split("\n")) await shell(folder, line);
   }
 });

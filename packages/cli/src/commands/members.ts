@@ -1,5 +1,5 @@
 // The commands `members list`, `add`, `promote`, `demote`, `remove`, `change`, `replace`,
-// `prioritize`, `readmit` and `wait`. MEMBERSHIP.md describes when to use them.
+// `prioritize`, `readmit` and `wait`. docs/operate/members.md describes when to use them.
 
 import { QuorateError } from "@quorate/contracts";
 import type { ListedMember } from "@quorate/server/http";

@@ -120,7 +120,7 @@ function describeRisks(from: NewCluster["from"], { clusterName, nodeId }: Founde
   return `${lines.join("\n  ")}\n`;
 }
 
-/** Prints the result and the next steps. A test compares the steps with deploy/BACKUP.md. */
+/** Prints the result and the next steps. A test compares the steps with the guide. */
 function report(cli: Cli, created: NewCluster, founder: Founder & { isNamed: boolean }): void {
   const { clusterName: cluster, nodeId: id, isNamed } = founder;
   const { directory, from } = created;

@@ -21,7 +21,7 @@ export function checkAccess(config: Config, problems: Problems): Access | undefi
   }
   const mistake = accessMistake(access);
   if (mistake !== undefined) {
-    problems.add({ ...mistake, hint: `${createToken}; see ACCESS.md.` });
+    problems.add({ ...mistake, hint: `${createToken}; see the guide "Control access".` });
     return access;
   }
   const { certificates = [], insecure = transport.type === "tcp" && transport.insecure } = access;

@@ -1,5 +1,5 @@
 // Converts the valibot schema to JSON Schema, which is plain data, and lists the keys in it.
-// Flags, variables, error messages and KEYS.md are built from that list.
+// Flags, variables, error messages and the table of keys are built from that list.
 
 import { type JsonSchema, toJsonSchema } from "@valibot/to-json-schema";
 import { configSchema } from "./schema.ts";

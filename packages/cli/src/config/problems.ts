@@ -15,7 +15,7 @@ export type Problem = {
   readonly code?: string;
 };
 
-export const seeExample = "See the example in CONFIGURATION.md of @quorate/cli.";
+export const seeExample = 'See the example in the guide "Configure nodes" of Quorate.';
 const whereToCorrect = "Set the keys in the file of --config FILE, with flags, or with variables.";
 
 export class Problems {

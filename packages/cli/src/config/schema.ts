@@ -9,7 +9,7 @@
 // 3. Pass the value on in ../service/server.ts, and for a storage or transport in
 //    ../service/compose.ts. The compiler does not report an unused key. The keys of `raft` and
 //    `limits` need no such step: those sections reach the node whole.
-// 4. Run `vitest run documents -u` in this package, which updates KEYS.md.
+// 4. Run `vitest run documents -u` in this package, which updates the table of keys in docs/.
 
 import type { NodeLimits, RaftTuning, SnapshotOptions } from "@quorate/node";
 import { optionRules } from "@quorate/node/internal";
@@ -177,7 +177,7 @@ const access = v.pipe(
   v.union([v.literal("open"), accessRules], 'must be "open" or an object'),
   v.description("tokens and certificates of clients, or open; required beyond loopback addresses"),
   // A wrong value may be a token in the wrong place.
-  v.metadata({ argument: "open", hint: "See ACCESS.md.", isSecret: true }),
+  v.metadata({ argument: "open", hint: 'See the guide "Control access".', isSecret: true }),
 );
 
 const clientLimits = {

@@ -1,4 +1,4 @@
-// KEYS.md is generated from the schema. After a change of the schema, run
+// The table of keys is generated from the schema. After a change of the schema, run
 // `vitest run documents -u`.
 
 import { readFileSync } from "node:fs";
@@ -8,16 +8,16 @@ import { type ConfigKey, configKeys } from "../../src/config/keys.ts";
 
 const introduction = `# Configuration keys
 
-<!-- Generated from src/config/schema.ts by test/config/documents.test.ts. -->
+<!-- Generated from the schema by packages/cli/test/config/documents.test.ts. -->
 
 This page lists every key of a node's configuration. A dot separates a section from its key:
 \`raft.heartbeatMs\` is \`{"raft": {"heartbeatMs": 50}}\` in the file.
 
 Each key is also a flag and a variable: \`--raft-heartbeat-ms\` and \`QUORATE_RAFT_HEARTBEAT_MS\`.
-[CONFIGURATION.md](CONFIGURATION.md) explains how to combine them.
+[Configure nodes](configuration.md) explains how to combine them.
 
-The keys of \`snapshots\` and \`limits\` have the defaults of [\`@quorate/node\`](../node#options),
-or those in [LIMITS.md](LIMITS.md#state-and-log).
+The keys of \`snapshots\` and \`limits\` have the defaults of [\`@quorate/node\`](../../packages/node#options),
+or those in [Set the limits of a node](limits.md#state-and-log).
 `;
 
 function tableOf([section, keys = []]: [string, ConfigKey[] | undefined]): string {
@@ -32,21 +32,21 @@ function rowOf(key: ConfigKey): string {
   return `| \`${key.name}\` | \`${flag}\` | ${shownDefault} | ${description} |\n`;
 }
 
-test("KEYS.md lists every key with its flag, its default and its description", async () => {
+test("the table lists every key with its flag, its default and its description", async () => {
   const sections = Object.groupBy(configKeys, ({ path }) =>
     path.length === 1 ? "Top level" : `\`${path[0]}\``,
   );
   const document = introduction + Object.entries(sections).map(tableOf).join("");
-  await expect(document).toMatchFileSnapshot("../../KEYS.md");
+  await expect(document).toMatchFileSnapshot("../../../../docs/deploy/configuration-keys.md");
 });
 
-const limits = readFileSync(new URL("../../LIMITS.md", import.meta.url), "utf8");
+const limits = readFileSync(new URL("../../../../docs/deploy/limits.md", import.meta.url), "utf8");
 const rows = Array.from(limits.matchAll(/^\| `(\w+\.\w+)` \| (.*?) \|/gm), ([, name, shown]) => ({
   name,
   shown,
 }));
 
-test.each(rows)("$name in LIMITS.md is a key, and has its default", ({ name, shown }) => {
+test.each(rows)("$name in the guide to limits is a key, and has its default", ({ name, shown }) => {
   const key = configKeys.find((each) => each.name === name);
   expect(key).toBeDefined();
   // The defaults of the section `limits` are not in the schema.

@@ -32,7 +32,7 @@ const jobOptions = shape.exactObject<JobOptions>(jobMembers);
 
 /**
  * Returns a callback for a named `Cron`. The callback runs `work` on one instance for each due
- * time, and passes the run and Croner's `context` to it. The README lists how the options of the
+ * time, and passes the run and Croner's `context` to it. The guide lists how the options of the
  * `Cron` apply across instances.
  *
  * Errors go to Croner's option `catch`. Without that option, errors of the cluster go to `onError`.

@@ -53,7 +53,7 @@ const oncePerOptions = shape.exactObject<OncePerOptions>({
 
 /**
  * Decorates a method, so that one instance runs it for each due time of its `@Cron`, or once in
- * each `@Interval`. The README lists how the options of these decorators apply across instances.
+ * each `@Interval`. The guide lists how the options of these decorators apply across instances.
  *
  * The class needs a property `locks`. The method receives `{ token, signal, dueAt, attempt }`.
  * Errors go to the logger of the scheduler. `@Timeout` is rejected with `QUORATE_OPTIONS_INVALID`.

@@ -35,7 +35,7 @@ const coordinatorOptions = shape.exactObject<CoordinatorOptions>({
 const executionsByTask = new WeakMap<object, Executions>();
 
 /**
- * Returns a coordinator that lets one instance run each due time of a task. The README lists how
+ * Returns a coordinator that lets one instance run each due time of a task. The guide lists how
  * the options of the task apply across instances. Its option `distributedLease` is the default of
  * `ttlMs`.
  *

@@ -214,7 +214,7 @@ describe("peers without the later generation do no harm:", () => {
   });
 });
 
-// These are the limits that packages/cli/MEMBERSHIP.md states.
+// These are the limits that docs/operate/disks.md states.
 describe("an older copy is not recognised, and an acknowledged write is lost,", () => {
   test("with a peer that was away since the copy was taken: one term has two leaders", async () => {
     cluster = await TestCluster.started(3);

@@ -1,5 +1,5 @@
 // The deploys and accidents that `simulateDeploys` chooses from. Each step stays within the limits
-// that docs/deploying.md states, and has no other limits.
+// that docs/deploy/application.md states, and has no other limits.
 
 import type { Instance } from "./instance.ts";
 import type { Site } from "./site.ts";

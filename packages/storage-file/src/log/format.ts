@@ -1,5 +1,6 @@
-// Encodes and decodes segment headers, batches and records, as FORMAT.md describes them. This file
-// does no IO. All numbers are little-endian.
+// Encodes and decodes segment headers, batches and records, as
+// docs/understand/log-format.md describes them. This file does no IO. All numbers are
+// little-endian.
 //
 // The checksum of each record continues the checksum before it. So a record is valid only at its
 // own position in its own log, and bytes left over from a torn write cannot pass as a new record.

@@ -4,7 +4,7 @@
 // Only one group is in flight at a time, so a crash can tear only the last group. Recovery relies
 // on this to tell a torn write from damage.
 //
-// A batch and a seal are parts of the file format here (FORMAT.md). They are unrelated to the
+// A batch and a seal are parts of the file format here. They are unrelated to the
 // leader's sealed batches of calls.
 
 import {

@@ -14,7 +14,7 @@
 //
 // A peer that has not seen a later generation accepts an older copy, and acknowledged writes can
 // then be lost. To prevent that, a restart would have to wait for more than a majority. "Restored
-// backups of a data directory" in packages/cli/MEMBERSHIP.md lists these cases.
+// backups of a data directory" in docs/operate/disks.md lists these cases.
 
 import type { Random } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";

@@ -1,4 +1,5 @@
-// `POST /v1/client`: the binary protocol of `@quorate/client` over HTTP. PROTOCOL.md specifies it.
+// `POST /v1/client`: the binary protocol of `@quorate/client` over HTTP.
+// docs/extend/client-protocol.md specifies it.
 
 import {
   clientPath,
