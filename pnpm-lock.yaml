@@ -96,6 +96,9 @@ catalogs:
     fast-check:
       specifier: ^4.10.2
       version: 4.10.2
+    highlight.js:
+      specifier: 11.12.0
+      version: 11.12.0
     hono:
       specifier: ^4.13.19
       version: 4.13.19
@@ -111,6 +114,12 @@ catalogs:
     leven:
       specifier: ^4.1.0
       version: 4.1.0
+    mdast-util-from-markdown:
+      specifier: 2.1.0
+      version: 2.1.0
+    mdast-util-to-string:
+      specifier: 4.0.0
+      version: 4.0.0
     msgpackr:
       specifier: ^2.1.3
       version: 2.1.3
@@ -162,6 +171,12 @@ catalogs:
     typescript:
       specifier: 7.0.2
       version: 7.0.2
+    ultrahtml:
+      specifier: 1.7.0
+      version: 1.7.0
+    unist-util-visit:
+      specifier: 5.2.0
+      version: 5.2.0
     valibot:
       specifier: ^1.5.0
       version: 1.5.0
@@ -378,9 +393,24 @@ importers:
       astro:
         specifier: 'catalog:'
         version: 7.5.1(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1)
+      highlight.js:
+        specifier: 'catalog:'
+        version: 11.12.0
+      mdast-util-from-markdown:
+        specifier: 'catalog:'
+        version: 2.1.0(supports-color@9.4.0)
+      mdast-util-to-string:
+        specifier: 'catalog:'
+        version: 4.0.0
+      oxc-parser:
+        specifier: 'catalog:'
+        version: 0.158.0
       preact:
         specifier: 'catalog:'
         version: 11.2.0
+      unist-util-visit:
+        specifier: 'catalog:'
+        version: 5.2.0
       valibot:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
@@ -397,6 +427,9 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      ultrahtml:
+        specifier: 'catalog:'
+        version: 1.7.0
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
@@ -4134,6 +4167,10 @@ packages:
   highlight.js@10.7.3:
     resolution: {integrity: sha512-tzcUFauisWKNHaRkN4Wjl/ZA07gENAjFl3J/c480dprkGTg5EQstgaNFqBfUqCq54kZRIEcreTsAgF/m2quD7A==}
 
+  highlight.js@11.12.0:
+    resolution: {integrity: sha512-nbfWpyRMcMrPMmDwJB+dhX/eiaPKtc2RB+0QZskqJ3WjRA/FDS0e9hZrx8EC/lbEv8gXy98FcDbNa/dspAaJMg==}
+    engines: {node: '>=12.0.0'}
+
   hono@4.13.19:
     resolution: {integrity: sha512-KmXvQAXwcAHV+muzbIwoJ23niEB5nMoDVr9WcRkU8mvjUECm/1+7v4Jgp7P7a+H6MLFrh+vXrGonGrGS+RQfkA==}
     engines: {node: '>=16.9.0'}
@@ -7805,6 +7842,8 @@ snapshots:
       space-separated-tokens: 2.0.2
 
   highlight.js@10.7.3: {}
+
+  highlight.js@11.12.0: {}
 
   hono@4.13.19: {}
 

@@ -61,6 +61,11 @@ catalog:
   dockerfile-utils: 0.16.3
   dns-packet: 5.6.1
   "@types/dns-packet": 5.6.5
+  highlight.js: 11.12.0
+  mdast-util-from-markdown: 2.1.0
+  mdast-util-to-string: 4.0.0
+  unist-util-visit: 5.2.0
+  ultrahtml: 1.7.0
 catalogMode: strict
 cleanupUnusedCatalogs: true
 

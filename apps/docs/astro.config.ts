@@ -1,6 +1,7 @@
 // Builds the site: a folder of static files that loads nothing from other hosts.
 import starlight from "@astrojs/starlight";
 import { defineConfig, passthroughImageService } from "astro/config";
+import { guidesSidebar, packagesSidebar, projectSidebar } from "./src/documents/sidebar.ts";
 
 /** The public address of the site, with its base path, such as https://example.org/quorate. */
 const home = URL.parse(process.env["SITE_URL"] ?? "");
@@ -24,7 +25,9 @@ export default defineConfig({
         "zh-cn": { label: "简体中文", lang: "zh-CN" },
       },
       customCss: ["./src/site/theme.css"],
-      sidebar: [],
+      components: { Header: "./src/site/Header.astro" },
+      routeMiddleware: "./src/site/route-data.ts",
+      sidebar: [guidesSidebar(), packagesSidebar(), projectSidebar()],
     }),
   ],
   vite: {

@@ -1,7 +1,16 @@
 // Tells Astro where the documents of the site come from.
 import { docsSchema } from "@astrojs/starlight/schema";
 import { defineCollection } from "astro/content/config";
+import { z } from "astro/zod";
+import { documentLoader } from "./documents/loader.ts";
+
+const extend = z.object({
+  /** True for a page among the Chinese ones that shows the English text. */
+  isUntranslated: z.boolean().default(false),
+  /** The files of the repository that the page links to. */
+  linked: z.array(z.object({ kind: z.string(), path: z.string() })).default([]),
+});
 
 export const collections = {
-  docs: defineCollection({ loader: () => [], schema: docsSchema() }),
+  docs: defineCollection({ loader: documentLoader, schema: docsSchema({ extend }) }),
 };

@@ -24,7 +24,17 @@ export function pageAddress(path: string, locale: Locale = "en"): string {
 
 /** Returns the address of the page that shows a file of the repository. */
 export function sourceAddress(repositoryPath: string): string {
-  return pageAddress(`source/${repositoryPath}`);
+  return pageAddress(`source/${sourcePage(repositoryPath)}`);
+}
+
+/** Returns the part of that address after `source/`. Web servers hide names with a leading dot. */
+export function sourcePage(repositoryPath: string): string {
+  return repositoryPath.replaceAll(/(?<=^|\/)\./g, "dot-");
+}
+
+/** Returns true for a page, such as `source/LICENSE`, that has no twin under `/zh-cn/`. */
+export function hasOneLanguage(page: string): boolean {
+  return page === "404" || page.startsWith("source/");
 }
 
 /** Returns the address of a file of the site, such as `llms.txt`. */

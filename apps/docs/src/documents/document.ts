@@ -1,0 +1,31 @@
+// Reads a Markdown file of the repository. It has no front matter: its first heading is the title,
+// and its first paragraph is the description.
+import { fromMarkdown } from "mdast-util-from-markdown";
+import { toString } from "mdast-util-to-string";
+import { readText } from "../site/repository.ts";
+import { type Link, linksIn } from "./links.ts";
+
+export interface Document {
+  readonly title: string;
+  readonly description: string;
+  /** The text below the title. Above it are only links to translations, which the site has too. */
+  readonly body: string;
+  readonly links: readonly Link[];
+}
+
+export function readDocument(file: string): Document {
+  return parseDocument(readText(file), file);
+}
+
+export function parseDocument(markdown: string, file: string): Document {
+  const heading = /^# .+$/m.exec(markdown);
+  if (heading === null) throw new Error(`${file} has no title. Begin it with a line "# Title".`);
+  const body = markdown.slice(heading.index + heading[0].length).trimStart();
+  const paragraph = body.split("\n\n").find((block) => !/^(#|```|<|\||!\[|- )/.test(block)) ?? "";
+  const [sentence = ""] = plainText(paragraph).split(/(?<=\.) |(?<=。)/);
+  return { title: plainText(heading[0]), description: sentence, body, links: linksIn(body, file) };
+}
+
+function plainText(markdown: string): string {
+  return toString(fromMarkdown(markdown)).replaceAll(/\s+/g, " ");
+}

@@ -1,0 +1,85 @@
+// The sidebar of the documents. The guides appear as `docs/README.md` lists them: a group for each
+// heading. So a new guide needs only its line in that index.
+import { fromMarkdown } from "mdast-util-from-markdown";
+import { toString } from "mdast-util-to-string";
+import { visit } from "unist-util-visit";
+import { readText } from "../site/repository.ts";
+import { readDocument } from "./document.ts";
+import { isRelative, targetOf } from "./links.ts";
+import { allDocuments, fileFor, isDocument, originalOf, pageOf } from "./pages.ts";
+
+interface Label {
+  label: string;
+  translations: Record<string, string>;
+}
+type Item = Label & { link: string };
+type Group = Label & { collapsed: boolean; items: (Item | Group)[] };
+
+/** A heading of the index, and the documents below it with the texts of their links. */
+export interface Section {
+  readonly heading: string;
+  readonly documents: Map<string, string>;
+}
+
+const index = "docs/README.md";
+
+export function guidesSidebar(): Group {
+  const chinese = sectionsOf(fileFor(index, "zh-cn"));
+  const groups = sectionsOf(index).map(({ heading, documents }) => {
+    // The translation may lag behind, so its sections are matched by content, not by position.
+    const paths = [...documents.keys()];
+    const twin = chinese.find((section) => paths.some((path) => section.documents.has(path)));
+    const items = [...documents].map(([path, text]) => {
+      // The Chinese index adds words for the search after a colon. They are too long for a menu.
+      return item(path, label(text, twin?.documents.get(path)?.split("：")[0]));
+    });
+    return group(label(heading, twin?.heading), items);
+  });
+  const overview = item("README.md", label("What Quorate is", "Quorate 简介"));
+  const all = item(index, label("All guides", "全部指南"));
+  return { ...group(label("Guides", "指南"), [overview, all, ...groups]), collapsed: false };
+}
+
+export function packagesSidebar(): Group {
+  const readmes = allDocuments().filter((path) => /^(packages|apps)\/.*README/.test(path));
+  const published = readmes.filter((path) => !path.startsWith("apps/docs/"));
+  const items = published.map((path) => item(path, label(readDocument(path).title)));
+  const sorted = items.toSorted((one, other) => one.label.localeCompare(other.label, "en"));
+  return group(label("Packages", "软件包"), sorted);
+}
+
+export function projectSidebar(): Group {
+  return group(label("Project", "项目"), [
+    item("examples/README.md", label("Examples", "示例")),
+    item("ARCHITECTURE.md", label("Architecture", "架构")),
+    item("CONTRIBUTING.md", label("Contributing", "参与贡献")),
+    item("RELEASING.md", label("Releasing", "发布")),
+    item("SECURITY.md", label("Security", "安全")),
+  ]);
+}
+
+/** Returns the sections of an index that link to at least one document. */
+export function sectionsOf(file: string = index): Section[] {
+  const sections: Section[] = [];
+  visit(fromMarkdown(readText(file)), (node) => {
+    if (node.type === "heading" && node.depth === 2) {
+      sections.push({ heading: toString(node), documents: new Map() });
+    }
+    if (node.type !== "link" || !isRelative(node.url)) return;
+    const path = originalOf(targetOf(node.url, file).path);
+    if (isDocument(path)) sections.at(-1)?.documents.set(path, toString(node));
+  });
+  return sections.filter(({ documents }) => documents.size > 0);
+}
+
+function label(english: string, chinese: string = english): Label {
+  return { label: english, translations: { "zh-CN": chinese } };
+}
+
+function item(document: string, text: Label): Item {
+  return { ...text, link: `/${pageOf(document)}/` };
+}
+
+function group(text: Label, items: (Item | Group)[]): Group {
+  return { ...text, collapsed: true, items };
+}

@@ -1,0 +1,43 @@
+// Reads the files of the repository, which the site shows without copying them. All paths are
+// relative to the root of the repository, and have forward slashes.
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { dirname, join } from "node:path";
+
+export const repositoryRoot = findRoot(process.cwd());
+
+/** Folders that tools write. They are in no commit. */
+const generated = new Set(["node_modules", "dist", "reports", "coverage"]);
+
+export function readBytes(path: string): Buffer<ArrayBuffer> {
+  return readFileSync(join(repositoryRoot, path));
+}
+
+export function readText(path: string): string {
+  return readBytes(path).toString("utf8");
+}
+
+export function exists(path: string): boolean {
+  return existsSync(join(repositoryRoot, path));
+}
+
+export function isFolder(path: string): boolean {
+  return statSync(join(repositoryRoot, path)).isDirectory();
+}
+
+/** Returns the paths of the files in a folder and below it, without hidden and generated ones. */
+export function filesIn(folder: string): string[] {
+  const entries = readdirSync(join(repositoryRoot, folder), { withFileTypes: true });
+  const paths = entries.flatMap((entry) => {
+    if (entry.name.startsWith(".") || generated.has(entry.name)) return [];
+    const path = folder === "" ? entry.name : `${folder}/${entry.name}`;
+    return entry.isDirectory() ? filesIn(path) : [path];
+  });
+  return paths.toSorted();
+}
+
+/** Astro bundles this file into another folder, so its own location does not lead to the root. */
+function findRoot(folder: string): string {
+  if (existsSync(join(folder, "pnpm-workspace.yaml"))) return folder;
+  if (dirname(folder) !== folder) return findRoot(dirname(folder));
+  throw new Error(`${process.cwd()} is outside the repository. Build the site from inside it.`);
+}
