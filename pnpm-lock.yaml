@@ -387,9 +387,18 @@ importers:
       '@preact/signals':
         specifier: 'catalog:'
         version: 2.11.4(preact@11.2.0)
+      '@quorate/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../../packages/contracts
       '@quorate/core':
         specifier: workspace:^
         version: link:../../packages/core
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../../packages/server
       astro:
         specifier: 'catalog:'
         version: 7.5.1(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1)

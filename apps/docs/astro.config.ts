@@ -2,6 +2,7 @@
 import starlight from "@astrojs/starlight";
 import { defineConfig, passthroughImageService } from "astro/config";
 import { guidesSidebar, packagesSidebar, projectSidebar } from "./src/documents/sidebar.ts";
+import { referenceSidebar } from "./src/reference/sidebar.ts";
 
 /** The public address of the site, with its base path, such as https://example.org/quorate. */
 const home = URL.parse(process.env["SITE_URL"] ?? "");
@@ -27,7 +28,7 @@ export default defineConfig({
       customCss: ["./src/site/theme.css"],
       components: { Header: "./src/site/Header.astro" },
       routeMiddleware: "./src/site/route-data.ts",
-      sidebar: [guidesSidebar(), packagesSidebar(), projectSidebar()],
+      sidebar: [guidesSidebar(), referenceSidebar, packagesSidebar(), projectSidebar()],
     }),
   ],
   vite: {

@@ -40,7 +40,7 @@ async function main(): Promise<number> {
   } catch (error) {
     const hint = error instanceof QuorateError ? ` ${error.hint}` : "";
     console.error(`demo: ${messageOf(error)}${hint}`);
-    return codeOf(error) === "QUORATE_USAGE" ? usageExitCode : 1;
+    return codeOf(error) === "QUORATE_OPTIONS_INVALID" ? usageExitCode : 1;
   }
 }
 

@@ -61,7 +61,7 @@ const flags = {
 
 const flagsOfShop: readonly string[] = ["app", "once", "seconds", "kills"];
 
-/** Parses the command line. Returns undefined for `--help`. Throws `QUORATE_USAGE`. */
+/** Parses the command line. Returns undefined for `--help`. Throws `QUORATE_OPTIONS_INVALID`. */
 export function parseOptions(
   args: readonly string[],
   isTerminal: boolean,
@@ -119,5 +119,9 @@ function choice<Name extends string>(name: string, text: string, available: read
 }
 
 function usageError(message: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_USAGE", message: `${message}.`, hint: "See --help." });
+  return new QuorateError({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: `${message}.`,
+    hint: "See --help.",
+  });
 }

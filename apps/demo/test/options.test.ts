@@ -83,7 +83,10 @@ describe("options", () => {
     [["--storage", "floppy"], 'must be one of file, sqlite, not "floppy"'],
   ])("%j is a usage error", (args, message) => {
     expect(() => parseOptions(args, true)).toThrow(
-      expect.objectContaining({ code: "QUORATE_USAGE", message: expect.stringContaining(message) }),
+      expect.objectContaining({
+        code: "QUORATE_OPTIONS_INVALID",
+        message: expect.stringContaining(message),
+      }),
     );
   });
 });

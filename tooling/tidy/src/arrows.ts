@@ -122,7 +122,16 @@ const table: Readonly<Record<string, Arrows>> = {
     bundles: ["preact", "rolldown"],
   },
   "apps/docs": {
-    mayImport: ["core", "contracts", "simulator", "dashboard"],
+    mayImport: [
+      "core",
+      "contracts",
+      "simulator",
+      "dashboard",
+      "server",
+      "cli",
+      "counter",
+      "memory",
+    ],
     testsMayImport: ["programs"],
     outsideLibraries: Infinity,
   },

@@ -1,0 +1,12 @@
+// The headings of generated pages, in the form that Starlight's table of contents takes.
+
+export interface Heading {
+  readonly depth: number;
+  readonly slug: string;
+  readonly text: string;
+}
+
+export function heading(text: string, depth: 2 | 3 = 2): Heading {
+  const words = text.toLowerCase().match(/[a-z0-9]+/g) ?? [];
+  return { depth, slug: words.join("-"), text };
+}

@@ -1,0 +1,41 @@
+// The packages that users install, and their public entry points.
+import { globSync } from "node:fs";
+import { dirname, join } from "node:path/posix";
+import * as v from "valibot";
+import { readText, repositoryRoot } from "../site/repository.ts";
+
+export interface Package {
+  readonly name: string;
+  readonly description: string;
+  readonly folder: string;
+  /** The source file of each public entry point, by the specifier that imports it. */
+  readonly entryPoints: ReadonlyMap<string, string>;
+}
+
+const manifestSchema = v.object({
+  name: v.string(),
+  description: v.string(),
+  private: v.optional(v.boolean()),
+  exports: v.optional(
+    v.record(v.string(), v.union([v.string(), v.record(v.string(), v.string())])),
+    {},
+  ),
+});
+
+export function publishedPackages(): Package[] {
+  const manifests = globSync("{packages,apps}/*/package.json", { cwd: repositoryRoot });
+  return manifests.flatMap(readPackage).toSorted((a, b) => a.name.localeCompare(b.name, "en"));
+}
+
+function readPackage(path: string): Package[] {
+  const manifest = v.parse(manifestSchema, JSON.parse(readText(path)));
+  if (manifest.private === true) return [];
+  const folder = dirname(path);
+  const entryPoints = new Map<string, string>();
+  for (const [entry, target] of Object.entries(manifest.exports)) {
+    const isPublished = typeof target === "object" && "types" in target;
+    if (!isPublished || entry.endsWith("/internal")) continue;
+    entryPoints.set(join(manifest.name, entry), join(folder, target["quorate-source"] ?? ""));
+  }
+  return [{ name: manifest.name, description: manifest.description, folder, entryPoints }];
+}
