@@ -1,10 +1,12 @@
-// The house rules about documents and prose: their width, translations and wording.
+// The house rules about documents and prose: their width, links, translations and wording.
+import { linkTargets } from "../../../release/src/repository.ts";
 import { firstExample, stampOf, translationsIn } from "../documents.ts";
 import type { Findings, Repository } from "../repository.ts";
 import { lineAt } from "../source.ts";
 
 const maximumColumns = 100;
 const screenLines = 16;
+const guidePath = /(?<![\w-]\/?)docs\/[\w./-]+\.md\b/g;
 
 const forbiddenWordings = new Map([
   [/\b(TO[D]O|FIX[M]E|X[X]X)\b/, "do it now, or leave it out: no promises of later work"],
@@ -76,6 +78,33 @@ export function* translations(repository: Repository): Findings {
   for (const { path, sourcePath, translation, source } of translationsIn(repository)) {
     const message = `${sourcePath} has changed: update this file, and run "pnpm stamp-translations"`;
     if (!translation.includes(stampOf(source))) yield { path, message };
+  }
+}
+
+/**
+ * A link names its target relative to the document. A target that begins with a slash works on the
+ * host of the repository, but not in a published README.
+ */
+export function* relativeLinks(repository: Repository): Findings {
+  for (const { path, line, text } of linesOf(repository, isHandWrittenMarkdown)) {
+    for (const target of linkTargets(text).filter((each) => each.startsWith("/"))) {
+      yield { path, line, message: `write the link to ${target} relative to this file` };
+    }
+  }
+}
+
+/**
+ * A guide that a comment, a message or a manifest names exists. The check of links reads only
+ * Markdown, so it misses these places when a guide moves.
+ */
+export function* namedGuides(repository: Repository): Findings {
+  // The tests of the tools and of the site describe invented repositories.
+  const isMeant = (path: string) => !/\.md$|^(tooling\/[^/]+|apps\/docs)\/test\//.test(path);
+  for (const { path, line, text } of linesOf(repository, isMeant)) {
+    for (const subject of text.match(guidePath) ?? []) {
+      if (repository.files.has(subject)) continue;
+      yield { path, line, subject, message: `${subject} does not exist: see docs/README.md` };
+    }
   }
 }
 
