@@ -180,9 +180,6 @@ catalogs:
     valibot:
       specifier: ^1.5.0
       version: 1.5.0
-    vite:
-      specifier: 8.4.6
-      version: 8.4.6
     vitest:
       specifier: 5.1.1
       version: 5.1.1
@@ -396,9 +393,15 @@ importers:
       '@quorate/core':
         specifier: workspace:^
         version: link:../../packages/core
+      '@quorate/dashboard':
+        specifier: workspace:^
+        version: link:../../packages/dashboard
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../../packages/simulator
       astro:
         specifier: 'catalog:'
         version: 7.5.1(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1)
@@ -436,40 +439,12 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
       ultrahtml:
         specifier: 'catalog:'
         version: 1.7.0
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  apps/playground:
-    dependencies:
-      '@preact/signals':
-        specifier: 'catalog:'
-        version: 2.11.4(preact@11.2.0)
-      '@quorate/contracts':
-        specifier: workspace:^
-        version: link:../../packages/contracts
-      '@quorate/dashboard':
-        specifier: workspace:^
-        version: link:../../packages/dashboard
-      '@quorate/simulator':
-        specifier: workspace:^
-        version: link:../../packages/simulator
-      preact:
-        specifier: 'catalog:'
-        version: 11.2.0
-    devDependencies:
-      '@quorate/programs':
-        specifier: workspace:^
-        version: link:../../tooling/programs
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      vite:
-        specifier: 'catalog:'
-        version: 8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1)
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))

@@ -53,7 +53,6 @@ catalog:
   turbo: 2.11.11
   typescript: 7.0.2
   valibot: ^1.5.0
-  vite: 8.4.6
   vitest: 5.1.1
   yaml: 2.9.1
   ajv: 8.20.0

@@ -17,6 +17,8 @@ export default defineConfig({
   // The simulator's links to failed runs point to this port by default.
   server: { port: 7420 },
   image: { service: passthroughImageService() },
+  // The replay forbids styles inside its HTML.
+  build: { inlineStylesheets: "never" },
   devToolbar: { enabled: false },
   integrations: [
     starlight({
@@ -27,6 +29,12 @@ export default defineConfig({
       },
       customCss: ["./src/site/theme.css"],
       components: { Header: "./src/site/Header.astro" },
+      expressiveCode: {
+        defaultProps: { frame: "none" },
+        styleOverrides: { borderRadius: "0.4rem" },
+      },
+      // Otherwise a search for the flag `--data` would find every page with the word "data".
+      pagefind: { index: { includeCharacters: "-" } },
       routeMiddleware: "./src/site/route-data.ts",
       sidebar: [guidesSidebar(), referenceSidebar, packagesSidebar(), projectSidebar()],
     }),

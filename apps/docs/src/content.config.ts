@@ -1,8 +1,9 @@
 // Tells Astro where the documents of the site come from.
-import { docsSchema } from "@astrojs/starlight/schema";
+import { docsSchema, i18nSchema } from "@astrojs/starlight/schema";
 import { defineCollection } from "astro/content/config";
 import { z } from "astro/zod";
 import { documentLoader } from "./documents/loader.ts";
+import { chineseLabels } from "./site/chinese-labels.ts";
 
 const extend = z.object({
   /** True for a page among the Chinese ones that shows the English text. */
@@ -13,4 +14,5 @@ const extend = z.object({
 
 export const collections = {
   docs: defineCollection({ loader: documentLoader, schema: docsSchema({ extend }) }),
+  i18n: defineCollection({ loader: () => [chineseLabels], schema: i18nSchema() }),
 };

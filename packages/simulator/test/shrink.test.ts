@@ -67,7 +67,7 @@ describe("a failure", () => {
   test("says how the playground is served where links lead by default", async () => {
     const { message } = await failureOf(simulate({ seed: 5, ...options }));
     expect(message).toMatch(
-      /http:\/\/localhost:7420\/#v1\.[\w-]+\n\(served by `pnpm --filter @quorate\/playground dev`/,
+      /http:\/\/localhost:7420\/playground\/replay\/#v1\.[\w-]+\n\(served by `pnpm docs:build && pnpm docs:serve`/,
     );
   });
 

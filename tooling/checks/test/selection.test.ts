@@ -89,7 +89,7 @@ describe("in this repository", () => {
 
   test("the simulator selects its users, but no clusters of real processes", () => {
     const folders = selected("packages/simulator/src/simulate.ts", packages);
-    expect(folders).toEqual(expect.arrayContaining(["apps/playground", "packages/locks"]));
+    expect(folders).toEqual(expect.arrayContaining(["apps/docs", "packages/locks"]));
     expect(folders).not.toContain("apps/demo");
   });
 

@@ -50,7 +50,8 @@ async function release(): Promise<void> {
     for (const { folder } of packages) {
       rmSync(join(root, folder, "dist"), { recursive: true, force: true });
     }
-    run("pnpm", ["run", "build", "--output-logs=errors-only"]);
+    // The site has its own workflow.
+    run("pnpm", ["run", "build", "--filter=!@quorate/docs", "--output-logs=errors-only"]);
   }
   using temporary = mkdtempDisposableSync(join(tmpdir(), "quorate-publish-"));
   // Packs everything first, so that a package that cannot be packed causes no partial release.

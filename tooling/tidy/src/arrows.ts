@@ -135,11 +135,6 @@ const table: Readonly<Record<string, Arrows>> = {
     testsMayImport: ["programs"],
     outsideLibraries: Infinity,
   },
-  "apps/playground": {
-    mayImport: ["contracts", "simulator", "dashboard"],
-    testsMayImport: ["programs"],
-    outsideLibraries: Infinity,
-  },
 };
 
 /**

@@ -8,15 +8,29 @@ import type { Loader, LoaderContext } from "astro/loaders";
 import type { Locale } from "../site/addresses.ts";
 import { repositoryRoot } from "../site/repository.ts";
 import { type Document, readDocument } from "./document.ts";
+import { sectionsOf } from "./guide-index.ts";
 import { addressOf, replaceLinks } from "./links.ts";
 import { allDocuments, fileFor, isDocument, originalOf, pageOf } from "./pages.ts";
+
+/** For each guide, the words with which the Chinese index describes it. */
+type Topics = ReadonlyMap<string, string>;
+
+interface Page {
+  /** The English document. */
+  readonly path: string;
+  readonly locale: Locale;
+  readonly document: Document;
+  /** Markdown that precedes the document. */
+  readonly preface: string;
+}
 
 export const documentLoader: Loader = {
   name: "documents",
   async load(context) {
     const documents = allDocuments();
+    const topics = new Map(sectionsOf("zh-cn").flatMap((section) => [...section.documents]));
     context.store.clear();
-    for (const path of documents) await loadPages(context, path);
+    for (const path of documents) await loadPages(context, path, topics);
 
     // Only the development server has a watcher.
     const files = documents.flatMap((path) => [path, fileFor(path, "zh-cn")]);
@@ -24,23 +38,31 @@ export const documentLoader: Loader = {
     context.watcher?.on("change", (changed) => {
       const path = originalOf(relative(repositoryRoot, changed));
       if (!isDocument(path)) return;
-      loadPages(context, path).catch((error: unknown) => context.logger.error(String(error)));
+      loadPages(context, path, topics).catch((error: unknown) =>
+        context.logger.error(String(error)),
+      );
     });
   },
 };
 
-async function loadPages(context: LoaderContext, path: string): Promise<void> {
+async function loadPages(context: LoaderContext, path: string, topics: Topics): Promise<void> {
   const original = readDocument(path);
-  const chineseFile = fileFor(path, "zh-cn");
-  const chinese = chineseFile === path ? original : readDocument(chineseFile);
-  await loadPage(context, { path, locale: "en", document: original });
-  await loadPage(context, { path, locale: "zh-cn", document: chinese });
+  await loadPage(context, { path, locale: "en", document: original, preface: "" });
+
+  const translation = fileFor(path, "zh-cn");
+  if (translation !== path) {
+    const document = readDocument(translation);
+    return loadPage(context, { path, locale: "zh-cn", document, preface: "" });
+  }
+  // Without these words, a search in Chinese would find only the index, and never this guide.
+  const topic = topics.get(path);
+  const tag = '<p lang="zh-CN" data-pagefind-weight="10">';
+  const preface = topic === undefined ? "" : `${tag}<strong>${topic}</strong></p>\n\n`;
+  return loadPage(context, { path, locale: "zh-cn", document: original, preface });
 }
 
-async function loadPage(
-  context: LoaderContext,
-  { path, locale, document }: { path: string; locale: Locale; document: Document },
-): Promise<void> {
+async function loadPage(context: LoaderContext, page: Page): Promise<void> {
+  const { path, locale, document, preface } = page;
   const id = locale === "en" ? pageOf(path) : `${locale}/${pageOf(path)}`;
   const { title, description, links } = document;
   const isUntranslated = locale !== "en" && fileFor(path, locale) === path;
@@ -55,6 +77,8 @@ async function loadPage(
   // language from the path. The file need not exist.
   const filePath = `src/content/docs/${id}.md`;
   const fileURL = pathToFileURL(join(repositoryRoot, "apps/docs", filePath));
-  const rendered = await context.renderMarkdown(body, { fileURL });
-  context.store.set({ id, data, body, filePath, rendered });
+  const rendered = await context.renderMarkdown(preface + body, { fileURL });
+  // A wide table scrolls sideways, and the keyboard can scroll only what can have the focus.
+  const html = rendered.html.replaceAll("<table>", '<table tabindex="0">');
+  context.store.set({ id, data, body, filePath, rendered: { ...rendered, html } });
 }

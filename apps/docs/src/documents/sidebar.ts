@@ -1,12 +1,8 @@
 // The sidebar of the documents. The guides appear as `docs/README.md` lists them: a group for each
 // heading. So a new guide needs only its line in that index.
-import { fromMarkdown } from "mdast-util-from-markdown";
-import { toString } from "mdast-util-to-string";
-import { visit } from "unist-util-visit";
-import { readText } from "../site/repository.ts";
 import { readDocument } from "./document.ts";
-import { isRelative, targetOf } from "./links.ts";
-import { allDocuments, fileFor, isDocument, originalOf, pageOf } from "./pages.ts";
+import { guideIndex, sectionsOf } from "./guide-index.ts";
+import { allDocuments, pageOf } from "./pages.ts";
 
 interface Label {
   label: string;
@@ -15,17 +11,9 @@ interface Label {
 type Item = Label & { link: string };
 type Group = Label & { collapsed: boolean; items: (Item | Group)[] };
 
-/** A heading of the index, and the documents below it with the texts of their links. */
-export interface Section {
-  readonly heading: string;
-  readonly documents: Map<string, string>;
-}
-
-const index = "docs/README.md";
-
 export function guidesSidebar(): Group {
-  const chinese = sectionsOf(fileFor(index, "zh-cn"));
-  const groups = sectionsOf(index).map(({ heading, documents }) => {
+  const chinese = sectionsOf("zh-cn");
+  const groups = sectionsOf("en").map(({ heading, documents }) => {
     // The translation may lag behind, so its sections are matched by content, not by position.
     const paths = [...documents.keys()];
     const twin = chinese.find((section) => paths.some((path) => section.documents.has(path)));
@@ -36,7 +24,7 @@ export function guidesSidebar(): Group {
     return group(label(heading, twin?.heading), items);
   });
   const overview = item("README.md", label("What Quorate is", "Quorate 简介"));
-  const all = item(index, label("All guides", "全部指南"));
+  const all = item(guideIndex, label("All guides", "全部指南"));
   return { ...group(label("Guides", "指南"), [overview, all, ...groups]), collapsed: false };
 }
 
@@ -56,20 +44,6 @@ export function projectSidebar(): Group {
     item("RELEASING.md", label("Releasing", "发布")),
     item("SECURITY.md", label("Security", "安全")),
   ]);
-}
-
-/** Returns the sections of an index that link to at least one document. */
-export function sectionsOf(file: string = index): Section[] {
-  const sections: Section[] = [];
-  visit(fromMarkdown(readText(file)), (node) => {
-    if (node.type === "heading" && node.depth === 2) {
-      sections.push({ heading: toString(node), documents: new Map() });
-    }
-    if (node.type !== "link" || !isRelative(node.url)) return;
-    const path = originalOf(targetOf(node.url, file).path);
-    if (isDocument(path)) sections.at(-1)?.documents.set(path, toString(node));
-  });
-  return sections.filter(({ documents }) => documents.size > 0);
 }
 
 function label(english: string, chinese: string = english): Label {

@@ -17,7 +17,9 @@ export function localeOf(name: string | undefined): Locale {
 /** Returns the address of a page, such as `learn/elections` or `/errors/#codes`, in a language. */
 export function pageAddress(path: string, locale: Locale = "en"): string {
   const [, page = "", suffix = ""] = /^([^?#]*)(.*)$/.exec(path) ?? [];
-  const segments = [locale === "en" ? "" : locale, ...page.split("/")].filter(Boolean);
+  const names = page.split("/").filter(Boolean);
+  const isAtRoot = locale === "en" || hasOneLanguage(names.join("/"));
+  const segments = isAtRoot ? names : [locale, ...names];
   const folder = segments.map((segment) => `${segment}/`).join("");
   return fileAddress(folder) + suffix;
 }
@@ -34,7 +36,7 @@ export function sourcePage(repositoryPath: string): string {
 
 /** Returns true for a page, such as `source/LICENSE`, that has no twin under `/zh-cn/`. */
 export function hasOneLanguage(page: string): boolean {
-  return page === "404" || page.startsWith("source/");
+  return page === "404" || page === "playground/replay" || page.startsWith("source/");
 }
 
 /** Returns the address of a file of the site, such as `llms.txt`. */

@@ -74,7 +74,10 @@ export type SimulationOptions<Query, Answer, Result> = {
   readonly snapshots?: SnapshotSettings | false;
   /** Maximum number of runs for shrinking a failed one; 0 disables shrinking. Default 60. */
   readonly shrinkRuns?: number;
-  /** The address of the playground, for links to failed runs. Default `http://localhost:7420/`. */
+  /**
+   * The address of the playground, for links to failed runs. Default
+   * `http://localhost:7420/playground/replay/`.
+   */
   readonly playgroundUrl?: string;
   /** Faults with their times, to inject instead of random faults. See `result.script`. */
   readonly script?: readonly TimedAction[];

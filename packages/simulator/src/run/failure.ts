@@ -67,7 +67,7 @@ type FailureFacts = Omit<SimulationFailure, keyof Error | "code" | "seed" | "wit
 
 /** Follows a link to the default address of the playground, which is on the local machine. */
 const whereToServe =
-  "(served by `pnpm --filter @quorate/playground dev` in Quorate's repository; " +
+  "(served by `pnpm docs:build && pnpm docs:serve` in Quorate's repository; " +
   "set the option playgroundUrl to use another address)";
 
 function describeFailure(facts: FailureFacts): string {

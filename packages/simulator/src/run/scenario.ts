@@ -4,8 +4,8 @@
 import { invalidOption } from "../options/invalid-option.ts";
 import type { Settings } from "../options/options.ts";
 
-/** The address at which `pnpm --filter @quorate/playground dev` serves the playground. */
-export const PLAYGROUND_URL = "http://localhost:7420/";
+/** The address at which `pnpm docs:serve` serves the page that replays a run. */
+export const PLAYGROUND_URL = "http://localhost:7420/playground/replay/";
 
 const VERSION = 1;
 /** The largest scenario that a link may hold. */

@@ -1,19 +1,13 @@
 // The accessibility of the playground: automatic rules, small screens, reduced motion, and the log
 // as a text file.
 import { readFile } from "node:fs/promises";
-import { afterAll, beforeAll, expect } from "vitest";
-import { browserTest, violationsIn } from "@quorate/programs/browser";
-import { Stage } from "./browser.ts";
-
-let stage: Stage;
-beforeAll(async () => {
-  stage = await Stage.open();
-});
-afterAll(() => stage[Symbol.asyncDispose]());
+import { expect } from "vitest";
+import { browserTest, type Visitor, violationsIn } from "../browser.ts";
+import { openReplay } from "./browser.ts";
 
 /** Opens an example run at a moment when links are cut. */
-async function openExample(options: Parameters<Stage["page"]>[1] = {}) {
-  const { page } = await stage.page("", options);
+async function openExample(options: Visitor = {}) {
+  const page = await openReplay("", options);
   await page.getByRole("button", { name: "An old leader returns" }).click();
   await page.getByText("Every property held").waitFor();
   for (let leaps = 0; leaps < 12; leaps += 1) await page.keyboard.press("Shift+ArrowRight");
@@ -31,7 +25,7 @@ for (const colorScheme of (["dark", "light"] as const).slice(
 }
 
 browserTest("fits a screen of 360 pixels", async () => {
-  const page = await openExample({ viewport: { width: 360, height: 740 } });
+  const page = await openExample({ width: 360 });
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   const latest = page.getByRole("columnheader").last();
   // The exact index depends on the timing of the run, which changes with the node's code.

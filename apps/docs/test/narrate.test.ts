@@ -8,11 +8,11 @@ import {
   simulate,
   type SimulationOptions,
 } from "@quorate/simulator";
-import { cutsOf, describeAction } from "../src/run/describe-action.ts";
-import { isLandmark, isHeartbeatOnly, narrate } from "../src/run/narrate.ts";
-import type { ShownStep } from "../src/run/report.ts";
-import { lanesOf } from "../src/view/cluster-view.tsx";
-import { ambientFaults, faultGroups } from "../src/view/fault-words.ts";
+import { cutsOf, describeAction } from "../src/replay/run/describe-action.ts";
+import { isLandmark, isHeartbeatOnly, narrate } from "../src/replay/run/narrate.ts";
+import type { ShownStep } from "../src/replay/run/report.ts";
+import { lanesOf } from "../src/replay/view/cluster-view.tsx";
+import { ambientFaults, faultGroups } from "../src/replay/view/fault-words.ts";
 
 async function stepsOf(
   options: Partial<SimulationOptions<never, unknown, unknown>>,

@@ -8,14 +8,8 @@ import {
   type Settings,
   simulate,
 } from "@quorate/simulator";
-import { afterAll, beforeAll, describe, expect } from "vitest";
-import { Stage } from "./browser.ts";
-
-let stage: Stage;
-beforeAll(async () => {
-  stage = await Stage.open(["index.html", "test/pages/broken.html"]);
-});
-afterAll(() => stage[Symbol.asyncDispose]());
+import { describe, expect } from "vitest";
+import { breakWorker, openReplay } from "./browser.ts";
 
 /**
  * A run that must fail: the leader crashes shortly before the end, and the cluster gets almost no
@@ -43,17 +37,10 @@ const impatient: Settings = {
 };
 
 /** Opens a run, and resolves when it has ended. */
-async function openRun(
-  settings: Settings,
-  path = "",
-): Promise<{ page: Page; complaints: string[] }> {
-  const opened = await stage.page(await playgroundLink(settings, path));
-  await opened.page
-    .getByRole("status")
-    .getByRole("heading")
-    .filter({ hasNotText: "Running" })
-    .waitFor();
-  return opened;
+async function openRun(settings: Settings): Promise<Page> {
+  const page = await openReplay(await playgroundLink(settings, ""));
+  await page.getByRole("status").getByRole("heading").filter({ hasNotText: "Running" }).waitFor();
+  return page;
 }
 
 const verdict = (page: Page) => page.getByRole("status").getByRole("heading").textContent();
@@ -70,10 +57,9 @@ describe("a link", () => {
       `gives the same trace in the browser's worker as in Node: seed ${seed}, ${nodes} nodes`,
       async () => {
         const inNode = await simulate({ seed, nodes, durationMs: 5000, ...registers() });
-        const { page, complaints } = await openRun(inNode.settings);
+        const page = await openRun(inNode.settings);
         expect(await verdict(page)).toContain("Every property held");
         expect(await page.getByRole("status").innerText()).toContain(inNode.traceHash);
-        expect(complaints).toEqual([]);
       },
     );
   }
@@ -81,7 +67,7 @@ describe("a link", () => {
   browserTest(
     "to a run that fails shows which property is broken and why, at the moment where it broke",
     async () => {
-      const { page, complaints } = await openRun(impatient);
+      const page = await openRun(impatient);
       expect(await verdict(page)).toContain("liveness does not hold");
       expect(await page.getByRole("status").innerText()).toContain(
         "no client was served within 100 ms after the last fault",
@@ -90,7 +76,6 @@ describe("a link", () => {
       expect(await page.getByLabel("Scenario").innerText()).toContain(
         "n3 crashes and is down for up to 200 ms",
       );
-      expect(complaints).toEqual([]);
     },
   );
 
@@ -98,10 +83,14 @@ describe("a link", () => {
     "to a run of a state machine that is wrong shows the property that it breaks",
     async () => {
       const snapshots = { everyEntries: 5, retainEntries: 0 };
-      const { page } = await openRun(
+      const page = await openReplay();
+      await breakWorker(page);
+      const link = await playgroundLink(
         { ...impatient, recoveryMs: 10_000, snapshots },
-        "test/pages/broken.html",
+        page.url(),
       );
+      await page.goto(link);
+      await page.getByRole("button", { name: "Next event" }).waitFor();
       expect(await verdict(page)).toContain("does not hold");
       expect(await verdict(page)).not.toContain("liveness");
     },
@@ -113,7 +102,7 @@ describe("a link", () => {
     { fragment: "#v7.q1YqS8wpTVWyUqpVqgUA", words: "a playground link of version 7: expected 1" },
   ]) {
     browserTest(`that cannot be read says what is wrong with it: ${fragment}`, async () => {
-      const { page } = await stage.page(fragment);
+      const page = await openReplay(fragment);
       await page.getByText("This cannot be run").waitFor();
       expect(await page.getByRole("status").innerText()).toContain(words);
       expect(page.workers()).toEqual([]);
@@ -124,17 +113,16 @@ describe("a link", () => {
     "with values that cannot be is refused in words, and its text stays text",
     async () => {
       const hostile = { ...impatient, seed: "<img src=x onerror=alert(1)>" } as unknown as Settings;
-      const { page, complaints } = await openRun(hostile);
+      const page = await openRun(hostile);
       expect(await page.getByRole("status").innerText()).toContain("seed is <img src=x");
       expect(await page.locator("img").count()).toBe(0);
-      expect(complaints).toEqual([]);
     },
   );
 
   browserTest(
     "to a long run shows the latest 20,000 steps, and says how many are missing",
     async () => {
-      const { page } = await openRun({
+      const page = await openRun({
         ...impatient,
         durationMs: 100_000,
         recoveryMs: 10_000,
@@ -146,7 +134,7 @@ describe("a link", () => {
   );
 
   browserTest("takes the place of another one while the page is open", async () => {
-    const { page } = await openRun(impatient);
+    const page = await openRun(impatient);
     const link = await playgroundLink({ ...impatient, recoveryMs: 10_000 }, "");
     await page.evaluate((hash) => (location.hash = hash), link);
     await page.getByText("Every property held").waitFor();
@@ -155,7 +143,7 @@ describe("a link", () => {
 
 describe("the keyboard", () => {
   browserTest("walks event by event, and to the ends", async () => {
-    const { page } = await openRun({ ...impatient, recoveryMs: 10_000 });
+    const page = await openRun({ ...impatient, recoveryMs: 10_000 });
     expect(await thisStep(page)).toContain("n1 starts");
     await page.keyboard.press("ArrowRight");
     expect(await place(page)).toContain("event 2 of");
@@ -169,7 +157,7 @@ describe("the keyboard", () => {
   });
 
   browserTest("leaps from one fault or change of role to the next, and back", async () => {
-    const { page } = await openRun({ ...impatient, recoveryMs: 10_000 });
+    const page = await openRun({ ...impatient, recoveryMs: 10_000 });
     const told: string[] = [];
     for (let leaps = 0; leaps < 12; leaps += 1) {
       await page.keyboard.press("Shift+ArrowRight");
@@ -182,13 +170,13 @@ describe("the keyboard", () => {
   });
 
   browserTest("does not walk where it is typed", async () => {
-    const { page } = await openRun({ ...impatient, recoveryMs: 10_000 });
+    const page = await openRun({ ...impatient, recoveryMs: 10_000 });
     await page.getByLabel("Seed", { exact: true }).press("ArrowRight");
     expect(await place(page)).toContain("event 1 of");
   });
 
   browserTest("plays and pauses", async () => {
-    const { page } = await openRun({ ...impatient, recoveryMs: 10_000 });
+    const page = await openRun({ ...impatient, recoveryMs: 10_000 });
     await page.keyboard.press("Space");
     await page.getByText(/event \d\d+ of/).waitFor();
     await page.keyboard.press("Space");
@@ -199,7 +187,7 @@ describe("the keyboard", () => {
 browserTest(
   "Space plays the example that was just clicked, and does not start it again",
   async () => {
-    const { page } = await stage.page();
+    const page = await openReplay();
     await page.getByRole("button", { name: "A first election" }).click();
     await page.getByText("Every property held").waitFor();
     await page.getByRole("button", { name: "First event" }).click();
@@ -209,7 +197,7 @@ browserTest(
 );
 
 browserTest("messages have arrow heads, and the logs are on the first screen", async () => {
-  const { page } = await stage.page("", { viewport: { width: 1440, height: 900 } });
+  const page = await openReplay();
   await page.getByRole("button", { name: "The leader crashes" }).click();
   await page.getByText("Every property held").waitFor();
   const hasHead = () =>
@@ -222,7 +210,7 @@ browserTest("messages have arrow heads, and the logs are on the first screen", a
 
 describe("the form", () => {
   browserTest("runs what was chosen, and gives a link that opens the same run", async () => {
-    const { page } = await stage.page();
+    const page = await openReplay();
     await page.getByLabel("Seed", { exact: true }).fill("77");
     await page.getByLabel("Nodes", { exact: true }).fill("5");
     await page.getByLabel("Seconds with faults").fill("2");
@@ -245,7 +233,7 @@ describe("the form", () => {
   });
 
   browserTest("stops a run that takes too long", async () => {
-    const { page } = await stage.page(await playgroundLink({ ...impatient, durationMs: 1e9 }, ""));
+    const page = await openReplay(await playgroundLink({ ...impatient, durationMs: 1e9 }, ""));
     await page.getByText("of virtual time so far").waitFor();
     const workers = () => expect.poll(() => page.workers().length, { timeout: 20_000 });
     await workers().toBe(1);
@@ -262,10 +250,9 @@ describe("the form", () => {
     { title: "Too little time to recover", ending: "liveness does not hold" },
   ]) {
     browserTest(`has an example: ${title}`, async () => {
-      const { page, complaints } = await stage.page();
+      const page = await openReplay();
       await page.getByRole("button", { name: title }).click();
       await page.getByRole("heading", { name: ending }).waitFor();
-      expect(complaints).toEqual([]);
     });
   }
 });

@@ -1,6 +1,6 @@
 // A worker with a defect: its registers ignore a snapshot instead of restoring it.
 import { Registers, registers } from "@quorate/simulator";
-import { serveRuns } from "../../src/run/serve-runs.ts";
+import { serveRuns } from "../../../src/replay/run/serve-runs.ts";
 
 class Shallow extends Registers {
   override restore(): void {

@@ -38,33 +38,24 @@ async function showLinkInAddressBar(playground: Playground): Promise<void> {
 function PlaygroundView({ playground }: PageProps): JSX.Element {
   const run = playground.run.value;
   return (
-    <>
-      <header class="masthead">
-        <h1>Quorate playground</h1>
-        <p>
-          A whole Raft cluster in this page, in virtual time: the real core and node, and a seed
-          that decides every fault.
-        </p>
-      </header>
-      <main>
-        <OutcomeView playground={playground} />
-        {run !== undefined && (
-          <>
-            <section class="stage" aria-label="The run, step by step">
-              <Controls playground={playground} run={run} />
-              <ClusterView playground={playground} run={run} />
-              <div class="grid">
-                <StepView playground={playground} run={run} />
-                <LogGrid playground={playground} />
-              </div>
-              <EventLog playground={playground} run={run} />
-            </section>
-            <ScenarioView run={run} />
-          </>
-        )}
-        <ScenarioForm playground={playground} />
-      </main>
-    </>
+    <main>
+      <OutcomeView playground={playground} />
+      {run !== undefined && (
+        <>
+          <section class="stage" aria-label="The run, step by step">
+            <Controls playground={playground} run={run} />
+            <ClusterView playground={playground} run={run} />
+            <div class="grid">
+              <StepView playground={playground} run={run} />
+              <LogGrid playground={playground} />
+            </div>
+            <EventLog playground={playground} run={run} />
+          </section>
+          <ScenarioView run={run} />
+        </>
+      )}
+      <ScenarioForm playground={playground} />
+    </main>
   );
 }
 

@@ -1,0 +1,49 @@
+# Publishes the site to GitHub Pages. apps/docs/README.md describes how to enable this workflow.
+name: Site
+on:
+  push:
+    branches: [main]
+  workflow_dispatch:
+concurrency: site
+permissions:
+  contents: read
+
+jobs:
+  build:
+    if: github.ref == 'refs/heads/main' && vars.PUBLISH_SITE == 'true'
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: pages
+        uses: actions/configure-pages@v5
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - name: Build the site, and follow its links under its public address
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
+          SITE_BUILT: "true"
+        run: |
+          npx -y pnpm@12.21.0 docs:build
+          npx -y pnpm@12.21.0 -C apps/docs test test/site/links.test.ts
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: apps/docs/dist
+
+  publish:
+    needs: build
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - id: deployment
+        uses: actions/deploy-pages@v4
