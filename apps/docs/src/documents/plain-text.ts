@@ -1,0 +1,68 @@
+// The documents as Markdown, for programs that read the site: an index in the form that
+// llmstxt.org describes, each document alone, and all of them in one file.
+import { fileAddress, pageAddress } from "../site/addresses.ts";
+import { readDocument } from "./document.ts";
+import { guideIndex, sectionsOf } from "./guide-index.ts";
+import { addressOf, replaceLinks, type Target } from "./links.ts";
+import { allDocuments, chaptersDocument, originalOf, pageOf } from "./pages.ts";
+
+/** The public address of the site. Without it, links begin with a slash. */
+type Site = URL | undefined;
+
+/** Returns the English documents by topic. Each of them appears once. */
+export function documentsByTopic(): Map<string, string[]> {
+  const topics = new Map([["Introduction", ["README.md", chaptersDocument, guideIndex]]]);
+  const add = (heading: string, paths: readonly string[]) => {
+    const listed = new Set([...topics.values()].flat());
+    const unlisted = paths.filter((path) => !listed.has(path));
+    if (unlisted.length > 0) topics.set(heading, unlisted);
+  };
+  for (const { heading, documents } of sectionsOf("en")) add(heading, [...documents.keys()]);
+  const all = allDocuments();
+  const ofPackages = all.filter((path) => path.startsWith("packages/"));
+  add("Packages", ofPackages);
+  // The format reserves this heading for what a reader in a hurry may skip.
+  add("Optional", all);
+  return topics;
+}
+
+export function indexText(site: Site): string {
+  const { title, description } = readDocument("README.md");
+  const everything = absolute(fileAddress("llms-full.txt"), site);
+  const reference = absolute(pageAddress("reference"), site);
+  const lines = [`# ${title}`, "", `> ${description}`, ""];
+  lines.push(`[One file](${everything}) has all the documents below.`);
+  lines.push(`[The reference](${reference}) lists options, errors, commands and the API.`);
+  for (const [heading, paths] of documentsByTopic()) {
+    lines.push("", `## ${heading}`, "", ...paths.map((path) => indexLine(path, site)));
+  }
+  return `${lines.join("\n")}\n`;
+}
+
+export function documentText(path: string, site: Site): string {
+  const { title, body, links } = readDocument(path);
+  const text = replaceLinks(body, links, (target) => absolute(textAddress(target), site));
+  return `# ${title}\n\n${text}`;
+}
+
+export function fullText(site: Site): string {
+  const paths = [...documentsByTopic().values()].flat();
+  return paths.map((path) => documentText(path, site)).join("\n");
+}
+
+function indexLine(path: string, site: Site): string {
+  const { title, description } = readDocument(path);
+  const address = absolute(textAddress({ kind: "document", path, anchor: "" }), site);
+  const note = description.endsWith(".") ? `: ${description}` : "";
+  return `- [${title}](${address})${note}`;
+}
+
+function textAddress(target: Target): string {
+  const isEnglishDocument = target.kind === "document" && target.path === originalOf(target.path);
+  if (!isEnglishDocument) return addressOf(target, "en");
+  return fileAddress(`${pageOf(target.path)}.md${target.anchor}`);
+}
+
+function absolute(address: string, site: Site): string {
+  return site === undefined ? address : new URL(address, site).href;
+}
