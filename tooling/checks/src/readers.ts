@@ -15,6 +15,13 @@ export const readers: Readonly<Record<string, readonly string[]>> = {
   ],
   "apps/counter/test/monitoring/metrics.test.ts": ["deploy/monitoring/", "docs/operate/metrics.md"],
   "apps/counter/test/operator-day.test.ts": ["docs/deploy/", "docs/operate/", "docs/use/"],
+  "apps/docs/test/site/links.test.ts": ["docs/", "README.md", "ARCHITECTURE.md", "CONTRIBUTING.md"],
+  "apps/docs/test/site/search.test.ts": [
+    "docs/README.md",
+    "docs/README.zh-CN.md",
+    "docs/operate/troubleshoot.md",
+  ],
+  "apps/docs/test/site/navigation.test.ts": ["docs/README.md", "docs/README.zh-CN.md"],
   "examples/test/instances.test.ts": ["packages/locks/README.md"],
   "packages/quorate/test/ten-lines.test.ts": ["README.md", "packages/quorate/README.md"],
   "packages/locks/test/option-tables.test.ts": ["docs/use/schedulers.md"],

@@ -1,0 +1,62 @@
+// The Markdown of the repository becomes pages, and its links become addresses of the site.
+import { expect, test } from "vitest";
+import { parseDocument } from "../src/documents/document.ts";
+import { addressOf, linksIn, replaceLinks } from "../src/documents/links.ts";
+import type { Locale } from "../src/site/addresses.ts";
+import { declarationsIn } from "../src/source/declarations.ts";
+
+function onSite(markdown: string, locale: Locale = "en"): string {
+  const links = linksIn(markdown, "docs/README.md");
+  return replaceLinks(markdown, links, (target) => addressOf(target, locale));
+}
+
+test.each([
+  ["use/state.md#tables", "en", "/guides/use/state/#tables"],
+  ["use/state.md#tables", "zh-cn", "/zh-cn/guides/use/state/#tables"],
+  ["../packages/core", "en", "/packages/core/"],
+  ["../README.zh-CN.md", "en", "/zh-cn/overview/"],
+  ["../README.md", "zh-cn", "/zh-cn/overview/"],
+  ["../README.md#features", "zh-cn", "/overview/#features"],
+  ["raft.md#elections", "en", "/learn/"],
+  ["raft.zh-CN.md", "zh-cn", "/zh-cn/learn/"],
+  ["pictures/core.svg", "zh-cn", "/pictures/docs/pictures/core.svg"],
+  ["../packages/core/src/", "zh-cn", "/source/packages/core/src/"],
+  ["../.oxlintrc.json", "en", "/source/dot-oxlintrc.json/"],
+  ["https://example.org/a.md", "en", "https://example.org/a.md"],
+  ["#begin", "en", "#begin"],
+] as const)("a link to %s leads a reader of %s to %s", (link, locale, address) => {
+  expect(onSite(`[text](${link})`, locale)).toBe(`[text](${address})`);
+});
+
+test("only the addresses of links change: not their texts, and not code", () => {
+  expect(onSite("[raft.md](raft.md) `[a](b)` [![c](failover.png)](raft.md)")).toBe(
+    "[raft.md](/learn/) `[a](b)` [![c](/pictures/docs/failover.png)](/learn/)",
+  );
+});
+
+test("a link to a missing file stops the build, and names both files", () => {
+  expect(() => onSite("[a](lost.md)")).toThrow("docs/README.md links to lost.md");
+});
+
+test("the first heading is the title, and the first sentence is the description", () => {
+  const markdown = "English\n\n# Get `quorate`\n\nIt is **one**\nfile. Copy it.\n";
+  expect(parseDocument(markdown, "a.md")).toMatchObject({
+    title: "Get quorate",
+    description: "It is one file.",
+    body: "It is **one**\nfile. Copy it.\n",
+  });
+  expect(() => parseDocument("Text.", "a.md")).toThrow("a.md has no title");
+});
+
+test("functions, classes and methods are found on their lines", () => {
+  const code = [
+    "// 任期 ≥ 1: function none() {}",
+    "export function vote() {}",
+    "class Log {",
+    "  #append() {}",
+    "}",
+    "const count = () => vote();",
+  ];
+  const names = declarationsIn("a.ts", code.join("\n"));
+  expect(Object.fromEntries(names)).toEqual({ 2: "vote", 3: "Log", 4: "append", 6: "count" });
+});

@@ -1,0 +1,44 @@
+// One page of each kind is accessible and fits its screen: wide and narrow, light and dark.
+import { expect } from "vitest";
+import { browserTest, openPage, violationsIn } from "./browser.ts";
+
+const looks = [
+  { width: 1440, colorScheme: "light" },
+  { width: 360, colorScheme: "dark" },
+  { width: 1440, colorScheme: "dark" },
+  { width: 360, colorScheme: "light" },
+] as const;
+
+// Each kind has two paths, which share the four looks.
+const kinds = [
+  ["/guides/", "/zh-cn/guides/"],
+  ["/zh-cn/guides/deploy/kubernetes/", "/packages/codec-json/"],
+  ["/overview/", "/zh-cn/overview/"],
+  ["/source/packages/core/src/", "/source/packages/core/src/rules/commit.ts/"],
+];
+
+for (const paths of kinds) {
+  for (const [index, look] of looks.entries()) {
+    const path = paths[Math.floor(index / 2)] ?? "";
+    browserTest(`${path} is accessible at ${look.width} px in ${look.colorScheme}`, async () => {
+      const page = await openPage(path, look);
+      // A script lets the keyboard reach the blocks of code that scroll, once the page is idle.
+      await page.waitForFunction(() =>
+        [...document.querySelectorAll("pre")].every(
+          (block) => block.scrollWidth <= block.clientWidth || block.hasAttribute("tabindex"),
+        ),
+      );
+      expect(await violationsIn(page)).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(look.width);
+    });
+  }
+}
+
+browserTest("a guide without translation says so, and its links stay in Chinese", async () => {
+  const page = await openPage("/zh-cn/guides/operate/restore/");
+  const main = page.getByRole("main");
+  expect(await main.getAttribute("lang")).toBe("en");
+  expect(await main.innerText()).toContain("本页暂无中文版");
+  const link = main.getByRole("link", { name: "quorate recover" }).first();
+  expect(await link.getAttribute("href")).toMatch(/^\/zh-cn\/guides\/operate\/recover\//);
+});

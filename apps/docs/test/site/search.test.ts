@@ -1,0 +1,57 @@
+// The search finds what people type: Chinese words, flags, and the text of errors.
+import { expect } from "vitest";
+import { browserTest, openPage, type Page, violationsIn } from "./browser.ts";
+
+/** Returns the paths of the first five pages that the search shows. */
+async function search(page: Page, words: string): Promise<string[]> {
+  await page.getByRole("dialog").getByRole("textbox").fill(words);
+  const message = page.locator(".pagefind-ui__message");
+  await message.filter({ hasText: words, hasNotText: /Searching|正在搜索/ }).waitFor();
+  await page.locator(".pagefind-ui__loading").first().waitFor({ state: "detached" });
+  const links = page.locator(".pagefind-ui__result-inner > .pagefind-ui__result-title a");
+  return links.evaluateAll((all) => all.map((link) => link.getAttribute("href") ?? ""));
+}
+
+async function openSearch(path: string, width: number): Promise<Page> {
+  const page = await openPage(path, { width });
+  await page.getByRole("button", { name: /^(Search|搜索)$/ }).click();
+  return page;
+}
+
+browserTest("it finds guides by their topic, by a flag, and by an error", async () => {
+  const page = await openSearch("/guides/", 1440);
+  for (const [words, path] of [
+    ["restore a backup", "/guides/operate/restore/"],
+    ["rotate secret", "/guides/operate/rotate-secret/"],
+    ["kubernetes", "/guides/deploy/kubernetes/"],
+    ["--data", "/reference/commands/"],
+    ["EADDRINUSE", "/guides/operate/troubleshoot/"],
+    ["QUORATE_CLUSTER_MISMATCH", "/errors/QUORATE_CLUSTER_MISMATCH/"],
+  ] as const) {
+    expect.soft(await search(page, words), words).toContain(path);
+  }
+  expect(await violationsIn(page)).toEqual([]);
+});
+
+browserTest("it finds Chinese words inside sentences, and guides without translation", async () => {
+  const page = await openSearch("/zh-cn/guides/", 360);
+  for (const [words, path] of [
+    ["恢复备份", "/zh-cn/guides/operate/restore/"],
+    ["密钥", "/zh-cn/guides/operate/rotate-secret/"],
+    ["分布式锁", "/zh-cn/guides/use/locks/"],
+    ["定时任务", "/zh-cn/guides/use/jobs/"],
+    ["线性一致", "/zh-cn/guides/use/reads/"],
+    ["kubernetes", "/zh-cn/guides/deploy/kubernetes/"],
+    ["EADDRINUSE", "/zh-cn/guides/operate/troubleshoot/"],
+  ] as const) {
+    expect.soft(await search(page, words), words).toContain(path);
+  }
+  expect(await violationsIn(page)).toEqual([]);
+});
+
+browserTest("it leaves the sources out", async () => {
+  const page = await openSearch("/guides/", 1440);
+  const found = await search(page, "onVoteRequest");
+  expect(found).toContain("/architecture/");
+  expect(found.filter((path) => path.startsWith("/source/"))).toEqual([]);
+});
