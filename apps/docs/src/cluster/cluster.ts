@@ -1,0 +1,136 @@
+// Several nodes and one client in virtual time. The same actions always give the same run.
+import type { LimitOptions, Message, NodeId, ProtectionOptions, RaftEvent } from "@quorate/core";
+import type { Call } from "./call.ts";
+import { Disk } from "./disk.ts";
+import { Driver } from "./driver.ts";
+import { Network } from "./network.ts";
+import { Timeouts } from "./timeouts.ts";
+
+export type Protection = keyof ProtectionOptions;
+export const protections = ["preVote", "leaderLease", "checkQuorum"] as const;
+
+/** A cluster can run for hours, so it keeps only this many events. */
+const MAX_EVENTS = 100;
+
+export interface Node {
+  readonly id: NodeId;
+  readonly disk: Disk;
+  /** Undefined while the node is stopped. */
+  driver: Driver | undefined;
+  /** The commit index at the last stop. A restarted node has to learn it again. */
+  commitIndexAtStop: number;
+}
+
+export interface NodeEvent {
+  readonly id: NodeId;
+  readonly event: RaftEvent;
+  /** True if the node was a leader when it reported the event. */
+  readonly isLeader: boolean;
+}
+
+export interface ClusterOptions {
+  /** The nodes are named s1, s2 and so on. */
+  readonly size: number;
+  /** The protections that are on. */
+  readonly protections: readonly Protection[];
+  /** The node whose first election timeout is the shortest. */
+  readonly favoured?: NodeId | undefined;
+  /** Sends each entry in a message of its own, as a leader does with large entries. */
+  readonly oneEntryPerAppend?: boolean;
+}
+
+export class Cluster {
+  /** In whole milliseconds since the start. */
+  now = 0;
+  readonly nodes: readonly Node[];
+  readonly network = new Network();
+  readonly timeouts = new Timeouts();
+  readonly protection: Record<Protection, boolean>;
+  /** Every attempt of the client, oldest first. */
+  readonly calls: Call[] = [];
+  /** The latest events of all nodes, oldest first. */
+  events: readonly NodeEvent[] = [];
+  readonly #limits: Partial<LimitOptions>;
+
+  constructor(options: ClusterOptions) {
+    this.#limits = options.oneEntryPerAppend ? { maxAppendBytes: 1 } : {};
+    this.protection = { preVote: false, leaderLease: false, checkQuorum: false };
+    for (const name of options.protections) this.protection[name] = true;
+    this.timeouts.favoured = options.favoured;
+    this.nodes = Array.from({ length: options.size }, (_, at) => {
+      return { id: `s${at + 1}`, disk: new Disk(), driver: undefined, commitIndexAtStop: 0 };
+    });
+    for (const { id } of this.nodes) this.start(id);
+  }
+
+  /** The running leader with the latest term. An isolated node may still lead an earlier term. */
+  get leader(): Node | undefined {
+    const leaders = this.nodes.filter(({ driver }) => driver?.raft.isLeader);
+    return leaders.toSorted((a, b) => a.disk.hardState.term - b.disk.hardState.term).at(-1);
+  }
+
+  node(id: NodeId): Node {
+    const node = this.nodes.find((each) => each.id === id);
+    if (node !== undefined) return node;
+    throw new Error(`there is no node ${id}: use s1 to s${this.nodes.length}`);
+  }
+
+  /** Lets one millisecond pass. */
+  tick(): void {
+    this.now += 1;
+    for (const message of this.network.takeArrived(this.now)) {
+      this.node(message.to).driver?.receive(message);
+    }
+    for (const { driver } of this.nodes) driver?.tick();
+  }
+
+  start(id: NodeId): void {
+    const node = this.node(id);
+    const options = {
+      id,
+      configuration: { voters: this.nodes.map((each) => each.id), learners: [] },
+      random: () => this.timeouts.draw(id),
+      protection: this.protection,
+      limits: this.#limits,
+      checkInvariants: true,
+    };
+    node.driver ??= new Driver(options, {
+      disk: node.disk,
+      now: () => this.now,
+      send: (message: Message) => this.network.send(message, this.now),
+      report: (event) => this.#record(node, event),
+    });
+  }
+
+  stop(id: NodeId): void {
+    const node = this.node(id);
+    if (node.driver === undefined) return;
+    node.commitIndexAtStop = node.driver.raft.status().commitIndex;
+    node.driver = undefined;
+    const waiting = this.calls.filter(({ to, outcome }) => to === id && outcome.kind === "waiting");
+    for (const call of waiting) call.outcome = { kind: "unknown" };
+  }
+
+  call(attempt: Omit<Call, "outcome">): void {
+    const { driver } = this.node(attempt.to);
+    const call: Call = { ...attempt, outcome: { kind: driver ? "waiting" : "unknown" } };
+    this.calls.push(call);
+    driver?.accept(call);
+  }
+
+  /**
+   * Switches a protection on all nodes. A real node takes this option only at its start. A restart
+   * would depose the leader and hide the effect of the switch, so the option is changed in place.
+   */
+  switchProtection(name: Protection, isOn: boolean): void {
+    this.protection[name] = isOn;
+    for (const { driver } of this.nodes) {
+      if (driver !== undefined) Object.assign(driver.raft.options.protection, this.protection);
+    }
+  }
+
+  #record({ id, driver }: Node, event: RaftEvent): void {
+    const isLeader = driver?.raft.isLeader ?? false;
+    this.events = [...this.events, { id, event, isLeader }].slice(-MAX_EVENTS);
+  }
+}

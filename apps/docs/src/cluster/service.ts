@@ -1,0 +1,95 @@
+// The service on one running node: it passes calls to the core, applies the committed entries, and
+// answers each call as soon as its outcome is known.
+import type { EntryId, NodeId, Raft, Ready } from "@quorate/core";
+import type { Call, Outcome } from "./call.ts";
+import type { Snapshot } from "./disk.ts";
+import { apply, commandOf, encode, type State } from "./state-machine.ts";
+
+export class Service {
+  state: State;
+  appliedIndex: number;
+  readonly #raft: Raft;
+  readonly #writes = new Map<Call, EntryId>();
+  readonly #unconfirmedReads = new Map<number, Call>();
+  /** The index that each read waits for. */
+  readonly #confirmedReads = new Map<Call, number>();
+
+  constructor(raft: Raft, snapshot: Snapshot) {
+    this.#raft = raft;
+    this.state = snapshot.state;
+    this.appliedIndex = snapshot.index;
+  }
+
+  accept(call: Call): void {
+    const { request } = call;
+    if (request.kind === "stale read") {
+      call.outcome = this.#currentValue();
+    } else if (request.kind === "read") {
+      const read = this.#raft.readIndex({ forward: true });
+      if (read.accepted) this.#unconfirmedReads.set(read.readId, call);
+      else call.outcome = redirectTo(read.leaderId);
+    } else {
+      const { operator, operand } = request;
+      const proposal = this.#raft.propose(encode({ callId: call.id, operator, operand }));
+      if (proposal.accepted) this.#writes.set(call, proposal);
+      else call.outcome = redirectTo(proposal.leaderId);
+    }
+  }
+
+  onReady({ committed, confirmedReads, rejectedReads }: Ready): void {
+    for (const entry of committed) {
+      const command = commandOf(entry);
+      if (command !== undefined) this.state = apply(this.state, command);
+      this.appliedIndex = entry.index;
+    }
+    this.#raft.applied(this.appliedIndex);
+    for (const { readId, index } of confirmedReads) {
+      const call = this.#takeRead(readId);
+      if (call !== undefined) this.#confirmedReads.set(call, index);
+    }
+    for (const { readId } of rejectedReads) {
+      const call = this.#takeRead(readId);
+      if (call !== undefined) call.outcome = { kind: "no leader" };
+    }
+    this.#answerWrites();
+    this.#answerReads();
+  }
+
+  restore(snapshot: Snapshot): void {
+    this.state = snapshot.state;
+    this.appliedIndex = snapshot.index;
+  }
+
+  #takeRead(readId: number): Call | undefined {
+    const call = this.#unconfirmedReads.get(readId);
+    this.#unconfirmedReads.delete(readId);
+    return call;
+  }
+
+  #answerWrites(): void {
+    for (const [call, proposal] of this.#writes) {
+      // Before that index is applied, another leader may still commit or replace the entry.
+      if (proposal.index > this.appliedIndex) continue;
+      this.#writes.delete(call);
+      const x = this.state.results[call.id];
+      if (x === undefined) call.outcome = { kind: "lost" };
+      else call.outcome = { kind: "answered", x, index: proposal.index };
+    }
+  }
+
+  #answerReads(): void {
+    for (const [call, index] of this.#confirmedReads) {
+      if (index > this.appliedIndex) continue;
+      this.#confirmedReads.delete(call);
+      call.outcome = this.#currentValue();
+    }
+  }
+
+  #currentValue(): Outcome {
+    return { kind: "answered", x: this.state.x, index: this.appliedIndex };
+  }
+}
+
+function redirectTo(leaderId: NodeId | undefined): Outcome {
+  return leaderId === undefined ? { kind: "no leader" } : { kind: "redirected", leaderId };
+}

@@ -1,0 +1,41 @@
+// The state that the cluster replicates: one number, `x`.
+import type { Entry } from "@quorate/core";
+
+/** A write, such as `x = 4` or `x += 1`. A repeated call has the same `callId`. */
+export interface Command {
+  readonly callId: number;
+  readonly operator: "=" | "+=";
+  readonly operand: number;
+}
+
+export interface State {
+  readonly x: number;
+  /** The result of each applied call, by its id. */
+  readonly results: Readonly<Record<number, number>>;
+}
+
+export const initialState: State = { x: 0, results: {} };
+
+/** Returns the state after a command. A repeated call changes nothing. Thesis 6.3. */
+export function apply(state: State, { callId, operator, operand }: Command): State {
+  if (callId in state.results) return state;
+  const x = operator === "=" ? operand : state.x + operand;
+  return { x, results: { ...state.results, [callId]: x } };
+}
+
+/** Returns the command of an entry, or undefined for the empty entry of a new leader. */
+export function commandOf(entry: Entry): Command | undefined {
+  return entry.kind === "command" ? (decode(entry.data) as Command) : undefined;
+}
+
+export function formatCommand({ operator, operand }: Omit<Command, "callId">): string {
+  return `x ${operator} ${operand}`;
+}
+
+export function encode(value: Command | State): Uint8Array {
+  return new TextEncoder().encode(JSON.stringify(value));
+}
+
+export function decode(data: Uint8Array): unknown {
+  return JSON.parse(new TextDecoder().decode(data));
+}

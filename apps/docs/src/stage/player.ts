@@ -1,0 +1,201 @@
+// Plays the scenes of a story, and hands the cluster over when the reader acts. It has no DOM.
+import { type Action, perform } from "../cluster/action.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { LATENCY_MS } from "../cluster/network.ts";
+import { clusterBefore, RunningMove } from "../story/running-move.ts";
+import type { Scene, Step } from "../story/story.ts";
+import { readingMs, STILL_MS, slowdown } from "./pace.ts";
+
+export type Phase =
+  /** The cluster runs towards the caption of the current step. */
+  | { readonly name: "moving"; readonly move: RunningMove }
+  /** The cluster stands still while the reader reads that caption. */
+  | { readonly name: "reading" }
+  /** The story has ended, or the reader has acted. The captions no longer apply. */
+  | { readonly name: "free" };
+
+export interface PlayerOptions {
+  /** The reader prefers reduced motion: nothing starts by itself, and pictures replace movement. */
+  readonly isStill: boolean;
+  /** The cluster keeps running after the last step of a scene. */
+  readonly runsOn: boolean;
+}
+
+export class Player {
+  readonly scenes: readonly Scene[];
+  readonly options: PlayerOptions;
+  scene: Scene;
+  position = 0;
+  cluster: Cluster;
+  phase: Phase = { name: "reading" };
+  /** True if one step follows the other without the reader's help. */
+  isPlaying: boolean;
+  /** True after Pause. Otherwise an action starts the time, so that the reader sees its effect. */
+  #isHeld = false;
+  /** Real time that has passed but is not yet shown. */
+  #pendingMs = 0;
+
+  constructor(scenes: readonly Scene[], options: PlayerOptions) {
+    const [first] = scenes;
+    if (first === undefined) throw new Error("a story needs at least one scene");
+    this.scenes = scenes;
+    this.options = options;
+    this.scene = first;
+    this.cluster = clusterBefore(first, 0);
+    this.isPlaying = !options.isStill;
+    this.#beginStep();
+  }
+
+  get step(): Step {
+    // `position` never leaves the steps, and a scene has at least one.
+    return this.scene.steps[this.position] as Step;
+  }
+
+  /** The cluster's time with its fraction, so that packets move smoothly between milliseconds. */
+  get now(): number {
+    const isSmooth = this.phase.name !== "reading" && !this.options.isStill;
+    const fraction = isSmooth ? this.#pendingMs / slowdown(this.cluster) : 0;
+    return this.cluster.now + Math.min(fraction, 1);
+  }
+
+  get isAtEndOfScene(): boolean {
+    return this.phase.name === "reading" && this.position === this.scene.steps.length - 1;
+  }
+
+  get nextScene(): Scene | undefined {
+    return this.scenes[this.scenes.indexOf(this.scene) + 1];
+  }
+
+  /** Lets real time pass. Returns true if the picture has changed. */
+  advance(realMs: number): boolean {
+    const { phase } = this;
+    const isRunning = this.isPlaying || (phase.name === "moving" && !this.#isHeld);
+    if (!isRunning) return false;
+    this.#pendingMs += realMs;
+    if (phase.name === "reading") return this.#read();
+    return this.options.isStill ? this.#jumpInTime() : this.#runSmoothly();
+  }
+
+  togglePlay(): void {
+    this.isPlaying = !this.isPlaying;
+    this.#isHeld = !this.isPlaying;
+    if (this.isPlaying && this.phase.name === "reading") this.#continueScene();
+  }
+
+  /** Stops the time, wherever the story is. */
+  hold(): void {
+    this.isPlaying = false;
+    this.#isHeld = true;
+  }
+
+  /** Goes on to the next caption, or without a story to the next event. */
+  next(): void {
+    this.isPlaying = false;
+    this.#isHeld = this.phase.name === "free";
+    if (this.phase.name === "moving") this.#finish(this.phase.move);
+    else if (this.phase.name === "free") this.#runToNextPicture();
+    else if (this.isAtEndOfScene && this.nextScene !== undefined) this.#enter(this.nextScene, 0);
+    else this.#continueScene();
+  }
+
+  /** Returns to the previous caption. After an action of the reader, returns to the story. */
+  back(): void {
+    const position = this.phase.name === "free" ? this.position : this.position - 1;
+    const earlier = this.scenes[this.scenes.indexOf(this.scene) - 1];
+    if (position < 0 && earlier !== undefined) this.show(earlier, earlier.steps.length - 1);
+    else this.show(this.scene, Math.max(position, 0));
+  }
+
+  /** Plays a scene from its start. */
+  open(scene: Scene): void {
+    this.isPlaying = !this.options.isStill;
+    this.#enter(scene, 0);
+  }
+
+  /** Shows the caption of a step, and waits there. */
+  show(scene: Scene, position: number): void {
+    this.isPlaying = false;
+    this.#enter(scene, position);
+    if (this.phase.name === "moving") this.#finish(this.phase.move);
+  }
+
+  act(action: Action): void {
+    this.#setFree();
+    perform(this.cluster, action);
+    // A reader who drops one message often wants to drop another before the time goes on.
+    if (!this.#isHeld && action.type !== "drop") this.isPlaying = true;
+  }
+
+  #enter(scene: Scene, position: number): void {
+    this.scene = scene;
+    this.position = position;
+    this.cluster = clusterBefore(scene, position);
+    this.#isHeld = false;
+    this.#beginStep();
+  }
+
+  #beginStep(): void {
+    const move = new RunningMove(this.cluster, this.step);
+    this.#enterPhase({ name: "moving", move });
+    if (move.isOver || this.options.isStill) this.#finish(move);
+  }
+
+  #finish(move: RunningMove): void {
+    move.finish();
+    this.#enterPhase({ name: "reading" });
+  }
+
+  #continueScene(): void {
+    if (this.isAtEndOfScene) return this.#setFree();
+    this.position += 1;
+    this.#beginStep();
+  }
+
+  #setFree(): void {
+    if (this.phase.name === "free") return;
+    this.cluster.timeouts.favoured = undefined;
+    // The captions have told the earlier events.
+    this.cluster.events = [];
+    this.#enterPhase({ name: "free" });
+  }
+
+  #enterPhase(phase: Phase): void {
+    this.phase = phase;
+    this.#pendingMs = 0;
+  }
+
+  #read(): boolean {
+    const isAtEnd = this.isAtEndOfScene;
+    const endsHere = isAtEnd && !this.options.runsOn;
+    if (!isAtEnd && this.#pendingMs < readingMs(this.step.caption)) return false;
+    if (endsHere) this.isPlaying = false;
+    else this.#continueScene();
+    return true;
+  }
+
+  #runSmoothly(): boolean {
+    while (this.#pendingMs >= slowdown(this.cluster)) {
+      this.#pendingMs -= slowdown(this.cluster);
+      this.cluster.tick();
+      if (this.phase.name === "moving" && this.phase.move.isOver) this.#finish(this.phase.move);
+    }
+    return true;
+  }
+
+  #jumpInTime(): boolean {
+    if (this.#pendingMs < STILL_MS) return false;
+    this.#pendingMs = 0;
+    this.#runToNextPicture();
+    return true;
+  }
+
+  /** Runs until a packet is halfway, or for the time of a round trip if none is sent. */
+  #runToNextPicture(): void {
+    const { cluster } = this;
+    const halfwayMs = Math.floor(LATENCY_MS / 2);
+    for (let passedMs = 0; passedMs < 2 * LATENCY_MS; passedMs++) {
+      cluster.tick();
+      if (cluster.network.packets.some(({ sentAt }) => cluster.now - sentAt === halfwayMs)) return;
+    }
+  }
+}

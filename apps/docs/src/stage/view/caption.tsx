@@ -1,0 +1,27 @@
+// The words beside the picture: the caption of the story, or the latest events of a free run.
+import type { Controls } from "./controls.ts";
+import { narrate } from "./narrate.ts";
+
+const SHOWN_EVENTS = 3;
+
+export function Caption({ player, texts }: Controls) {
+  const { phase, position, scene } = player;
+  if (phase.name === "free") {
+    const news = narrate(player.cluster.events, texts).slice(-SHOWN_EVENTS);
+    // A screen reader could not keep up with the events of a running cluster.
+    return (
+      <div class="caption" aria-live={player.isPlaying ? "off" : "polite"}>
+        <small>{texts.yourTurn}</small>
+        <p>{news.length === 0 ? texts.freeHint : news.join("\n")}</p>
+      </div>
+    );
+  }
+  // A caption appears at its event. Until then, the previous caption stays.
+  const shown = phase.name === "moving" ? scene.steps[position - 1] : player.step;
+  return (
+    <div class="caption" aria-live="polite">
+      <small>{texts.stepOf(position + 1, scene.steps.length)}</small>
+      <p>{shown?.caption ?? `${scene.title}…`}</p>
+    </div>
+  );
+}

@@ -1,0 +1,16 @@
+// The properties that every part of the stage receives.
+import type { Action } from "../../cluster/action.ts";
+import type { Player } from "../player.ts";
+import type { Texts } from "../texts.ts";
+
+export interface Controls {
+  readonly player: Player;
+  readonly texts: Texts;
+  /** Runs a change of the player, and draws the result. */
+  readonly update: (change: () => void) => void;
+}
+
+/** Returns an event handler that performs an action of the reader. */
+export function acting({ player, update }: Controls, action: Action): () => void {
+  return () => update(() => player.act(action));
+}

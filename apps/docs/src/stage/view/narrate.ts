@@ -1,0 +1,22 @@
+// Turns the core's events into sentences, for runs that no story describes.
+import type { NodeEvent } from "../../cluster/cluster.ts";
+import type { Texts } from "../texts.ts";
+
+export function narrate(events: readonly NodeEvent[], texts: Texts): readonly string[] {
+  return events.flatMap((each) => sentenceOf(each, texts) ?? []);
+}
+
+function sentenceOf({ id, event, isLeader }: NodeEvent, texts: Texts): string | undefined {
+  const { events, refusals } = texts;
+  if (event.type === "electionStarted") {
+    return event.preVote ? events.asks(id) : events.campaigns(id, event.term);
+  }
+  if (event.type === "steppedDown") {
+    return event.reason === "quorumLost" ? events.losesQuorum(id) : events.seesHigherTerm(id);
+  }
+  if (event.type === "voteRefused") return events.refuses(id, event.to, refusals[event.reason]);
+  if (event.type === "electionWon") return events.wins(id, event.term);
+  if (event.type === "entriesTruncated") return events.truncates(id, event.fromIndex);
+  if (event.type === "commitAdvanced" && isLeader) return events.commits(id, event.commitIndex);
+  return undefined;
+}

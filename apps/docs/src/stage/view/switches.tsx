@@ -1,0 +1,25 @@
+// The switches for PreVote, the leader lease and CheckQuorum.
+import { protections } from "../../cluster/cluster.ts";
+import { acting, type Controls } from "./controls.ts";
+
+export function Switches(controls: Controls) {
+  const { player, texts } = controls;
+  return (
+    <div class="switches" role="group" aria-label={texts.protections}>
+      {protections.map((protection) => {
+        const isOn = player.cluster.protection[protection];
+        return (
+          <button
+            key={protection}
+            type="button"
+            role="switch"
+            aria-checked={isOn}
+            onClick={acting(controls, { type: "switch", protection, isOn: !isOn })}
+          >
+            {texts.switches[protection]} <b aria-hidden="true">{isOn ? texts.on : texts.off}</b>
+          </button>
+        );
+      })}
+    </div>
+  );
+}

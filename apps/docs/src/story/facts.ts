@@ -1,0 +1,65 @@
+// The sentences for the `until` and the `expect` of a step.
+import type { Entry, NodeId, RaftStatus } from "@quorate/core";
+import type { Outcome } from "../cluster/call.ts";
+import type { Cluster } from "../cluster/cluster.ts";
+import { LATENCY_MS } from "../cluster/network.ts";
+import { kindOf, packetKinds } from "../cluster/packet.ts";
+import { commandOf, formatCommand } from "../cluster/state-machine.ts";
+import { type Grammar, oneOf } from "./grammar.ts";
+
+export type Fact = (cluster: Cluster) => boolean;
+
+const roles = ["follower", "preCandidate", "candidate", "leader"] as const;
+const outcomes = ["waiting", "redirected", "no leader", "lost", "unknown"] as const;
+
+export const facts: Grammar<Fact> = {
+  "no node leads": () => (cluster) => cluster.leader === undefined,
+  "NODE is in term NUMBER": (id, term) => status(id, (own) => own.term === Number(term)),
+  "NODE is beyond term NUMBER": (id, term) => status(id, (own) => own.term > Number(term)),
+  "NODE is WORDS": (id, role) => status(id, (own) => own.role === oneOf(roles, role)),
+  "NODE follows NODE": (id, leaderId) => status(id, (own) => own.leaderId === leaderId),
+  "NODE voted for NODE": (id, candidate) => status(id, (own) => own.votedFor === candidate),
+  "NODE has committed NUMBER": (id, index) => status(id, (own) => own.commitIndex === +index),
+  "NODE has x = NUMBER": (id, x) => (cluster) => cluster.node(id).driver?.service.state.x === +x,
+  "NODE stores WORDS": (id, log) => (cluster) => {
+    return cluster.node(id).disk.entries.map(formatEntry).join("; ") === log;
+  },
+  "NODE sends WORDS to NODE": (from, kind, to) => isInFlight(from, kind, to),
+  "NODE refuses NODE because WORDS": (from, to, reason) => isInFlight(from, "refusal", to, reason),
+  "call NUMBER returns NUMBER": (number, x) => {
+    return outcome(number, (own) => own.kind === "answered" && own.x === Number(x));
+  },
+  "call NUMBER is WORDS": (number, kind) => {
+    return outcome(number, (own) => own.kind === oneOf(outcomes, kind));
+  },
+};
+
+function status(id: NodeId, holds: (status: RaftStatus) => boolean): Fact {
+  return (cluster) => {
+    const { driver } = cluster.node(id);
+    return driver !== undefined && holds(driver.raft.status());
+  };
+}
+
+function outcome(number: string, holds: (outcome: Outcome) => boolean): Fact {
+  return ({ calls }) => {
+    const call = calls[Number(number) - 1];
+    return call !== undefined && holds(call.outcome);
+  };
+}
+
+/** A packet counts once it has left its sender far enough for the reader to see it. */
+function isInFlight(from: NodeId, kind: string, to: NodeId, reason?: string): Fact {
+  return ({ network, now }) =>
+    network.packets.some(({ message, sentAt }) => {
+      const isVisible = now - sentAt >= Math.floor(LATENCY_MS / 2);
+      const isOnLink = message.from === from && message.to === to;
+      const hasReason = reason === undefined || ("reason" in message && message.reason === reason);
+      return isVisible && isOnLink && hasReason && kindOf(message) === oneOf(packetKinds, kind);
+    });
+}
+
+function formatEntry(entry: Entry): string {
+  const command = commandOf(entry);
+  return command === undefined ? "empty" : formatCommand(command);
+}

@@ -1,0 +1,70 @@
+title: { en: One node and many, zh: 单节点与多节点 }
+question:
+  en: Why is a value harder to keep on three nodes than on one?
+  zh: 为什么把一个值存在三个节点上，比存在一个节点上更难？
+rule:
+  en: >-
+    A stale read is only eventually consistent; a strong read returns every completed write, on
+    whichever node it runs.
+  zh: 过期读只有最终一致性；强一致读无论发往哪个节点，都能看到所有已完成的写入。
+exercise:
+  en: >-
+    In the second scene, cut both links of s2 and write to s1. Then send s2 a stale read and a
+    strong read.
+  zh: 在第二个场景中切断 s2 的两条链路，并向 s1 写入。再向 s2 分别发送过期读和强一致读。
+source: { path: packages/core/src/rules/reads.ts, name: requestRead }
+scenes:
+  - title: { en: One node, zh: 单个节点 }
+    scenarios: S01
+    nodes: 1
+    leader: s1
+    steps:
+      - expect: [s1 is leader, s1 has x = 0]
+        en: >-
+          One node stores one number, x. It has elected itself, because it is the only voter.
+        zh: 一个节点保存一个数 x。它是唯一的投票者，所以选自己当了领导者。
+      - do: [x = 4 at s1, read at s1]
+        expect: [call 1 returns 4, call 2 returns 4]
+        en: >-
+          A client writes x = 4 and reads it back. The node records the write in its log and answers
+          at once. There is only one copy, so no copies can disagree.
+        zh: 客户端写入 x = 4，再把它读出来。节点把写入记进日志，立即应答。副本只有一个，不会不一致。
+      - do: [stop s1, read at s1]
+        expect: call 3 is unknown
+        en: When this node stops, the service stops with it. That is the reason for more nodes.
+        zh: 这个节点一停，服务就停了。这就是需要多个节点的原因。
+  - title: { en: Three nodes, zh: 三个节点 }
+    scenarios: S02
+    nodes: 3
+    protections: [preVote]
+    leader: s1
+    steps:
+      - expect: [s1 has x = 0, s2 has x = 0, s3 has x = 0]
+        en: Three nodes each keep a copy of x. One of them, the leader s1, accepts the writes.
+        zh: 三个节点各保存一份 x。其中的领导者 s1 负责接收写入。
+      - do: [cut s1 s3, x = 4 at s1]
+        until: [call 1 returns 4, s2 has x = 4]
+        expect: s3 has x = 0
+        en: >-
+          The link to s3 fails, and a client writes x = 4. Two of three nodes store the write, which
+          is enough to confirm it. s3 still has x = 0.
+        zh: 通往 s3 的链路断了，此时客户端写入 x = 4。三个节点中有两个保存了它，足以确认写入。s3 上仍是 x = 0。
+      - do: stale read at s3
+        expect: call 2 returns 0
+        en: >-
+          A stale read asks only s3. It returns the old value 0 at once, and names the last entry
+          of the log that it includes.
+        zh: 过期读只询问 s3。它立即返回旧值 0，并注明这个值包含到哪一条日志。
+      - do: [mend s1 s3, read at s3]
+        until: s3 sends read request to s1
+        expect: [call 3 is waiting, s3 has x = 0]
+        en: >-
+          The link returns, and a strong read arrives at s3. s3 does not trust its own copy. It asks
+          the leader how far the log is committed.
+        zh: 链路恢复，一次强一致读到达 s3。s3 不直接用自己的副本，而是先问领导者：日志提交到了哪里？
+      - until: call 3 returns 4
+        expect: [s1 has x = 4, s2 has x = 4, s3 has x = 4]
+        en: >-
+          s3 catches up, and only then answers 4: that is strong consistency. All copies become
+          equal when writes pause: that is eventual consistency.
+        zh: s3 追上日志之后才回答 4，这是强一致性。写入停止后，所有副本终会相同，这是最终一致性。

@@ -1,0 +1,67 @@
+title: { en: Who may win, zh: 谁能当选 }
+question:
+  en: Could a node that missed a write become the leader and erase that write?
+  zh: 一个错过了某次写入的节点，会不会当上领导者并抹掉这次写入？
+rule:
+  en: >-
+    A node votes only for a candidate whose log is at least as up to date as its own: it compares
+    the last term first, and then the last index.
+  zh: 节点只把票投给日志至少和自己一样新的候选者：先比较最后一条日志的任期，再比较它的索引。
+exercise:
+  en: Go back to the second step, and fire the timer of s3 as often as you like. Can s3 ever win?
+  zh: 回到第二步，随意多次触发 s3 的计时器。s3 有可能当选吗？
+source: { path: packages/core/src/rules/election.ts, name: logRefusal }
+scenes:
+  - title: { en: A candidate that is behind, zh: 日志落后的候选者 }
+    scenarios: [S11, S20]
+    nodes: 3
+    leader: s1
+    steps:
+      - do: [cut s1 s3, x = 4 at s1]
+        until: [call 1 returns 4, s2 has x = 4]
+        expect: s3 stores empty
+        en: x = 4 is committed on s1 and s2, and the client has its answer. s3 lacks the entry.
+        zh: x = 4 已在 s1 和 s2 上提交，客户端也得到了应答。s3 没有这条日志。
+      - do: [stop s1, mend s1 s3, fire s3, favour s2]
+        until: s3 sends vote request to s2
+        expect: s3 is in term 2
+        en: >-
+          s1 stops, and s3 times out first. Its request names the end of its log: index 1, term 1.
+        zh: s1 宕机，s3 最先超时。它在请求中写明自己日志的末尾：索引 1，任期 1。
+      - until: s2 refuses s3 because logBehind
+        expect: s2 is in term 2
+        en: >-
+          s2 adopts term 2 but refuses the vote, because its own log is more up to date. A refusal
+          does not restart its timer.
+        zh: s2 采用了任期 2，但拒绝投票，因为它自己的日志更新。拒绝投票不会重置它的计时器。
+      - until: s2 is leader
+        expect: s3 voted for s2
+        en: s2 times out, and s3 votes for it. Only a node that has x = 4 could win.
+        zh: s2 超时后参选，s3 把票投给了它。只有持有 x = 4 的节点才可能当选。
+      - until: s3 has x = 4
+        en: >-
+          x = 4 has survived. A committed entry is on a majority, and a winner needs a majority. Any
+          two majorities share a node.
+        zh: x = 4 保住了。已提交的日志在多数派上，当选也需要多数派，而任意两个多数派至少有一个共同的节点。
+  - title: { en: Term before length, zh: 先比任期，再比长度 }
+    scenarios: S11
+    nodes: 3
+    leader: s1
+    prepare:
+      - { do: [isolate s1, x = 1 at s1, x = 2 at s1, fire s2], until: s3 has committed 2 }
+      - { do: [stop s1, stop s2, favour s3], wait: 20 }
+    steps:
+      - do: [reconnect s1, start s1]
+        expect: [s1 stores empty; x = 1; x = 2, s3 stores empty; empty]
+        en: >-
+          s1 has the longest log, but it ends in term 1, with writes that reached no other node. The
+          log of s3 is shorter and ends in term 2.
+        zh: s1 的日志最长，但末尾属于任期 1，那些写入没有到达其他节点。s3 的日志较短，末尾属于任期 2。
+      - do: [fire s1, fire s1]
+        until: s3 refuses s1 because logBehind
+        en: s3 refuses s1. The later last term counts as more up to date, whatever the lengths are.
+        zh: s3 拒绝了 s1。不论长短，最后一条日志的任期更高，日志就更新。
+      - until: s3 is leader
+        expect: s1 voted for s3
+        en: s1 votes for s3 by the same rule. The length decides only between equal last terms.
+        zh: 按同一条规则，s1 把票投给了 s3。只有最后的任期相同时，才比较日志的长度。

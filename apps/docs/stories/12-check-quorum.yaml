@@ -1,0 +1,94 @@
+title: { en: CheckQuorum, zh: CheckQuorum }
+question:
+  en: The lease protects a leader. What if it protects a leader that can no longer commit?
+  zh: 租约保护领导者。如果被保护的领导者已经无法提交，该怎么办？
+rule:
+  en: >-
+    A leader that has had no response from a majority for an election timeout steps down, so that
+    the leases of its followers expire.
+  zh: 领导者如果在一个选举超时之内得不到多数派的响应，就主动退位，让跟随者的租约得以过期。
+exercise:
+  en: >-
+    At the end of the first scene, switch CheckQuorum on and press Play. Then try the same scene
+    with the leader lease off instead.
+  zh: 在第一个场景结束时打开 CheckQuorum，再点击“播放”。然后重来一次，改为关闭领导者租约。
+source: { path: packages/core/src/rules/heartbeats.ts, name: onLeaderTick }
+scenes:
+  - title: { en: The lease alone, zh: 只有租约 }
+    scenarios: S29
+    nodes: 5
+    protections: [leaderLease]
+    leader: s1
+    favour: s3
+    steps:
+      - do: [cut s1 s3, cut s1 s4, isolate s5, x = 4 at s1]
+        wait: 60
+        expect: [call 1 is waiting, s2 stores empty; x = 4]
+        en: >-
+          The leader s1 reaches only s2. Two of five nodes are no majority, so s1 cannot commit
+          x = 4. s2, s3 and s4 reach each other, and s5 is isolated.
+        zh: 领导者 s1 只能联系到 s2。五个节点中的两个不是多数派，所以 s1 无法提交 x = 4。s2、s3、s4 彼此连通，s5 被隔离。
+      - until: s2 refuses s3 because hearsLeader
+        expect: s4 voted for s3
+        en: >-
+          s2, s3 and s4 would be a majority, so s3 campaigns. s4 votes for it. But s2 still gets
+          heartbeats from s1, and the leader lease makes s2 refuse.
+        zh: s2、s3、s4 本可以构成多数派，于是 s3 参选，s4 也投了它。但 s2 仍能收到 s1 的心跳，领导者租约使它拒绝投票。
+      - until: [s3 is in term 4, s2 refuses s3 because hearsLeader]
+        expect: [s1 is leader, s1 is in term 1, call 1 is waiting]
+        en: >-
+          Every further election fails the same way. s1 commits nothing, and its heartbeats prevent
+          a successor. The cluster is stuck.
+        zh: 之后的每次选举都这样失败。s1 什么也提交不了，它的心跳又阻止了继任者产生。集群卡住了。
+  - title: { en: Lease and CheckQuorum, zh: 租约加 CheckQuorum }
+    scenarios: S29
+    nodes: 5
+    protections: [leaderLease, checkQuorum]
+    leader: s1
+    favour: s3
+    steps:
+      - do: [cut s1 s3, cut s1 s4, isolate s5]
+        until: s2 refuses s3 because hearsLeader
+        expect: s1 is leader
+        en: >-
+          The same links are cut, and s2 refuses again. But with CheckQuorum, s1 counts the nodes
+          that respond: only s2, so two of five with s1 itself.
+        zh: 断开的还是那些链路，s2 也再次拒绝。但有了 CheckQuorum，s1 会清点有响应的节点：只有 s2，算上自己是五个中的两个。
+      - until: s1 is follower
+        expect: [no node leads, s1 is in term 1]
+        en: After 300 ms without a majority, s1 steps down by itself. Its heartbeats stop.
+        zh: 连续 300 毫秒联系不到多数派之后，s1 主动退位。它的心跳停止了。
+      - until: s3 is leader
+        expect: [s2 voted for s3, s4 voted for s3]
+        en: Without heartbeats, the lease on s2 expires. s2 and s4 vote for s3, which wins.
+        zh: 没有了心跳，s2 上的租约随之过期。s2 和 s4 都投给 s3，s3 当选。
+      - do: x = 7 at s3
+        until: [call 1 returns 7, s2 has x = 7]
+        en: >-
+          s2, s3 and s4 commit again. The lease keeps a leader that has a majority, and CheckQuorum
+          removes a leader that has none. Use both together.
+        zh: s2、s3、s4 又能提交了。租约留住拥有多数派的领导者，CheckQuorum 让失去多数派的领导者退位。两者要一起使用。
+  - title: { en: The isolated node returns, zh: 被隔离的节点归来 }
+    scenarios: S30
+    nodes: 3
+    protections: [leaderLease, checkQuorum]
+    leader: s1
+    prepare:
+      - { do: [isolate s3, x = 4 at s1], until: s3 is in term 4 }
+      - { wait: 20 }
+    steps:
+      - expect: [s3 is in term 4, s1 is in term 1]
+        en: >-
+          Without PreVote, the isolated s3 has reached term 4. The lease refuses its requests, and
+          s3 rejects heartbeats of term 1. Can it ever rejoin?
+        zh: 没有 PreVote 时，被隔离的 s3 已涨到任期 4。租约会拒绝它的请求，它又不接受任期 1 的心跳。它还能重新加入吗？
+      - do: reconnect s3
+        until: s1 is follower
+        expect: s1 is in term 4
+        en: Yes. s3 answers a heartbeat with term 4, and the lease does not apply to responses.
+        zh: 能。s3 用任期 4 回复心跳，而租约只管投票请求，不管响应。
+      - until: [s1 is leader, s3 has x = 4]
+        en: >-
+          After one election, all three nodes work together again. PreVote would have saved that
+          election, so Quorate has all three switches on by default.
+        zh: 经过一次选举，三个节点又一起工作了。PreVote 可以省掉这次选举，所以 Quorate 默认把三个开关都打开。

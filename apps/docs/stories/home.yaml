@@ -1,0 +1,11 @@
+scenes:
+  - title: { en: A live cluster, zh: 运行中的集群 }
+    nodes: 3
+    protections: [preVote, leaderLease, checkQuorum]
+    leader: s1
+    prepare:
+      - { do: x = 4 at s1, until: s3 has x = 4 }
+    steps:
+      - expect: [s1 is leader, s2 has x = 4]
+        en: Three nodes run the published core in this page, in slow motion. Each has x = 4.
+        zh: 三个节点就在本页中以慢动作运行着发布的核心库，每个节点都有 x = 4。

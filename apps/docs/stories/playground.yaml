@@ -1,0 +1,28 @@
+scenes:
+  - title: { en: Five nodes, zh: 五个节点 }
+    nodes: 5
+    protections: [preVote, leaderLease, checkQuorum]
+    leader: s1
+    favour: s3
+    steps:
+      - do: x = 4 at s1
+        until: s5 has x = 4
+        en: The leader s1 commits x = 4. Click a node or a link at any time to take over.
+        zh: 领导者 s1 提交了 x = 4。随时点击节点或链路，就可以接手操作。
+      - do: stop s1
+        until: s3 has committed 3
+        en: s1 stops. The other nodes elect s3, which has the write.
+        zh: s1 宕机。其余节点选出了 s3，它保存着那次写入。
+      - do: [start s1, x = 7 at s3]
+        until: s1 has x = 7
+        en: s1 returns and catches up. Now it is your turn.
+        zh: s1 恢复并追上了日志。现在轮到你了。
+  - title: { en: Three nodes, zh: 三个节点 }
+    nodes: 3
+    protections: [preVote, leaderLease, checkQuorum]
+    favour: s2
+    steps:
+      - until: s1 has committed 1
+        expect: s2 is leader
+        en: Three nodes elect s2. Now it is your turn.
+        zh: 三个节点选出了 s2。现在轮到你了。
