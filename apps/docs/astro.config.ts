@@ -2,6 +2,7 @@
 import starlight from "@astrojs/starlight";
 import { defineConfig, passthroughImageService } from "astro/config";
 import { guidesSidebar, packagesSidebar, projectSidebar } from "./src/documents/sidebar.ts";
+import { learnSidebar } from "./src/learn/sidebar.ts";
 import { referenceSidebar } from "./src/reference/sidebar.ts";
 
 /** The public address of the site, with its base path, such as https://example.org/quorate. */
@@ -36,7 +37,13 @@ export default defineConfig({
       // Otherwise a search for the flag `--data` would find every page with the word "data".
       pagefind: { index: { includeCharacters: "-" } },
       routeMiddleware: "./src/site/route-data.ts",
-      sidebar: [guidesSidebar(), referenceSidebar, packagesSidebar(), projectSidebar()],
+      sidebar: [
+        learnSidebar(),
+        guidesSidebar(),
+        referenceSidebar,
+        packagesSidebar(),
+        projectSidebar(),
+      ],
     }),
   ],
   vite: {

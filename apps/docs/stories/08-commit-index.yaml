@@ -70,7 +70,8 @@ scenes:
           the entry is of an earlier term.
         zh: s1 把 x = 4 复制到 s3。现在五个节点中有三个保存了它。但 s1 并不提交，因为这条日志属于较早的任期。
       - do: [drop s1 to s3, stop s1, mend s1 s4, start s5, fire s5, fire s5]
-        until: [s5 is leader, s3 stores empty; empty, s2 stores empty; empty]
+        until: [s2 stores empty; empty; empty, s3 stores empty; empty; empty]
+        expect: s5 is leader
         en: >-
           This is why: s1 stops, and s5 wins again, because its last term 2 beats term 1. It
           overwrites x = 4. No client was told that the write had succeeded.

@@ -1,13 +1,11 @@
 // Every story is a test: it runs on the core, and each fact that it states must hold.
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { readText } from "../src/site/repository.ts";
 import { facts } from "../src/story/facts.ts";
 import { parse } from "../src/story/grammar.ts";
 import { clusterBefore, RunningMove } from "../src/story/running-move.ts";
 import { chapters, scenesOf } from "../src/story/stories.ts";
 
-const repository = join(import.meta.dirname, "../../..");
 const course = chapters("en");
 const stories = [
   ...course,
@@ -38,8 +36,7 @@ test("the chapters show all thirty scenarios", () => {
 });
 
 test.for(course)("the source of $title exists", ({ source }) => {
-  const code = readFileSync(join(repository, source.path), "utf8");
-  expect(code).toContain(`function ${source.name}(`);
+  expect(readText(source.path)).toContain(`function ${source.name}(`);
 });
 
 test("Chinese captions are Chinese, and have no space where their lines were joined", () => {
