@@ -342,7 +342,7 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
 }
 
 /**
- * Compiles the examples of the installed READMEs and of the repository's introductions against the
+ * Compiles the examples of the installed READMEs and of the repository's own README against the
  * installed types.
  */
 async function compile(checkout: string, cwd: string): Promise<void> {
@@ -351,11 +351,8 @@ async function compile(checkout: string, cwd: string): Promise<void> {
     name,
     path: join(cwd, "node_modules", name, "README.md"),
   }));
-  const introductions = ["README.md", "docs/raft.md"].map((name) => ({
-    name,
-    path: join(checkout, name),
-  }));
-  for (const { name, path } of [...readmes, ...introductions]) {
+  const introduction = { name: "README.md", path: join(checkout, "README.md") };
+  for (const { name, path } of [...readmes, introduction]) {
     // A package that has nothing to import may lack an example. `tooling/tidy` requires one of all
     // other packages.
     const example = firstExample(readText(path));

@@ -23,7 +23,7 @@ export interface Node {
 
 export interface NodeEvent {
   readonly id: NodeId;
-  readonly event: RaftEvent;
+  readonly event: RaftEvent | { readonly type: "stopped" | "restarted" };
   /** True if the node was a leader when it reported the event. */
   readonly isLeader: boolean;
 }
@@ -35,7 +35,7 @@ export interface ClusterOptions {
   readonly protections: readonly Protection[];
   /** The node whose first election timeout is the shortest. */
   readonly favoured?: NodeId | undefined;
-  /** Sends each entry in a message of its own, as a leader does with large entries. */
+  /** Sends each command in a message of its own, as a leader does with large entries. */
   readonly oneEntryPerAppend?: boolean;
 }
 
@@ -60,7 +60,7 @@ export class Cluster {
     this.nodes = Array.from({ length: options.size }, (_, at) => {
       return { id: `s${at + 1}`, disk: new Disk(), driver: undefined, commitIndexAtStop: 0 };
     });
-    for (const { id } of this.nodes) this.start(id);
+    for (const node of this.nodes) node.driver = this.#driverOf(node);
   }
 
   /** The running leader with the latest term. An isolated node may still lead an earlier term. */
@@ -86,20 +86,9 @@ export class Cluster {
 
   start(id: NodeId): void {
     const node = this.node(id);
-    const options = {
-      id,
-      configuration: { voters: this.nodes.map((each) => each.id), learners: [] },
-      random: () => this.timeouts.draw(id),
-      protection: this.protection,
-      limits: this.#limits,
-      checkInvariants: true,
-    };
-    node.driver ??= new Driver(options, {
-      disk: node.disk,
-      now: () => this.now,
-      send: (message: Message) => this.network.send(message, this.now),
-      report: (event) => this.#record(node, event),
-    });
+    if (node.driver !== undefined) return;
+    node.driver = this.#driverOf(node);
+    this.#record(node, { type: "restarted" });
   }
 
   stop(id: NodeId): void {
@@ -107,6 +96,7 @@ export class Cluster {
     if (node.driver === undefined) return;
     node.commitIndexAtStop = node.driver.raft.status().commitIndex;
     node.driver = undefined;
+    this.#record(node, { type: "stopped" });
     const waiting = this.calls.filter(({ to, outcome }) => to === id && outcome.kind === "waiting");
     for (const call of waiting) call.outcome = { kind: "unknown" };
   }
@@ -129,7 +119,25 @@ export class Cluster {
     }
   }
 
-  #record({ id, driver }: Node, event: RaftEvent): void {
+  #driverOf(node: Node): Driver {
+    const { id } = node;
+    const options = {
+      id,
+      configuration: { voters: this.nodes.map((each) => each.id), learners: [] },
+      random: () => this.timeouts.draw(id),
+      protection: this.protection,
+      limits: this.#limits,
+      checkInvariants: true,
+    };
+    return new Driver(options, {
+      disk: node.disk,
+      now: () => this.now,
+      send: (message: Message) => this.network.send(message, this.now),
+      report: (event) => this.#record(node, event),
+    });
+  }
+
+  #record({ id, driver }: Node, event: NodeEvent["event"]): void {
     const isLeader = driver?.raft.isLeader ?? false;
     this.events = [...this.events, { id, event, isLeader }].slice(-MAX_EVENTS);
   }

@@ -40,6 +40,7 @@ export class Disk {
 
   /** Replaces the entries up to the snapshot. Later entries stay only if they continue it. */
   saveSnapshot(snapshot: Snapshot): void {
+    if (snapshot.index <= this.snapshot.index) return;
     const isContinued = this.entryAt(snapshot.index)?.term === snapshot.term;
     this.entries = this.entries.filter(({ index }) => isContinued && index > snapshot.index);
     this.snapshot = snapshot;

@@ -89,6 +89,8 @@ export const english = {
   off: "off",
 
   events: {
+    stopped: (id: string) => `${id} has stopped.`,
+    restarted: (id: string) => `${id} restarts from its disk.`,
     asks: (id: string) => `${id} times out and asks whether it would win.`,
     campaigns: (id: string, term: number) => `${id} campaigns for term ${term}.`,
     refuses: (id: string, to: string, reason: string) => `${id} refuses ${to}: ${reason}.`,

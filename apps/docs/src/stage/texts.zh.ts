@@ -89,6 +89,8 @@ export const chinese: typeof english = {
   off: "关",
 
   events: {
+    stopped: (id) => `${id} 已停止。`,
+    restarted: (id) => `${id} 从磁盘恢复并重启。`,
     asks: (id) => `${id} 超时，询问自己能否当选。`,
     campaigns: (id, term) => `${id} 参加任期 ${term} 的选举。`,
     refuses: (id, to, reason) => `${id} 拒绝 ${to}：${reason}。`,

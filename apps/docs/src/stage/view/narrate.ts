@@ -14,6 +14,7 @@ function sentenceOf({ id, event, isLeader }: NodeEvent, texts: Texts): string | 
   if (event.type === "steppedDown") {
     return event.reason === "quorumLost" ? events.losesQuorum(id) : events.seesHigherTerm(id);
   }
+  if (event.type === "stopped" || event.type === "restarted") return events[event.type](id);
   if (event.type === "voteRefused") return events.refuses(id, event.to, refusals[event.reason]);
   if (event.type === "electionWon") return events.wins(id, event.term);
   if (event.type === "entriesTruncated") return events.truncates(id, event.fromIndex);

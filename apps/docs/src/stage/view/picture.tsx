@@ -4,12 +4,12 @@ import type { Node } from "../../cluster/cluster.ts";
 import { MAX_TIMEOUT_MS } from "../../cluster/timeouts.ts";
 import { acting, type Controls } from "./controls.ts";
 import { dotOf, placeOf, styleAt } from "./geometry.ts";
-import { PacketLabel } from "./packet-label.tsx";
+import { Packets } from "./packets.tsx";
 
 type Link = readonly [NodeId, NodeId];
 
 export function Picture(controls: Controls) {
-  const { nodes, network } = controls.player.cluster;
+  const { nodes } = controls.player.cluster;
   const links = nodes.flatMap((one, at) => nodes.slice(at + 1).map(({ id }): Link => [one.id, id]));
   return (
     <div class="picture" role="group" aria-label={controls.texts.cluster}>
@@ -24,9 +24,7 @@ export function Picture(controls: Controls) {
       {links.map((link) => (
         <LinkButton key={link.join()} link={link} {...controls} />
       ))}
-      {network.packets.map((packet) => (
-        <PacketLabel key={packet.id} packet={packet} {...controls} />
-      ))}
+      <Packets {...controls} />
     </div>
   );
 }

@@ -10,7 +10,9 @@ export function Showcase(controls: Controls) {
   const stopped = nodes.filter(({ driver }) => driver === undefined);
   const kill = () => leader !== undefined && player.act({ type: "stop", id: leader.id });
   const restart = () => stopped.forEach(({ id }) => player.act({ type: "start", id }));
-  const news = narrate(player.cluster.events, texts).at(-1);
+  // This stage shows no logs, so a commit would mean nothing to the visitor.
+  const events = player.cluster.events.filter(({ event }) => event.type !== "commitAdvanced");
+  const news = player.phase.name === "free" ? narrate(events, texts).at(-1) : undefined;
   return (
     <div class="showcase">
       <Picture {...controls} />

@@ -16,16 +16,16 @@ export function Stage(controls: Controls) {
         <Caption {...controls} />
         <StoryButtons {...controls} />
       </div>
-      <div class="scenery">
-        <Picture {...controls} />
-        <Switches {...controls} />
-      </div>
+      <Picture {...controls} />
       <div class="panels">
         <Logs {...controls} />
         <Client {...controls} />
         <Messages {...controls} />
       </div>
-      <p class="legend">{controls.texts.legend}</p>
+      <div class="below-picture">
+        <Switches {...controls} />
+        <p class="legend">{controls.texts.legend}</p>
+      </div>
     </div>
   );
 }
