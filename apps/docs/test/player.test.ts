@@ -1,5 +1,5 @@
 // The player, without a page: its buttons, the reader's actions, and the exercises of the chapters.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Player } from "../src/stage/player.ts";
 import { actions } from "../src/story/actions.ts";
