@@ -2,8 +2,7 @@
 import type { Action } from "../cluster/action.ts";
 import { protections } from "../cluster/cluster.ts";
 import type { Command } from "../cluster/state-machine.ts";
-import type { Grammar } from "./grammar.ts";
-import { oneOf } from "./grammar.ts";
+import { type Grammar, oneOf } from "./grammar.ts";
 
 export const actions: Grammar<Action> = {
   "stop NODE": (id) => ({ type: "stop", id }),

@@ -27,7 +27,7 @@ browserTest("the first screen has the sentence, the cluster and the program", as
   const page = await openPage("/");
   for (const selector of ["h1", ".picture", "text=Kill the leader", ".program pre"]) {
     const box = await page.locator(selector).first().boundingBox();
-    expect((box?.y ?? Infinity) + (box?.height ?? 0), selector).toBeLessThan(900);
+    expect((box?.y ?? Infinity) + (box?.height ?? 0), `the end of ${selector}`).toBeLessThan(900);
   }
 });
 
@@ -91,8 +91,9 @@ browserTest("the playground opens on a running story, one click from the replay"
 browserTest("with reduced motion, the cluster waits for the reader", async () => {
   const page = await openPage("/", still);
   const picture = await page.locator(".picture").innerHTML();
-  for (let frame = 0; frame < 20; frame++)
+  for (let frame = 0; frame < 20; frame++) {
     await page.evaluate("new Promise(requestAnimationFrame)");
+  }
   expect(await page.locator(".picture").innerHTML()).toBe(picture);
   expect(await page.locator(".play").innerText()).toBe("Play");
 });

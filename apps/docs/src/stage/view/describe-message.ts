@@ -12,8 +12,9 @@ export function titleOf(message: Message, texts: Texts): string {
 export function detailOf(message: Message, texts: Texts): string | undefined {
   if ("reason" in message && message.reason !== undefined) return texts.refusals[message.reason];
   if (message.type === "heartbeatRequest") return texts.commit(message.commitIndex);
-  if (message.type === "appendRequest")
+  if (message.type === "appendRequest") {
     return texts.after(message.prevLogIndex, message.prevLogTerm);
+  }
   if (message.type === "preVoteRequest") return texts.term(message.campaignTerm);
   const showsTerm = ["vote request", "vote", "rejection"].includes(kindOf(message));
   return showsTerm ? texts.term(message.term) : undefined;

@@ -49,8 +49,9 @@ export function Logs(controls: Controls) {
 }
 
 function Cell({ node, index, texts }: Controls & { node: Node; index: number }) {
-  if (index <= node.disk.snapshot.index)
+  if (index <= node.disk.snapshot.index) {
     return <div class="entry snapshot">{texts.inSnapshot}</div>;
+  }
   const entry = node.disk.entryAt(index);
   if (entry === undefined) return null;
   const command = commandOf(entry);
