@@ -165,6 +165,9 @@ catalogs:
     rolldown-plugin-dts:
       specifier: 0.30.5
       version: 0.30.5
+    shell-quote:
+      specifier: 1.12.0
+      version: 1.12.0
     turbo:
       specifier: 2.11.11
       version: 2.11.11
@@ -1315,6 +1318,132 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
+
+  tooling/guides:
+    devDependencies:
+      '@libsql/client':
+        specifier: 'catalog:'
+        version: 0.18.0
+      '@libsql/kysely-libsql':
+        specifier: 'catalog:'
+        version: 0.4.1(kysely@0.29.10)
+      '@nestjs/common':
+        specifier: 'catalog:'
+        version: 12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0)
+      '@nestjs/schedule':
+        specifier: 'catalog:'
+        version: 12.0.2(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0))(@nestjs/core@12.7.0(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0))(reflect-metadata@0.2.2)(rxjs@7.8.2))
+      '@prometheus-io/client':
+        specifier: 'catalog:'
+        version: 0.16.1
+      '@quorate/cli':
+        specifier: workspace:^
+        version: link:../../packages/cli
+      '@quorate/client':
+        specifier: workspace:^
+        version: link:../../packages/client
+      '@quorate/codec-json':
+        specifier: workspace:^
+        version: link:../../packages/codec-json
+      '@quorate/codec-msgpack':
+        specifier: workspace:^
+        version: link:../../packages/codec-msgpack
+      '@quorate/connection':
+        specifier: workspace:^
+        version: link:../../packages/connection
+      '@quorate/contracts':
+        specifier: workspace:^
+        version: link:../../packages/contracts
+      '@quorate/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@quorate/counter':
+        specifier: workspace:^
+        version: link:../../apps/counter
+      '@quorate/dashboard':
+        specifier: workspace:^
+        version: link:../../packages/dashboard
+      '@quorate/demo':
+        specifier: workspace:^
+        version: link:../../apps/demo
+      '@quorate/linearizability':
+        specifier: workspace:^
+        version: link:../../packages/linearizability
+      '@quorate/locks':
+        specifier: workspace:^
+        version: link:../../packages/locks
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../../packages/memory
+      '@quorate/node':
+        specifier: workspace:^
+        version: link:../../packages/node
+      '@quorate/server':
+        specifier: workspace:^
+        version: link:../../packages/server
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../../packages/simulator
+      '@quorate/sqlite':
+        specifier: workspace:^
+        version: link:../../packages/sqlite
+      '@quorate/state':
+        specifier: workspace:^
+        version: link:../../packages/state
+      '@quorate/storage-file':
+        specifier: workspace:^
+        version: link:../../packages/storage-file
+      '@quorate/storage-sqlite':
+        specifier: workspace:^
+        version: link:../../packages/storage-sqlite
+      '@quorate/transport-nats':
+        specifier: workspace:^
+        version: link:../../packages/transport-nats
+      '@quorate/transport-tcp':
+        specifier: workspace:^
+        version: link:../../packages/transport-tcp
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      commander:
+        specifier: 'catalog:'
+        version: 15.1.0
+      croner:
+        specifier: 'catalog:'
+        version: 11.2.0
+      drizzle-orm:
+        specifier: 'catalog:'
+        version: 0.45.4(@libsql/client@0.18.0)(@opentelemetry/api@1.10.0)(kysely@0.29.10)
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.19
+      kysely:
+        specifier: 'catalog:'
+        version: 0.29.10
+      mdast-util-from-markdown:
+        specifier: 'catalog:'
+        version: 2.1.0(supports-color@9.4.0)
+      node-cron:
+        specifier: 'catalog:'
+        version: 4.6.0
+      oxc-parser:
+        specifier: 'catalog:'
+        version: 0.158.0
+      quorate:
+        specifier: workspace:^
+        version: link:../../packages/quorate
+      shell-quote:
+        specifier: 'catalog:'
+        version: 1.12.0
+      unist-util-visit:
+        specifier: 'catalog:'
+        version: 5.2.0
+      valibot:
+        specifier: 'catalog:'
+        version: 1.5.0(typescript@7.0.2)
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
@@ -6335,9 +6464,34 @@ snapshots:
     transitivePeerDependencies:
       - supports-color
 
+  '@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0)':
+    dependencies:
+      '@standard-schema/spec': 1.1.0
+      file-type: 22.3.0(supports-color@9.4.0)
+      iterare: 1.2.1
+      load-esm: 1.0.3
+      reflect-metadata: 0.2.2
+      rxjs: 7.8.2
+      tslib: 2.9.1
+      uid: 2.0.2
+    transitivePeerDependencies:
+      - supports-color
+
   '@nestjs/core@12.7.0(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(reflect-metadata@0.2.2)(rxjs@7.8.2)':
     dependencies:
       '@nestjs/common': 12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0)
+      '@standard-schema/spec': 1.1.0
+      fast-safe-stringify: 2.1.1
+      iterare: 1.2.1
+      path-to-regexp: 8.4.2
+      reflect-metadata: 0.2.2
+      rxjs: 7.8.2
+      tslib: 2.9.1
+      uid: 2.0.2
+
+  '@nestjs/core@12.7.0(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0))(reflect-metadata@0.2.2)(rxjs@7.8.2)':
+    dependencies:
+      '@nestjs/common': 12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0)
       '@standard-schema/spec': 1.1.0
       fast-safe-stringify: 2.1.1
       iterare: 1.2.1
@@ -6351,6 +6505,12 @@ snapshots:
     dependencies:
       '@nestjs/common': 12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0)
       '@nestjs/core': 12.7.0(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      cron: 4.4.0
+
+  '@nestjs/schedule@12.0.2(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0))(@nestjs/core@12.7.0(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0))(reflect-metadata@0.2.2)(rxjs@7.8.2))':
+    dependencies:
+      '@nestjs/common': 12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0)
+      '@nestjs/core': 12.7.0(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@9.4.0))(reflect-metadata@0.2.2)(rxjs@7.8.2)
       cron: 4.4.0
 
   '@npmcli/config@8.3.4':
@@ -6975,6 +7135,14 @@ snapshots:
   '@tokenizer/inflate@0.6.1(supports-color@7.2.0)':
     dependencies:
       debug: 4.4.3(supports-color@7.2.0)
+      strtok3: 10.10.1
+      token-types: 6.2.1
+    transitivePeerDependencies:
+      - supports-color
+
+  '@tokenizer/inflate@0.6.1(supports-color@9.4.0)':
+    dependencies:
+      debug: 4.4.3(supports-color@9.4.0)
       strtok3: 10.10.1
       token-types: 6.2.1
     transitivePeerDependencies:
@@ -7647,6 +7815,15 @@ snapshots:
   file-type@22.3.0(supports-color@7.2.0):
     dependencies:
       '@tokenizer/inflate': 0.6.1(supports-color@7.2.0)
+      strtok3: 10.10.1
+      token-types: 6.2.1
+      uint8array-extras: 1.6.0
+    transitivePeerDependencies:
+      - supports-color
+
+  file-type@22.3.0(supports-color@9.4.0):
+    dependencies:
+      '@tokenizer/inflate': 0.6.1(supports-color@9.4.0)
       strtok3: 10.10.1
       token-types: 6.2.1
       uint8array-extras: 1.6.0

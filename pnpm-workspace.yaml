@@ -50,6 +50,7 @@ catalog:
   remark-validate-links: 13.1.0
   rolldown: 1.2.19
   rolldown-plugin-dts: 0.30.5
+  shell-quote: 1.12.0
   turbo: 2.11.11
   typescript: 7.0.2
   valibot: ^1.5.0

@@ -29,6 +29,17 @@ export const readers: Readonly<Record<string, readonly string[]>> = {
   "packages/sqlite/test/operations/monitoring.test.ts": ["docs/operate/sqlite.md"],
   "packages/transport-nats/test/permissions.test.ts": ["packages/transport-nats/README.md"],
   "packages/transport-nats/test/tls.test.ts": ["packages/transport-nats/README.md"],
+  "tooling/guides/test/documents.test.ts": [
+    "README.md",
+    "README.zh-CN.md",
+    "apps/",
+    "docs/",
+    "packages/",
+  ],
+  "tooling/guides/test/getting-started.test.ts": [
+    "docs/getting-started.md",
+    "docs/getting-started.zh-CN.md",
+  ],
   "tooling/release-check/test/links.test.ts": [
     "README.md",
     "docs/pictures/core.svg",

@@ -10,9 +10,14 @@ export function firstExample(readme: string): string | undefined {
   return /^```(?:ts|typescript)\b[^\n]*\n(.*?)^```$/ms.exec(readme)?.[1];
 }
 
+/** Returns the path of the English source of a translation, and any other path unchanged. */
+export function sourceOf(path: string): string {
+  return path.replace(/\.[a-z]{2}-[A-Z]{2}\.md$/, ".md");
+}
+
 export function translationsIn({ files }: Repository) {
   return [...files].flatMap(([path, translation]) => {
-    const sourcePath = path.replace(/\.[a-z]{2}-[A-Z]{2}\.md$/, ".md");
+    const sourcePath = sourceOf(path);
     const source = files.get(sourcePath);
     if (source === undefined) throw new Error(`no file ${sourcePath}`);
     return sourcePath === path ? [] : [{ path, sourcePath, translation, source }];

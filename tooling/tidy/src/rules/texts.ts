@@ -1,6 +1,6 @@
 // The house rules about documents and prose: their width, links, translations and wording.
 import { linkTargets } from "../../../release/src/repository.ts";
-import { firstExample, stampOf, translationsIn } from "../documents.ts";
+import { firstExample, sourceOf, stampOf, translationsIn } from "../documents.ts";
 import type { Findings, Repository } from "../repository.ts";
 import { lineAt } from "../source.ts";
 
@@ -104,6 +104,19 @@ export function* namedGuides(repository: Repository): Findings {
     for (const subject of text.match(guidePath) ?? []) {
       if (repository.files.has(subject)) continue;
       yield { path, line, subject, message: `${subject} does not exist: see docs/README.md` };
+    }
+  }
+}
+
+/** Each index links to every guide, or to its translation. */
+export function* indexedGuides({ files }: Repository): Findings {
+  const documents = [...files.keys()].filter((path) => /^docs\/.+\.md$/.test(path));
+  const indexes = documents.filter((path) => path.startsWith("docs/README."));
+  const guides = documents.filter((path) => !indexes.includes(path) && sourceOf(path) === path);
+  for (const path of indexes) {
+    const listed = linkTargets(files.get(path) ?? "").map((target) => sourceOf(`docs/${target}`));
+    for (const subject of guides.filter((guide) => !listed.includes(guide))) {
+      yield { path, subject, message: `add a link to ${subject}` };
     }
   }
 }

@@ -1,6 +1,7 @@
-// Links that break in a published README, and paths of guides that have moved, are found.
+// Links that break in a published README, paths of guides that have moved, and guides that an index
+// omits are found.
 import { expect, test } from "vitest";
-import { namedGuides, relativeLinks } from "../../src/rules/texts.ts";
+import { indexedGuides, namedGuides, relativeLinks } from "../../src/rules/texts.ts";
 import { findingsIn } from "../fixtures.ts";
 
 test.each(["[a](../docs/a.md)", "[a](https://example.org/a)", "`call[name](/a/)`"])(
@@ -27,4 +28,17 @@ test.each(["# See docs/use/a.md.", "../../docs/use/a.md", "https://example.org/d
 
 test.each(["# See docs/a.md.", "../../docs/a.md"])("%s names a missing guide", (text) => {
   expect(check(text)).toEqual(["a.yml:1 docs/a.md does not exist: see docs/README.md"]);
+});
+
+test("a guide that an index omits is reported", () => {
+  const files = {
+    "docs/README.md": "[a](a.md) [b](use/b.md)",
+    "docs/README.zh-CN.md": "[a](a.zh-CN.md)",
+    "docs/a.md": "",
+    "docs/a.zh-CN.md": "",
+    "docs/use/b.md": "",
+  };
+  expect(findingsIn(indexedGuides, files)).toEqual([
+    "docs/README.zh-CN.md:1 add a link to docs/use/b.md",
+  ]);
 });

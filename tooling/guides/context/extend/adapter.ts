@@ -1,0 +1,6 @@
+// The names that docs/extend/adapter.md leaves to its reader.
+import type { LogStorage } from "@quorate/contracts";
+
+export declare const file: string;
+export declare function myEmptyDirectory(): string;
+export declare function myLogStorage(directory: string): LogStorage;

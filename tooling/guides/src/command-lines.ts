@@ -1,0 +1,96 @@
+// Parses the calls of `quorate` in documents with the real command line, and runs none of them.
+import { runProgram } from "@quorate/cli/test/support/run.ts";
+import { program } from "@quorate/counter/main";
+import type { Command } from "commander";
+import { parse } from "shell-quote";
+import { describeProblem, type Snippet } from "./snippets.ts";
+
+/** The ways in which a document calls the command. `shop.ts` is the example of @quorate/cli. */
+const call = /(?:^|\s)(?:quorate|npx @quorate\/counter|node shop\.ts) (?=\S)/;
+
+/** Returns the problems of the calls in shell scripts, and of the mentions in sentences. */
+export async function commandProblems(snippets: readonly Snippet[]): Promise<readonly string[]> {
+  const { command } = await parseOnly(["--version"]);
+  const problems: string[] = [];
+  for (const snippet of snippets) {
+    const found = snippet.kind === "sh" ? await scriptProblems(snippet.code) : [];
+    if (snippet.kind === "inline") found.push(...mentionProblems(command, snippet.code));
+    problems.push(...found.map((problem) => describeProblem(snippet, problem)));
+  }
+  return problems;
+}
+
+async function scriptProblems(script: string): Promise<string[]> {
+  const problems: string[] = [];
+  for (const words of callsIn(script)) {
+    const { error } = await parseOnly(words);
+    if (error !== undefined) problems.push(`quorate ${words.join(" ")}: ${error}`);
+  }
+  return problems;
+}
+
+/** Returns the arguments of each call. Every variable of the shell has the value 1. */
+export function callsIn(script: string): readonly (readonly string[])[] {
+  const lines = script.replaceAll("\\\n", " ").split("\n");
+  return lines.flatMap((line) => {
+    const commands: string[][] = [[]];
+    for (const token of parse(line, () => "1")) {
+      if (typeof token === "string") commands.at(-1)?.push(token);
+      else if ("pattern" in token) commands.at(-1)?.push(token.pattern);
+      else commands.push([]);
+    }
+    return commands.flatMap(argumentsOf);
+  });
+}
+
+function argumentsOf(command: readonly string[]): readonly (readonly string[])[] {
+  // These words may precede the name of a program.
+  const start = command.findIndex((word) => !/^(do|then|sudo|\w+=.*)$/.test(word));
+  const words = command.slice(start);
+  const name = call.exec(words.join(" "));
+  if (name?.index !== 0) return [];
+  return [words.slice(name[0].trim().split(" ").length)];
+}
+
+/** Stops the command after it has checked its arguments, and before its action. */
+async function parseOnly(words: readonly string[]) {
+  const captured = Promise.withResolvers<Command>();
+  let isAccepted = false;
+  const { exitCode, stderr } = await runProgram(
+    {
+      ...program,
+      async commands(cli) {
+        captured.resolve(cli.program);
+        cli.program.hook("preAction", () => {
+          isAccepted = true;
+          throw new Error("The action must not run.");
+        });
+        await program.commands?.(cli);
+      },
+    },
+    words,
+  );
+  const error = isAccepted || exitCode === 0 ? undefined : stderr.split("\n")[0];
+  return { command: await captured.promise, error };
+}
+
+/** A sentence may omit arguments, so only the names of its commands and options are checked. */
+function mentionProblems(root: Command, text: string): readonly string[] {
+  const name = call.exec(text);
+  if (name?.index !== 0) return [];
+  const [own = ""] = text.slice(name[0].length).split(/ (?:--|\\?\|) /);
+  const path = [root];
+  for (const word of own.split(" ")) {
+    const { commands } = path.at(-1) ?? root;
+    if (word.startsWith("-")) {
+      const options = path.flatMap((each) => each.createHelp().visibleOptions(each));
+      const flags = options.flatMap(({ long, short }) => [long, short]);
+      if (!flags.includes(word.split("=")[0])) return [`${text}: unknown option ${word}`];
+    } else if (commands.length > 0 && /^[a-z-]+$/.test(word)) {
+      const command = commands.find((each) => each.name() === word);
+      if (command === undefined) return [`${text}: unknown command ${word}`];
+      path.push(command);
+    }
+  }
+  return [];
+}
