@@ -58,6 +58,7 @@ export { ChangePages } from "./changes/change-pages.ts";
 export { changesPath } from "./changes/page.ts";
 export { releaseOutdated } from "./engine/failures.ts";
 export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
+export { rowsPath } from "./engine/rows.ts";
 export { TableEngine, type TableEngineOptions } from "./engine/table-engine.ts";
 export { type Memory, resolveLimits } from "./limits.ts";
 export { recordChecksum } from "./store/checksum.ts";

@@ -4,6 +4,7 @@
 import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
 import { releaseOutdated, unknownName } from "../engine/failures.ts";
+import { storedNamesOf } from "../engine/release.ts";
 import type { TableEngine } from "../engine/table-engine.ts";
 import { fingerprintOf } from "../watches/fingerprint.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
@@ -37,7 +38,7 @@ const requestShape = object<PageRequest>({
 export class ChangePages {
   readonly #engine: TableEngine;
   /** The stored names of the tables, by the names that readers use. */
-  readonly #tables = new Map<string, string>();
+  readonly #tables: ReadonlyMap<string, string>;
   /**
    * The recent pages that have several slices, by fingerprint. A page of a copy can change with
    * every write. If it were built again for each slice, a reader might never get all its slices.
@@ -47,11 +48,7 @@ export class ChangePages {
 
   constructor(state: State, engine: TableEngine) {
     this.#engine = engine;
-    for (const [definition, { tables }] of Object.entries(state)) {
-      for (const [alias, { name }] of Object.entries(tables)) {
-        this.#tables.set(`${definition}.${alias}`, name);
-      }
-    }
+    this.#tables = storedNamesOf(state);
   }
 
   /**

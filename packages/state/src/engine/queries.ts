@@ -10,7 +10,7 @@ import { checkSynchronous } from "./failures.ts";
 import type { OpenTables, UserFunction } from "./release.ts";
 import { QueryTable } from "./table-handle.ts";
 
-type Reading = {
+export type Reading = {
   readonly store: RecordStore;
   readonly context: EngineContext;
   readonly observer: ReadObserver | undefined;

@@ -38,6 +38,8 @@ export type Step = {
 export type Release = {
   readonly commands: ReadonlyMap<string, UserFunction>;
   readonly queries: ReadonlyMap<string, UserFunction>;
+  /** The stored names of the tables, by the names that readers use, such as `shop.orders`. */
+  readonly tables: ReadonlyMap<string, string>;
   /** In the order of the definitions' names. */
   readonly restoreHooks: readonly UserFunction[];
   /** In the order of their declaration. */
@@ -64,6 +66,7 @@ export function releaseOf(state: State): Release {
   return {
     commands: functionsOf(state, "commands"),
     queries: functionsOf(state, "queries"),
+    tables: storedNamesOf(state),
     restoreHooks,
     steps: new Map(steps.map((step) => [step.name, step])),
   };
@@ -77,6 +80,17 @@ function functionsOf(state: State, kind: "commands" | "queries"): Map<string, Us
     }
   }
   return functions;
+}
+
+/** Returns `Release.tables`. */
+export function storedNamesOf(state: State): Map<string, string> {
+  const names = new Map<string, string>();
+  for (const [definitionName, { tables }] of Object.entries(state)) {
+    for (const [alias, { name }] of Object.entries(tables)) {
+      names.set(`${definitionName}.${alias}`, name);
+    }
+  }
+  return names;
 }
 
 function restoreHookOf(definition: Definition): UserFunction[] {

@@ -18,6 +18,7 @@ import { type MigrationStatus, migrationStatus, progressTable } from "./migratio
 import { PendingState } from "./pending-state.ts";
 import { runQuery } from "./queries.ts";
 import { type Release, releaseOf } from "./release.ts";
+import { readRows, rowsPath } from "./rows.ts";
 import { loadSnapshot, takeSnapshot } from "./snapshot.ts";
 import { copyPart, type CopyPart, type CopyRequest } from "./table-copy.ts";
 
@@ -135,10 +136,11 @@ export class TableEngine implements Engine<Call> {
   read({ path, input }: Call, context: EngineContext, observer?: ReadObserver): unknown {
     if (path === emptyQuery.path) return undefined;
     this.#checkRelease();
-    const { queries } = this.#release;
+    const { queries, tables } = this.#release;
+    const { store } = this.#committed;
+    if (path === rowsPath) return readRows(tables, input, { store, context, observer });
     const query = queries.get(path);
     if (query === undefined) throw unknownName("query", path, queries.keys());
-    const { store } = this.#committed;
     return this.#around(() => runQuery(query, input, { store, context, observer }));
   }
 

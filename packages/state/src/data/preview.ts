@@ -1,0 +1,57 @@
+// Formats a value as a short string for people. Unlike JSON, the string distinguishes bytes and
+// bigints from strings, and its length is bounded whatever the value is.
+
+import type { Data } from "./plain-data.ts";
+
+/** The longest preview, in UTF-16 code units, without the ellipsis that marks a cut. */
+const MAX_LENGTH = 2000;
+
+/** Returns a string such as `{ "id": 7n, "hash": <0a ff> }`. It ends with `…` if it was cut. */
+export function previewOf(value: Data): string {
+  let preview = "";
+  for (const piece of piecesOf(value)) {
+    preview += piece;
+    if (preview.length > MAX_LENGTH) {
+      // The cut may split a surrogate pair, and such a string cannot be sent to a client.
+      return `${preview.slice(0, MAX_LENGTH).toWellFormed()}…`;
+    }
+  }
+  return preview;
+}
+
+/** The pieces are made on demand, so the part of a value after the cut costs no time. */
+function* piecesOf(value: Data | undefined): Generator<string> {
+  if (typeof value === "string") yield quote(value);
+  else if (typeof value === "bigint") yield `${value}n`;
+  else if (typeof value !== "object" || value === null) yield String(value);
+  else if (value instanceof Uint8Array) yield `<${hexOf(value)}>`;
+  else if (Array.isArray(value)) yield* elementsOf(value);
+  else yield* membersOf(Object.entries(value));
+}
+
+function* elementsOf(elements: readonly Data[]): Generator<string> {
+  yield "[";
+  for (const [position, element] of elements.entries()) {
+    if (position > 0) yield ", ";
+    yield* piecesOf(element);
+  }
+  yield "]";
+}
+
+function* membersOf(members: readonly [string, Data | undefined][]): Generator<string> {
+  yield "{";
+  for (const [position, [name, member]] of members.entries()) {
+    yield `${position > 0 ? "," : ""} ${quote(name)}: `;
+    yield* piecesOf(member);
+  }
+  yield members.length > 0 ? " }" : "}";
+}
+
+function quote(text: string): string {
+  return JSON.stringify(text.slice(0, MAX_LENGTH));
+}
+
+function hexOf(bytes: Uint8Array): string {
+  const shown = bytes.subarray(0, MAX_LENGTH / 2);
+  return Array.from(shown, (byte) => byte.toString(16).padStart(2, "0")).join(" ");
+}
