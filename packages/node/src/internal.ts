@@ -12,7 +12,7 @@ export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
 export { describeProgress } from "./monitor/health.ts";
 export { printProblem } from "./raft/events.ts";
 export { optionNames } from "./start-node.ts";
-export type { Extension } from "./state/extension.ts";
+export type { Extension, Inspection } from "./state/extension.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";
 export { LongWork } from "./worker/long-work.ts";

@@ -1,5 +1,6 @@
 // `start`, which calls `startNode` with the default adapters, for a node alone or in a cluster.
 
+import { resolve } from "node:path";
 import { errorCatalogue } from "@quorate/contracts";
 import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
 import { printProblem } from "@quorate/node/internal";
@@ -31,6 +32,8 @@ export async function start<S extends State>(options: StartOptions<S>): Promise<
   // The type of these options depends on `worker` and `ephemeral`, which the compiler cannot follow
   // here. `startNode` checks them.
   const node = await startNode(composed as StartNodeOptions<S>);
+  const usesFiles = options.storage === undefined && !options.ephemeral;
+  if (usesFiles) node.monitor.dataDirectory = resolve(options.data ?? "./data");
   if (isAlone) warnIfMeantForCluster(node, options);
   return node;
 }

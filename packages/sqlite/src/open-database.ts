@@ -73,6 +73,7 @@ export async function openDatabase<S extends State = Record<string, never>>(
     checksPagesAtStart: mayHaveOutsideWrites(directory),
     startNode: (extension) => start({ ...composed, host: { extension } }),
   });
+  if (options.storage === undefined) database.node.monitor.dataDirectory = resolve(data);
   await markDatabaseIn(resolve(data));
   return database;
 }

@@ -51,6 +51,7 @@ export async function startServer<S extends State>(
   const { config, warnings } = checked;
   const { wrapTransport = (transport) => transport } = definition;
   const monitor = new NodeMonitor({ id: config.id });
+  monitor.dataDirectory = config.data;
   const logger = createLogger(config, destination, () => monitor.elections.id || undefined);
   monitor.history.subscribe((event) => logEvent(logger, event));
   for (const warning of warnings) logger.warn(warning);

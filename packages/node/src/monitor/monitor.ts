@@ -83,6 +83,12 @@ export class NodeMonitor {
    * @internal
    */
   readonly certificates: Map<string, LoadedCertificate> = new Map();
+  /**
+   * The directory of the node's files, if the program that chose the stores has reported it.
+   *
+   * @internal
+   */
+  dataDirectory: string | undefined;
   /** The monotonic time at which the transport last dropped a message to each peer for its size. */
   readonly #tooLargeAtMs = new Map<NodeId, number>();
   /** @internal */

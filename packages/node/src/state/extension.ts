@@ -8,6 +8,14 @@ import type { Problem } from "../monitor/problem.ts";
 import type { SnapshotParts, StreamingStateMachine } from "../raft/snapshots/streaming-machine.ts";
 import type { LongWork } from "../worker/long-work.ts";
 
+/** The first rows of a query, formatted for people. */
+export type Inspection = {
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly (string | null)[])[];
+  /** True if the query has further rows. */
+  readonly hasMore: boolean;
+};
+
 export type Extension = {
   readonly engine: Engine;
   /** Marks the statements for which the watchdog of a worker waits longer. */
@@ -21,6 +29,8 @@ export type Extension = {
   status(): DatabaseStatus;
   /** Returns the conditions of the engine that need an operator now. */
   problems(): Iterable<Problem>;
+  /** Runs an operator's query on this member's copy. It can neither write nor stall the member. */
+  inspect(query: string): Promise<Inspection>;
   /** Answers `askExtension` of another member. Must not throw. */
   answer(question: Uint8Array): Uint8Array;
 };

@@ -129,6 +129,11 @@ export class SqlEngine implements Engine {
     return this.#open.pages.versions.findCommitted(pageNumber)?.checksum;
   }
 
+  /** The pages of the present files. A received snapshot replaces this object. */
+  get pages(): OpenReplica["pages"] {
+    return this.#open.pages;
+  }
+
   get unstoredFrames(): number {
     return this.#replica?.pages.checkpoints.unstoredFrames ?? 0;
   }

@@ -19,6 +19,8 @@ const OVERLOAD_FACTOR = 4;
 const BEHIND_FACTOR = 3;
 
 export class Checkpoints {
+  /** The number of checkpoints that have begun. Each of them may change the database file. */
+  begun = 0;
   readonly #versions: Versions;
   readonly #dueFrames: () => number;
   /** The first frames of the WAL, whose pages are in the database file too. */
@@ -101,6 +103,7 @@ export class Checkpoints {
         yield encodeRecord({ ...version, page });
       }
     }
+    this.begun += 1;
     this.#isInProgress = true;
     this.#hasMissedTrim = this.#storedFrames > 0;
     const end = (isStored: boolean): void => {

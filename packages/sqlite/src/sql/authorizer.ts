@@ -43,7 +43,7 @@ const functionsOnWrite = wordsOf("changes last_insert_rowid total_changes");
  * With a bound value, this function reveals an address, or makes SQLite call any address. It works
  * on a read-only connection and in defensive mode, so any reader could take over the process.
  */
-const POINTER_FUNCTION = "fts3_tokenizer";
+export const POINTER_FUNCTION = "fts3_tokenizer";
 
 /** The constants of sqlite3.h. They are repeated here, because `node:sqlite` is loaded lazily. */
 const SQLITE_OK = 0;

@@ -12,10 +12,11 @@ import {
   type SnapshotStore,
 } from "@quorate/contracts";
 import type { DatabaseStatus, Problem } from "@quorate/node";
-import { type Extension, LongWork } from "@quorate/node/internal";
+import { type Extension, type Inspection, LongWork } from "@quorate/node/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { withDatabase } from "../engine/durable-machine.ts";
 import { SqlEngine } from "../engine/sql-engine.ts";
+import { Inspector } from "../inspection/inspector.ts";
 import { PAGE_BYTES } from "../pages/page.ts";
 import { answerWithPages } from "../repair/page-question.ts";
 import { Repair } from "../repair/repair.ts";
@@ -57,6 +58,7 @@ export class SqlExtension implements Extension {
   readonly longWork: LongWork;
   readonly #settings: ExtensionSettings;
   readonly #space: DiskSpace;
+  readonly #inspector: Inspector;
   /** The node applies its log before its start resolves, so the engine may need it earlier. */
   readonly #started = Promise.withResolvers<DatabaseNode>();
   #node: DatabaseNode | undefined;
@@ -90,6 +92,7 @@ export class SqlExtension implements Extension {
       },
     });
     this.monitor = new DatabaseMonitor(this.engine, settings.clock);
+    this.#inspector = new Inspector(this.engine);
     this.#space = new DiskSpace({
       ...settings,
       engine: this.engine,
@@ -121,6 +124,11 @@ export class SqlExtension implements Extension {
 
   problems(): Problem[] {
     return [...this.monitor.problems()];
+  }
+
+  async inspect(sql: string): Promise<Inspection> {
+    const node = await this.#started.promise;
+    return this.#inspector.inspect(sql, node.signal);
   }
 
   answer(question: Uint8Array): Uint8Array {

@@ -42,14 +42,15 @@ export class DatabaseFiles {
 
   /**
    * Begins with an empty WAL. The log of Raft has everything after the last checkpoint. `onLost`
-   * receives the error of `checkInPlace`, and must stop the member.
+   * receives the error of `checkInPlace`, and must stop the member. Another process needs another
+   * `linkName`, because the WAL is named after it.
    */
-  constructor(name: FilesName, onLost?: (error: QuorateError) => void) {
+  constructor(name: FilesName, onLost?: (error: QuorateError) => void, linkName = "open") {
     this.name = name;
     this.#onLost = onLost;
-    this.#link = join(name.directory, "open");
+    this.#link = join(name.directory, linkName);
     try {
-      this.#removeScratchFiles();
+      removeScratchFiles(this.#link);
       this.#database = this.#own(new OpenFile(databasePath(name), "existing"));
       this.#checksums = this.#own(new OpenFile(checksumsPath(name), "existing"));
       this.#wal = this.#own(new OpenFile(`${this.#link}-wal`, "create"));
@@ -107,7 +108,7 @@ export class DatabaseFiles {
 
   read({ pageNumber, frame }: PagePlace, target: Uint8Array): void {
     if (frame === undefined) this.#database.read(target, (pageNumber - 1) * PAGE_BYTES);
-    else this.#wal.read(target, endOfFrames(frame) - PAGE_BYTES);
+    else readFrame(this.#wal, frame, target);
   }
 
   /** Replaces a damaged page in place. */
@@ -169,7 +170,7 @@ export class DatabaseFiles {
   close(): void {
     if (this.#opened.length === 0) return;
     for (const resource of this.#opened.splice(0).toReversed()) resource.close();
-    this.#removeScratchFiles();
+    removeScratchFiles(this.#link);
   }
 
   /** Deletes the database file and its checksums, after a later generation has replaced them. */
@@ -183,10 +184,16 @@ export class DatabaseFiles {
     this.#opened.push(resource);
     return resource;
   }
+}
 
-  #removeScratchFiles(): void {
-    for (const suffix of ["", "-wal", "-shm"]) rmSync(this.#link + suffix, { force: true });
-  }
+/** Reads the page in a frame of a WAL. */
+export function readFrame(wal: OpenFile, frame: number, target: Uint8Array): void {
+  wal.read(target, endOfFrames(frame) - PAGE_BYTES);
+}
+
+/** Removes a link to the database file, and the WAL and the index that are named after it. */
+export function removeScratchFiles(link: string): void {
+  for (const suffix of ["", "-wal", "-shm"]) rmSync(link + suffix, { force: true });
 }
 
 /** Frames that the engine writes itself, instead of SQLite. */

@@ -1,0 +1,28 @@
+// The messages between a member and the process of one query. The task is JSON on the standard
+// input, and the report is one line of JSON on the standard output.
+
+import type { Inspection } from "@quorate/node/internal";
+import type { FilesName } from "../pages/file-names.ts";
+import type { FrameVersion } from "../replication/versions.ts";
+
+/** The name under which the process opens the database file. Its own WAL is named after it. */
+export const LINK_NAME = "scratch-inspection";
+
+export type Task = {
+  readonly sql: string;
+  readonly name: FilesName;
+  /** The WAL of the member. */
+  readonly walPath: string;
+  /** The size of the committed database. */
+  readonly pageCount: number;
+  /** The committed pages that are in the WAL of the member. */
+  readonly pages: readonly FrameVersion[];
+};
+
+type Failure = { readonly code: string; readonly message: string; readonly hint: string };
+
+export type Report =
+  | { readonly type: "rows"; readonly inspection: Inspection }
+  | { readonly type: "failed"; readonly error: Failure }
+  /** A checkpoint has moved the pages of the task. */
+  | { readonly type: "outdated" };

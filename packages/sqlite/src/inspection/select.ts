@@ -1,0 +1,104 @@
+// Runs one statement that only reads, and formats a bounded part of its result.
+
+import { constants, type DatabaseSync, type StatementSync } from "node:sqlite";
+import type { Inspection } from "@quorate/node/internal";
+import { POINTER_FUNCTION } from "../sql/authorizer.ts";
+import { refused } from "../sql/errors.ts";
+import { isBlank, type Value } from "../sql/statement.ts";
+import type { DatabaseFiles } from "../wal/database-files.ts";
+
+const MAX_ROWS = 200;
+const MAX_CELL_LENGTH = 500;
+/** The result ends with the row that reaches this many characters. */
+const MAX_RESULT_LENGTH = 500_000;
+/** SQLite refuses to make a larger string or blob. */
+const MAX_VALUE_BYTES = 32 * 2 ** 20;
+
+const readingActions = new Set([
+  constants.SQLITE_SELECT,
+  constants.SQLITE_READ,
+  constants.SQLITE_RECURSIVE,
+]);
+/** These pragmas describe the schema. Full-text search reads the last two. */
+const readingPragmas =
+  /^(table_(list|x?info)|index_(list|x?info)|foreign_key_list|data_version|page_size)$/i;
+
+/** Throws `QUORATE_SQL_REFUSED` or an error of `node:sqlite`. */
+export function select(files: DatabaseFiles, sql: string): Inspection {
+  const limits = { length: MAX_VALUE_BYTES, attach: 0 };
+  const database = files.connect({ readOnly: true, defensive: true, limits });
+  // A large sort would fill the disk with temporary files. In memory, the watchdog limits it.
+  database.exec("pragma temp_store = memory; pragma query_only = on");
+  const statement = compile(database, sql);
+  statement.setReadBigInts(true);
+  statement.setReturnArrays(true);
+
+  const columns = statement.columns().map(({ name }) => formatText(name));
+  const rows: (string | null)[][] = [];
+  let length = 0;
+  for (const values of statement.iterate()) {
+    const isFull = rows.length >= MAX_ROWS || length >= MAX_RESULT_LENGTH;
+    if (isFull) return { columns, rows, hasMore: true };
+    const row = Object.values<Value>(values).map(formatCell);
+    rows.push(row);
+    length += row.join().length;
+  }
+  return { columns, rows, hasMore: false };
+}
+
+function compile(database: DatabaseSync, sql: string): StatementSync {
+  if (isBlank(sql) || sql.includes("\0")) throw notOneStatement();
+  let isDenied = false;
+  database.setAuthorizer((action, first, second) => {
+    if (isReading({ action, first, second })) return constants.SQLITE_OK;
+    isDenied = true;
+    return constants.SQLITE_DENY;
+  });
+  let statement: StatementSync;
+  try {
+    statement = database.prepare(sql);
+  } catch (error) {
+    throw isDenied ? notReading() : error;
+  }
+  // `node:sqlite` would silently ignore the later statements.
+  if (!isBlank(sql.slice(statement.sourceSQL.length))) throw notOneStatement();
+  // SQLite compiles `VACUUM` without asking the authorizer.
+  if (statement.columns().length === 0) throw notReading();
+  return statement;
+}
+
+type Request = {
+  readonly action: number;
+  readonly first: string | null;
+  readonly second: string | null;
+};
+
+function isReading({ action, first, second }: Request): boolean {
+  if (action === constants.SQLITE_FUNCTION) return second !== POINTER_FUNCTION;
+  if (action === constants.SQLITE_PRAGMA) return readingPragmas.test(first ?? "");
+  return readingActions.has(action);
+}
+
+/** Numbers become strings too, because JSON would round a 64-bit integer. */
+function formatCell(value: Value): string | null {
+  if (value === null) return null;
+  if (!(value instanceof Uint8Array)) return formatText(String(value));
+  const hex = Buffer.from(value.subarray(0, MAX_CELL_LENGTH)).toString("hex");
+  return formatText(`x'${hex}'`);
+}
+
+function formatText(text: string): string {
+  if (text.length <= MAX_CELL_LENGTH) return text;
+  return `${text.slice(0, MAX_CELL_LENGTH).toWellFormed()}…`;
+}
+
+function notReading(): Error {
+  return refused(
+    "the cluster page runs only statements that read",
+    "use SELECT, EXPLAIN, or a pragma that describes the schema, such as table_info",
+  );
+}
+
+function notOneStatement(): Error {
+  return refused("the text is not exactly one statement", "send one statement at a time");
+}
