@@ -60,6 +60,8 @@ test.each<[string, string, number, object?]>([
   ["patch", "/v1/cluster/members/{id}", 400, { priority: 101 }],
   ["post", "/v1/cluster/snapshot", 200, {}],
   ["get", "/v1/status", 200],
+  ["get", "/v1/status/usage", 200],
+  ["get", "/v1/data", 200],
   ["get", "/livez", 200],
 ])(
   "%s %s responds with %i to %j, as the document describes",

@@ -3,7 +3,7 @@
 import { hash } from "node:crypto";
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";
-import { type Call, changesPath, emptyQuery } from "@quorate/state/internal";
+import { type Call, changesPath, emptyQuery, rowsPath } from "@quorate/state/internal";
 import { countInput } from "../node/waiting-inputs.ts";
 import type { Role } from "./rules.ts";
 
@@ -25,8 +25,9 @@ export type User = { readonly id: string };
 /** An action that a user requests. */
 export type Action = {
   /**
-   * `call`: a command, alone or in a batch. `query`: a read or a watch. `changes`: a change feed.
-   * `admin`: another request that needs the role `admin`, such as a backup.
+   * `call`: a command, alone or in a batch. `query`: a read or a watch. `changes`: a change feed,
+   * or the rows of a table on the cluster page. `admin`: another request that needs the role
+   * `admin`, such as a backup.
    */
   readonly type: "call" | "query" | "changes" | "admin";
   /** The command, query or table, such as `shop.orders`. For `admin`, the method and the route. */
@@ -172,14 +173,20 @@ export function callActions(calls: readonly Call[]): readonly Action[] {
 }
 
 /**
- * Returns the actions of a query. A change feed is a built-in query with its own type of action.
- * The empty query only finds the leader, so it needs no permission.
+ * Returns the actions of a query. The empty query only finds the leader, so it needs no permission.
+ *
+ * The built-in queries for a change feed and for rows both reveal a whole table. They share one
+ * type of action, so that an application that hides a feed also hides the rows.
  */
 export function queryActions({ path, input }: Call): readonly Action[] {
   if (path === emptyQuery.path) return [];
-  if (path !== changesPath) return [{ type: "query", path, input }];
+  if (path !== changesPath && path !== rowsPath) return [{ type: "query", path, input }];
   const { table }: Record<string, unknown> = Object(input);
-  return [{ type: "changes", path: typeof table === "string" ? table : "", input: undefined }];
+  return tableActions(typeof table === "string" ? table : "");
+}
+
+export function tableActions(table: string): readonly Action[] {
+  return [{ type: "changes", path: table, input: undefined }];
 }
 
 export function adminActions(route: string): readonly Action[] {

@@ -10,9 +10,11 @@ import { createHttpApp, type HttpApp, type HttpOptions } from "./app.ts";
 import { defaultHttpLimits } from "./listener/limits.ts";
 import { originReporter } from "./middleware/cors.ts";
 import { clientRoutes } from "./routes/client.ts";
+import { dataRoutes } from "./routes/data.ts";
 import { eventRoutes } from "./routes/events.ts";
 import { metricsRoutes } from "./routes/metrics.ts";
 import { migrationRoutes } from "./routes/migrations.ts";
+import { usageRoutes } from "./routes/usage.ts";
 import type { Service } from "./service.ts";
 import { ChangeStreams } from "./streams/change-streams.ts";
 import { EventFeed } from "./streams/event-feed.ts";
@@ -73,9 +75,11 @@ export function startHttpService<S extends State>(
     ...options,
     nodeRoutes: [
       clientRoutes(clients, clock),
+      dataRoutes(node),
       eventRoutes(feed),
       metricsRoutes(node, metrics),
       migrationRoutes(node),
+      usageRoutes(service),
     ],
     onOriginRefused: originReporter(clock, onNotice),
   });

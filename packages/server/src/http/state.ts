@@ -20,7 +20,13 @@ import {
 import type { Context } from "hono";
 import { routePath } from "hono/route";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
-import { type Action, callActions, keyOfUser, queryActions } from "../access/authorization.ts";
+import {
+  type Action,
+  callActions,
+  keyOfUser,
+  queryActions,
+  tableActions,
+} from "../access/authorization.ts";
 import { clusterHeaderOf } from "../node/expected-cluster.ts";
 import { countedQuery } from "../node/waiting-inputs.ts";
 import { type AnswerFacts, checkRequestCluster, scopeOf } from "./context.ts";
@@ -163,7 +169,7 @@ export async function streamChanges(
   view: ChangesView,
 ): Promise<Response> {
   const { changes, node } = scopeOf(c).service;
-  await permitStream(c, [{ type: "changes", path: table, input: undefined }]);
+  await permitStream(c, tableActions(table));
   const lastEventId = c.req.header("last-event-id") || undefined;
   const after = lastEventId ?? view.after;
   const body = await changes.open(table, { ...view, after }).catch((error: unknown) => {

@@ -76,6 +76,7 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_WAIT_TIMEOUT: known(409),
   QUORATE_CLOCK_AHEAD: known(422),
   QUORATE_JOB_BLOCKED: known(409),
+  QUORATE_SQL_REFUSED: known(422),
   QUORATE_KEY_REUSED: known(422, "Use a new Idempotency-Key for each new request."),
   // 507 and not 503: waiting does not help.
   QUORATE_STATE_FULL: known(507),

@@ -1,0 +1,120 @@
+// The routes for the data on the cluster page: which data the caller may see, and read-only SQL.
+// The page reads rows, locks and jobs with ordinary queries, through `/v1/read`.
+
+import { codeOf, QuorateError } from "@quorate/contracts";
+import type { StateNode } from "@quorate/node";
+import type { Definition, State } from "@quorate/state";
+import { Hono } from "hono";
+import * as v from "valibot";
+import { type Permissions, tableActions } from "../../access/authorization.ts";
+import { roles } from "../../access/rules.ts";
+import { scopeOf } from "../context.ts";
+import { requireRole } from "../middleware/roles.ts";
+import { operation } from "../operation.ts";
+import { validateJson } from "../requests/validators.ts";
+import { whole } from "../responses/schemas.ts";
+
+type Node = Pick<StateNode<State>, "state" | "machine">;
+
+/** The stored names of the tables of `@quorate/locks`. Their records are not for people. */
+const lockTables = ["locks.claims", "locks.counters", "locks.jobs"];
+const MAX_SQL_LENGTH = 10_000;
+const noStore = { "cache-control": "no-store" };
+
+const contentsSchema = v.object({
+  role: v.picklist(roles),
+  tables: v.array(v.string()),
+  hiddenTables: whole,
+  locks: v.optional(v.string()),
+  hasDatabase: v.boolean(),
+});
+const inspectionSchema = v.object({
+  columns: v.array(v.string()),
+  rows: v.array(v.array(v.nullable(v.string()))),
+  hasMore: v.boolean(),
+});
+const sql = v.pipe(
+  v.string("must be a string"),
+  v.maxLength(MAX_SQL_LENGTH, `must have at most ${MAX_SQL_LENGTH} characters`),
+);
+
+export function dataRoutes({ state, machine: { extension } }: Node): Hono {
+  const tables = tablesOf(state);
+  const [locks] = Object.entries(state).find(([, definition]) => isLocks(definition)) ?? [];
+  const app = new Hono();
+
+  app.get(
+    "/v1/data",
+    operation({
+      summary: "List the data that the cluster page can show to this caller",
+      responses: { 200: contentsSchema },
+    }),
+    async (c) => {
+      const { caller } = scopeOf(c);
+      const allowed = await Promise.all(tables.map((name) => mayRead(name, caller.permissions)));
+      const visible = tables.filter((_name, position) => allowed[position]);
+      const contents: v.InferOutput<typeof contentsSchema> = {
+        role: roles.findLast((role) => caller.hasRole(role)) ?? "read",
+        tables: visible,
+        hiddenTables: tables.length - visible.length,
+        locks,
+        hasDatabase: extension !== undefined,
+      };
+      return c.json(contents, 200, noStore);
+    },
+  );
+
+  app.post(
+    "/v1/data/sql",
+    requireRole("admin"),
+    operation({
+      summary: "Run one read-only statement on this node's copy of the SQLite database",
+      responses: { 200: inspectionSchema },
+    }),
+    validateJson({ sql }),
+    async (c) => {
+      if (extension === undefined) throw noDatabase();
+      // Hrana asks for the same permission, so one rule of the application covers both.
+      const reading = { type: "query", path: "sql", input: undefined } as const;
+      await scopeOf(c).caller.permissions?.require([reading]);
+      const inspection = await extension.inspect(c.req.valid("json").sql);
+      return c.json(inspection, 200, noStore);
+    },
+  );
+
+  return app;
+}
+
+/** Returns names such as `shop.orders`. */
+function tablesOf(state: State): readonly string[] {
+  return Object.entries(state).flatMap(([definition, { tables }]) =>
+    Object.entries(tables)
+      .filter(([, { name }]) => !lockTables.includes(name))
+      .map(([alias]) => `${definition}.${alias}`),
+  );
+}
+
+/** An application may give `locks.state` any name, and may use its tables in other definitions. */
+function isLocks({ tables, queries }: Definition): boolean {
+  const hasLockTable = Object.values(tables).some(({ name }) => lockTables.includes(name));
+  return hasLockTable && "list" in queries && "listJobs" in queries;
+}
+
+async function mayRead(table: string, permissions: Permissions | undefined): Promise<boolean> {
+  try {
+    await permissions?.require(tableActions(table));
+    return true;
+  } catch (error) {
+    const code = codeOf(error);
+    if (code === "QUORATE_FORBIDDEN" || code === "QUORATE_UNAUTHENTICATED") return false;
+    throw error;
+  }
+}
+
+function noDatabase(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_NOT_FOUND",
+    message: "this node has no SQLite database",
+    hint: "send SQL only to a node that openDatabase of @quorate/sqlite has started",
+  });
+}

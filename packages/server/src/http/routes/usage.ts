@@ -1,0 +1,49 @@
+// `GET /v1/status/usage`: how much of its disk and of its quotas this node uses. It is not a part of
+// the status, because measuring the disk takes longer and can hang with that disk.
+
+import { Hono } from "hono";
+import * as v from "valibot";
+import { type DiskUsage, measureDisk } from "../../node/disk-usage.ts";
+import { operation } from "../operation.ts";
+import { whole } from "../responses/schemas.ts";
+import type { Service } from "../service.ts";
+
+const quota = v.object({ used: whole, limit: whole });
+const usageSchema = v.object({
+  keys: whole,
+  stateBytes: quota,
+  answerBytes: quota,
+  sessions: quota,
+  disk: v.optional(v.object({ dataBytes: whole, freeBytes: whole, totalBytes: whole })),
+});
+
+export function usageRoutes({ node: { machine, monitor } }: Service): Hono {
+  // Concurrent requests share a measurement, so that they cannot fill the pool of threads.
+  let measuring: Promise<DiskUsage | undefined> | undefined;
+  const measure = (directory: string) =>
+    measureDisk(directory)
+      .catch(() => undefined)
+      .finally(() => (measuring = undefined));
+
+  return new Hono().get(
+    "/v1/status/usage",
+    operation({
+      summary: "This node's use of its disk and its quotas",
+      responses: { 200: usageSchema },
+    }),
+    async (c) => {
+      if (monitor.dataDirectory !== undefined) measuring ??= measure(monitor.dataDirectory);
+      const disk = await measuring;
+      const size = machine.size();
+      const { limits } = machine;
+      const usage: v.InferOutput<typeof usageSchema> = {
+        keys: size.keys,
+        stateBytes: { used: size.bytes, limit: limits.maxStateBytes },
+        answerBytes: { used: size.answerBytes, limit: limits.maxAnswerBytes },
+        sessions: { used: size.sessions, limit: limits.maxSessions },
+        disk,
+      };
+      return c.json(usage, 200, { "cache-control": "no-store" });
+    },
+  );
+}

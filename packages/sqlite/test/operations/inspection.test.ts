@@ -1,0 +1,131 @@
+// The SQL of the cluster page, which runs in a process of its own beside a real member.
+
+import * as childProcess from "node:child_process";
+import { existsSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { serve, type ServeOptions } from "@quorate/server";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { openDatabase } from "../../src/index.ts";
+import { temporaryDirectory } from "../support/directories.ts";
+
+vi.mock("node:child_process", { spy: true });
+vi.setConfig({ testTimeout: 120_000 });
+
+async function served(options: ServeOptions = {}) {
+  const data = temporaryDirectory();
+  const db = await openDatabase({ data });
+  const service = await serve(db.node, options);
+  onTestFinished(() => service.close());
+  await db.migrate(["create table notes (id integer primary key, body)"]);
+  await db.sql`insert into notes (body) values ('first')`;
+  const send = async (path: string, init: RequestInit = {}) => {
+    const response = await service.handle(new Request(`http://localhost${path}`, init));
+    return { ...Object(await response.json()), status: response.status };
+  };
+  const headers = { "content-type": "application/json" };
+  const run = (sql: string) =>
+    send("/v1/data/sql", { method: "POST", headers, body: JSON.stringify({ sql }) });
+  return { db, data, send, run };
+}
+
+const endless = "with recursive n(i) as (select 1 union all select i + 1 from n)";
+
+test("a query sees the file and the committed WAL, and leaves the member as it was", async () => {
+  const { db, data, send, run } = await served();
+  await db.node.raft.takeSnapshot();
+  await db.sql`insert into notes (body) values (9223372036854775807), (x'0aff'), (null)`;
+  const files = readdirSync(data, { recursive: true });
+  const { database } = await send("/v1/status");
+  expect(await run("select body from notes")).toEqual({
+    status: 200,
+    columns: ["body"],
+    rows: [["first"], ["9223372036854775807"], ["x'0aff'"], [null]],
+    hasMore: false,
+  });
+  expect(await send("/v1/status")).toMatchObject({ database });
+  expect(readdirSync(data, { recursive: true })).toEqual(files);
+  expect(await send("/v1/data")).toMatchObject({ hasDatabase: true });
+  expect((await send("/v1/status/usage")).disk.dataBytes).toBeGreaterThan(0);
+});
+
+test("a query does not see the writes of an open transaction", async () => {
+  const { db, run } = await served();
+  let result: unknown;
+  const writing = db.transaction(async (tx) => {
+    // The row exceeds the cache of the connection, so SQLite writes its pages to the WAL.
+    await tx.sql`insert into notes (body) values (zeroblob(20000000))`;
+    result = await run("select count(*) from notes");
+    throw new Error("rolled back");
+  });
+  await expect(writing).rejects.toThrow("rolled back");
+  expect(result).toMatchObject({ rows: [["1"]] });
+});
+
+test("a query is repeated if a checkpoint has begun before its process ends", async () => {
+  const { db, run } = await served();
+  const original = await vi.importActual<typeof childProcess>("node:child_process");
+  const writeAndCheckpoint = async (): Promise<void> => {
+    await db.sql`insert into notes (body) values ('second')`;
+    await db.node.raft.takeSnapshot();
+  };
+  vi.mocked(childProcess.execFile).mockImplementationOnce((file, flags, options, onEnd) =>
+    original.execFile(file, flags, options, (...results) => {
+      void writeAndCheckpoint().then(() => onEnd?.(...results));
+    }),
+  );
+  expect(await run("select count(*) from notes")).toMatchObject({ rows: [["2"]] });
+});
+
+test("a result has at most 200 rows, and a cell at most 500 characters", async () => {
+  const { run } = await served();
+  const result = await run(`${endless} select i, zeroblob(100000) from n`);
+  expect(result).toMatchObject({ rows: { length: 200 }, hasMore: true });
+  expect(result.rows[0]).toEqual(["1", `x'${"0".repeat(498)}…`]);
+});
+
+test("a query that computes or grows without end is stopped, and writes continue", async () => {
+  const { db, run } = await served();
+  const computing = run(`${endless} select count(*) from n`);
+  const [first, second] = await Promise.all([computing, run("select 1")]);
+  expect(first.detail).toContain("more than 1000 ms");
+  expect(second).toMatchObject({ status: 503, code: "QUORATE_BUSY" });
+  const growing = await run(`${endless} select zeroblob(9000000) || i from n order by 1`);
+  expect(growing).toMatchObject({ status: 422, detail: expect.stringContaining("256 MiB") });
+  expect(await run("select randomblob(1000000000)")).toMatchObject({ code: "SQLITE_TOOBIG" });
+  expect(await db.sql`insert into notes (body) values ('later') returning id`).toEqual([{ id: 2 }]);
+});
+
+test("only a single statement that reads may run", async () => {
+  const { db, data, run } = await served();
+  const target = join(data, "copy.sqlite");
+  for (const sql of [
+    "delete from notes returning id",
+    `attach '${target}' as other`,
+    `vacuum into '${target}'`,
+    "pragma wal_checkpoint",
+    "select fts3_tokenizer('simple')",
+    "select 1; delete from notes",
+  ]) {
+    expect({ sql, ...(await run(sql)) }).toMatchObject({
+      status: 422,
+      code: "QUORATE_SQL_REFUSED",
+    });
+  }
+  expect(existsSync(target)).toBe(false);
+  expect(await db.sql`select body from notes`).toEqual([{ body: "first" }]);
+  expect((await run("select * from missing")).detail).toContain("no such table: missing");
+});
+
+test("virtual tables can be read", async () => {
+  const { db, run } = await served();
+  await db.sql`create virtual table words using fts5(body)`;
+  await db.sql`insert into words values ('green tea')`;
+  const sql = `select body from words('tea') union all select value from json_each('[1]')
+    union all select name from pragma_table_info('notes')`;
+  expect(await run(sql)).toMatchObject({ rows: [["green tea"], ["1"], ["id"], ["body"]] });
+});
+
+test.each(["admin", "query"])("authorize can refuse the action %s", async (refused) => {
+  const { run } = await served({ authorize: { allow: ({ type }) => type !== refused } });
+  expect(await run("select 1")).toMatchObject({ status: 403, code: "QUORATE_FORBIDDEN" });
+});
