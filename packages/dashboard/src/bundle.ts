@@ -17,4 +17,6 @@ const { output } = await build({
 const license = `/* Includes Preact. ${read("node_modules/preact/LICENSE")} */`;
 
 export const script: string = license + output[0].code;
-export const style: string = read("src/views/views.css") + read("src/page/page.css");
+export const style: string = ["views/views", "page/page", "page/data/data"]
+  .map((name) => read(`src/${name}.css`))
+  .join("");

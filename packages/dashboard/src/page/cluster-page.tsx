@@ -7,6 +7,8 @@ import { type Headline, headlineOf, leaderOf } from "../explain.ts";
 import type { Action, Picture } from "../picture.ts";
 import { Ring } from "../views/ring.tsx";
 import { formatCount, formatNumber } from "../format.ts";
+import { DataPage } from "./data/data-page.tsx";
+import { type Navigation, Tabs, useNavigation } from "./data/tabs.tsx";
 import { LanguageSwitch } from "./language-switch.tsx";
 import { LastMinute } from "./last-minute.tsx";
 import { postAction } from "./requests.ts";
@@ -19,7 +21,24 @@ type Props = {
   readonly failure: string | undefined;
 };
 
-export function ClusterPage({ picture, failure }: Props): JSX.Element {
+type ViewProps = Props & { readonly navigation: Navigation | undefined };
+
+/** Shows the view of the open tab. */
+export function ClusterPage(props: Props): JSX.Element {
+  const { picture, failure } = props;
+  const navigation = useNavigation(picture.demo === undefined);
+  if (navigation === undefined || navigation.tab === "cluster") {
+    return <ClusterView {...props} navigation={navigation} />;
+  }
+  return (
+    <main class="data">
+      <Header {...props} navigation={navigation} />
+      <DataPage {...navigation} picture={picture} isOutdated={failure !== undefined} />
+    </main>
+  );
+}
+
+function ClusterView({ picture, failure, navigation }: ViewProps): JSX.Element {
   const [selected, select] = useState<string>();
   const [refusal, setRefusal] = useState("");
   const actions = failure === undefined ? (picture.demo?.actions ?? []) : [];
@@ -48,7 +67,7 @@ export function ClusterPage({ picture, failure }: Props): JSX.Element {
   const state = stateOf({ picture, failure });
   return (
     <main class={{ Live: "", Ended: "still", Outdated: "still outdated" }[state]}>
-      <Header picture={picture} failure={failure}>
+      <Header picture={picture} failure={failure} navigation={navigation}>
         {buttons((action) => action.target === undefined && !action.isRepair)}
       </Header>
       <Summary picture={picture} failure={failure} />
@@ -104,12 +123,14 @@ function stateOf({ picture, failure }: Props): "Live" | "Ended" | "Outdated" {
   return picture.demo?.verdict === undefined ? "Live" : "Ended";
 }
 
-function Header({ picture, failure, children }: Props & { readonly children: ComponentChildren }) {
+function Header(props: ViewProps & { readonly children?: ComponentChildren }) {
+  const { picture, failure, navigation, children } = props;
   const state = stateOf({ picture, failure });
   return (
     <header class="row">
       <b>Quorate</b>
       <span class="soft push">{picture.title}</span>
+      {navigation && <Tabs {...navigation} />}
       <span class={failure === undefined ? "good" : "bad"}>
         ● {state} · {picture.viewer === undefined ? "all nodes" : `view of ${picture.viewer}`}
       </span>

@@ -16,16 +16,32 @@ export const token = {
 /** An error response from the server. The message is the field `detail` of its body. */
 export class ResponseError extends Error {
   status = 0;
+  hint: string | undefined;
 }
 
-async function request(path: string, method = "GET"): Promise<Response> {
-  const headers = token.get() === null ? {} : { authorization: `Bearer ${token.get()}` };
-  const response = await fetch(path, { method, headers, signal: AbortSignal.timeout(TIMEOUT_MS) });
+type RequestOptions = { readonly json?: object; readonly timeoutMs?: number };
+
+/** Sends a request with the token. Rejects with a `ResponseError` unless it succeeds. */
+export async function request(
+  path: string,
+  method: string = "GET",
+  { json, timeoutMs = TIMEOUT_MS }: RequestOptions = {},
+): Promise<Response> {
+  const headers = new Headers();
+  if (token.get() !== null) headers.set("authorization", `Bearer ${token.get()}`);
+  if (json !== undefined) headers.set("content-type", "application/json");
+  const response = await fetch(path, {
+    method,
+    headers,
+    body: json === undefined ? null : JSON.stringify(json),
+    signal: AbortSignal.timeout(timeoutMs),
+  });
   if (response.ok) return response;
   const { status } = response;
   const body = await response.json().catch(() => ({}));
   const error = new ResponseError(body.detail ?? `The server responded with status ${status}.`);
   error.status = status;
+  error.hint = body.hint;
   throw error;
 }
 

@@ -1,0 +1,85 @@
+// The body of every tab besides the cluster. Start reading here.
+//
+// All data comes from the copy of the node that served the page. That copy can be behind, so a line
+// above the data states how current it is.
+
+import type { JSX } from "preact";
+import { useLayoutEffect } from "preact/hooks";
+import { leaderOf } from "../../explain.ts";
+import { translated } from "../../language.ts";
+import type { Picture } from "../../picture.ts";
+import { Jobs } from "./jobs.tsx";
+import { Locks } from "./locks.tsx";
+import { NodeFacts } from "./node.tsx";
+import { Failure } from "./parts.tsx";
+import { Sql } from "./sql.tsx";
+import { Tables } from "./tables.tsx";
+import { isOffered, type Navigation, tabTexts } from "./tabs.tsx";
+
+type Props = Navigation & {
+  readonly picture: Picture;
+  /** True if the latest request for the status has failed. */
+  readonly isOutdated: boolean;
+};
+
+const texts = translated(
+  {
+    ofLeader: (node: string) => `Read-only. This is the copy of ${node}, the leader.`,
+    ofFollower: (node: string, leader: string) =>
+      `Read-only. This is the copy of ${node}, which may be behind the leader ${leader}.`,
+    noLeader: (node: string) =>
+      `${node} has no leader, so its copy may be stale. Other nodes may have newer data.`,
+    noContact: (node: string) => `No contact with ${node}. The data on this page may be stale.`,
+    ownFacts: (node: string) => `These facts are about ${node}. Each node has its own page.`,
+    absent: "This cluster has no data of this kind.",
+  },
+  {
+    ofLeader: (node) => `只读。这是领导者 ${node} 的副本。`,
+    ofFollower: (node, leader) => `只读。这是 ${node} 的副本，可能落后于领导者 ${leader}。`,
+    noLeader: (node) => `${node} 当前没有领导者，其副本可能已过时。其他节点可能有更新的数据。`,
+    noContact: (node) => `无法连接 ${node}。本页的数据可能已过时。`,
+    ownFacts: (node) => `以下是 ${node} 的信息。每个节点都有自己的页面。`,
+    absent: "此集群没有这类数据。",
+  },
+);
+
+export function DataPage(props: Props): JSX.Element {
+  const title = tabTexts()[props.tab];
+  useLayoutEffect(() => {
+    document.title = `${title} · Quorate`;
+  }, [title]);
+  const { text, tone } = freshnessOf(props);
+  return (
+    <>
+      <div>
+        <h1>{title}</h1>
+        <p role="status" class={tone}>
+          {text}
+        </p>
+      </div>
+      <section aria-label={title}>
+        <View {...props} />
+      </section>
+    </>
+  );
+}
+
+function freshnessOf({ picture, isOutdated, tab }: Props): { text: string; tone: string } {
+  const { viewer = "" } = picture;
+  const leader = leaderOf(picture)?.id;
+  if (isOutdated) return { text: texts().noContact(viewer), tone: "notice bad" };
+  if (tab === "node") return { text: texts().ownFacts(viewer), tone: "soft" };
+  if (leader === undefined) return { text: texts().noLeader(viewer), tone: "notice warning" };
+  if (leader === viewer) return { text: texts().ofLeader(viewer), tone: "soft" };
+  return { text: texts().ofFollower(viewer, leader), tone: "soft" };
+}
+
+function View({ tab, contents: { body, error } }: Navigation): JSX.Element {
+  if (tab === "node") return <NodeFacts />;
+  if (body === undefined) return <Failure error={error} />;
+  if (!isOffered(tab, body)) return <p class="soft">{texts().absent}</p>;
+  if (tab === "tables") return <Tables {...body} />;
+  if (tab === "sql") return <Sql role={body.role} />;
+  const { locks = "" } = body;
+  return tab === "locks" ? <Locks definition={locks} /> : <Jobs definition={locks} />;
+}

@@ -1,0 +1,99 @@
+// The tab "Jobs": each job that has ever started, with its last run and its incomplete runs.
+
+import type { JSX } from "preact";
+import { translated } from "../../language.ts";
+import { Listing } from "./listing.tsx";
+import { formatDate } from "./parts.tsx";
+import { tabTexts } from "./tabs.tsx";
+
+/** The answer of the query `listJobs` of `@quorate/locks`. Times are milliseconds since 1970. */
+type JobPage = { readonly jobs: readonly Job[]; readonly next?: string };
+type Job = {
+  readonly name: string;
+  readonly state: "idle" | "running" | "interrupted" | "blocked";
+  readonly latestDueAt: number;
+  readonly running: readonly { readonly owner: string }[];
+  readonly incomplete: readonly {
+    readonly reason: "interrupted" | "missed";
+    readonly dueAt: number;
+  }[];
+  readonly lastRun?: {
+    readonly owner: string;
+    readonly finishedAt: number;
+    readonly outcome: "succeeded" | "failed";
+  };
+};
+
+const SHOWN_INCOMPLETE_RUNS = 3;
+const tones = {
+  idle: "soft",
+  running: "good",
+  succeeded: "good",
+  missed: "warning",
+  interrupted: "warning",
+  blocked: "bad",
+  failed: "bad",
+};
+
+const texts = translated(
+  {
+    columns: ["Job", "State", "Latest due time", "Last finished run", "Latest incomplete runs"],
+    empty: "No job has started yet.",
+    idle: "idle",
+    running: "running",
+    succeeded: "succeeded",
+    missed: "missed",
+    interrupted: "interrupted",
+    blocked: "blocked by a due time in the future",
+    failed: "failed",
+  },
+  {
+    columns: ["任务", "状态", "最近的计划时间", "上次结束的运行", "最近未完成的运行"],
+    empty: "还没有任务启动过。",
+    idle: "空闲",
+    running: "运行中",
+    succeeded: "成功",
+    missed: "错过",
+    interrupted: "中断",
+    blocked: "被未来的计划时间阻塞",
+    failed: "失败",
+  },
+);
+
+export function Jobs({ definition }: { readonly definition: string }): JSX.Element {
+  return (
+    <Listing<JobPage>
+      query={`${encodeURIComponent(definition)}/listJobs`}
+      input={{ limit: 50 }}
+      label={tabTexts().jobs}
+      columns={texts().columns}
+      rowsOf={({ jobs }) => jobs.map(cellsOf)}
+      empty={texts().empty}
+    />
+  );
+}
+
+function cellsOf({ name, state, latestDueAt, running, lastRun, incomplete }: Job) {
+  return [
+    <code key="name">{name}</code>,
+    <>
+      <Word of={state} /> <small>{running.map(({ owner }) => owner).join(", ")}</small>
+    </>,
+    formatDate(latestDueAt),
+    lastRun && (
+      <>
+        <Word of={lastRun.outcome} /> {formatDate(lastRun.finishedAt)}
+        <small>{lastRun.owner}</small>
+      </>
+    ),
+    incomplete.slice(-SHOWN_INCOMPLETE_RUNS).map(({ reason, dueAt }, position) => (
+      <p key={position}>
+        <Word of={reason} /> {formatDate(dueAt)}
+      </p>
+    )),
+  ];
+}
+
+function Word({ of }: { readonly of: keyof typeof tones }): JSX.Element {
+  return <b class={tones[of]}>{texts()[of]}</b>;
+}

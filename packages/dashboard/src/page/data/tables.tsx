@@ -1,0 +1,92 @@
+// The tab "Tables": the keys and values of any table of the state.
+
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { formatCount, formatDuration, formatNumber } from "../../format.ts";
+import { translated } from "../../language.ts";
+import { Listing } from "./listing.tsx";
+import { formatSize } from "./parts.tsx";
+import { type Contents, tabTexts } from "./tabs.tsx";
+
+/** The answer of the built-in query `quorate.rows`. */
+type RowsPage = { readonly keys: number; readonly rows: readonly Row[]; readonly next?: string };
+type Row = {
+  readonly key: string;
+  readonly preview?: string;
+  readonly sizeBytes: number;
+  readonly remainingMs?: number;
+};
+
+/** A longer value is folded, so that it does not push the other rows off the screen. */
+const UNFOLDED_LENGTH = 160;
+
+const texts = translated(
+  {
+    columns: ["Key", "Value", "Size", "Expires in"],
+    keys: (count: number) => `${formatCount(count, "key")} in this table`,
+    empty: "This table is empty.",
+    tooLarge: "too large to show",
+    hidden: (count: number) =>
+      `The application hides ${formatCount(count, "table")} from you: ` +
+      "its option authorize must allow the action changes.",
+  },
+  {
+    columns: ["键", "值", "大小", "剩余有效期"],
+    keys: (count) => `此表共有 ${formatNumber(count)} 个键`,
+    empty: "此表为空。",
+    tooLarge: "值过大，无法显示",
+    hidden: (count) => `应用对你隐藏了 ${count} 张表：其 authorize 选项须允许 changes 操作。`,
+  },
+);
+
+export function Tables({ tables, hiddenTables }: Contents): JSX.Element {
+  const [chosen, choose] = useState<string>();
+  const table = tables.find((name) => name === chosen) ?? tables[0];
+  return (
+    <>
+      {hiddenTables > 0 && <p class="notice warning">{texts().hidden(hiddenTables)}</p>}
+      {table !== undefined && (
+        <>
+          <div class="row choices" role="group" aria-label={tabTexts().tables}>
+            {tables.map((name) => (
+              <button key={name} aria-pressed={name === table} onClick={() => choose(name)}>
+                {name}
+              </button>
+            ))}
+          </div>
+          <Listing<RowsPage>
+            key={table}
+            query="quorate/rows"
+            input={{ table }}
+            label={table}
+            columns={texts().columns}
+            rowsOf={({ rows }) => rows.map(cellsOf)}
+            summaryOf={({ keys }) => texts().keys(keys)}
+            empty={texts().empty}
+          />
+        </>
+      )}
+    </>
+  );
+}
+
+function cellsOf({ key, preview, sizeBytes, remainingMs }: Row) {
+  return [
+    <Folded key={key} text={key === "" ? '""' : key} />,
+    preview === undefined ? <i class="soft">{texts().tooLarge}</i> : <Folded text={preview} />,
+    formatSize(sizeBytes),
+    remainingMs === undefined ? "" : formatDuration(remainingMs),
+  ];
+}
+
+function Folded({ text }: { readonly text: string }): JSX.Element {
+  if (text.length <= UNFOLDED_LENGTH) return <code>{text}</code>;
+  return (
+    <details>
+      <summary>
+        <code>{text.slice(0, UNFOLDED_LENGTH / 2)}…</code>
+      </summary>
+      <code>{text}</code>
+    </details>
+  );
+}

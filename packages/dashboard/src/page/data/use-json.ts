@@ -1,0 +1,45 @@
+// Keeps the response of a route current. The page polls, because a watch would occupy one of the
+// few connections of a browser, and would count against the token's limit of watches.
+
+import { useEffect, useState } from "preact/hooks";
+import { request, ResponseError } from "../requests.ts";
+
+/** Both members are absent until the first response. */
+export type Loaded<Body> = { readonly body?: Body | undefined; readonly error?: unknown };
+
+/**
+ * Requests `path` again and again, unless it is undefined. If the node cannot be reached or is
+ * busy, the previous body stays. If the node refuses the request, the body is dropped.
+ */
+export function useJson<Body>(path: string | undefined, pollMs: number = 1000): Loaded<Body> {
+  const [loaded, setLoaded] = useState<Loaded<Body> & { readonly path?: string }>({});
+  useEffect(() => {
+    if (path === undefined) return undefined;
+    let isCurrent = true;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let body: Body | undefined;
+    const poll = async (): Promise<void> => {
+      let error: unknown;
+      try {
+        const response = await request(path);
+        body = await response.json();
+      } catch (caught) {
+        error = caught;
+        if (isRefusal(caught)) body = undefined;
+      }
+      if (!isCurrent) return;
+      setLoaded({ path, body, error });
+      timer = setTimeout(() => void poll(), pollMs);
+    };
+    void poll();
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [path, pollMs]);
+  return loaded.path === path ? loaded : {};
+}
+
+function isRefusal(error: unknown): boolean {
+  return error instanceof ResponseError && error.status < 500 && error.status !== 429;
+}
