@@ -39,7 +39,8 @@ scenes:
           Two votes of three are a majority. s1 leads at once: it appends an empty entry of its term
           and sends heartbeats.
         zh: 三票中得到两票就是多数派。s1 立即成为领导者：追加一条本任期的空日志，并发送心跳。
-      - wait: 160
+      - wait: 140
+        until: s1 sends heartbeat to s2
         expect: [s2 follows s1, s3 follows s1, s2 is in term 1]
         en: >-
           A heartbeat follows every 50 ms, and each restarts the timers. While heartbeats arrive, no

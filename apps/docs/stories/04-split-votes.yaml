@@ -73,11 +73,11 @@ scenes:
     leader: s1
     steps:
       - do: [stop s5, stop s6, x = 4 at s1]
-        until: call 1 returns 4
+        until: [call 1 returns 4, s4 has x = 4]
         en: A majority of six is four. With two nodes stopped, a write still commits.
         zh: 六个节点的多数派是四个。停掉两个节点后，写入仍然能提交。
       - do: [stop s4, x = 7 at s1]
-        wait: 100
+        wait: 105
         expect: call 2 is waiting
         en: >-
           A third failure stops the writes. Six nodes tolerate two failures, and so do five. An odd

@@ -57,7 +57,7 @@ scenes:
           s1 has the longest log, but it ends in term 1, with writes that reached no other node. The
           log of s3 is shorter and ends in term 2.
         zh: s1 的日志最长，但末尾属于任期 1，那些写入没有到达其他节点。s3 的日志较短，末尾属于任期 2。
-      - do: [fire s1, fire s1]
+      - do: [fire s1, drop s1 to s2, drop s1 to s3, fire s1]
         until: s3 refuses s1 because logBehind
         en: s3 refuses s1. The later last term counts as more up to date, whatever the lengths are.
         zh: s3 拒绝了 s1。不论长短，最后一条日志的任期更高，日志就更新。

@@ -30,7 +30,7 @@ scenes:
         zh: 之后没有新的写入，于是由心跳捎上提交索引。
       - until: s2 has x = 4
         expect: s2 has committed 2
-        en: s2 takes over the commit index 2 and applies x = 4.
+        en: s2 raises its commit index to 2 and applies x = 4.
         zh: s2 把提交索引更新为 2，并应用 x = 4。
       - do: mend s1 s3
         until: s1 sends heartbeat to s3
@@ -76,7 +76,7 @@ scenes:
           This is why: s1 stops, and s5 wins again, because its last term 2 beats term 1. It
           overwrites x = 4. No client was told that the write had succeeded.
         zh: 原因就在这里：s1 宕机后，s5 最后的任期 2 高于任期 1，于是再次当选，并覆盖了 x = 4。好在没有客户端被告知写入成功。
-  - title: { en: Commit through the own term, zh: 借本任期的日志提交 }
+  - title: { en: An entry of the new term, zh: 借本任期的日志提交 }
     scenarios: S24
     nodes: 3
     leader: s1

@@ -58,8 +58,8 @@ scenes:
       - do: [cut s2 s3, fire s2, drop s2 to s1]
         until: s1 sends heartbeat to s2
         expect: [s2 is candidate, s2 is in term 2, s1 is leader]
-        en: Later s2 campaigns for term 2, and its requests are lost. A heartbeat of term 1 is near.
-        zh: 后来 s2 参加任期 2 的选举，但请求都丢失了。一个任期 1 的心跳正在到来。
+        en: Later s2 campaigns for term 2, and its requests are lost. s1 sends its next heartbeat.
+        zh: 后来 s2 参加任期 2 的选举，但请求都丢失了。s1 照常发出下一个心跳。
       - until: s1 is follower
         expect: [s2 is candidate, s1 is in term 2]
         en: s2 does not follow a leader of a lower term. It responds with term 2, and s1 steps down.

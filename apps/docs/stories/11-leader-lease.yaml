@@ -1,6 +1,6 @@
 title: { en: Leader lease, zh: 领导者租约 }
 question:
-  en: One link fails, and the leader still reaches a majority. Why would it lose its office?
+  en: One link fails, and the leader still reaches a majority. Why would it be deposed?
   zh: 只断了一条链路，领导者仍能联系到多数派。它为什么还会被赶下台？
 rule:
   en: >-
@@ -20,6 +20,7 @@ scenes:
     steps:
       - do: cut s1 s2
         wait: 60
+        until: s1 sends heartbeat to s3
         expect: s1 is leader
         en: >-
           Only the link between s1 and s2 is cut. s1 and s3 are a majority, so the leader s1 can

@@ -21,25 +21,26 @@ scenes:
     leader: s1
     favour: s3
     steps:
-      - do: [cut s1 s3, cut s1 s4, isolate s5, x = 4 at s1]
+      - do: [cut s1 s3, cut s1 s4, isolate s5]
         wait: 60
-        expect: [call 1 is waiting, s2 stores empty; x = 4]
+        until: s1 sends heartbeat to s2
         en: >-
           The leader s1 reaches only s2. Two of five nodes are no majority, so s1 cannot commit
-          x = 4. s2, s3 and s4 reach each other, and s5 is isolated.
-        zh: 领导者 s1 只能联系到 s2。五个节点中的两个不是多数派，所以 s1 无法提交 x = 4。s2、s3、s4 彼此连通，s5 被隔离。
+          anything. s2, s3 and s4 reach each other, and s5 is isolated.
+        zh: 领导者 s1 只能联系到 s2。五个节点中的两个不是多数派，所以 s1 无法提交任何写入。s2、s3、s4 彼此连通，s5 被隔离。
       - until: s2 refuses s3 because hearsLeader
         expect: s4 voted for s3
         en: >-
           s2, s3 and s4 would be a majority, so s3 campaigns. s4 votes for it. But s2 still gets
           heartbeats from s1, and the leader lease makes s2 refuse.
         zh: s2、s3、s4 本可以构成多数派，于是 s3 参选，s4 也投了它。但 s2 仍能收到 s1 的心跳，领导者租约使它拒绝投票。
-      - until: [s3 is in term 4, s2 refuses s3 because hearsLeader]
+      - do: x = 4 at s1
+        until: [s3 is in term 4, s2 refuses s3 because hearsLeader]
         expect: [s1 is leader, s1 is in term 1, call 1 is waiting]
         en: >-
-          Every further election fails the same way. s1 commits nothing, and its heartbeats prevent
-          a successor. The cluster is stuck.
-        zh: 之后的每次选举都这样失败。s1 什么也提交不了，它的心跳又阻止了继任者产生。集群卡住了。
+          Every further election fails the same way. A write to s1 waits forever, and the heartbeats
+          of s1 prevent a successor. The cluster is stuck.
+        zh: 之后的每次选举都这样失败。发给 s1 的写入永远在等待，s1 的心跳又阻止了继任者产生。集群卡住了。
   - title: { en: Lease and CheckQuorum, zh: 租约加 CheckQuorum }
     scenarios: S29
     nodes: 5

@@ -27,6 +27,7 @@ export const english = {
     stopped: "stopped",
   },
   term: (term: number) => `term ${term}`,
+  votedFor: (id: string) => `voted for ${id}`,
   stopNode: "Stop this node",
   startNode: "Start this node",
   cutLink: (one: string, other: string) => `Cut the link between ${one} and ${other}`,

@@ -27,6 +27,7 @@ export const chinese: typeof english = {
     stopped: "已停止",
   },
   term: (term) => `任期 ${term}`,
+  votedFor: (id) => `投给了 ${id}`,
   stopNode: "停止这个节点",
   startNode: "启动这个节点",
   cutLink: (one, other) => `切断 ${one} 和 ${other} 之间的链路`,

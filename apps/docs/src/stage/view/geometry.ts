@@ -64,6 +64,12 @@ export function angleOf(from: Point, to: Point): number {
   return Math.atan2(to.y - from.y, to.x - from.x);
 }
 
+/** Returns 1 for a label on the right of a packet's way, or -1 if it would leave the picture. */
+export function labelSide({ x }: Point, angle: number): 1 | -1 {
+  const labelCentre = x - 15 * Math.sin(angle);
+  return labelCentre > 12 && labelCentre < 88 ? 1 : -1;
+}
+
 export function styleAt({ x, y }: Point): { left: string; top: string } {
   return { left: `${x}%`, top: `${y}%` };
 }

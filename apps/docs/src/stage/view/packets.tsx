@@ -3,7 +3,7 @@ import { LATENCY_MS } from "../../cluster/network.ts";
 import { kindOf, type Packet } from "../../cluster/packet.ts";
 import { acting, type Controls } from "./controls.ts";
 import { detailOf, titleOf } from "./describe-message.ts";
-import { angleOf, between, placeOf, styleAt } from "./geometry.ts";
+import { angleOf, between, labelSide, placeOf, styleAt } from "./geometry.ts";
 
 /** Packets that leave together on one link would hide each other, so their labels are stacked. */
 export function Packets(controls: Controls) {
@@ -19,17 +19,21 @@ function Stack({ packets, ...controls }: Controls & { packets: readonly Packet[]
   if (last === undefined) return null;
   const from = placeOf(cluster, last.message.from);
   const to = placeOf(cluster, last.message.to);
-  const place = between(from, to, 0.15 + (0.7 * (now - last.sentAt)) / LATENCY_MS);
+  const share = (now - last.sentAt) / LATENCY_MS;
+  const place = between(from, to, 0.15 + 0.7 * share);
+  const angle = angleOf(from, to);
+  // Close to a node, the labels of all its links would cover the node and each other.
+  const labelled = share >= 0.25 && share < 0.9 ? packets : [];
   return (
     <div
       class="packets"
       data-kind={kindOf(last.message)}
-      style={{ ...styleAt(place), "--angle": `${angleOf(from, to)}rad` }}
+      style={{ ...styleAt(place), "--angle": `${angle}rad`, "--side": labelSide(place, angle) }}
       aria-hidden="true"
     >
       <i />
       <div>
-        {packets.map((packet) => (
+        {labelled.map((packet) => (
           <Label key={packet.id} packet={packet} isBrief={packet !== last} {...controls} />
         ))}
       </div>

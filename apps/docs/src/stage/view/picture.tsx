@@ -1,7 +1,9 @@
 // The picture of a cluster: nodes, links and the packets in flight.
 import type { NodeId } from "@quorate/core";
 import type { Node } from "../../cluster/cluster.ts";
+import type { Driver } from "../../cluster/driver.ts";
 import { MAX_TIMEOUT_MS } from "../../cluster/timeouts.ts";
+import type { Texts } from "../texts.ts";
 import { acting, type Controls } from "./controls.ts";
 import { dotOf, placeOf, styleAt } from "./geometry.ts";
 import { Packets } from "./packets.tsx";
@@ -66,7 +68,15 @@ function NodeButton({ node: { id, driver, disk }, ...controls }: Controls & { no
       title={driver === undefined ? texts.startNode : texts.stopNode}
       onClick={acting(controls, { type: driver === undefined ? "start" : "stop", id })}
     >
-      <b>{id}</b> <span>{texts.roles[role]}</span> <span>{texts.term(disk.hardState.term)}</span>
+      <b>{id}</b> <span>{texts.roles[role]}</span> <span>{texts.term(disk.hardState.term)}</span>{" "}
+      {driver !== undefined && <small>{badgeOf(driver, texts)}</small>}
     </button>
   );
+}
+
+/** Returns the node's vote while an election is open, and otherwise its value of `x`. */
+function badgeOf({ raft, service }: Driver, texts: Texts): string {
+  const { id, votedFor, leaderId } = raft.status();
+  const isVoter = leaderId === undefined && votedFor !== undefined && votedFor !== id;
+  return isVoter ? texts.votedFor(votedFor) : `x = ${service.state.x}`;
 }
