@@ -120,6 +120,9 @@ catalogs:
     mdast-util-to-string:
       specifier: 4.0.0
       version: 4.0.0
+    micromark:
+      specifier: 4.0.3
+      version: 4.0.3
     msgpackr:
       specifier: ^2.1.3
       version: 2.1.3
@@ -396,9 +399,15 @@ importers:
       '@quorate/core':
         specifier: workspace:^
         version: link:../../packages/core
+      '@quorate/counter':
+        specifier: workspace:^
+        version: link:../counter
       '@quorate/dashboard':
         specifier: workspace:^
         version: link:../../packages/dashboard
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../../packages/memory
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
@@ -417,6 +426,9 @@ importers:
       mdast-util-to-string:
         specifier: 'catalog:'
         version: 4.0.0
+      micromark:
+        specifier: 'catalog:'
+        version: 4.0.3(supports-color@9.4.0)
       oxc-parser:
         specifier: 'catalog:'
         version: 0.158.0

@@ -35,6 +35,7 @@ catalog:
   knip: 6.56.0
   kysely: 0.29.10
   leven: ^4.1.0
+  micromark: 4.0.3
   msgpackr: ^2.1.3
   node-cron: 4.6.0
   node-forge: ^1.4.3

@@ -10,6 +10,8 @@ export interface Package {
   readonly folder: string;
   /** The source file of each public entry point, by the specifier that imports it. */
   readonly entryPoints: ReadonlyMap<string, string>;
+  /** The same for the entry points that only Quorate's own packages import. */
+  readonly internalEntryPoints: ReadonlyMap<string, string>;
 }
 
 const manifestSchema = v.object({
@@ -32,10 +34,13 @@ function readPackage(path: string): Package[] {
   if (manifest.private === true) return [];
   const folder = dirname(path);
   const entryPoints = new Map<string, string>();
+  const internalEntryPoints = new Map<string, string>();
   for (const [entry, target] of Object.entries(manifest.exports)) {
     const isPublished = typeof target === "object" && "types" in target;
-    if (!isPublished || entry.endsWith("/internal")) continue;
-    entryPoints.set(join(manifest.name, entry), join(folder, target["quorate-source"] ?? ""));
+    if (!isPublished) continue;
+    const list = entry.endsWith("/internal") ? internalEntryPoints : entryPoints;
+    list.set(join(manifest.name, entry), join(folder, target["quorate-source"] ?? ""));
   }
-  return [{ name: manifest.name, description: manifest.description, folder, entryPoints }];
+  const { name, description } = manifest;
+  return [{ name, description, folder, entryPoints, internalEntryPoints }];
 }

@@ -85,6 +85,11 @@ export function flagOf(key: ConfigKey): Option {
   return new Option(`${names} <${argument ?? "value"}>`, help).argParser(parserOf(key));
 }
 
+/** Returns the names of the variables of a key. */
+export function variablesOf(key: ConfigKey): readonly string[] {
+  return flagNamesOf(key).map(variableOf);
+}
+
 /** Returns the names without dashes in front. `storage` is short for `storage-type`. */
 function flagNamesOf({ path }: ConfigKey): readonly string[] {
   const name = path.join("-").replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
@@ -97,8 +102,7 @@ function variableOf(flagName: string): string {
 
 /** An empty variable counts as absent, because templates produce empty variables. */
 function readVariable(key: ConfigKey, env: Environment, problems: Problems): unknown {
-  const variables = flagNamesOf(key).map(variableOf);
-  const variable = variables.findLast((name) => (env[name] ?? "") !== "");
+  const variable = variablesOf(key).findLast((name) => (env[name] ?? "") !== "");
   if (variable === undefined) return undefined;
   try {
     return parseVariable(key, env[variable] ?? "");

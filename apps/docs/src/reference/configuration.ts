@@ -1,0 +1,25 @@
+// Lists the keys of a node's configuration, from the schema that checks them.
+import { flagOf, variablesOf } from "@quorate/cli/src/config/flags.ts";
+import { type ConfigKey, configKeys } from "@quorate/cli/src/config/keys.ts";
+import { type Schema, schemaTerm } from "./json-schema.ts";
+import { codeList, factsOf, type Term } from "./terms.ts";
+
+/** The flags that set a key, as the help writes them. */
+export const keyFlags: ReadonlySet<string> = new Set(configKeys.map((key) => flagOf(key).flags));
+
+export function keysBySection(): [section: string, keys: Term[]][] {
+  const sections = Map.groupBy(configKeys, ({ path: [section = "", ...rest] }) =>
+    rest.length === 0 ? "Top level" : `Section ${section}`,
+  );
+  return Array.from(sections, ([section, keys]) => [section, keys.map(keyTerm)]);
+}
+
+function keyTerm(key: ConfigKey): Term {
+  // JSON Schema also allows a boolean in place of a schema, which valibot does not write.
+  const term = schemaTerm(key.name, key.schema as Schema);
+  const names = factsOf({
+    Flag: codeList([flagOf(key).flags]),
+    Variable: codeList(variablesOf(key)),
+  });
+  return { ...term, id: key.name, facts: [...(term.facts ?? []), ...names] };
+}

@@ -1,0 +1,34 @@
+// Reads the doc comment of a declaration or of a member, as Markdown.
+import type { Comment, Node } from "oxc-parser";
+import type { Source } from "./syntax.ts";
+
+/** Returns the empty string for a node without a doc comment. */
+export function docOf(node: Node, source: Source): string {
+  const text = commentOf(node, source)?.value.replaceAll(/^[ \t]*\* ?/gm, "") ?? "";
+  const linked = text.replaceAll(/\{@link ([^}]+)\}/g, "`$1`");
+  const blocks = linked.split(/^(?=@\w)/m);
+  return blocks
+    .map((block) => markdownOf(block.trim()))
+    .join("\n\n")
+    .trim();
+}
+
+/** Returns true for a member that only Quorate's own packages may use. */
+export function isInternal(node: Node, source: Source): boolean {
+  return /@internal\b/.test(commentOf(node, source)?.value ?? "");
+}
+
+function commentOf({ start }: Node, { comments, text }: Source): Comment | undefined {
+  const before = comments.findLast(({ end, type }) => end <= start && type === "Block");
+  if (before?.value.startsWith("*") !== true) return undefined;
+  // The bar of a union, or a comment for a linter, may be between a comment and its node.
+  return /^(?:\s|\||\/\/.*\n)*$/.test(text.slice(before.end, start)) ? before : undefined;
+}
+
+function markdownOf(block: string): string {
+  const [, tag, rest = ""] = /^@(\w+)\s*([^]*)$/.exec(block) ?? [];
+  if (tag === undefined) return block;
+  if (tag === "example") return rest.includes("```") ? rest : `\`\`\`ts\n${rest}\n\`\`\``;
+  if (tag === "param") return rest.replace(/^(\S+)\s+(?:- )?/, "`$1`: ");
+  return `${tag.charAt(0).toUpperCase()}${tag.slice(1)} ${rest}`;
+}

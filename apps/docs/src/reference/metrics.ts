@@ -1,0 +1,65 @@
+// Finds the metrics in the sources. A running node would show only the series that have a value.
+import type { Node } from "oxc-parser";
+import { nameOf, nodesIn, type Source, sourcesWith, stringOf } from "./syntax.ts";
+
+export interface Metric {
+  readonly name: string;
+  readonly help: string;
+  readonly type: string;
+  /** The labels besides those that all metrics have. */
+  readonly labels: readonly string[];
+  readonly topic: string;
+}
+
+/** The topics of the tables of metrics, by their names in the sources. */
+const topics: Readonly<Record<string, string>> = {
+  raftMetrics: "Raft",
+  healthMetrics: "Health",
+  measuredMetrics: "Durations and counts",
+  stateMetrics: "State",
+  databaseMetrics: "SQLite database",
+};
+
+export function allMetrics(): Metric[] {
+  const metrics = sourcesWith(/\bMetricTable\b/).flatMap(metricsIn);
+  const order = [...Object.values(topics), "Server and process"];
+  return metrics.toSorted((a, b) => order.indexOf(a.topic) - order.indexOf(b.topic));
+}
+
+/** A metric has the form `name: [help, read, type]`, as in a `MetricTable`. */
+export function metricsIn({ program }: Source): Metric[] {
+  return program.body.flatMap((statement) => {
+    const table = statement.type === "FunctionDeclaration" ? nameOf(statement.id) : undefined;
+    const topic = topics[table ?? ""] ?? "Server and process";
+    const scope = nodesIn(statement);
+    return scope.flatMap((node) => {
+      if (node.type !== "Property" || node.value.type !== "ArrayExpression") return [];
+      const name = nameOf(node.key) ?? "";
+      const [first, read, declared] = node.value.elements;
+      const help = stringOf(first);
+      if (!name.includes("_") || help === undefined || !read) return [];
+      const type = stringOf(declared) ?? (name.endsWith("_total") ? "counter" : "gauge");
+      return [{ name, help, type, topic, labels: [...new Set(labelsOf(read, scope))] }];
+    });
+  });
+}
+
+/** Finds `by(label, …)` and `[labels, value]` in a reader, and in the functions that it uses. */
+function labelsOf(read: Node, scope: readonly Node[]): string[] {
+  const variables = scope.filter((node) => node.type === "VariableDeclarator");
+  return nodesIn(read).flatMap((node) => {
+    if (node.type === "CallExpression" && nameOf(node.callee) === "by") {
+      return stringOf(node.arguments[0]) ?? [];
+    }
+    if (node.type === "ArrayExpression" && node.elements[0]?.type === "ObjectExpression") {
+      const { properties } = node.elements[0];
+      return properties.flatMap((each) => ("key" in each ? (nameOf(each.key) ?? []) : []));
+    }
+    if (node.type !== "Identifier") return [];
+    const used = variables.find(({ id }) => nameOf(id) === node.name);
+    if (used?.init?.type !== "ArrowFunctionExpression") return [];
+    // Without the function itself, a recursive function cannot cause an endless search.
+    const others = variables.filter((each) => each !== used);
+    return labelsOf(used.init, others);
+  });
+}

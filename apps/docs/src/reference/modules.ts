@@ -1,0 +1,83 @@
+// Follows imports and exports to the declarations of the names.
+import { dirname, join } from "node:path/posix";
+import type { Node } from "oxc-parser";
+import { publishedPackages } from "./packages.ts";
+import { nameOf, type Source, sourceAt } from "./syntax.ts";
+
+export interface Declaration {
+  readonly name: string;
+  readonly source: Source;
+  /** Several for a function with overloads. `statement` includes the word `export`. */
+  readonly parts: readonly { readonly statement: Node; readonly node: Node }[];
+}
+
+type Names = ReadonlyMap<string, Declaration>;
+
+const entryFiles = new Map(
+  publishedPackages().flatMap((each) => [...each.entryPoints, ...each.internalEntryPoints]),
+);
+const declared = new Map<Source, Names>();
+const exported = new Map<Source, Names>();
+
+/** Returns the declarations that a file exports, by their exported names. */
+export function exportsOf(source: Source): Names {
+  const names = exported.get(source) ?? new Map(source.program.body.flatMap(exportsOfStatement));
+  exported.set(source, names);
+  return names;
+
+  function exportsOfStatement(statement: Node): [string, Declaration][] {
+    if (statement.type === "ExportAllDeclaration") {
+      return [...exportsAt(statement.source.value, source)];
+    }
+    if (statement.type !== "ExportNamedDeclaration") return [];
+    const own = namesDeclaredBy(statement.declaration).map((name) => [name, name] as const);
+    const listed = statement.specifiers.map(
+      ({ local, exported: outside }) => [nameOf(local) ?? "", nameOf(outside) ?? ""] as const,
+    );
+    const from = statement.source === null ? undefined : exportsAt(statement.source.value, source);
+    return [...own, ...listed].flatMap(([local, name]) => {
+      const declaration = from === undefined ? resolve(local, source) : from.get(local);
+      return declaration === undefined ? [] : [[name, declaration]];
+    });
+  }
+}
+
+/** Returns what a name means at the top of a file. Undefined for a name from outside Quorate. */
+export function resolve(name: string, source: Source): Declaration | undefined {
+  const own = declarationsIn(source).get(name);
+  if (own !== undefined) return own;
+  for (const statement of source.program.body) {
+    if (statement.type !== "ImportDeclaration") continue;
+    const specifier = statement.specifiers.find(({ local }) => local.name === name);
+    if (specifier?.type !== "ImportSpecifier") continue;
+    return exportsAt(statement.source.value, source).get(nameOf(specifier.imported) ?? "");
+  }
+  return undefined;
+}
+
+function exportsAt(specifier: string, importer: Source): Names {
+  const isRelative = specifier.startsWith(".");
+  const path = isRelative ? join(dirname(importer.path), specifier) : entryFiles.get(specifier);
+  return path === undefined ? new Map() : exportsOf(sourceAt(path));
+}
+
+function declarationsIn(source: Source): Names {
+  const known = declared.get(source);
+  if (known !== undefined) return known;
+  const names = new Map<string, Declaration>();
+  for (const statement of source.program.body) {
+    const node = statement.type === "ExportNamedDeclaration" ? statement.declaration : statement;
+    if (node === null) continue;
+    for (const name of namesDeclaredBy(node)) {
+      const parts = [...(names.get(name)?.parts ?? []), { statement, node }];
+      names.set(name, { name, source, parts });
+    }
+  }
+  declared.set(source, names);
+  return names;
+}
+
+function namesDeclaredBy(node: Node | null): string[] {
+  const declarators = node?.type === "VariableDeclaration" ? node.declarations : [node];
+  return declarators.flatMap((each) => (each && "id" in each ? (nameOf(each.id) ?? []) : []));
+}

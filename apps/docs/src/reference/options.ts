@@ -1,0 +1,161 @@
+// Lists the options of the public functions. A type of options is often composed of several types,
+// so this file collects its fields into one list.
+import type { Node } from "oxc-parser";
+import { apiPackages, partOf, type Place, placesIn } from "./api.ts";
+import { docOf, isInternal } from "./doc-comments.ts";
+import { type Declaration, resolve } from "./modules.ts";
+import type { Package } from "./packages.ts";
+import { signatureOf } from "./signatures.ts";
+import { nameOf, type Source, stringOf } from "./syntax.ts";
+import { factsOf, type Part, type Term, unitOf } from "./terms.ts";
+
+export interface OptionType {
+  readonly place: Place;
+  readonly anchor: string;
+  readonly options: readonly Term[];
+}
+
+interface Field {
+  readonly name: string;
+  readonly isOptional: boolean;
+  /** The member that declares the field. */
+  readonly node: Node;
+  readonly source: Source;
+}
+
+/** The names of the types that hold options. */
+const optionTypeName = /(Options|Limits|Tuning)$/;
+
+export function optionTypes(): [Package, OptionType[]][] {
+  const groups = apiPackages.map((owner): [Package, OptionType[]] => {
+    const places = placesIn(owner).filter(({ name }) => optionTypeName.test(name));
+    // A type that is not exported is a part of the exported types, or the value of an option.
+    const types = places.filter(({ entryPoint }) => entryPoint !== undefined).map(optionTypeAt);
+    return [owner, types.filter(({ options }) => options.length > 0)];
+  });
+  return groups.filter(([, types]) => types.length > 0);
+}
+
+/** Returns one field for each name. */
+export function optionsOf(declaration: Declaration, anchor: string): Term[] {
+  return termsOf(fieldsOfDeclaration(declaration), anchor);
+}
+
+function optionTypeAt(place: Place): OptionType {
+  const anchor = `${place.owner.name.replace("@quorate/", "")}-${place.anchor}`;
+  return { place, anchor, options: optionsOf(place.declaration, anchor) };
+}
+
+/** The variants of a union may declare the same option. Its types and comments are then joined. */
+function termsOf(fields: readonly Field[], anchor: string): Term[] {
+  return Array.from(
+    Map.groupBy(fields, ({ name }) => name),
+    ([name, variants]) => {
+      const id = `${anchor}.${name}`;
+      const docs = new Set(variants.map(({ node, source }) => docOf(node, source)));
+      const types = new Map(variants.map(typeOf).map((parts) => [textOf(parts), parts]));
+      const isOptional = variants.some((field) => field.isOptional);
+      const nested = variants.flatMap(({ node, source }) => {
+        const type = valueTypeOf(node);
+        return type?.type === "TSTypeLiteral" ? fieldsOf(type, source) : [];
+      });
+      const type = [...types.values()].flatMap((parts) => [{ text: " | " }, ...parts]).slice(1);
+      return {
+        name: isOptional ? `${name}?` : name,
+        id,
+        type: nested.length > 0 ? "object" : type,
+        // The default gets a line of its own, so that a reader can scan for it.
+        description: [...docs].join("\n\n").replaceAll(/(?<=^|\.\s)(Default\b:?)/g, "\n\n**$1**"),
+        facts: factsOf({ Unit: unitOf(name) }),
+        children: termsOf(nested, id),
+      };
+    },
+  );
+}
+
+function typeOf({ node, source }: Field): Part[] {
+  const tokens = signatureOf(valueTypeOf(node) ?? node, source);
+  return tokens.map((token) =>
+    partOf({ ...token, text: token.text.replace(/\s*\| undefined$/, "") }),
+  );
+}
+
+function textOf(parts: readonly Part[]): string {
+  return parts.map(({ text }) => text).join("");
+}
+
+function valueTypeOf(member: Node): Node | undefined {
+  return member.type === "TSPropertySignature" ? member.typeAnnotation?.typeAnnotation : undefined;
+}
+
+function fieldsOfDeclaration({ parts, source }: Declaration): Field[] {
+  return parts.flatMap(({ node }) => fieldsOf(node, source));
+}
+
+function fieldsOf(node: Node, source: Source): Field[] {
+  const fieldsIn = (child: Node) => fieldsOf(child, source);
+  if (node.type === "TSPropertySignature" || node.type === "TSMethodSignature") {
+    const name = nameOf(node.key);
+    if (name === undefined || isInternal(node, source)) return [];
+    return [{ name, isOptional: node.optional, node, source }];
+  }
+  if (node.type === "TSTypeLiteral") return node.members.flatMap(fieldsIn);
+  if (node.type === "TSInterfaceDeclaration") {
+    return [...node.body.body, ...node.extends].flatMap(fieldsIn);
+  }
+  if (node.type === "TSTypeAliasDeclaration" || node.type === "TSParenthesizedType") {
+    return fieldsIn(node.typeAnnotation);
+  }
+  if (node.type === "TSIntersectionType") return node.types.flatMap(fieldsIn);
+  if (node.type === "TSUnionType") return fieldsOfVariants(node.types.map(fieldsIn));
+  if (node.type !== "TSTypeReference" && node.type !== "TSInterfaceHeritage") return [];
+  const name = node.type === "TSTypeReference" ? node.typeName : node.expression;
+  return fieldsOfReference(name, node.typeArguments?.params ?? [], source);
+}
+
+/** A field is optional if a variant lacks it. A variant excludes a field with `undefined`. */
+function fieldsOfVariants(variants: readonly Field[][]): Field[] {
+  const allowed = variants.map((fields) =>
+    fields.filter(
+      ({ node }) => !/^TS(Undefined|Never)Keyword$/.test(valueTypeOf(node)?.type ?? ""),
+    ),
+  );
+  const isInAll = (name: string) => allowed.every((all) => all.some((each) => each.name === name));
+  return allowed
+    .flat()
+    .map((field) => ({ ...field, isOptional: field.isOptional || !isInAll(field.name) }));
+}
+
+function fieldsOfReference(name: Node, [type, keys]: readonly Node[], source: Source): Field[] {
+  const declaration = resolve(nameOf(name) ?? "", source);
+  if (declaration !== undefined) return fieldsOfDeclaration(declaration);
+  const fields = type === undefined ? [] : fieldsOf(type, source);
+  const names = keys === undefined ? [] : keysOf(keys, source);
+  switch (nameOf(name) ?? "") {
+    case "Pick":
+      return fields.filter((field) => names.includes(field.name));
+    case "Omit":
+      return fields.filter((field) => !names.includes(field.name));
+    case "Partial":
+      return fields.map((field) => ({ ...field, isOptional: true }));
+    case "Required":
+      return fields.map((field) => ({ ...field, isOptional: false }));
+    case "Readonly":
+      return fields;
+    default:
+      return [];
+  }
+}
+
+/** Returns the names in a type such as `"a" | keyof B`. */
+function keysOf(node: Node, source: Source): string[] {
+  if (node.type === "TSLiteralType") return [stringOf(node.literal) ?? ""];
+  if (node.type === "TSUnionType") return node.types.flatMap((each) => keysOf(each, source));
+  if (node.type === "TSTypeAliasDeclaration") return keysOf(node.typeAnnotation, source);
+  if (node.type === "TSTypeOperator") {
+    return fieldsOf(node.typeAnnotation, source).map(({ name }) => name);
+  }
+  const name = node.type === "TSTypeReference" ? nameOf(node.typeName) : undefined;
+  const declaration = resolve(name ?? "", source);
+  return declaration?.parts.flatMap((part) => keysOf(part.node, declaration.source)) ?? [];
+}

@@ -1,0 +1,13 @@
+// Turns the comments and help texts of the sources into HTML.
+import { micromark } from "micromark";
+import { type Locale, pageAddress } from "../site/addresses.ts";
+import { errorEntries } from "./errors.ts";
+
+const errorCodes = new Set(errorEntries().map(({ code }) => code));
+
+/** Renders Markdown, and links each error code to its page. HTML in the text is escaped. */
+export function renderProse(markdown: string, locale: Locale): string {
+  return micromark(markdown).replaceAll(/<code>(QUORATE_\w+)<\/code>/g, (html, code: string) =>
+    errorCodes.has(code) ? `<a href="${pageAddress(`errors/${code}`, locale)}">${html}</a>` : html,
+  );
+}

@@ -1,0 +1,132 @@
+// Cuts a declaration down to what its users see: no bodies, comments or private members. The
+// compiler could do this too, but only after a build of all packages.
+import type { Node } from "oxc-parser";
+import { docOf, isInternal } from "./doc-comments.ts";
+import { type Declaration, resolve } from "./modules.ts";
+import { childrenOf, nameOf, type Source } from "./syntax.ts";
+
+/** A piece of code. The name of a type has the declaration that it refers to. */
+export interface Token {
+  readonly text: string;
+  readonly target?: Declaration | undefined;
+}
+
+interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Replaces a span of the source. */
+type Edit = Span & Token;
+
+/** A constant without a type is shown with its value, unless the value has more lines. */
+const MAX_VALUE_LINES = 30;
+
+/** Returns the parts of a declaration without the implementation behind its overloads. */
+export function publicParts({ parts }: Declaration): Declaration["parts"] {
+  const hasOverloads = parts.some(({ node }) => node.type === "TSDeclareFunction");
+  return parts.filter(({ node }) => !hasOverloads || node.type !== "FunctionDeclaration");
+}
+
+/** Returns the code of a declaration, a member or a type. */
+export function signatureOf(node: Node, source: Source): Token[] {
+  const comments = source.comments
+    .filter(({ start }) => node.start <= start && start < node.end)
+    .map((comment) => removal(comment, source));
+  const edits = [...editsOf(node, source), ...comments].toSorted(
+    (a, b) => a.start - b.start || b.end - a.end,
+  );
+  const tokens: Token[] = [];
+  let position = node.start;
+  for (const { start, end, text, target } of edits) {
+    // A comment in a body has been removed with that body.
+    if (start < position) continue;
+    tokens.push({ text: source.text.slice(position, start) }, { text, target });
+    position = end;
+  }
+  tokens.push({ text: source.text.slice(position, node.end) });
+  return tokens.filter(({ text }) => text !== "");
+}
+
+/** Returns the members with a doc comment. A nested member is named like `timing.heartbeatMs`. */
+export function documentedMembers(node: Node, source: Source, prefix = ""): [string, string][] {
+  return visibleChildren(node, source).flatMap((child) => {
+    if (!("key" in child)) {
+      const doc = node.type === "TSUnionType" ? docOf(child, source) : "";
+      const variant: [string, string][] = doc ? [[variantName(child, source), doc]] : [];
+      return [...variant, ...documentedMembers(child, source, prefix)];
+    }
+    const name = prefix + (nameOf(child.key) ?? textOf(child.key, source));
+    const doc = docOf(child, source);
+    const own: [string, string][] = doc ? [[name, doc]] : [];
+    return [...own, ...documentedMembers(child, source, `${name}.`)];
+  });
+}
+
+/** A variant of a union is known by its first member, such as `type: "vote"`. */
+function variantName(variant: Node, source: Source): string {
+  const first = variant.type === "TSTypeLiteral" ? variant.members[0] : undefined;
+  return textOf(first ?? variant, source).replaceAll(/^readonly |;$/g, "");
+}
+
+function editsOf(node: Node, source: Source): Edit[] {
+  const name = referredName(node);
+  const links = name
+    ? [{ ...spanOf(name), text: name.name, target: resolve(name.name, source) }]
+    : [];
+  const cuts = childrenOf(node).flatMap((child) => cutOf(child, node, source) ?? []);
+  const inside = visibleChildren(node, source).flatMap((child) => editsOf(child, source));
+  return [...links, ...cuts, ...inside];
+}
+
+function referredName(node: Node) {
+  const isHeritage = node.type === "TSInterfaceHeritage" || node.type === "TSClassImplements";
+  const inHeritage = isHeritage ? node.expression : undefined;
+  const name = node.type === "TSTypeReference" ? node.typeName : inHeritage;
+  return name?.type === "Identifier" ? name : undefined;
+}
+
+function visibleChildren(node: Node, source: Source): Node[] {
+  return childrenOf(node).filter((child) => cutOf(child, node, source) === undefined);
+}
+
+/** Returns the edit that hides a node, or undefined if users see the node. */
+function cutOf(node: Node, parent: Node, source: Source): Edit | undefined {
+  if (isHiddenMember(node, source)) return removal(node, source);
+  if (node.type === "BlockStatement") {
+    const text = parent.type === "ArrowFunctionExpression" ? " { … }" : ";";
+    return { ...removal(node, source), text };
+  }
+  const isVariable = parent.type === "VariableDeclarator" && parent.init === node;
+  const isField = parent.type === "PropertyDefinition" && parent.value === node;
+  if (!isVariable && !isField) return undefined;
+  const type = isVariable ? parent.id.typeAnnotation : isField && parent.typeAnnotation;
+  if (type) return { start: type.end, end: node.end, text: "" };
+  if (node.type === "TSAsExpression" && textOf(node.typeAnnotation, source) !== "const") {
+    return { ...spanOf(node), text: `… as ${textOf(node.typeAnnotation, source)}` };
+  }
+  const isLong = textOf(node, source).split("\n").length > MAX_VALUE_LINES;
+  return isLong && node.type !== "ObjectExpression" ? { ...spanOf(node), text: "…" } : undefined;
+}
+
+function isHiddenMember(node: Node, source: Source): boolean {
+  if (node.type === "StaticBlock") return true;
+  if (!("key" in node)) return false;
+  const isPrivate = "accessibility" in node && node.accessibility === "private";
+  return isPrivate || node.key.type === "PrivateIdentifier" || isInternal(node, source);
+}
+
+/** Also removes the white space in front, so that no empty line remains. */
+function removal({ start, end }: Span, { text }: Source): Edit {
+  let from = start;
+  while (/\s/.test(text.charAt(from - 1))) from -= 1;
+  return { start: from, end, text: "" };
+}
+
+function spanOf({ start, end }: Span): Span {
+  return { start, end };
+}
+
+function textOf({ start, end }: Span, { text }: Source): string {
+  return text.slice(start, end);
+}
