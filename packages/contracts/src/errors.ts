@@ -1,6 +1,7 @@
 // The error class of all packages, and functions that inspect any thrown value.
 
 import { errorCatalogue, type ErrorCode, type Outcome } from "./error-catalogue.ts";
+import { errorPage, siteAddress } from "./site.ts";
 
 /** The argument of the constructor of `QuorateError`. */
 export type ErrorFacts<Code extends string = string> = {
@@ -42,6 +43,8 @@ export class QuorateError<Code extends string = string> extends Error {
   readonly outcome: Outcome;
   /** Further facts for programs, for example `{ leaderId: "n2" }`. */
   readonly details: Readonly<Record<string, unknown>>;
+  /** The address of the page that explains the code. Absent if there is no public page. */
+  declare readonly docs?: string;
 
   constructor(facts: ErrorFacts<Code>) {
     super(facts.message, facts.cause === undefined ? undefined : { cause: facts.cause });
@@ -54,6 +57,8 @@ export class QuorateError<Code extends string = string> extends Error {
     this.retryable = facts.retryable ?? description?.retryable ?? false;
     this.outcome = facts.outcome ?? description?.outcome ?? "none";
     this.details = facts.details ?? {};
+    const docs = errorPage(facts.code, siteAddress);
+    if (docs !== undefined) this.docs = docs;
   }
 }
 

@@ -52,6 +52,7 @@ async function printError(cli: Cli, error: unknown): Promise<number> {
   // The message of a system error begins with its code.
   const hasCode = error.message.startsWith(`${code}: `);
   printText(cli, { message: hasCode ? error.message : `${code}: ${error.message}`, hint });
+  if (isOurError(error) && error.docs !== undefined) cli.io.stderr(`  See ${error.docs}\n`);
   return describeCode(code).exitCode;
 }
 
