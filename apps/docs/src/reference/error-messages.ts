@@ -1,5 +1,6 @@
 // Finds the messages that the sources give to each error code.
 import type { Node } from "oxc-parser";
+import { resolve } from "./modules.ts";
 import { nameOf, nodesIn, type Source, stringOf } from "./syntax.ts";
 
 /** One place that creates an error. In its texts, `…` stands for a value. */
@@ -13,36 +14,53 @@ export interface Occurrence {
   readonly outcome: string | undefined;
 }
 
-type Texts = Record<"code" | "message" | "hint" | "outcome", Node | undefined>;
+/** The expressions from which one place makes an error. */
+type Facts = Record<"code" | "message" | "hint" | "outcome", Node | undefined>;
 
-export function occurrencesIn({ path, program }: Source): Occurrence[] {
-  const nodes = nodesIn(program);
-  return nodes.flatMap((node) => {
-    const texts = textsOf(node);
-    const code = stringOf(texts?.code);
-    if (texts === undefined || code?.startsWith("QUORATE_") !== true) return [];
-    const message = wordsOf(valueOf(texts.message, nodes));
+export function occurrencesIn(source: Source): Occurrence[] {
+  const nodes = nodesIn(source.program);
+  const found = nodes.flatMap((node) => [...factsAt(node), ...factsThroughHelper(node, source)]);
+  return found.flatMap((facts) => {
+    const code = stringOf(valueOf(facts.code, nodes));
+    if (code?.startsWith("QUORATE_") !== true) return [];
+    const message = wordsOf(valueOf(facts.message, nodes));
     if (message === undefined) return [];
-    const hint = wordsOf(valueOf(texts.hint, nodes));
-    return [{ code, path, message, hint, outcome: stringOf(texts.outcome) }];
+    const hint = wordsOf(valueOf(facts.hint, nodes));
+    return [{ code, path: source.path, message, hint, outcome: stringOf(facts.outcome) }];
   });
 }
 
 /** Recognizes `{ code, message, hint }`, and calls such as `requestError(code, message)`. */
-function textsOf(node: Node): Texts | undefined {
+function factsAt(node: Node): Facts[] {
   if (node.type === "CallExpression" || node.type === "NewExpression") {
     const [code, message] = node.arguments;
-    return { code, message, hint: undefined, outcome: undefined };
+    const mayBeCode = stringOf(code) !== undefined || nameOf(code) === "code";
+    return mayBeCode ? [{ code, message, hint: undefined, outcome: undefined }] : [];
   }
-  if (node.type !== "ObjectExpression") return undefined;
+  if (node.type !== "ObjectExpression") return [];
   const properties = node.properties.filter((each) => each.type === "Property");
   const valueAt = (name: string) => properties.find(({ key }) => nameOf(key) === name)?.value;
-  return {
-    code: valueAt("code"),
-    message: valueAt("message"),
-    hint: valueAt("hint"),
-    outcome: valueAt("outcome"),
-  };
+  // A warning has a `detail` instead of a message.
+  const message = valueAt("message") ?? valueAt("detail") ?? valueAt("problem");
+  return [{ code: valueAt("code"), message, hint: valueAt("hint"), outcome: valueAt("outcome") }];
+}
+
+/** Recognizes a call of a function that has a fixed code, and takes the message as an argument. */
+function factsThroughHelper(call: Node, source: Source): Facts[] {
+  if (call.type !== "CallExpression" || call.callee.type !== "Identifier") return [];
+  const helper = resolve(call.callee.name, source)?.parts[0]?.node;
+  if (helper?.type !== "FunctionDeclaration") return [];
+  const parameters = helper.params.map(nameOf);
+  const argumentFor = (node: Node | undefined) =>
+    node?.type === "Identifier" ? call.arguments[parameters.indexOf(node.name)] : undefined;
+  const returned = helper.body?.body.at(-1);
+  const created = returned === undefined ? [] : nodesIn(returned).flatMap(factsAt);
+  return created.flatMap(({ code, message, hint, outcome }) => {
+    const given = argumentFor(message);
+    if (stringOf(code) === undefined || given === undefined) return [];
+    const ownHint = hint?.type === "Identifier" ? argumentFor(hint) : hint;
+    return [{ code, message: given, hint: ownHint, outcome }];
+  });
 }
 
 /** Replaces a variable with the value of its latest declaration in a block around it. */
@@ -64,8 +82,9 @@ function wordsOf(node: Node | undefined): string | undefined {
 
 function patternOf(node: Node): string {
   if (node.type === "Literal") return String(node.value);
-  if (node.type === "TemplateLiteral")
+  if (node.type === "TemplateLiteral") {
     return node.quasis.map(({ value }) => value.cooked).join("…");
+  }
   const isJoined = node.type === "BinaryExpression" && node.operator === "+";
   return isJoined ? patternOf(node.left) + patternOf(node.right) : "…";
 }

@@ -5,6 +5,7 @@ import {
   describeProblem,
   problemCodes,
 } from "@quorate/server/src/http/responses/problem-catalogue.ts";
+import { allDocuments } from "../documents/pages.ts";
 import { readText } from "../site/repository.ts";
 import { type Occurrence, occurrencesIn } from "./error-messages.ts";
 import { sourcesWith } from "./syntax.ts";
@@ -22,10 +23,20 @@ export interface ErrorEntry {
   readonly status: number | undefined;
   readonly exitCode: number;
   readonly occurrences: readonly Occurrence[];
+  /** The paths of the documents that mention the code. */
+  readonly documents: readonly string[];
 }
 
-export function errorEntries(): ErrorEntry[] {
-  const occurrences = sourcesWith(/"QUORATE_/).flatMap(occurrencesIn);
+let entries: readonly ErrorEntry[] | undefined;
+
+export function errorEntries(): readonly ErrorEntry[] {
+  entries ??= readEntries();
+  return entries;
+}
+
+function readEntries(): ErrorEntry[] {
+  const documents = allDocuments().map((path) => ({ path, text: readText(path) }));
+  const occurrences = sourcesWith(/QUORATE_|\bthrow\b/).flatMap(occurrencesIn);
   const topics = libraryTopics();
   const listed = [...Object.keys(errorCatalogue), ...problemCodes, ...catalogueCodes];
   // The refusals of the service `quorate` are in no catalogue.
@@ -43,6 +54,7 @@ export function errorEntries(): ErrorEntry[] {
     hints.delete(hint);
     const own = occurrences.filter((each) => each.code === code);
     const isUnknown = own.length > 0 && own.every(({ outcome }) => outcome === "unknown");
+    const mention = new RegExp(`\\b${code}\\b`);
     return {
       code,
       topic: topics.get(code) ?? (inHttp === undefined ? "Command line" : "HTTP"),
@@ -54,6 +66,7 @@ export function errorEntries(): ErrorEntry[] {
       status: inHttp?.status,
       exitCode: inCommand.exitCode,
       occurrences: [...new Map(own.map((each) => [each.message, each])).values()],
+      documents: documents.filter(({ text }) => mention.test(text)).map(({ path }) => path),
     };
   });
 }

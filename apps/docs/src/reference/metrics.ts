@@ -27,7 +27,7 @@ export function allMetrics(): Metric[] {
 }
 
 /** A metric has the form `name: [help, read, type]`, as in a `MetricTable`. */
-export function metricsIn({ program }: Source): Metric[] {
+function metricsIn({ program }: Source): Metric[] {
   return program.body.flatMap((statement) => {
     const table = statement.type === "FunctionDeclaration" ? nameOf(statement.id) : undefined;
     const topic = topics[table ?? ""] ?? "Server and process";

@@ -42,15 +42,20 @@ export function exportsOf(source: Source): Names {
   }
 }
 
-/** Returns what a name means at the top of a file. Undefined for a name from outside Quorate. */
+/**
+ * Returns what a name, or `module.name`, means at the top of a file. Returns undefined for a name
+ * from outside Quorate.
+ */
 export function resolve(name: string, source: Source): Declaration | undefined {
   const own = declarationsIn(source).get(name);
   if (own !== undefined) return own;
+  const [local, member = ""] = name.split(".");
   for (const statement of source.program.body) {
     if (statement.type !== "ImportDeclaration") continue;
-    const specifier = statement.specifiers.find(({ local }) => local.name === name);
-    if (specifier?.type !== "ImportSpecifier") continue;
-    return exportsAt(statement.source.value, source).get(nameOf(specifier.imported) ?? "");
+    const specifier = statement.specifiers.find((each) => each.local.name === local);
+    if (specifier === undefined) continue;
+    const imported = specifier.type === "ImportSpecifier" ? nameOf(specifier.imported) : member;
+    return exportsAt(statement.source.value, source).get(imported ?? "");
   }
   return undefined;
 }

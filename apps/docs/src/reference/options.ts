@@ -1,10 +1,11 @@
 // Lists the options of the public functions. A type of options is often composed of several types,
 // so this file collects its fields into one list.
 import type { Node } from "oxc-parser";
-import { apiPackages, partOf, type Place, placesIn } from "./api.ts";
+import { apiPackages, partOf, type Place, placeOf, placesIn } from "./api.ts";
 import { docOf, isInternal } from "./doc-comments.ts";
 import { type Declaration, resolve } from "./modules.ts";
 import type { Package } from "./packages.ts";
+import { sections } from "./sections.ts";
 import { signatureOf } from "./signatures.ts";
 import { nameOf, type Source, stringOf } from "./syntax.ts";
 import { factsOf, type Part, type Term, unitOf } from "./terms.ts";
@@ -23,16 +24,13 @@ interface Field {
   readonly source: Source;
 }
 
-/** The names of the types that hold options. */
-const optionTypeName = /(Options|Limits|Tuning)$/;
+const { path } = sections.options;
 
 export function optionTypes(): [Package, OptionType[]][] {
-  const groups = apiPackages.map((owner): [Package, OptionType[]] => {
-    const places = placesIn(owner).filter(({ name }) => optionTypeName.test(name));
-    // A type that is not exported is a part of the exported types, or the value of an option.
-    const types = places.filter(({ entryPoint }) => entryPoint !== undefined).map(optionTypeAt);
-    return [owner, types.filter(({ options }) => options.length > 0)];
-  });
+  const groups = apiPackages.map((owner): [Package, OptionType[]] => [
+    owner,
+    placesIn(owner).filter(isListed).map(optionTypeAt),
+  ]);
   return groups.filter(([, types]) => types.length > 0);
 }
 
@@ -41,8 +39,18 @@ export function optionsOf(declaration: Declaration, anchor: string): Term[] {
   return termsOf(fieldsOfDeclaration(declaration), anchor);
 }
 
+/** A type that is not exported is only a part of the exported types. */
+function isListed({ name, entryPoint, declaration }: Place): boolean {
+  if (entryPoint === undefined || !/(Options|Limits|Tuning)$/.test(name)) return false;
+  return fieldsOfDeclaration(declaration).length > 0;
+}
+
+function anchorOf({ owner, anchor }: Place): string {
+  return `${owner.name.replace("@quorate/", "")}-${anchor}`;
+}
+
 function optionTypeAt(place: Place): OptionType {
-  const anchor = `${place.owner.name.replace("@quorate/", "")}-${place.anchor}`;
+  const anchor = anchorOf(place);
   return { place, anchor, options: optionsOf(place.declaration, anchor) };
 }
 
@@ -75,9 +83,13 @@ function termsOf(fields: readonly Field[], anchor: string): Term[] {
 
 function typeOf({ node, source }: Field): Part[] {
   const tokens = signatureOf(valueTypeOf(node) ?? node, source);
-  return tokens.map((token) =>
-    partOf({ ...token, text: token.text.replace(/\s*\| undefined$/, "") }),
-  );
+  return tokens.map(({ text, target }, index) => {
+    // A long union begins with a bar, and the question mark already says `undefined`.
+    const start = index === 0 ? text.replace(/^\|\s*/, "") : text;
+    const part = partOf({ text: start.replace(/\s*\| undefined$/, ""), target });
+    const place = target && placeOf(target);
+    return place && isListed(place) ? { ...part, link: `${path}#${anchorOf(place)}` } : part;
+  });
 }
 
 function textOf(parts: readonly Part[]): string {

@@ -45,7 +45,8 @@ export function signatureOf(node: Node, source: Source): Token[] {
     position = end;
   }
   tokens.push({ text: source.text.slice(position, node.end) });
-  return tokens.filter(({ text }) => text !== "");
+  const compact = tokens.map((token) => ({ ...token, text: token.text.replaceAll("\n\n", "\n") }));
+  return compact.filter(({ text }) => text !== "");
 }
 
 /** Returns the members with a doc comment. A nested member is named like `timing.heartbeatMs`. */
@@ -70,20 +71,21 @@ function variantName(variant: Node, source: Source): string {
 }
 
 function editsOf(node: Node, source: Source): Edit[] {
-  const name = referredName(node);
-  const links = name
-    ? [{ ...spanOf(name), text: name.name, target: resolve(name.name, source) }]
-    : [];
+  const links = linksOf(node, source);
   const cuts = childrenOf(node).flatMap((child) => cutOf(child, node, source) ?? []);
   const inside = visibleChildren(node, source).flatMap((child) => editsOf(child, source));
   return [...links, ...cuts, ...inside];
 }
 
-function referredName(node: Node) {
+function linksOf(node: Node, source: Source): Edit[] {
   const isHeritage = node.type === "TSInterfaceHeritage" || node.type === "TSClassImplements";
   const inHeritage = isHeritage ? node.expression : undefined;
   const name = node.type === "TSTypeReference" ? node.typeName : inHeritage;
-  return name?.type === "Identifier" ? name : undefined;
+  if (name === undefined) return [];
+  const written = textOf(name, source);
+  const target = resolve(written, source);
+  // Users know a type by its declared name, not by the name under which a file imports it.
+  return [{ ...spanOf(name), text: target?.name ?? written, target }];
 }
 
 function visibleChildren(node: Node, source: Source): Node[] {

@@ -29,6 +29,7 @@ test.each([
   ['fail({ code: "QUORATE_A", message: `${id} has ` + "no vote" })', ["… has no vote"]],
   ['{ const message = "it is late"; fail("QUORATE_A", message); }', ["it is late"]],
   ['{ const message = "it is late"; } (message) => fail("QUORATE_A", message);', []],
+  ['function late(text) { return fail("QUORATE_A", text); } late("it is late");', ["it is late"]],
   ['fail("QUORATE_A", `${id}: ${reason}`)', []],
 ])("the source %s has the messages %j", (text, messages) => {
   expect(occurrencesIn(parse("a.ts", text)).map(({ message }) => message)).toEqual(messages);

@@ -1,0 +1,28 @@
+// The page of options has the fields of composed types.
+import { expect, test } from "vitest";
+import { resolve } from "../../src/reference/modules.ts";
+import { optionsOf, optionTypes } from "../../src/reference/options.ts";
+import { parse } from "../../src/reference/syntax.ts";
+
+const parts = "type B = { b: 1; c?: 2 }; interface C extends B { d: 3 }; type Key = keyof B;";
+
+test.each([
+  ["B & { a: 1 }", ["b", "c?", "a"]],
+  ['Pick<C, "d" | "c">', ["d", "c?"]],
+  ["Omit<C, Key>", ["d"]],
+  ["Partial<B>", ["b?", "c?"]],
+  ["Required<B>", ["b", "c"]],
+  ["{ a: 1; b?: undefined } | { a: 2; b: 3 }", ["a", "b?"]],
+])("the type %s has the options %j", (type, names) => {
+  const declaration = resolve("A", parse("a.ts", `${parts} type A = ${type};`));
+  expect(declaration && optionsOf(declaration, "a").map(({ name }) => name)).toEqual(names);
+});
+
+test("an option of start has the default and the unit of the package that declares it", () => {
+  const types = optionTypes().flatMap(([, ofPackage]) => ofPackage);
+  const options = types.flatMap((type) => type.options);
+  expect(options.find(({ id }) => id === "quorate-StartOptions.closeTimeoutMs")).toMatchObject({
+    description: expect.stringContaining("**Default**"),
+    facts: ["Unit: milliseconds"],
+  });
+});

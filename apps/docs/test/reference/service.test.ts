@@ -1,0 +1,55 @@
+// The lists of routes, metrics, commands and keys agree with a running service.
+import { startService } from "@quorate/counter";
+import { memoryLogStorage } from "@quorate/memory";
+import { afterAll, expect, test } from "vitest";
+import { keyFlags, keysBySection } from "../../src/reference/configuration.ts";
+import { allMetrics } from "../../src/reference/metrics.ts";
+import { routesOf } from "../../src/reference/routes.ts";
+import { describeService } from "../../src/reference/service.ts";
+
+const service = await startService({ cluster: "test", storage: memoryLogStorage() });
+afterAll(() => service.close());
+const { commands, openApi } = describeService();
+const parametersOf = (name: string) =>
+  commands.find(({ words }) => words.join(" ") === name)?.parameters.map((each) => each.name);
+
+test("every route is listed with its role", () => {
+  const listed = routesOf(openApi).map(({ name, role = "read" }) => `${name} ${role}`);
+  const served = service.routes.map(({ method, path, role }) => {
+    return `${method} ${path.replaceAll(/:(\w+)(?:\{[^/]*\})?/g, "{$1}")} ${role}`;
+  });
+  expect(listed.toSorted()).toEqual(served.toSorted());
+});
+
+test("every metric is listed with its type and its labels", async () => {
+  await service.node.call.counters.add({ name: "hits", by: 1 });
+  const response = await service.handle(new Request("http://localhost/metrics"));
+  const blocks = (await response.text()).split("\n\n");
+  const listed = allMetrics();
+  expect(blocks.length).toBeGreaterThan(40);
+  for (const block of blocks) {
+    const [, name, type] = /^# TYPE (\w+) (\w+)/m.exec(block) ?? [];
+    const labels = block.match(/(?<=[{,])(?!raft_cluster=|member=|le=)\w+(?==")/g) ?? undefined;
+    const expected = { name, type, ...(labels && { labels: [...new Set(labels)] }) };
+    expect(listed).toContainEqual(expect.objectContaining(expected));
+  }
+});
+
+test("commands of the command line and of the service are listed, but no hidden command", () => {
+  expect(parametersOf("snapshot restore")).toContain("--data <directory>");
+  expect(parametersOf("counter add")).toContain("--endpoints <urls>");
+  expect(parametersOf("complete")).toBeUndefined();
+});
+
+test("every flag of start is a key of the configuration, except two", () => {
+  const others = parametersOf("start")?.filter((flag) => !keyFlags.has(flag));
+  expect(others).toEqual(["--config <file>", "--rebuild"]);
+  expect(keysBySection().flatMap(([, keys]) => keys)).toHaveLength(keyFlags.size);
+});
+
+test("a key has its flag and its variable", () => {
+  const keys = keysBySection().flatMap(([, ofSection]) => ofSection);
+  expect(keys.find(({ id }) => id === "raft.heartbeatMs")?.facts).toEqual(
+    expect.arrayContaining(["Unit: milliseconds", "Variable: `QUORATE_RAFT_HEARTBEAT_MS`"]),
+  );
+});
