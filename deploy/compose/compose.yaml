@@ -1,11 +1,11 @@
 # Three nodes with TLS and tokens, and a backup every hour.
-# ../README.md links to the commands that create the missing files.
+# docs/deploy/compose.md of Quorate has the commands that create the missing files.
 name: quorate
 
 x-container: &container
   build: { context: .., args: { VERSION: "0.1.0" } }
   # Run as the user who owns the keys and the data.
-  user: ${OWNER:?see ../README.md}
+  user: ${OWNER:?see docs/deploy/compose.md of Quorate}
   init: true
   read_only: true
   cap_drop: [ALL]

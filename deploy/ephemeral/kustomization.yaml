@@ -1,4 +1,4 @@
-# ../README.md links to the commands that create the missing files.
+# docs/deploy/kubernetes.md of Quorate has the commands that create the missing files.
 # The namespace is part of "peers" in cluster.json.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

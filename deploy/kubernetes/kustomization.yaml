@@ -1,4 +1,4 @@
-# ../README.md links to the commands that create the missing files.
+# docs/deploy/kubernetes.md of Quorate has the commands that create the missing files.
 # If you change the namespace, also change the addresses in cluster.json and backup.yaml.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

@@ -44,6 +44,10 @@ export function callsIn(script: string): readonly (readonly string[])[] {
 }
 
 function argumentsOf(command: readonly string[]): readonly (readonly string[])[] {
+  // `kubectl exec` runs the words after its `--`.
+  if (command[0] === "kubectl" && command.includes("--")) {
+    return argumentsOf(command.slice(command.indexOf("--") + 1));
+  }
   // These words may precede the name of a program.
   const start = command.findIndex((word) => !/^(do|then|sudo|\w+=.*)$/.test(word));
   const words = command.slice(start);

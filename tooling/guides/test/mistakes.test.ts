@@ -29,6 +29,7 @@ test.each([
   ["for id in a b; do quorate start \\\n --id $id & done", [["start", "--id", "1"]]],
   ["index=$(A=b quorate counter add 'a b')", [["counter", "add", "a b"]]],
   ["npx @quorate/counter status", [["status"]]],
+  ["kubectl -n quorate exec a -- quorate status", [["status"]]],
   ["kubectl -n quorate get pods", []],
 ])("the calls in %j are found", (script, calls) => {
   expect(callsIn(script)).toEqual(calls);

@@ -165,6 +165,12 @@ describe.each(installers.filter((path) => path !== undefined))(
         `apply --validate=strict --warnings-as-errors -k ${copy}/kubernetes`,
       );
       expect(output).toContain("statefulset.apps/quorate created");
+      // This server runs no controller that creates the account, and every pod needs it.
+      await kubectl("-n quorate create serviceaccount default");
+      const ofRestore = await kubectl(
+        `-n quorate apply --validate=strict --warnings-as-errors -f ${copy}/kubernetes/restore.yaml`,
+      );
+      expect(ofRestore).toContain("pod/restore created");
       const ofApplication = await kubectl(
         `apply --validate=strict --warnings-as-errors -f ${copy}/app/kubernetes.yaml`,
       );

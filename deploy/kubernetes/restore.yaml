@@ -1,0 +1,30 @@
+# A pod in which you restore a backup: see docs/operate/restore.md of Quorate. It is not listed in
+# kustomization.yaml, because it needs the volume of the first node for itself.
+apiVersion: v1
+kind: Pod
+metadata: { name: restore }
+spec:
+  restartPolicy: Never
+  terminationGracePeriodSeconds: 1
+  automountServiceAccountToken: false
+  enableServiceLinks: false
+  securityContext:
+    runAsNonRoot: true
+    fsGroup: 1000
+    fsGroupChangePolicy: OnRootMismatch
+    seccompProfile: { type: RuntimeDefault }
+  containers:
+    - name: restore
+      # Use the image of kustomization.yaml.
+      image: registry.example/quorate:0.1.0
+      command: [sleep, infinity]
+      securityContext:
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities: { drop: [ALL] }
+      volumeMounts:
+        - { name: data, mountPath: /var/lib/quorate }
+        - { name: backups, mountPath: /backups }
+  volumes:
+    - { name: data, persistentVolumeClaim: { claimName: data-quorate-0 } }
+    - { name: backups, persistentVolumeClaim: { claimName: quorate-backups } }
