@@ -22,6 +22,7 @@ export const readers: Readonly<Record<string, readonly string[]>> = {
     "docs/operate/troubleshoot.md",
   ],
   "apps/docs/test/site/navigation.test.ts": ["docs/README.md", "docs/README.zh-CN.md"],
+  "apps/docs/test/reference/guides.test.ts": ["docs/", "packages/"],
   "examples/test/instances.test.ts": ["packages/locks/README.md"],
   "packages/quorate/test/ten-lines.test.ts": ["README.md", "packages/quorate/README.md"],
   "packages/locks/test/option-tables.test.ts": ["docs/use/schedulers.md"],

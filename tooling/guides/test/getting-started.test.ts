@@ -30,13 +30,20 @@ test("three instances count votes, and lose none when the leader is killed", asy
   const urls = await Promise.all(instances.map(({ url }) => url()));
   await runVotes(project, firstVotes);
 
-  const roles = await Promise.all(urls.map(roleAt));
+  let roles: readonly unknown[] = [];
+  await expect.poll(async () => (roles = await Promise.all(urls.map(roleAt)))).toContain("leader");
   const leader = instances[roles.indexOf("leader")];
   await leader?.interrupt();
   await runVotes(project, lastVote);
 
   const restarted = await launch(project, leader?.line ?? "false").url();
   expect(await (await fetch(restarted)).text()).toMatch(/^<!doctype html>/i);
+  await expect
+    .poll(() => rowsAt(restarted))
+    .toMatchObject([
+      { key: "coffee", preview: "1" },
+      { key: "tea", preview: "3" },
+    ]);
 });
 
 /** Saves the files of the guide in a new folder, and returns that folder. */
@@ -88,4 +95,11 @@ async function runVotes(project: string, script: string): Promise<void> {
 async function roleAt(url: string): Promise<unknown> {
   const response = await fetch(`${url}/v1/status`);
   return Object(await response.json()).role;
+}
+
+/** Reads the instance's own copy, as the tab "Tables" of its page does. */
+async function rowsAt(url: string): Promise<unknown> {
+  const input = encodeURIComponent('{ "table": "poll.votes" }');
+  const response = await fetch(`${url}/v1/read/quorate/rows?consistency=stale&input=${input}`);
+  return Object(await response.json()).answer?.rows;
 }
