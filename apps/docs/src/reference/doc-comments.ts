@@ -28,7 +28,10 @@ function commentOf({ start }: Node, { comments, text }: Source): Comment | undef
 function markdownOf(block: string): string {
   const [, tag, rest = ""] = /^@(\w+)\s*([^]*)$/.exec(block) ?? [];
   if (tag === undefined) return block;
-  if (tag === "example") return rest.includes("```") ? rest : `\`\`\`ts\n${rest}\n\`\`\``;
+  if (tag === "example") {
+    const code = rest.includes("```") ? rest : ["```ts", rest, "```"].join("\n");
+    return `Example:\n\n${code}`;
+  }
   if (tag === "param") return rest.replace(/^(\S+)\s+(?:- )?/, "`$1`: ");
   return `${tag.charAt(0).toUpperCase()}${tag.slice(1)} ${rest}`;
 }

@@ -25,6 +25,8 @@ browserTest("it finds guides by their topic, by a flag, and by an error", async 
     ["rotate secret", "/guides/operate/rotate-secret/"],
     ["kubernetes", "/guides/deploy/kubernetes/"],
     ["--data", "/reference/commands/"],
+    ["memorySnapshotStore", "/reference/api/memory/"],
+    ["quorate_peer_lag_entries", "/reference/metrics/"],
     ["EADDRINUSE", "/guides/operate/troubleshoot/"],
     ["QUORATE_CLUSTER_MISMATCH", "/errors/QUORATE_CLUSTER_MISMATCH/"],
   ] as const) {
