@@ -32,7 +32,7 @@ export default defineConfig({
       components: { Header: "./src/site/Header.astro" },
       expressiveCode: {
         defaultProps: { frame: "none" },
-        styleOverrides: { borderRadius: "0.4rem" },
+        styleOverrides: { borderRadius: "0.4rem", codeFontSize: "0.8125rem" },
       },
       // Otherwise a search for the flag `--data` would find every page with the word "data".
       pagefind: { index: { includeCharacters: "-" } },
@@ -55,6 +55,7 @@ export default defineConfig({
       astro: onServer,
     },
     oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
-    worker: { format: "es" },
+    // Astro builds a worker like a library, and would keep the comments for further bundlers.
+    worker: { format: "es", rolldownOptions: { output: { minify: true, comments: false } } },
   },
 });
