@@ -96,6 +96,9 @@ catalogs:
     fast-check:
       specifier: ^4.10.2
       version: 4.10.2
+    github-slugger:
+      specifier: 2.0.0
+      version: 2.0.0
     highlight.js:
       specifier: 11.12.0
       version: 11.12.0
@@ -417,6 +420,9 @@ importers:
       astro:
         specifier: 'catalog:'
         version: 7.5.1(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1)
+      github-slugger:
+        specifier: 'catalog:'
+        version: 2.0.0
       highlight.js:
         specifier: 'catalog:'
         version: 11.12.0

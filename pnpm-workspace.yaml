@@ -62,6 +62,7 @@ catalog:
   dockerfile-utils: 0.16.3
   dns-packet: 5.6.1
   "@types/dns-packet": 5.6.5
+  github-slugger: 2.0.0
   highlight.js: 11.12.0
   mdast-util-from-markdown: 2.1.0
   mdast-util-to-string: 4.0.0

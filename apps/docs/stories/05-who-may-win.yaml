@@ -33,7 +33,7 @@ scenes:
         en: >-
           s2 adopts term 2 but refuses the vote, because its own log is more up to date. A refusal
           does not restart its timer.
-        zh: s2 采用了任期 2，但拒绝投票，因为它自己的日志更新。拒绝投票不会重置它的计时器。
+        zh: s2 采用了任期 2，但拒绝投票，因为它自己的日志比 s3 的新。拒绝投票不会重置它的计时器。
       - until: s2 is leader
         expect: s3 voted for s2
         en: s2 times out, and s3 votes for it. Only a node that has x = 4 could win.
@@ -60,7 +60,7 @@ scenes:
       - do: [fire s1, drop s1 to s2, drop s1 to s3, fire s1]
         until: s3 refuses s1 because logBehind
         en: s3 refuses s1. The later last term counts as more up to date, whatever the lengths are.
-        zh: s3 拒绝了 s1。不论长短，最后一条日志的任期更高，日志就更新。
+        zh: s3 拒绝了 s1。不论长短，最后一条日志的任期较高的一方，日志较新。
       - until: s3 is leader
         expect: s1 voted for s3
         en: s1 votes for s3 by the same rule. The length decides only between equal last terms.

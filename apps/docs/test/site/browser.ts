@@ -1,8 +1,8 @@
 // Opens pages of the built site. A test fails if its page has an error or asks another host.
-import { type Page, visit } from "@quorate/programs/browser";
+import { type Page, violationsIn as violationsNowIn, visit } from "@quorate/programs/browser";
 import { expect, onTestFinished } from "vitest";
 
-export { browserTest, type Page, violationsIn } from "@quorate/programs/browser";
+export { browserTest, type Page } from "@quorate/programs/browser";
 
 export interface Visitor {
   /** In pixels. Default: 1440. */
@@ -25,4 +25,15 @@ export async function openPage(path: string, visitor: Visitor = {}): Promise<Pag
   onTestFinished(() => expect(complaints, `the complaints of ${path}`).toEqual([]));
   await page.goto(path);
   return page;
+}
+
+/** Returns what axe finds in a page, once the page's scripts have done their work. */
+export async function violationsIn(page: Page): ReturnType<typeof violationsNowIn> {
+  // A script lets the keyboard reach the blocks of code that scroll, once the page is idle.
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll(".expressive-code pre")].every(
+      (block) => block.scrollWidth <= block.clientWidth || block.hasAttribute("tabindex"),
+    ),
+  );
+  return violationsNowIn(page);
 }

@@ -22,12 +22,6 @@ for (const paths of kinds) {
     const path = paths[Math.floor(index / 2)] ?? "";
     browserTest(`${path} is accessible at ${look.width} px in ${look.colorScheme}`, async () => {
       const page = await openPage(path, look);
-      // A script lets the keyboard reach the blocks of code that scroll, once the page is idle.
-      await page.waitForFunction(() =>
-        [...document.querySelectorAll("pre")].every(
-          (block) => block.scrollWidth <= block.clientWidth || block.hasAttribute("tabindex"),
-        ),
-      );
       expect(await violationsIn(page)).toEqual([]);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(look.width);
     });

@@ -20,7 +20,7 @@ function Stack({ packets, ...controls }: Controls & { packets: readonly Packet[]
   const from = placeOf(cluster, last.message.from);
   const to = placeOf(cluster, last.message.to);
   const share = (now - last.sentAt) / LATENCY_MS;
-  const place = between(from, to, 0.15 + 0.7 * share);
+  const place = between(from, to, 0.2 + 0.6 * share);
   const angle = angleOf(from, to);
   // Close to a node, the labels of all its links would cover the node and each other.
   const labelled = share >= 0.25 && share < 0.9 ? packets : [];
