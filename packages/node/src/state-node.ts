@@ -39,7 +39,7 @@ import type { AddressBook } from "./members/peers/addresses.ts";
 import { migrate } from "./migrations/migrate.ts";
 import { stepAsideIfOutdated } from "./migrations/outdated-member.ts";
 import { ownSteps } from "./migrations/releases.ts";
-import { LeaderReports } from "./monitor/leader-report.ts";
+import { LeaderReports, type LeaderView } from "./monitor/leader-report.ts";
 import type { NodeMonitor } from "./monitor/monitor.ts";
 import { optionsOf } from "./raft/arguments.ts";
 import { LeaderChanges } from "./raft/leader-changes.ts";
@@ -246,6 +246,16 @@ export class StateNode<S extends State> implements AsyncDisposable {
   async writeRefusals(): Promise<readonly string[] | undefined> {
     const report = await this.#reports.request();
     return report?.refusals;
+  }
+
+  /**
+   * Asks the leader for its view of the cluster. Resolves with undefined if no leader answers.
+   *
+   * @internal
+   */
+  async leaderView(): Promise<LeaderView | undefined> {
+    const report = await this.#reports.request();
+    return report?.view;
   }
 
   /**

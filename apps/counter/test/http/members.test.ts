@@ -38,6 +38,7 @@ test("the leader lists every member with role, addresses, and how far behind it 
   expect(reply.json).toMatchObject({
     cluster: "demo",
     leader: { id: "n1" },
+    leaderId: "n1",
     configurationIndex: 0,
     committed: true,
   });

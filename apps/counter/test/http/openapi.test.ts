@@ -62,6 +62,8 @@ test.each<[string, string, number, object?]>([
   ["get", "/v1/status", 200],
   ["get", "/v1/status/usage", 200],
   ["get", "/v1/data", 200],
+  ["get", "/v1/status/leader", 200],
+  ["get", "/v1/status/minute", 200],
   ["get", "/livez", 200],
 ])(
   "%s %s responds with %i to %j, as the document describes",

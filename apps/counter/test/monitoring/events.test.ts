@@ -33,7 +33,7 @@ test("after a failover every node has the same summary of the election, even a n
     expect(summary).toMatchObject({
       ...lastElection,
       node: id,
-      text: expect.stringContaining(`paused for ${pauseMs} ms`),
+      text: expect.stringContaining(`paused for at most ${pauseMs} ms`),
     });
   }
 });

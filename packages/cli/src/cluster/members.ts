@@ -10,6 +10,7 @@ import { askCluster, type ClusterRequest } from "./requests.ts";
 
 export type MemberList = Body & {
   readonly members: readonly ListedMember[];
+  readonly leaderId?: string;
   readonly warnings?: readonly MemberWarning[];
 };
 

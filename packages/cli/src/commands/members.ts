@@ -221,14 +221,15 @@ function print(cli: Cli, list: MemberList): void {
   const pending = committed === true ? "" : ", not committed yet";
   const summary = `${counts}, configuration at index ${String(configurationIndex)}${pending}`;
   const lines = warnings.map(({ detail, hint }) => `warning: ${detail}. To do: ${hint}.\n`);
-  cli.report(list, `${tableText(head, members.map(rowOf))}${summary}\n${lines.join("")}`);
+  const rows = members.map((member) => rowOf(member, list.leaderId));
+  cli.report(list, `${tableText(head, rows)}${summary}\n${lines.join("")}`);
 }
 
-function rowOf(member: ListedMember) {
+function rowOf(member: ListedMember, leaderId: string | undefined) {
   const { id, peer, http, matchIndex, lagEntries, lagMs, lastContactMs } = member;
   return [
     id,
-    roleText(member),
+    id === leaderId ? `LEADER, ${roleText(member)}` : roleText(member),
     peer ?? undefined,
     http?.replace(/^http:\/\//, "") ?? "?",
     matchIndex,

@@ -29,7 +29,7 @@ test("list prints every member with its role, addresses and lag", async () => {
     stdout: [
       "NODE  ROLE                      PEER            HTTP            " +
         "MATCH  LAG  BEHIND  LAST CONTACT  STORE",
-      "n1    voter                     127.0.0.1:7101  127.0.0.1:8101  " +
+      "n1    LEADER, voter             127.0.0.1:7101  127.0.0.1:8101  " +
         "5      0    0 ms    0 ms          ok",
       "n2    voter                     127.0.0.1:7102  127.0.0.1:8102  " +
         "1      4    70 ms   12 ms         replaced, waits for readmission",

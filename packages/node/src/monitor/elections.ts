@@ -31,6 +31,13 @@ export type ElectionCompleted = {
   readonly leaderId: NodeId;
   readonly reason: (typeof electionReasons)[number];
   readonly previousLeaderId?: NodeId | undefined;
+  /**
+   * The term of the previous leader, or 0 in the first election. The winner has seen no leader of
+   * the terms in between. Absent if the winner has had no leader since its restart.
+   */
+  readonly previousTerm?: number | undefined;
+  /** True for the first election of a cluster, which needs the votes of all voters. */
+  readonly isFirst?: boolean | undefined;
   /** The time without a leader before the winner first requested votes. */
   readonly silentMs: number;
   /** The number of the winner's attempts. A pre-vote and the vote that follows it count once. */
@@ -41,15 +48,23 @@ export type ElectionCompleted = {
   readonly votes: readonly NodeId[];
   /** The latest refusal of each voter, even if that voter granted its vote later. */
   readonly refusals: readonly { readonly from: NodeId; readonly reason: string }[];
+  /** When the connection to the previous leader closed. Absent if a heartbeat was overdue first. */
+  readonly disconnectedAtMs?: number | undefined;
   readonly startedAtMs: number;
   readonly wonAtMs: number;
   /** When the first entry of the term was committed. */
   readonly committedAtMs: number;
   /**
-   * The time from the last contact with the previous leader, or from the winner's start, until
-   * `committedAtMs`.
+   * The time from `disconnectedAtMs` until `committedAtMs`. Without `disconnectedAtMs`, it counts
+   * from the last contact with the previous leader, or from the winner's start. A leader may have
+   * worked for a while after that contact, so the pause is then an upper bound.
    */
   readonly pauseMs: number;
+  /**
+   * How far the clock of the reporting node is ahead of the winner's clock. Absent if the
+   * difference is too small to be measured.
+   */
+  readonly clockOffsetMs?: number | undefined;
 };
 
 type Campaign = {
@@ -77,6 +92,11 @@ export class Elections {
   readonly #asked = new Set<NodeId>();
   #reason: ElectionCompleted["reason"] = "start";
   #leaderId: NodeId | undefined;
+  #leaderTerm: number | undefined;
+  /** The time between heartbeats that the leader has announced. */
+  #nextWithinMs = 0;
+  #disconnectedMs: number | undefined;
+  #isLogEmpty = true;
   #campaign: Campaign | undefined;
 
   constructor(id: NodeId, nowMs: number) {
@@ -95,6 +115,8 @@ export class Elections {
     this.#asked.clear();
     this.#reason = "start";
     this.#leaderId = undefined;
+    this.#leaderTerm = undefined;
+    this.#disconnectedMs = undefined;
     this.#campaign = undefined;
   }
 
@@ -102,18 +124,26 @@ export class Elections {
     if (message.type === "voteRequest") this.#asked.add(message.to);
   }
 
-  onReceived({ type, from }: MessageFacts, nowMs: number): void {
+  onReceived({ type, from, nextWithinMs }: MessageFacts, nowMs: number): void {
     if (this.#campaign !== undefined) return;
     // On a leader, the contact is the latest response of a follower.
     if (type === "heartbeatResponse") this.contactMs = nowMs;
     if (from !== this.#leaderId) return;
     if (type !== "heartbeatRequest" && type !== "appendRequest" && type !== "timeoutNow") return;
     this.contactMs = nowMs;
+    this.#disconnectedMs = undefined;
+    this.#nextWithinMs = nextWithinMs ?? this.#nextWithinMs;
     if (type === "timeoutNow") this.#reason = "transfer";
   }
 
   onEvent(event: NodeEvent, nowMs: number): void {
     switch (event.type) {
+      case "started":
+        this.#isLogEmpty = event.lastIndex === 0;
+        break;
+      case "peerDisconnected":
+        if (event.peer === this.#leaderId) this.#onLeaderDisconnected(nowMs);
+        break;
       case "electionStarted":
         this.#onStarted(event, nowMs);
         break;
@@ -127,11 +157,11 @@ export class Elections {
         break;
       case "leaderChanged":
         if (event.leaderId !== undefined && event.leaderId !== this.id) {
-          this.#follow(event.leaderId, nowMs);
+          this.#follow({ id: event.leaderId, term: event.term }, nowMs);
         }
         break;
       case "steppedDown":
-        this.#follow(this.id, this.contactMs);
+        this.#follow({ id: this.id, term: event.term }, this.contactMs);
         break;
       default:
         break;
@@ -143,24 +173,40 @@ export class Elections {
     if (this.#campaign?.victory === undefined) return undefined;
     const { startedMs, rounds, refusals, victory } = this.#campaign;
     const offsetMs = wallClock() - nowMs;
+    const wallTimeOf = (atMs: number): number => Math.round(offsetMs + atMs);
+    const disconnectedMs = this.#disconnectedMs;
+    const isFirst = this.#isLogEmpty && this.#leaderId === undefined;
     const election: ElectionCompleted = {
       type: "electionCompleted",
       term: victory.term,
       leaderId: this.id,
       reason: this.#reason,
       previousLeaderId: this.#leaderId,
+      previousTerm: isFirst ? 0 : this.#leaderTerm,
+      isFirst,
       silentMs: Math.round(startedMs - this.contactMs),
       rounds,
       asked: [...this.#asked].toSorted(),
       votes: victory.votes,
       refusals: [...refusals].map(([from, reason]) => ({ from, reason })),
-      startedAtMs: Math.round(offsetMs + startedMs),
-      wonAtMs: Math.round(offsetMs + victory.atMs),
-      committedAtMs: Math.round(offsetMs + nowMs),
-      pauseMs: Math.round(nowMs - this.contactMs),
+      disconnectedAtMs: disconnectedMs === undefined ? undefined : wallTimeOf(disconnectedMs),
+      startedAtMs: wallTimeOf(startedMs),
+      wonAtMs: wallTimeOf(victory.atMs),
+      committedAtMs: wallTimeOf(nowMs),
+      pauseMs: Math.round(nowMs - (disconnectedMs ?? this.contactMs)),
     };
-    this.#follow(this.id, nowMs);
+    this.#follow({ id: this.id, term: victory.term }, nowMs);
     return election;
+  }
+
+  /**
+   * An idle leader sends few heartbeats, so its last message can be much older than its failure.
+   * The end of its connection dates the failure, unless a heartbeat was already overdue: a frozen
+   * leader keeps its connection for a while.
+   */
+  #onLeaderDisconnected(nowMs: number): void {
+    const isHeartbeatOverdue = nowMs > this.contactMs + this.#nextWithinMs;
+    if (!isHeartbeatOverdue && this.#campaign === undefined) this.#disconnectedMs ??= nowMs;
   }
 
   #onStarted(event: Extract<NodeEvent, { type: "electionStarted" }>, nowMs: number): void {
@@ -177,9 +223,11 @@ export class Elections {
   }
 
   /** Ends the campaign, and sets the reason that the next election will have by default. */
-  #follow(leaderId: NodeId, contactMs: number): void {
-    this.#leaderId = leaderId;
-    this.#reason = leaderId === this.id ? "steppedDown" : "leaderSilent";
+  #follow(leader: { readonly id: NodeId; readonly term: number }, contactMs: number): void {
+    this.#leaderId = leader.id;
+    this.#leaderTerm = leader.term;
+    this.#reason = leader.id === this.id ? "steppedDown" : "leaderSilent";
+    this.#disconnectedMs = undefined;
     this.contactMs = contactMs;
     this.#campaign = undefined;
     this.#asked.clear();

@@ -1,16 +1,33 @@
-// Lets a follower request two facts that only the leader has: the summary of its election, and the
-// reasons for which it refuses writes.
+// Lets a follower request the facts that only the leader has: the summary of its election, the
+// reasons for which it refuses writes, and the state of each member.
 
 import { shape } from "@quorate/contracts/internal";
 import { encodeJson } from "../raft/json.ts";
 import { ask, callTypes } from "../raft/peer-calls.ts";
 import type { Member } from "../state/member.ts";
 import { type ElectionCompleted, electionReasons } from "./elections.ts";
-import { healthOf } from "./health.ts";
+import { healthOf, type MemberHealth } from "./health.ts";
+import type { Problem } from "./problem.ts";
+
+/** The cluster as its leader sees it. It has no points in time, so clocks need not agree. */
+export type LeaderView = {
+  readonly id: string;
+  readonly term: number;
+  readonly commitIndex: number;
+  readonly tolerates: number;
+  /** A member that has not responded for this long is `silent`. */
+  readonly contactTimeoutMs: number;
+  readonly members: readonly Omit<MemberHealth, "lastError">[];
+  readonly problems: readonly Problem[];
+};
 
 type Report = {
   readonly election: ElectionCompleted | undefined;
   readonly refusals: readonly string[];
+  /** Absent if the sender no longer leads. */
+  readonly view?: LeaderView | undefined;
+  /** The sender's clock, in milliseconds since 1970. */
+  readonly timeMs?: number | undefined;
 };
 
 const TIMEOUT_MS = 800;
@@ -20,7 +37,7 @@ const TIMEOUT_MS = 800;
  */
 const DELAY_MS = { first: 50, last: 6400 };
 
-const { listOf, object, oneOf, optional, text, wholeNumber } = shape;
+const { flag, listOf, number, object, oneOf, optional, text, wholeNumber } = shape;
 const count = wholeNumber({ from: 0 });
 const electionShape = object<ElectionCompleted>({
   type: oneOf("electionCompleted"),
@@ -28,17 +45,49 @@ const electionShape = object<ElectionCompleted>({
   leaderId: text,
   reason: oneOf(...electionReasons),
   previousLeaderId: optional(text),
+  previousTerm: optional(count),
+  isFirst: optional(flag),
   silentMs: count,
   rounds: count,
   asked: listOf(text),
   votes: listOf(text),
   refusals: listOf(object<ElectionCompleted["refusals"][number]>({ from: text, reason: text })),
+  disconnectedAtMs: optional(count),
   startedAtMs: count,
   wonAtMs: count,
   committedAtMs: count,
   pauseMs: count,
+  clockOffsetMs: optional(number),
 });
-const reportShape = object<Report>({ election: optional(electionShape), refusals: listOf(text) });
+const memberShape = object<LeaderView["members"][number]>({
+  id: text,
+  voter: flag,
+  state: text,
+  matchIndex: optional(count),
+  lastContactMs: optional(number),
+  roundTripMs: optional(number),
+});
+const problemShape = object<Problem>({
+  code: text,
+  detail: text,
+  peer: optional(text),
+  refusesWrites: optional(flag),
+});
+const viewShape = object<LeaderView>({
+  id: text,
+  term: count,
+  commitIndex: count,
+  tolerates: count,
+  contactTimeoutMs: number,
+  members: listOf(memberShape),
+  problems: listOf(problemShape),
+});
+const reportShape = object<Report>({
+  election: optional(electionShape),
+  refusals: listOf(text),
+  view: optional(viewShape),
+  timeMs: optional(number),
+});
 
 /** Requests reports while this member follows, and responds with them while it leads. */
 export class LeaderReports {
@@ -69,17 +118,26 @@ export class LeaderReports {
     if (leaderId === undefined) return undefined;
     if (leaderId === id) return this.#ownReport();
     const request = { type: callTypes.leaderReport, expected: reportShape, timeoutMs: TIMEOUT_MS };
+    const sentAtMs = monitor.wallClock();
     const report = await ask<Report>(peers, { to: leaderId, ...request });
-    if (report?.election !== undefined) monitor.record(report.election);
+    if (report?.election === undefined) return report;
+    const clockOffsetMs = clockOffsetOf(report, { sentAtMs, receivedAtMs: monitor.wallClock() });
+    monitor.record({ ...report.election, clockOffsetMs });
     return report;
   }
 
   #ownReport(): Report {
-    const { problems } = healthOf(this.#member);
+    const { raft, monitor } = this.#member;
+    const { id, term, commitIndex, contactTimeoutMs } = raft.currentStatus();
+    const { problems, tolerates, ...health } = healthOf(this.#member);
+    const members = health.members.map(({ lastError: _lastError, ...member }) => member);
+    const view = { id, term, commitIndex, contactTimeoutMs, members, problems };
     const refusals = problems.filter(({ refusesWrites }) => refusesWrites === true);
     return {
-      election: this.#member.monitor.lastElection,
+      election: monitor.lastElection,
       refusals: refusals.map(({ detail }) => detail),
+      view: tolerates === undefined ? undefined : { ...view, tolerates },
+      timeMs: monitor.wallClock(),
     };
   }
 
@@ -92,4 +150,18 @@ export class LeaderReports {
       void this.request().then(() => this.#requestElection(2 * delayMs));
     });
   }
+}
+
+/**
+ * Returns how far this node's clock is ahead of the clock of the report's election. The report was
+ * written between request and response, so any time in between proves no difference.
+ */
+function clockOffsetOf(
+  { timeMs, election }: Report,
+  { sentAtMs, receivedAtMs }: { readonly sentAtMs: number; readonly receivedAtMs: number },
+): number | undefined {
+  // The sender's own offset is set if it reports the election of another node.
+  const senderOffsetMs = election?.clockOffsetMs;
+  if (timeMs === undefined || (timeMs >= sentAtMs && timeMs <= receivedAtMs)) return senderOffsetMs;
+  return Math.round((sentAtMs + receivedAtMs) / 2 - timeMs) + (senderOffsetMs ?? 0);
 }

@@ -17,7 +17,11 @@ const REPETITIONS = 3;
 const STALL_WINDOW_MS = 10_000;
 
 /** A message without its content. `round` is 0 except in heartbeats and their responses. */
-export type MessageFacts = Pick<Message, "type" | "from" | "to"> & { readonly round: number };
+export type MessageFacts = Pick<Message, "type" | "from" | "to"> & {
+  readonly round: number;
+  /** Only in a heartbeat: the announced time until the next heartbeat. */
+  readonly nextWithinMs?: number | undefined;
+};
 
 /** A write of `count` entries to the log. */
 export type WriteFacts = {

@@ -404,7 +404,8 @@ export class NodeMonitor {
 function factsOf(message: Message): MessageFacts {
   const { type, from, to } = message;
   const isHeartbeat = type === "heartbeatRequest" || type === "heartbeatResponse";
-  return { type, from, to, round: isHeartbeat ? message.round : 0 };
+  const nextWithinMs = type === "heartbeatRequest" ? message.nextWithinMs : undefined;
+  return { type, from, to, round: isHeartbeat ? message.round : 0, nextWithinMs };
 }
 
 /** Marks the last error of a connection as over. */

@@ -4,6 +4,7 @@
 import { systemClock as clock } from "@quorate/contracts";
 import type { MetricTable, Notice, StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
+import { LastMinute } from "../node/last-minute.ts";
 import { NodeAnswers } from "../node/node-answers.ts";
 import { MembershipMonitor } from "../node/membership-monitor.ts";
 import { createHttpApp, type HttpApp, type HttpOptions } from "./app.ts";
@@ -15,6 +16,7 @@ import { eventRoutes } from "./routes/events.ts";
 import { metricsRoutes } from "./routes/metrics.ts";
 import { migrationRoutes } from "./routes/migrations.ts";
 import { usageRoutes } from "./routes/usage.ts";
+import { statusPartRoutes } from "./routes/status-parts.ts";
 import type { Service } from "./service.ts";
 import { ChangeStreams } from "./streams/change-streams.ts";
 import { EventFeed } from "./streams/event-feed.ts";
@@ -47,6 +49,7 @@ export function startHttpService<S extends State>(
   };
   const membership = new MembershipMonitor({ node: raft, addresses, clock, onNotice });
   membership.follow(raft.events()).catch(onDefect);
+  const minute = new LastMinute(node, clock);
 
   const maxStreams = options.limits?.maxWatches ?? defaultHttpLimits.maxWatches;
   const events = new EventStreams({ node: raft, machine, clock, maxStreams, onDefect });
@@ -80,6 +83,7 @@ export function startHttpService<S extends State>(
       metricsRoutes(node, metrics),
       migrationRoutes(node),
       usageRoutes(service),
+      statusPartRoutes(node, minute),
     ],
     onOriginRefused: originReporter(clock, onNotice),
   });
@@ -94,7 +98,7 @@ export function startHttpService<S extends State>(
     ...app,
     drain: () => (draining ??= handOver()),
     close() {
-      for (const part of [membership, feed, events, clients.watches]) part.close();
+      for (const part of [membership, minute, feed, events, clients.watches]) part.close();
     },
   };
 }

@@ -55,6 +55,7 @@ export const takenSnapshot: v.GenericSchema = answerSchema({
 export const members: v.GenericSchema = v.object({
   cluster: text,
   clusterId: v.nullable(text),
+  leaderId: v.optional(text),
   leader: v.nullable(leader),
   term: whole,
   configurationIndex: whole,

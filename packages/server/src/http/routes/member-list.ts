@@ -72,6 +72,8 @@ function memberList(service: Service): object {
   return {
     cluster: service.node.cluster,
     clusterId: status.clusterId ?? null,
+    // `leader` is null if the leader has no HTTP address.
+    leaderId,
     leader: leaderOf(service, leaderId),
     term,
     configurationIndex,

@@ -9,6 +9,7 @@ import {
   type Health,
   healthOf,
   type MemberHealth,
+  type NodeStatus as RaftNodeStatus,
 } from "@quorate/node";
 import { Hono } from "hono";
 import * as v from "valibot";
@@ -38,6 +39,8 @@ export type NodeStatus = Omit<ServerStatus & Health, "leader" | "members"> & {
   /** The certificates of the ports `peer`, `http` and `client`. Absent without TLS. */
   readonly certificates?: Readonly<Record<string, LoadedCertificate>> | undefined;
   readonly lastElection?: ElectionCompleted | undefined;
+  /** Absent on a member. */
+  readonly membership?: "joining" | "removed" | undefined;
   /** Why this node has no leader or is not a member. */
   readonly diagnosis?: string | undefined;
   /**
@@ -70,7 +73,17 @@ const election = v.object({
   ),
   ...v.entriesFromList(["asked", "votes"], v.array(text)),
   previousLeaderId: v.optional(text),
+  previousTerm: v.optional(whole),
+  isFirst: v.optional(v.boolean()),
+  ...v.entriesFromList(["disconnectedAtMs", "clockOffsetMs"], v.optional(v.number())),
   refusals: v.array(v.object({ from: text, reason: text })),
+});
+
+export const problemSchema: v.GenericSchema = v.object({
+  code: text,
+  detail: text,
+  peer: v.optional(text),
+  refusesWrites: v.optional(v.boolean()),
 });
 
 const database = v.object({
@@ -87,7 +100,7 @@ const statusSchema = v.object({
   ...v.entriesFromList(["term", "commitIndex", "lastApplied", "lastIndex", "firstIndex"], whole),
   ...v.entriesFromList(["heartbeatMs", "timeMs"], v.number()),
   ...v.entriesFromList(["leaderContactMs", "tolerates"], v.optional(whole)),
-  ...v.entriesFromList(["leaderId", "diagnosis", "version"], v.optional(text)),
+  ...v.entriesFromList(["leaderId", "membership", "diagnosis", "version"], v.optional(text)),
   limits: v.record(text, whole),
   electionTimeoutMs: v.array(v.number()),
   clusterId: v.nullable(text),
@@ -104,14 +117,7 @@ const statusSchema = v.object({
       ...progress,
     }),
   ),
-  problems: v.array(
-    v.object({
-      code: text,
-      detail: text,
-      peer: v.optional(text),
-      refusesWrites: v.optional(v.boolean()),
-    }),
-  ),
+  problems: v.array(problemSchema),
   broker: v.optional(v.object({ name: text, connected: v.boolean(), lastError })),
   certificates: v.optional(v.record(text, certificate)),
   lastElection: v.optional(election),
@@ -154,6 +160,7 @@ function statusOf(service: Service): NodeStatus {
     certificates:
       monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),
     lastElection: monitor.lastElection,
+    membership: membershipOf(status),
     diagnosis: service.explain(),
     electionTimeoutMs: [
       minTimeoutMs + status.contactTimeoutMs - maxTimeoutMs,
@@ -163,4 +170,9 @@ function statusOf(service: Service): NodeStatus {
     timeMs: monitor.wallClock(),
     version: service.version,
   };
+}
+
+function membershipOf({ isRemoved, isWaitingToBeAdded }: RaftNodeStatus): NodeStatus["membership"] {
+  if (isRemoved) return "removed";
+  return isWaitingToBeAdded ? "joining" : undefined;
 }

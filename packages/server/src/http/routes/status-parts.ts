@@ -1,0 +1,66 @@
+// `GET /v1/status/leader` and `GET /v1/status/minute`: the facts that a node's own status lacks.
+// They are separate routes, so that `GET /v1/status` stays small and never waits for a peer.
+
+import type { StateNode } from "@quorate/node";
+import type { State } from "@quorate/state";
+import { Hono } from "hono";
+import * as v from "valibot";
+import type { LastMinute } from "../../node/last-minute.ts";
+import { operation } from "../operation.ts";
+import { whole } from "../responses/schemas.ts";
+import { problemSchema } from "./status.ts";
+
+const text = v.string();
+const optionalNumber = v.optional(v.number());
+
+const leaderSchema = v.object({
+  leader: v.nullable(
+    v.object({
+      id: text,
+      ...v.entriesFromList(["term", "commitIndex", "tolerates", "contactTimeoutMs"], whole),
+      members: v.array(
+        v.object({
+          id: text,
+          voter: v.boolean(),
+          state: text,
+          ...v.entriesFromList(["matchIndex", "lastContactMs", "roundTripMs"], optionalNumber),
+        }),
+      ),
+      problems: v.array(problemSchema),
+    }),
+  ),
+});
+
+const minuteSchema = v.object({
+  samples: v.array(
+    v.object({
+      ...v.entriesFromList(["timeMs", "term", "commitIndex"], whole),
+      role: text,
+      leaderId: v.optional(text),
+      members: v.array(v.object({ id: text, state: text })),
+    }),
+  ),
+});
+
+export function statusPartRoutes(
+  node: Pick<StateNode<State>, "leaderView">,
+  minute: LastMinute,
+): Hono {
+  return new Hono()
+    .get(
+      "/v1/status/leader",
+      operation({
+        summary: "The leader's view of the cluster, or null if no leader responds",
+        responses: { 200: leaderSchema },
+      }),
+      async (c) => c.json({ leader: (await node.leaderView()) ?? null }),
+    )
+    .get(
+      "/v1/status/minute",
+      operation({
+        summary: "This node's view of the cluster during the last minute",
+        responses: { 200: minuteSchema },
+      }),
+      (c) => c.json({ samples: minute.samples() }),
+    );
+}
