@@ -8,8 +8,8 @@ const icon =
   '<path d="M16 1 29 8.5v15L16 31 3 23.5v-15z" fill="#14897f"/></svg>';
 
 /**
- * Returns the cluster page of a node, with its security headers. The page requests `v1/status` and
- * `v1/events` relative to its own address.
+ * Returns the cluster page of a node, with its security headers. The page requests the routes
+ * below `v1/` relative to its own address.
  */
 export function pageResponse(): Promise<Response> {
   return createResponse("node");

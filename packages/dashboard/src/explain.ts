@@ -1,230 +1,282 @@
-// Turns a `Picture` into text: the headline of the page, and each election as a list of steps.
+// Tells an election as a list of steps, and why there is no leader.
 
-import type { Election, Member, Period, Picture } from "./picture.ts";
-import { formatCount, formatDuration, formatList } from "./format.ts";
+import { formatCount, formatDuration, formatList, formatSentences } from "./format.ts";
+import { quorumOf, troublesOf } from "./headline.ts";
+import { translated } from "./language.ts";
+import type { Election, Period, Picture } from "./picture.ts";
 
-export type Headline = {
-  readonly title: string;
-  /** Continues the title in a lighter colour. */
-  readonly rest?: string;
-  readonly detail: string;
-  readonly tone: "good" | "warning" | "bad";
-};
+/** How far an election has come. */
+export type Phase = "before" | "leaderless" | "asking" | "voting" | "leading";
 
-// One line in the explanation of an election.
+/** One line in the explanation of an election. */
 export type Step = {
   readonly atMs?: number;
   readonly text: string;
   readonly note?: string;
   readonly kind?: "bad" | "won";
+  /** The state of the election after this step. A replay shows the steps that have one. */
+  readonly phase?: Phase;
 };
 
-/**
- * Returns the leader with the highest term. There can be several, because a leader that is cut off
- * keeps its role for a moment.
- */
-export function leaderOf({ members }: Picture): Member | undefined {
-  return members.filter(({ role }) => role === "leader").toSorted((a, b) => b.term - a.term)[0];
-}
+const english = {
+  asksForVotes: (id: string) => `${id} asks for votes`,
+  triesAgain: "It tries again after each election timeout.",
+  waitsForLeader: (id: string) => `${id} waits for a leader`,
+  noReport: (viewer: string, ids: string) => `${viewer} has no report on ${ids}`,
+  noReportNote: "Only a leader has contact with every node.",
+  needsMajority: (needed: number, voters: number) => `A leader needs ${needed} of ${voters} votes`,
+  majorityNote: "Two majorities always overlap, so a term never has two leaders.",
+  needsAll: (voters: number) => `A new cluster needs the votes of all ${voters} founders`,
+  allNote: "Otherwise, nodes that lost their disks could form a second cluster.",
+  lostTerms: (from: number, to: number) =>
+    `${from === to ? `Term ${to} has` : `Terms ${from}–${to} have`} no known winner`,
+  lostTermsNote: "A term stays without a leader if votes are split or lost.",
+  oldLeader: "the old leader",
+  lastMessage: (id: string) => `The last message of ${id} arrived`,
+  disconnected: (id: string) => `The connection to ${id} closed`,
+  start: (id: string) => `${id} started and found no leader`,
+  missed: (id: string, old: string, time: string) => `${id} missed ${old}'s heartbeats for ${time}`,
+  waited: (id: string, old: string, time: string) => `${id} waited ${time} for ${old} to return`,
+  steppedDown: (id: string) => `${id} had stepped down`,
+  transfer: (old: string, id: string) => `${old} handed over to ${id}`,
+  causeNotes: {
+    start: "Every node starts as a follower.",
+    leaderSilent:
+      "Its election timer ran out. " +
+      "Timers are random, so one node usually starts before the others.",
+    leaderDisconnected:
+      "After a closed connection, followers start elections early, in the order of their names.",
+    steppedDown:
+      "A leader does that when it loses its majority, its disk stalls, or a later term begins.",
+    transfer: "A planned change does not wait for a timer.",
+  },
+  asked: (id: string, ids: string) => `${id} asked ${ids}`,
+  askedForVotes: (id: string, ids: string) => `${id} asked ${ids} for votes`,
+  attempts: (count: number) => `It needed ${count} attempts.`,
+  onlyVoter: (id: string) => `${id} is the only voter`,
+  voted: (ids: string, id: string) => `${ids} voted for ${id}`,
+  majority: (id: string, votes: number, voters: number) =>
+    `${id} had ${votes} of ${voters}: a majority. Its log was at least as new as each voter's.`,
+  allVotes: (id: string, voters: number) =>
+    `${id} had all ${voters} votes. The first election of a cluster needs every vote.`,
+  noAnswer: (id: string) => `${id} had not answered.`,
+  refused: (id: string, reason: string) => `${id} refused: ${reason}.`,
+  refusals: new Map([
+    ["olderTerm", "it was in a later term"],
+    ["logBehind", "its own log was newer"],
+    ["alreadyVoted", "it had already voted"],
+    ["hearsLeader", "it still had a leader"],
+  ]),
+  noReason: "no reason given",
+  won: (id: string, term: number) => `${id} became leader of term ${term}`,
+  firstWrite: "First write acknowledged",
+  firstCommit: "First entry committed",
+  atMost: (time: string) => `at most ${time}`,
+  paused: (time: string) => `writes paused for ${time}`,
+  lost: (count: number) => `, ${count === 0 ? "none was" : formatCount(count, "was", "were")} lost`,
+};
 
-/** Returns the most important fact about the cluster, such as who leads or why writes wait. */
-export function headlineOf(picture: Picture): Headline {
-  const { members, tolerates, demo, problems, viewer } = picture;
-  if (demo?.verdict?.holds === false) {
-    return { title: "The proof failed", detail: demo.verdict.problems.join("; "), tone: "bad" };
-  }
-  if (demo?.verdict !== undefined) {
-    const nodes = formatCount(members.length, "node");
-    const detail = `Every acknowledged write took effect exactly once on ${nodes}.`;
-    return { title: "The proof held", detail, tone: "good" };
-  }
-  if (demo?.actions.length === 0) {
-    return {
-      title: "Proving …",
-      detail: "The demo reads every write back from each node.",
-      tone: "good",
-    };
-  }
-  const leader = leaderOf(picture);
-  const troubles = troublesOf(picture);
-  // The other nodes may have a leader that the viewer cannot reach.
-  const noLeader = viewer === undefined ? "No leader" : `${viewer} has no leader`;
-  const detailWith = (last: string): string => [...troubles, last].join(" ");
-  if (leader === undefined && members.some(({ isForeign }) => isForeign)) {
-    const detail = detailWith("Check the volumes: either side may have the wrong data.");
-    return { title: noLeader, detail, tone: "bad" };
-  }
-  if (tolerates !== undefined && tolerates < 0) {
-    const detail = detailWith(`Writes need ${majorityOf(picture)} nodes that reach each other.`);
-    return {
-      title: leader === undefined ? noLeader : `${leader.id} has no majority`,
-      detail,
-      tone: "bad",
-    };
-  }
-  if (leader === undefined) {
-    const title = members.some(({ role }) => role === "candidate") ? "Electing a leader" : noLeader;
-    return {
-      title,
-      detail: detailWith("Writes wait until a node wins an election."),
-      tone: "warning",
-    };
-  }
-  const tone = troubles.length + problems.length > 0 || tolerates === 0 ? "warning" : "good";
-  const detail = detailWith(describeTolerance(picture, troubles.length > 0));
-  return { title: `${leader.id} leads`, rest: `in term ${leader.term}`, detail, tone };
-}
-
-/** Returns one sentence for each kind of trouble, such as "n1 and n2 are down." */
-function troublesOf({ members, links }: Picture): readonly string[] {
-  const troubled = members.filter(({ trouble }) => trouble !== undefined);
-  if (troubled.length === 0) return links.length > 0 ? ["The network has faults."] : [];
-  const groups = Map.groupBy(troubled, ({ trouble }) => trouble);
-  return [...groups].map(([trouble, group]) => {
-    const names = formatList(group.map(({ id }) => id));
-    return `${names} ${group.length > 1 ? "are" : "is"} ${trouble}.`;
-  });
-}
-
-/** Returns a sentence on how many more nodes may fail, or on why the viewer refuses writes. */
-function describeTolerance(picture: Picture, hasTrouble: boolean): string {
-  const { tolerates, viewer, members, problems } = picture;
-  const refusal = problems.find(({ refusesWrites }) => refusesWrites);
-  if (refusal !== undefined) return `${viewer} refuses writes: ${refusal.detail}.`;
-  const more = hasTrouble ? "more " : "";
-  if (tolerates === 0) return `If one ${more}node fails, writes wait.`;
-  if (tolerates !== undefined) {
-    const failures = formatCount(tolerates, `${more}node fails`, `${more}nodes fail`);
-    return `Writes continue if ${failures}.`;
-  }
-  // The viewer is a follower, so it can only estimate which voters are reachable.
-  const voters = members.filter(({ isLearner }) => !isLearner);
-  const reachable = voters.filter(({ role }) => role !== "away").length;
-  const canSpareOne = reachable - 1 > voters.length / 2;
-  return canSpareOne ? `${viewer} follows it.` : `If one ${more}node fails, writes may wait.`;
-}
-
-/** Returns how many votes a leader needs, such as "2 of 3". */
-function majorityOf({ members, viewer }: Picture): string {
-  const voters = members.filter(({ isLearner }) => !isLearner).length;
-  // The first election of a cluster needs every vote.
-  const isForming = viewer !== undefined && members.every(({ term }) => term === 0);
-  return `${isForming ? voters : Math.floor(voters / 2) + 1} of ${voters}`;
-}
+const texts = translated(english, {
+  asksForVotes: (id) => `${id} 正在请求投票`,
+  triesAgain: "每次选举超时后，它都会重试。",
+  waitsForLeader: (id) => `${id} 正在等待领导者`,
+  noReport: (viewer, ids) => `${viewer} 没有关于 ${ids} 的报告`,
+  noReportNote: "只有领导者与每个节点都保持联系。",
+  needsMajority: (needed, voters) => `当选需要 ${voters} 票中的 ${needed} 票`,
+  majorityNote: "任意两个多数派必有交集，所以一个任期不会有两个领导者。",
+  needsAll: (voters) => `新集群需要全部 ${voters} 个创始节点的选票`,
+  allNote: "否则，丢失磁盘的节点可能组建出第二个集群。",
+  lostTerms: (from, to) => `任期 ${from === to ? to : `${from}–${to}`} 没有已知的当选者`,
+  lostTermsNote: "选票被瓜分或丢失时，该任期就没有领导者。",
+  oldLeader: "原领导者",
+  lastMessage: (id) => `收到 ${id} 的最后一条消息`,
+  disconnected: (id) => `与 ${id} 的连接断开`,
+  start: (id) => `${id} 启动后没有找到领导者`,
+  missed: (id, old, time) => `${id} 已有 ${time} 没收到 ${old} 的心跳`,
+  waited: (id, old, time) => `${id} 等了 ${time}，${old} 没有恢复`,
+  steppedDown: (id) => `${id} 已经退位`,
+  transfer: (old, id) => `${old} 把领导权移交给 ${id}`,
+  causeNotes: {
+    start: "每个节点启动时都是跟随者。",
+    leaderSilent: "它的选举计时器到期了。选举超时是随机的，所以通常有一个节点先发起选举。",
+    leaderDisconnected: "连接断开后，跟随者按名字顺序提前发起选举。",
+    steppedDown: "领导者在失去多数派、磁盘停顿或出现更高任期时会退位。",
+    transfer: "计划内的移交不必等待计时器。",
+  },
+  asked: (id, ids) => `${id} 询问了 ${ids}`,
+  askedForVotes: (id, ids) => `${id} 向 ${ids} 请求投票`,
+  attempts: (count) => `它共尝试了 ${count} 次。`,
+  onlyVoter: (id) => `${id} 是唯一的投票者`,
+  voted: (ids, id) => `${ids} 投票给 ${id}`,
+  majority: (id, votes, voters) =>
+    `${id} 得到 ${voters} 票中的 ${votes} 票，已过半数。它的日志至少和每个投票者的一样新。`,
+  allVotes: (id, voters) => `${id} 得到全部 ${voters} 票。集群的首次选举需要全票。`,
+  noAnswer: (id) => `${id} 当时没有回应。`,
+  refused: (id, reason) => `${id} 拒绝投票：${reason}。`,
+  refusals: new Map([
+    ["olderTerm", "它的任期更高"],
+    ["logBehind", "它自己的日志更新"],
+    ["alreadyVoted", "它已经投过票"],
+    ["hearsLeader", "它仍有领导者"],
+  ]),
+  noReason: "未说明原因",
+  won: (id, term) => `${id} 成为任期 ${term} 的领导者`,
+  firstWrite: "第一个写入得到确认",
+  firstCommit: "第一个条目已提交",
+  atMost: (time) => `至多 ${time}`,
+  paused: (time) => `写入暂停了 ${time}`,
+  lost: (count) => (count === 0 ? "，没有丢失" : `，丢失 ${count} 个`),
+});
 
 /** Returns the reasons why there is no leader now. */
 export function stepsWithoutLeader(picture: Picture): readonly Step[] {
-  const waiting = picture.members.flatMap(({ id, role }): Step[] => {
+  const { members, viewer, outsider } = picture;
+  const steps = troublesOf(picture).map((text): Step => ({ text: text.slice(0, -1), kind: "bad" }));
+  const unknown = members.filter(({ role }) => role === "unknown").map(({ id }) => id);
+  if (viewer !== undefined && unknown.length > 0) {
+    steps.push({ text: texts().noReport(viewer, formatList(unknown)), note: texts().noReportNote });
+  }
+  const newestTerm = Math.max(...members.map(({ term }) => term));
+  steps.push(...lostTermsSteps({ after: latestTermWithLeader(picture), upTo: newestTerm }));
+  for (const { id, role } of members) {
+    if (role === "follower") steps.push({ text: texts().waitsForLeader(id) });
     if (role === "candidate") {
-      return [
-        { text: `${id} asks for votes`, note: "It tries again after each election timeout." },
-      ];
+      steps.push({ text: texts().asksForVotes(id), note: texts().triesAgain });
     }
-    return role === "follower" ? [{ text: `${id} waits for a leader` }] : [];
-  });
-  const troubles = troublesOf(picture).map(
-    (text): Step => ({ text: text.slice(0, -1), kind: "bad" }),
-  );
-  const note = "Two majorities always overlap, so a term never has two leaders.";
-  return [...troubles, ...waiting, { text: `A leader needs ${majorityOf(picture)} votes`, note }];
+  }
+  const { needed, voters } = quorumOf(picture);
+  if (outsider === "empty") steps.push({ text: texts().needsAll(voters), note: texts().allNote });
+  if (outsider === undefined) {
+    steps.push({ text: texts().needsMajority(needed, voters), note: texts().majorityNote });
+  }
+  return steps;
 }
 
-const causeNotes: Readonly<Record<Election["reason"], string>> = {
-  start: "Every node starts as a follower.",
-  leaderSilent:
-    "Its election timer ran out. Timers are random, so one node usually starts before the others.",
-  leaderDisconnected:
-    "The connection had closed. Followers then start elections early, in the order of their names.",
-  steppedDown:
-    "A leader does that when it loses its majority, its disk stalls, or a later term begins.",
-  transfer: "A planned change does not wait for a timer.",
-};
+/** Returns the latest term that is known to have had a leader. */
+function latestTermWithLeader({ elections, lanes }: Picture): number | undefined {
+  const leaderships = lanes.flatMap(({ changes }) => changes.filter((it) => it.role === "leader"));
+  const terms = [...elections, ...leaderships].map(({ term }) => term);
+  return terms.length === 0 ? undefined : Math.max(...terms);
+}
 
-const refusalWords: Readonly<Record<string, string>> = {
-  olderTerm: "it was in a later term",
-  logBehind: "its own log was newer",
-  alreadyVoted: "it had already voted",
-  hearsLeader: "it still had a leader",
-};
+/** Returns a step for the terms between the previous leader and the winner, if there are any. */
+export function lostTermsOf({ previousTerm, term }: Election): Step | undefined {
+  return lostTermsSteps({ after: previousTerm, upTo: term - 1 })[0];
+}
+
+function lostTermsSteps({ after, upTo }: { after: number | undefined; upTo: number }): Step[] {
+  if (after === undefined || upTo <= after) return [];
+  return [{ text: texts().lostTerms(after + 1, upTo), note: texts().lostTermsNote, kind: "bad" }];
+}
 
 /** Returns the steps from the loss of the old leader to the first write of the new one. */
 export function stepsOf(election: Election): readonly Step[] {
-  const { leaderId, previousLeaderId, term, reason, startedAtMs, wonAtMs } = election;
+  const { leaderId, term, reason, startedAtMs, wonAtMs, asked } = election;
   const steps: Step[] = [];
   for (const { atMs, text, isFault } of election.incidents ?? []) {
     steps.push(isFault ? { atMs, text, kind: "bad" } : { atMs, text });
   }
-  if (reason === "leaderSilent" || reason === "leaderDisconnected") {
-    const text = `The last message of ${previousLeaderId} arrived`;
-    steps.push({ atMs: startedAtMs - election.silentMs, text });
-  }
-  steps.push({ atMs: startedAtMs, text: causeOf(election), note: causeNotes[reason] });
-  if (election.asked.length > 0) steps.push(requestStep(election), votesStep(election));
-  steps.push({ atMs: wonAtMs, text: `${leaderId} became leader of term ${term}`, kind: "won" });
+  steps.push(...lossSteps(election));
+  const note = texts().causeNotes[reason];
+  steps.push({ atMs: startedAtMs, text: causeOf(election), note, phase: "leaderless" });
+  if (asked.length > 0) steps.push(requestStep(election));
+  const lostTerms = lostTermsOf(election);
+  if (lostTerms !== undefined) steps.push({ ...lostTerms, atMs: wonAtMs, phase: "asking" });
+  if (asked.length > 0) steps.push(votesStep(election));
+  steps.push({ atMs: wonAtMs, text: texts().won(leaderId, term), kind: "won", phase: "leading" });
   steps.sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
   return [...steps, firstWriteStep(election)];
 }
 
+/** Returns the step with which the pause began, if the old leader has failed. */
+function lossSteps(election: Election): readonly Step[] {
+  const { previousLeaderId = texts().oldLeader, reason, disconnectedAtMs } = election;
+  if (disconnectedAtMs !== undefined) {
+    const text = texts().disconnected(previousLeaderId);
+    return [{ atMs: disconnectedAtMs, text, kind: "bad", phase: "leaderless" }];
+  }
+  if (reason !== "leaderSilent" && reason !== "leaderDisconnected") return [];
+  const atMs = election.startedAtMs - election.silentMs;
+  return [{ atMs, text: texts().lastMessage(previousLeaderId), phase: "before" }];
+}
+
 function requestStep({ leaderId, asked, rounds, startedAtMs }: Election): Step {
-  const step = { atMs: startedAtMs, text: `${leaderId} asked ${formatList(asked)} for votes` };
-  return rounds > 1 ? { ...step, note: `It needed ${rounds} attempts.` } : step;
+  const text = texts().askedForVotes(leaderId, formatList(asked));
+  const step = { atMs: startedAtMs, text, phase: "asking" } as const;
+  return rounds > 1 ? { ...step, note: texts().attempts(rounds) } : step;
 }
 
 function votesStep(election: Election): Step {
-  const { leaderId, asked, votes, wonAtMs } = election;
-  const notes = [
-    `With its own vote, ${leaderId} had ${votes.length} of ${asked.length + 1}: a majority.`,
-    "Its log was at least as new as each voter's.",
-    ...asked.filter((id) => !votes.includes(id)).map((id) => whyNoVote(id, election)),
-  ];
-  return { atMs: wonAtMs, text: votesOf(election), note: notes.join(" ") };
+  const { leaderId, asked, votes, wonAtMs, isFirst } = election;
+  const voters = asked.length + 1;
+  const count = isFirst
+    ? texts().allVotes(leaderId, voters)
+    : texts().majority(leaderId, votes.length, voters);
+  const missing = asked.filter((id) => !votes.includes(id)).map((id) => whyNoVote(id, election));
+  const note = formatSentences([count, ...missing]);
+  return { atMs: wonAtMs, text: votesOf(election), note, phase: "voting" };
 }
 
 function firstWriteStep({ writes, wonAtMs, committedAtMs }: Election): Step {
   if (writes && writes.untilMs >= wonAtMs) {
-    return { atMs: writes.untilMs, text: "First write acknowledged" };
+    return { atMs: writes.untilMs, text: texts().firstWrite, phase: "leading" };
   }
-  return { atMs: committedAtMs, text: "First entry committed" };
+  return { atMs: committedAtMs, text: texts().firstCommit, phase: "leading" };
 }
 
 function whyNoVote(id: string, { refusals }: Election): string {
   const refusal = refusals.findLast(({ from }) => from === id);
-  if (refusal === undefined) return `${id} had not answered.`;
-  return `${id} refused: ${refusalWords[refusal.reason ?? ""] ?? "no reason given"}.`;
+  if (refusal === undefined) return texts().noAnswer(id);
+  return texts().refused(id, texts().refusals.get(refusal.reason ?? "") ?? texts().noReason);
 }
 
 /** Returns why the winner of an election started it. */
 export function causeOf(election: Election): string {
-  const { reason, leaderId, previousLeaderId = "the old leader", silentMs } = election;
+  const { reason, leaderId, silentMs, disconnectedAtMs, startedAtMs } = election;
+  const { previousLeaderId = texts().oldLeader } = election;
   switch (reason) {
     case "start":
-      return `${leaderId} started and found no leader`;
+      return texts().start(leaderId);
     case "leaderSilent":
     case "leaderDisconnected":
-      return `${leaderId} missed ${previousLeaderId}'s heartbeats for ${formatDuration(silentMs)}`;
+      return disconnectedAtMs === undefined
+        ? texts().missed(leaderId, previousLeaderId, formatDuration(silentMs))
+        : texts().waited(
+            leaderId,
+            previousLeaderId,
+            formatDuration(startedAtMs - disconnectedAtMs),
+          );
     case "steppedDown":
-      return `${previousLeaderId} had stepped down`;
+      return texts().steppedDown(previousLeaderId);
     case "transfer":
-      return `${previousLeaderId} handed over to ${leaderId}`;
+      return texts().transfer(previousLeaderId, leaderId);
   }
 }
 
 function votesOf({ leaderId, votes }: Election): string {
   const others = votes.filter((id) => id !== leaderId);
-  return others.length === 0
-    ? `${leaderId} is the only voter`
-    : `${formatList(others)} voted for ${leaderId}`;
+  if (others.length === 0) return texts().onlyVoter(leaderId);
+  return texts().voted(formatList(others), leaderId);
 }
+
+/** A period without writes. An upper bound begins with the last sign of the old leader. */
+export type Pause = Period & { readonly isUpperBound?: boolean };
 
 /**
  * Returns the period in which an election interrupted writes. Returns undefined if writes had not
  * begun before the election.
  */
-export function pauseOf({ writes, reason, committedAtMs, pauseMs }: Election): Period | undefined {
+export function pauseOf(election: Election): Pause | undefined {
+  const { writes, reason, committedAtMs, pauseMs, disconnectedAtMs } = election;
   if (writes !== undefined) return writes ?? undefined;
-  return reason === "start"
-    ? undefined
-    : { fromMs: committedAtMs - pauseMs, untilMs: committedAtMs };
+  if (reason === "start") return undefined;
+  const isUpperBound = disconnectedAtMs === undefined && reason !== "transfer";
+  return { fromMs: committedAtMs - pauseMs, untilMs: committedAtMs, isUpperBound };
+}
+
+export function lengthOf({ fromMs, untilMs, isUpperBound }: Pause): string {
+  const duration = formatDuration(untilMs - fromMs);
+  return isUpperBound ? texts().atMost(duration) : duration;
 }
 
 /**
@@ -234,17 +286,16 @@ export function pauseOf({ writes, reason, committedAtMs, pauseMs }: Election): P
 export function outcomeOf(election: Election): string | undefined {
   const pause = pauseOf(election);
   if (pause === undefined) return undefined;
-  const paused = `writes paused for ${formatDuration(pause.untilMs - pause.fromMs)}`;
+  const paused = texts().paused(lengthOf(pause));
   const lost = election.writes?.lost;
-  if (lost === undefined) return paused;
-  return `${paused}, ${lost === 0 ? "none was" : formatCount(lost, "was", "were")} lost`;
+  return lost === undefined ? paused : paused + texts().lost(lost);
 }
 
 /** Describes an election in one line for a terminal: its cause, the votes, and the pause. */
 export function describeElection(election: Election): string {
   const { leaderId, asked } = election;
   const parts = [causeOf(election)];
-  if (asked.length > 0) parts.push(`${leaderId} asked ${formatList(asked)}`);
+  if (asked.length > 0) parts.push(texts().asked(leaderId, formatList(asked)));
   parts.push(votesOf(election));
   const outcome = outcomeOf(election);
   if (outcome !== undefined) parts.push(outcome);

@@ -1,11 +1,13 @@
-// Formats numbers, durations, sizes and lists as English text.
+// Formats numbers, durations, sizes and lists.
+
+import { language } from "./language.ts";
 
 /** Rounds a number and groups its digits, as in "12,345". */
 export function formatNumber(value: number): string {
   return Math.round(value).toLocaleString("en");
 }
 
-/** Returns a number with its noun, such as "1 node" or "3 nodes". */
+/** Returns a number with its English noun, such as "1 node" or "3 nodes". */
 export function formatCount(
   value: number,
   singular: string,
@@ -26,5 +28,15 @@ export function formatBytes(bytes: number): string {
 
 /** Joins names as in "n1, n2 and n3". */
 export function formatList(names: readonly string[]): string {
-  return new Intl.ListFormat("en-GB").format(names);
+  return language.get() === "en" ? new Intl.ListFormat("en-GB").format(names) : names.join("、");
+}
+
+/** Joins sentences. Chinese has no space after a full stop. */
+export function formatSentences(sentences: readonly string[]): string {
+  return sentences.join(language.get() === "en" ? " " : "");
+}
+
+/** Shortens a long id, such as a random one, to its end. */
+export function formatId(id: string): string {
+  return id.length > 12 ? `…${id.slice(-8)}` : id;
 }

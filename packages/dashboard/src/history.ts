@@ -8,6 +8,8 @@ const KEPT_ELECTIONS = 20;
 /** If two samples are further apart than this, the roles between them count as unknown. */
 const MAX_SAMPLE_GAP_MS = 3000;
 
+type RoleOfMember = Pick<Member, "id" | "role" | "term">;
+
 /** The parts of a `Picture` that describe the past. */
 export class History {
   lanes: Picture["lanes"] = [];
@@ -15,8 +17,9 @@ export class History {
   elections: Picture["elections"] = [];
   /** The id of the node's previous cluster, if the id changed while the page was open. */
   formerClusterId: string | undefined;
+  /** The time of the latest sample. */
+  sampledAtMs = 0;
   #clusterId: string | undefined;
-  #sampledAtMs = 0;
   /** The sample with which the unfinished bar begins. */
   #barStart: { readonly atMs: number; readonly total: number } | undefined;
 
@@ -29,37 +32,50 @@ export class History {
     this.formerClusterId = this.#clusterId;
     this.#clusterId = clusterId;
     if (this.formerClusterId === undefined) return;
-    this.lanes = [];
-    this.bars = [];
+    this.#forgetMinute();
     this.elections = [];
-    this.#barStart = undefined;
+  }
+
+  /** Returns true if the history lacks the time before `atMs`. */
+  hasGapBefore(atMs: number): boolean {
+    return atMs - this.sampledAtMs > MAX_SAMPLE_GAP_MS;
   }
 
   /**
-   * Records the roles of the members and the total number of writes at `atMs`. Drops data that is
-   * older than a minute.
+   * Records the roles of the members and the total number of writes at `atMs`, if that total is
+   * known. Drops data that is older than a minute.
    */
-  sample(atMs: number, members: readonly Member[], total: number): void {
-    const wasInterrupted = atMs - this.#sampledAtMs > MAX_SAMPLE_GAP_MS;
+  sample(atMs: number, members: readonly RoleOfMember[], total: number | undefined): void {
+    // The clock was set back. The old samples would lie in the future.
+    if (atMs < this.sampledAtMs) this.#forgetMinute();
+    const wasInterrupted = this.hasGapBefore(atMs);
     this.lanes = members.map((member) => this.#extendLane(member, atMs, wasInterrupted));
-    this.#sampledAtMs = atMs;
+    this.sampledAtMs = atMs;
     if (wasInterrupted) this.#barStart = undefined;
-    this.#extendBars(atMs, total);
+    if (total !== undefined) this.#extendBars(atMs, total);
   }
 
   /** Adds an election, replacing any election of the same term. Keeps the latest 20. */
-  addElection(election: Election): void {
+  addElection(reported: Election): void {
+    const election = onOwnClock(reported);
     const others = this.elections.filter(({ term }) => term !== election.term);
     this.elections = [...others, election]
       .toSorted((a, b) => a.term - b.term)
       .slice(-KEPT_ELECTIONS);
   }
 
-  #extendLane({ id, role, term }: Member, atMs: number, wasInterrupted: boolean): Lane {
+  #forgetMinute(): void {
+    this.lanes = [];
+    this.bars = [];
+    this.sampledAtMs = 0;
+    this.#barStart = undefined;
+  }
+
+  #extendLane({ id, role, term }: RoleOfMember, atMs: number, wasInterrupted: boolean): Lane {
     const lane = this.lanes.find((each) => each.id === id);
     const changes = [...(lane?.changes ?? [])];
     if (wasInterrupted && changes.length > 0) {
-      changes.push({ atMs: this.#sampledAtMs, role: "unknown", term });
+      changes.push({ atMs: this.sampledAtMs, role: "unknown", term });
     }
     const last = changes.at(-1);
     const hasChanged = last?.role !== role || (role === "leader" && last.term !== term);
@@ -82,4 +98,17 @@ export class History {
     this.bars = [...recentBars, { atMs: secondEndMs - 1000, count }];
     this.#barStart = { atMs, total };
   }
+}
+
+/** Moves the times of an election from its winner's clock to the clock of the samples. */
+function onOwnClock({ clockOffsetMs, ...election }: Election): Election {
+  if (clockOffsetMs === undefined) return election;
+  const { disconnectedAtMs, startedAtMs, wonAtMs, committedAtMs } = election;
+  return {
+    ...election,
+    disconnectedAtMs: disconnectedAtMs === undefined ? undefined : disconnectedAtMs + clockOffsetMs,
+    startedAtMs: startedAtMs + clockOffsetMs,
+    wonAtMs: wonAtMs + clockOffsetMs,
+    committedAtMs: committedAtMs + clockOffsetMs,
+  };
 }

@@ -1,31 +1,60 @@
-// Builds a `Picture` from the status of a single node. The picture is complete only on a leader,
-// because a follower has contact with no member but its leader.
+// Builds a `Picture` from the reports of a single node. Only a leader has contact with every
+// member, so a follower passes on the view of its leader. A member about which neither reports
+// anything is `unknown`.
 
-import type { History } from "./history.ts";
-import type { Member, NodeStatus, Picture } from "./picture.ts";
 import { formatBytes, formatCount } from "./format.ts";
+import type { History } from "./history.ts";
+import { translated } from "./language.ts";
+import { problemsOf } from "./node-problems.ts";
+import type {
+  LeaderView,
+  Link,
+  Member,
+  MemberReport,
+  NodeStatus,
+  Picture,
+  Role,
+  Sample,
+} from "./picture.ts";
 
-/** Adds a status to the history, and returns the cluster as that node sees it. */
-export function pictureOf(status: NodeStatus, history: History): Picture {
+const texts = translated(
+  {
+    nodes: (count: number) => formatCount(count, "node"),
+    database: (size: string) => `database of ${size}`,
+    notAMember: "not a member",
+    noResponse: "no response",
+  },
+  {
+    nodes: (count) => `${count} 个节点`,
+    database: (size) => `数据库 ${size}`,
+    notAMember: "尚非成员",
+    noResponse: "无响应",
+  },
+);
+
+/** Adds a status to the history, and returns the cluster as that node and its leader see it. */
+export function pictureOf(status: NodeStatus, history: History, reported?: LeaderView): Picture {
   const { id, timeMs, commitIndex, lastElection } = status;
+  const view = leaderViewOf(status, reported);
   const members = status.members
-    .map((member) => memberOf(member, status))
+    .map((member) => memberOf(member, status, view))
     .toSorted((a, b) => a.id.localeCompare(b.id));
   history.enterCluster(status.clusterId);
-  history.sample(timeMs, members, commitIndex);
+  history.sample(timeMs, members, totalOf(status));
   if (lastElection !== undefined) history.addElection(lastElection);
-  const silent = members.filter(({ role }) => role === "away");
   const voters = members.filter(({ isLearner }) => !isLearner);
   const hasMajority = voters.filter(({ role }) => role !== "away").length > voters.length / 2;
-  const isWithoutMajority = !hasMajority && status.leader === null;
+  const isWithoutMajority = !hasMajority && status.leaderId === undefined;
   return {
     timeMs,
     title: titleOf(status),
     viewer: id,
+    outsider: outsiderOf(status),
+    reporter: view?.id,
     members,
-    links: silent.map((member) => ({ from: id, to: member.id, isCut: true, label: "no response" })),
-    tolerates: status.tolerates ?? (isWithoutMajority ? -1 : undefined),
-    problems: [...clusterChangeOf(status, history), ...status.problems, ...diagnosisOf(status)],
+    links: cutLinksOf(view?.id ?? id, members),
+    tolerates: view?.tolerates ?? (isWithoutMajority ? -1 : undefined),
+    ...problemsOf(status, view, history.formerClusterId),
     elections: history.elections,
     lanes: history.lanes,
     bars: history.bars,
@@ -33,74 +62,122 @@ export function pictureOf(status: NodeStatus, history: History): Picture {
   };
 }
 
+/** Adds those samples of a node's last minute that the history lacks and that precede `status`. */
+export function addPast(status: NodeStatus, samples: readonly Sample[], history: History): void {
+  for (const sample of samples) {
+    const { timeMs, term } = sample;
+    if (timeMs <= history.sampledAtMs || timeMs > status.timeMs) continue;
+    const roles = sample.members.map(({ id, state }) => {
+      const role = id === status.id ? ownRoleOf(sample) : pastRoleOf({ id, state }, sample);
+      return { id, role, term };
+    });
+    history.sample(timeMs, roles, totalOf(sample));
+  }
+}
+
 /** Returns the member that a node's own status describes. */
 export function memberFromStatus(status: NodeStatus): Member {
-  const { id, role, term, leader, leaderContactMs, electionTimeoutMs } = status;
+  const { id, term, leaderId, leaderContactMs, electionTimeoutMs } = status;
+  const role = ownRoleOf(status);
   if (role === "leader") return { id, role, term };
   const timer =
     leaderContactMs === undefined
       ? undefined
       : { elapsedMs: leaderContactMs, timeoutMs: electionTimeoutMs[1] };
-  return { id, role: role === "follower" ? role : "candidate", term, follows: leader?.id, timer };
+  return { id, role, term, follows: leaderId, timer };
 }
 
-function titleOf({ cluster, clusterId, members, database }: NodeStatus): string {
-  const parts = [cluster, formatCount(members.length, "node")];
-  if (database !== undefined) parts.push(`database of ${formatBytes(database.sizeBytes)}`);
+function ownRoleOf({ role }: Sample): Role {
+  return role === "leader" || role === "follower" ? role : "candidate";
+}
+
+function pastRoleOf({ id, state }: MemberReport, { role, leaderId }: Sample): Role {
+  if (state === "silent") return "away";
+  if (id === leaderId) return "leader";
+  return role === "leader" ? "follower" : "unknown";
+}
+
+/** A node that has just started has no commit index yet. Its first one is not a burst of writes. */
+function totalOf({ commitIndex }: Sample): number | undefined {
+  return commitIndex === 0 ? undefined : commitIndex;
+}
+
+/** Returns the view of the viewer's current leader. A view from an earlier term is outdated. */
+function leaderViewOf(status: NodeStatus, reported: LeaderView | undefined) {
+  const { id, role, term, leaderId, commitIndex, tolerates, members, problems } = status;
+  if (role === "leader") {
+    const [, contactTimeoutMs] = status.electionTimeoutMs;
+    return { id, term, commitIndex, tolerates, contactTimeoutMs, members, problems };
+  }
+  const isLeaderSilent = members.some((each) => each.id === leaderId && each.state === "silent");
+  const isCurrent = reported?.id === leaderId && reported?.term === term;
+  return isCurrent && !isLeaderSilent ? reported : undefined;
+}
+
+function outsiderOf({ membership, clusterId, leaderId }: NodeStatus): Picture["outsider"] {
+  return membership ?? (clusterId === null && leaderId === undefined ? "empty" : undefined);
+}
+
+function titleOf(status: NodeStatus): string {
+  const { cluster, clusterId, members, database } = status;
+  const isMember = outsiderOf(status) === undefined;
+  const parts = [cluster, isMember ? texts().nodes(members.length) : texts().notAMember];
+  if (database !== undefined) parts.push(texts().database(formatBytes(database.sizeBytes)));
   if (clusterId !== null) parts.push(`id ${clusterId}`);
   return parts.join(" · ");
 }
 
-/** Returns the lines of the diagnosis that do not already appear among the problems. */
-function diagnosisOf({ diagnosis, problems }: NodeStatus): Picture["problems"] {
-  const isRepeated = (line: string) => problems.some(({ detail }) => `${detail}.`.includes(line));
-  const lines = diagnosis?.split("\n").filter((line) => !isRepeated(line)) ?? [];
-  return lines.length === 0 ? [] : [{ detail: lines.join("\n") }];
-}
-
-/** Returns a warning if the node has moved to another cluster while the page was open. */
-function clusterChangeOf({ id }: NodeStatus, { formerClusterId }: History): Picture["problems"] {
-  if (formerClusterId === undefined) return [];
-  const detail =
-    `${id} belonged to the cluster ${formerClusterId} before: it was restored or replaced. ` +
-    "Its clients must reconnect. Reload the page to remove this note";
-  return [{ detail }];
+/** Returns a cut link from the node that has observed the silence to each silent member. */
+function cutLinksOf(from: string, members: readonly Member[]): readonly Link[] {
+  const silent = members.filter(({ role }) => role === "away");
+  return silent.map(({ id }) => ({ from, to: id, isCut: true, label: texts().noResponse }));
 }
 
 /** Returns one entry of `status.members` as the picture shows it. */
-function memberOf(member: NodeStatus["members"][number], status: NodeStatus): Member {
-  const { id, voter, http, state, roundTripMs, lastContactMs = 0 } = member;
-  if (id === status.id) return { ...memberFromStatus(status), isLearner: !voter };
-  const missingEntries = countMissingEntries(member, status);
+function memberOf(
+  own: NodeStatus["members"][number],
+  status: NodeStatus,
+  view: LeaderView | undefined,
+): Member {
+  const { id, voter, http } = own;
+  const reported = view?.members.find((each) => each.id === id);
+  const { state, roundTripMs, lastContactMs = 0 } = reported ?? own;
+  const missingEntries = view && reported && countMissingEntries(reported, view);
+  const trouble = troubles[state];
+  if (id === status.id) {
+    // A leader that does not hear the viewer says so in its problems. The viewer itself runs.
+    const progress = state === "silent" ? {} : { missingEntries, roundTripMs, trouble };
+    return { ...memberFromStatus(status), isLearner: !voter, ...progress };
+  }
   const known = { id, term: status.term, isLearner: !voter, url: http ?? undefined };
-  const isForeign = status.problems.some(
+  const isForeign = [...status.problems, ...(view?.problems ?? [])].some(
     ({ code, peer }) => code === "QUORATE_CLUSTER_MISMATCH" && peer === id,
   );
   // If the member responds, the mismatch comes from another node that uses the same id.
   if (isForeign && (state === "silent" || state === "unknown")) {
-    return { ...known, role: "away", trouble: "in another cluster", isForeign };
+    return { ...known, role: "away", trouble: "in another cluster" };
   }
-  if (state === "silent") return { ...known, role: "away", trouble: "unreachable", missingEntries };
-  if (id === status.leader?.id) return { ...known, role: "leader" };
-  if (status.role !== "leader" || state === "unknown") return { ...known, role: "unknown" };
-  const trouble = { ok: undefined, behind: "catching up", replaced: "being rebuilt" }[state];
-  const timer = { elapsedMs: lastContactMs, timeoutMs: status.electionTimeoutMs[1] };
-  return {
-    ...known,
-    role: "follower",
-    follows: status.id,
-    missingEntries,
-    timer,
-    roundTripMs,
-    trouble,
-  };
+  if (state === "silent") return { ...known, role: "away", trouble, missingEntries };
+  if (id === status.leaderId) return { ...known, role: "leader" };
+  if (view === undefined || state === "unknown") return { ...known, role: "unknown" };
+  const timer = { elapsedMs: lastContactMs, timeoutMs: view.contactTimeoutMs };
+  const progress = { missingEntries, roundTripMs, trouble };
+  return { ...known, role: "follower", follows: view.id, timer, ...progress };
 }
+
+const troubles = {
+  ok: undefined,
+  unknown: undefined,
+  silent: "unreachable",
+  behind: "catching up",
+  replaced: "being rebuilt",
+} as const;
 
 /** Returns how many committed entries a member has not stored, or undefined if that is unknown. */
 function countMissingEntries(
-  { state, matchIndex }: NodeStatus["members"][number],
-  { commitIndex }: NodeStatus,
+  { state, matchIndex }: MemberReport,
+  { commitIndex }: LeaderView,
 ): number | undefined {
   if (state === "ok") return 0;
-  return matchIndex ? commitIndex - matchIndex : undefined;
+  return matchIndex ? Math.max(0, commitIndex - matchIndex) : undefined;
 }

@@ -6,15 +6,24 @@ export type Picture = {
   readonly title: string;
   /** The node whose view this is. Absent in the demo, which reads all nodes. */
   readonly viewer?: string;
+  /** Set if the viewer has no data, or is not a member. It then cannot describe a cluster. */
+  readonly outsider?: "empty" | "joining" | "removed" | undefined;
+  /** The leader, if it has told the viewer about the other members. */
+  readonly reporter?: string | undefined;
   readonly members: readonly Member[];
   /** The directions between members that have a fault. */
   readonly links: readonly Link[];
   /**
    * How many more voters may fail. Negative if there is no majority. Undefined if the viewer is a
-   * follower that cannot count them.
+   * follower without a report of its leader.
    */
   readonly tolerates: number | undefined;
-  readonly problems: NodeStatus["problems"];
+  /** Why the leader refuses writes. */
+  readonly refusal?: string | undefined;
+  /** The problems that neither the headline nor the ring shows. */
+  readonly problems: readonly Problem[];
+  /** The nodes' own words on the problems that the headline and the ring show. */
+  readonly details?: readonly string[];
   /** Oldest first. */
   readonly elections: readonly Election[];
   readonly lanes: readonly Lane[];
@@ -38,10 +47,7 @@ export type Member = {
   readonly role: Role;
   readonly term: number;
   readonly isLearner?: boolean;
-  /** The member's problem, as the end of the sentence "n1 is …". An example is "down". */
-  readonly trouble?: string | undefined;
-  /** True if the member's cluster id differs from the viewer's cluster id. */
-  readonly isForeign?: boolean;
+  readonly trouble?: Trouble | undefined;
   /** The id of the member's leader. */
   readonly follows?: string | undefined;
   /** The number of committed entries that the member has not stored. */
@@ -51,6 +57,24 @@ export type Member = {
   readonly timer?: { readonly elapsedMs: number; readonly timeoutMs: number } | undefined;
   /** The address of the member's own cluster page. */
   readonly url?: string | undefined;
+};
+
+/** A member's problem, as the end of the sentence "n1 is …". */
+export type Trouble =
+  | "unreachable"
+  | "catching up"
+  | "being rebuilt"
+  | "in another cluster"
+  | "down"
+  | "paused"
+  | "cut off"
+  | "not responding";
+
+export type Problem = {
+  readonly code?: string;
+  readonly peer?: string | undefined;
+  readonly detail: string;
+  readonly refusesWrites?: boolean;
 };
 
 export type Period = { readonly fromMs: number; readonly untilMs: number };
@@ -96,50 +120,70 @@ export type Election = {
   readonly term: number;
   readonly leaderId: string;
   readonly previousLeaderId?: string | undefined;
+  readonly previousTerm?: number | undefined;
+  readonly isFirst?: boolean | undefined;
   readonly reason: "start" | "leaderSilent" | "leaderDisconnected" | "steppedDown" | "transfer";
   readonly silentMs: number;
   readonly rounds: number;
   readonly asked: readonly string[];
   readonly votes: readonly string[];
   readonly refusals: readonly { readonly from: string; readonly reason?: string | undefined }[];
+  readonly disconnectedAtMs?: number | undefined;
   readonly startedAtMs: number;
   readonly wonAtMs: number;
   readonly committedAtMs: number;
   readonly pauseMs: number;
+  readonly clockOffsetMs?: number | undefined;
   readonly incidents?: readonly Incident[];
   /** The pause in the writes, as the clients measured it. Null if they had not begun to write. */
   readonly writes?: (Period & { readonly lost: number }) | null;
 };
 
-/** The fields of `GET /v1/status` that the page reads. */
-export type NodeStatus = {
-  readonly cluster: string;
-  readonly clusterId: string | null;
+/** One member, as a node reports it. */
+export type MemberReport = {
   readonly id: string;
+  readonly state: "ok" | "behind" | "silent" | "replaced" | "unknown";
+  readonly lastContactMs?: number | undefined;
+  readonly roundTripMs?: number | undefined;
+  readonly matchIndex?: number | undefined;
+};
+
+/** One sample of `GET /v1/status/minute`. */
+export type Sample = {
   readonly timeMs: number;
   readonly role: string;
   readonly term: number;
-  readonly leader: { readonly id: string } | null;
+  readonly leaderId?: string | undefined;
   readonly commitIndex: number;
+  readonly members: readonly MemberReport[];
+};
+
+/** The fields of `GET /v1/status` that the page reads. */
+export type NodeStatus = Omit<Sample, "members"> & {
+  readonly cluster: string;
+  readonly clusterId: string | null;
+  readonly id: string;
+  readonly membership?: "joining" | "removed" | undefined;
   readonly leaderContactMs?: number | undefined;
   readonly electionTimeoutMs: readonly [min: number, max: number];
   readonly tolerates?: number | undefined;
   readonly diagnosis?: string | undefined;
-  readonly problems: readonly {
-    readonly code?: string;
-    readonly peer?: string | undefined;
-    readonly detail: string;
-    readonly refusesWrites?: boolean;
-  }[];
+  readonly problems: readonly Problem[];
   readonly lastElection?: Election | undefined;
   readonly database?: { readonly sizeBytes: number };
-  readonly members: readonly {
-    readonly id: string;
+  readonly members: readonly (MemberReport & {
     readonly voter: boolean;
     readonly http: string | null;
-    readonly state: "ok" | "behind" | "silent" | "replaced" | "unknown";
-    readonly lastContactMs?: number | undefined;
-    readonly roundTripMs?: number | undefined;
-    readonly matchIndex?: number | undefined;
-  }[];
+  })[];
+};
+
+/** The field `leader` of `GET /v1/status/leader`. */
+export type LeaderView = {
+  readonly id: string;
+  readonly term: number;
+  readonly commitIndex: number;
+  readonly tolerates: number | undefined;
+  readonly contactTimeoutMs: number;
+  readonly members: readonly MemberReport[];
+  readonly problems: readonly Problem[];
 };

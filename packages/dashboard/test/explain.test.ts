@@ -1,21 +1,32 @@
 // The text of the page, and its history of the last minute.
 import { expect, test } from "vitest";
-import { headlineOf, stepsOf, describeElection } from "../src/explain.ts";
+import { stepsOf, describeElection } from "../src/explain.ts";
+import { headlineOf } from "../src/headline.ts";
 import { History } from "../src/history.ts";
 import { pictureOf } from "../src/node-picture.ts";
 import { nodesOf } from "../src/page/ring-content.ts";
-import { alone, calm, degraded, electing, election, following, membersOf } from "./statuses.ts";
+import {
+  alone,
+  calm,
+  degraded,
+  electing,
+  election,
+  following,
+  healthyFollower,
+} from "./statuses.ts";
 
 test.each([
   ["n3 leads: Writes continue if 1 node fails.", calm],
   ["n3 leads: n2 is unreachable. If one more node fails, writes wait.", degraded],
-  ["n3 leads: n2 is unreachable. If one more node fails, writes may wait.", following],
-  ["n3 leads: n1 follows it.", { ...following, members: membersOf("ok", "unknown", "ok") }],
+  ["n3 leads: n1 follows it, but has no report on the other nodes.", healthyFollower],
   [
     "n3 leads: n3 refuses writes: its disk is full.",
     { ...calm, problems: [{ detail: "its disk is full", refusesWrites: true }] },
   ],
-  ["Electing a leader: n3 is unreachable. Writes wait until a node wins an election.", electing],
+  [
+    "n1 has no leader: n3 is unreachable. Writes to n1 wait until it finds a leader or wins.",
+    electing,
+  ],
   [
     "n1 has no leader: n2 and n3 are unreachable. Writes need 2 of 3 nodes that reach each other.",
     alone,
@@ -63,7 +74,7 @@ test("a node reports no pause before its first leader, and makes no claim about 
   expect(describeElection({ ...election, reason: "start", asked: [], votes: ["n3"] })).toBe(
     "n3 started and found no leader; n3 is the only voter",
   );
-  expect(describeElection(election)).toMatch(/; writes paused for 900 ms$/);
+  expect(describeElection(election)).toMatch(/; writes paused for at most 900 ms$/);
 });
 
 test("the history keeps one minute and 20 elections", () => {
@@ -100,11 +111,12 @@ test("the headline names a wrong volume, and the problem appears once", () => {
     detail: expect.stringMatching(/^n3 is in another cluster\. Check the volumes/),
     tone: "bad",
   });
-  expect(picture.problems.map((problem) => problem.detail)).toEqual([detail, "n1 asks for votes."]);
+  expect(picture.problems.map((problem) => problem.detail)).toEqual([detail]);
+  expect(picture.details).toEqual(["n1 asks for votes."]);
 });
 
 test("a node without a leader shows no time of contact", () => {
-  const empty = { ...following, clusterId: null, term: 0, leader: null };
+  const empty = { ...following, clusterId: null, term: 0, leaderId: undefined };
   const notesOf = (status: typeof calm) => nodesOf(pictureOf(status, new History()))[0]?.notes;
   expect(notesOf(empty)).toEqual([]);
   expect(notesOf(following)).toEqual(["contact 75 ms ago"]);

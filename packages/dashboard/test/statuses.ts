@@ -1,10 +1,11 @@
 // Statuses of the nodes of one cluster, in the situations that the page must explain.
-import type { Election, NodeStatus } from "../src/picture.ts";
+import type { Election, LeaderView, NodeStatus, Sample } from "../src/picture.ts";
 
 export const election: Election = {
   term: 5,
   leaderId: "n3",
   previousLeaderId: "n2",
+  previousTerm: 4,
   reason: "leaderSilent",
   silentMs: 214,
   rounds: 1,
@@ -34,7 +35,7 @@ export const calm: NodeStatus = {
   timeMs: 100_000,
   role: "leader",
   term: 5,
-  leader: { id: "n3" },
+  leaderId: "n3",
   commitIndex: 22_866,
   electionTimeoutMs: [150, 300],
   tolerates: 1,
@@ -57,7 +58,33 @@ export const following: NodeStatus = {
 export const electing: NodeStatus = {
   ...following,
   role: "preCandidate",
-  leader: null,
+  leaderId: undefined,
   members: membersOf("ok", "unknown", "silent"),
 };
 export const alone: NodeStatus = { ...electing, members: membersOf("ok", "silent", "silent") };
+export const healthyFollower: NodeStatus = {
+  ...following,
+  members: membersOf("ok", "unknown", "ok"),
+};
+export const wiped: NodeStatus = {
+  ...alone,
+  clusterId: null,
+  role: "follower",
+  term: 0,
+  commitIndex: 0,
+  lastElection: undefined,
+};
+
+/** Returns the view that a leader with this status sends to its followers. */
+export function viewOf(leader: NodeStatus): LeaderView {
+  return { ...leader, tolerates: leader.tolerates, contactTimeoutMs: 300 };
+}
+
+/** Returns a minute before `status`, with ten commits in each second. */
+export function minuteBefore(status: NodeStatus): readonly Sample[] {
+  return Array.from({ length: 60 }, (_, at) => ({
+    ...status,
+    timeMs: status.timeMs - 1000 * (60 - at),
+    commitIndex: status.commitIndex - 10 * (60 - at),
+  }));
+}

@@ -88,7 +88,7 @@ browserTest(
     );
     expect(await button(own, other.id).count()).toBe(0);
     await session.cutOff(other.id);
-    await expectText(own, /Why there is no leader[^]*A leader needs 2 of 3 votes/);
+    await expectText(own, /Why n\d has no leader[^]*A leader needs 2 of 3 votes/);
     await session.heal();
     expect(complaints).toEqual([]);
   },

@@ -3,17 +3,67 @@
 
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
-import { type Headline, headlineOf, leaderOf } from "../explain.ts";
+import { type Headline, headlineOf, leaderOf } from "../headline.ts";
+import { translated } from "../language.ts";
 import type { Action, Picture } from "../picture.ts";
 import { Ring } from "../views/ring.tsx";
-import { formatCount, formatNumber } from "../format.ts";
+import { formatCount, formatId, formatNumber } from "../format.ts";
 import { DataPage } from "./data/data-page.tsx";
 import { type Navigation, Tabs, useNavigation } from "./data/tabs.tsx";
 import { LanguageSwitch } from "./language-switch.tsx";
 import { LastMinute } from "./last-minute.tsx";
+import { ReplayCaption, ReplayControls, useReplay } from "./replay.tsx";
 import { postAction } from "./requests.ts";
 import { linksOf, nodesOf } from "./ring-content.ts";
-import { timeOfDay, Why } from "./why.tsx";
+import { timeOfDay, useChoice, Why } from "./why.tsx";
+
+const texts = translated(
+  {
+    nodes: "Nodes",
+    arc: "The arc around a follower is its election timer.",
+    click: "or click a node or a link",
+    Live: "Live",
+    Ended: "Ended",
+    Outdated: "Outdated",
+    allNodes: "all nodes",
+    viewOf: (id: string) => `view of ${id}`,
+    linkTo: (id: string) => `View of ${id}`,
+    ownView: (id: string) => `This is the view of ${id}.`,
+    reportedView: (id: string, leader: string) =>
+      `This is the view of ${id}, with the report of its leader ${leader}.`,
+    demo: "the demo",
+    noContact: (id: string) => `No contact with ${id}`,
+    outdated: (time: string) => `This picture is from ${time}. Trying again …`,
+    entries: (count: number) => formatCount(count, "entry", "entries"),
+    committed: "committed to the log",
+    writes: (count: number) => formatCount(count, "write"),
+    acknowledged: "acknowledged",
+    faults: (lost: string, doubled: string) => `${lost} lost · ${doubled} doubled`,
+    soFar: " so far",
+  },
+  {
+    nodes: "节点",
+    arc: "跟随者外圈的弧线是它的选举计时器。",
+    click: "或点击节点、连线",
+    Live: "实时",
+    Ended: "已结束",
+    Outdated: "已过时",
+    allNodes: "所有节点",
+    viewOf: (id) => `${id} 的视角`,
+    linkTo: (id) => `${id} 的视角`,
+    ownView: (id) => `这是 ${id} 的视角。`,
+    reportedView: (id, leader) => `这是 ${id} 的视角，含其领导者 ${leader} 的报告。`,
+    demo: "演示程序",
+    noContact: (id) => `与 ${id} 失去联系`,
+    outdated: (time) => `这是 ${time} 的画面。正在重试……`,
+    entries: (count) => `${formatNumber(count)} 个条目`,
+    committed: "已提交到日志",
+    writes: (count) => `${formatNumber(count)} 个写入`,
+    acknowledged: "已确认",
+    faults: (lost, doubled) => `丢失 ${lost} · 重复 ${doubled}`,
+    soFar: "（截至目前）",
+  },
+);
 
 type Props = {
   readonly picture: Picture;
@@ -50,20 +100,11 @@ function ClusterView({ picture, failure, navigation }: ViewProps): JSX.Element {
   };
   useKeys(actions, run);
   const buttons = (isShown: (action: Action) => unknown) =>
-    actions.filter(isShown).map((action) => {
-      const { id, isRepair, key, label } = action;
-      return (
-        <button
-          key={id}
-          class={isRepair ? "good" : ""}
-          aria-keyshortcuts={key}
-          onClick={() => run(action)}
-        >
-          {label} {key && <kbd aria-hidden="true">{key}</kbd>}
-        </button>
-      );
-    });
-  const onSelect = actions.length > 0 ? select : undefined;
+    actions.filter(isShown).map((action) => <ActionButton key={action.id} {...{ action, run }} />);
+  const choice = useChoice(picture);
+  const replay = useReplay(picture, failure);
+  const { shown } = replay;
+  const onSelect = actions.length > 0 && shown === undefined ? select : undefined;
   const state = stateOf({ picture, failure });
   return (
     <main class={{ Live: "", Ended: "still", Outdated: "still outdated" }[state]}>
@@ -71,11 +112,14 @@ function ClusterView({ picture, failure, navigation }: ViewProps): JSX.Element {
         {buttons((action) => action.target === undefined && !action.isRepair)}
       </Header>
       <Summary picture={picture} failure={failure} />
-      <section class="cluster" aria-label="Nodes">
-        <small class="soft">The arc around a follower is its election timer.</small>
+      <section class={shown ? "cluster replay" : "cluster"} aria-label={texts().nodes}>
+        <div class="row">
+          {shown ? <ReplayCaption shown={shown} /> : <small class="soft push">{texts().arc}</small>}
+          <ReplayControls replay={replay} election={choice.election} />
+        </div>
         <Ring
-          nodes={nodesOf(picture)}
-          links={linksOf(picture)}
+          nodes={shown?.frame.nodes ?? nodesOf(picture)}
+          links={shown?.frame.links ?? linksOf(picture)}
           selected={selected}
           onSelect={onSelect}
         />
@@ -87,7 +131,7 @@ function ClusterView({ picture, failure, navigation }: ViewProps): JSX.Element {
               {target && <b>{target}</b>}
               {buttons((action) => target !== undefined && action.target === target)}
               <span class="soft push">
-                {actions.some(({ isRepair }) => isRepair) ? "" : "or click a node or a link"}
+                {actions.some(({ isRepair }) => isRepair) ? "" : texts().click}
               </span>
               {buttons((action) => action.isRepair)}
             </>
@@ -99,9 +143,26 @@ function ClusterView({ picture, failure, navigation }: ViewProps): JSX.Element {
           )}
         </div>
       </section>
-      <Why picture={picture} />
+      <Why
+        picture={picture}
+        election={shown?.election ?? choice.election}
+        choose={(election) => {
+          replay.move(undefined);
+          choice.choose(election);
+        }}
+        currentStep={shown?.frame.step}
+      />
       <LastMinute picture={picture} />
     </main>
+  );
+}
+
+function ActionButton({ action, run }: { action: Action; run: (action: Action) => void }) {
+  const { isRepair, key, label } = action;
+  return (
+    <button class={isRepair ? "good" : ""} aria-keyshortcuts={key} onClick={() => run(action)}>
+      {label} {key && <kbd aria-hidden="true">{key}</kbd>}
+    </button>
   );
 }
 
@@ -132,7 +193,8 @@ function Header(props: ViewProps & { readonly children?: ComponentChildren }) {
       <span class="soft push">{picture.title}</span>
       {navigation && <Tabs {...navigation} />}
       <span class={failure === undefined ? "good" : "bad"}>
-        ● {state} · {picture.viewer === undefined ? "all nodes" : `view of ${picture.viewer}`}
+        ● {texts()[state]} ·{" "}
+        {picture.viewer === undefined ? texts().allNodes : texts().viewOf(picture.viewer)}
       </span>
       {children}
       <LanguageSwitch />
@@ -141,12 +203,12 @@ function Header(props: ViewProps & { readonly children?: ComponentChildren }) {
 }
 
 function Summary({ picture, failure }: Props) {
-  const { total, demo, viewer = "the demo", timeMs } = picture;
-  const outdated = `${failure} This picture is from ${timeOfDay(timeMs)}. Trying again …`;
+  const { total, demo, viewer = texts().demo, timeMs } = picture;
+  const outdated = `${failure} ${texts().outdated(timeOfDay(timeMs))}`;
   const { title, rest, detail, tone }: Headline =
     failure === undefined
       ? headlineOf(picture)
-      : { title: `No contact with ${viewer}`, detail: outdated, tone: "bad" };
+      : { title: texts().noContact(viewer), detail: outdated, tone: "bad" };
   useLayoutEffect(() => {
     document.title = `${title} · Quorate`;
   }, [title]);
@@ -160,15 +222,15 @@ function Summary({ picture, failure }: Props) {
       </div>
       {demo === undefined ? (
         <p class="soft">
-          <strong>{formatCount(total, "entry", "entries")}</strong> committed to the log
+          <strong>{texts().entries(total)}</strong> {texts().committed}
         </p>
       ) : (
         <p class="soft">
-          <strong>{formatCount(total, "write")}</strong> acknowledged ·{" "}
+          <strong>{texts().writes(total)}</strong> {texts().acknowledged} ·{" "}
           <b class={demo.lost + demo.doubled === 0 ? "good" : "bad"}>
-            {formatNumber(demo.lost)} lost · {formatNumber(demo.doubled)} doubled
+            {texts().faults(formatNumber(demo.lost), formatNumber(demo.doubled))}
           </b>
-          {demo.verdict === undefined && " so far"}
+          {demo.verdict === undefined && texts().soFar}
         </p>
       )}
     </div>
@@ -176,18 +238,17 @@ function Summary({ picture, failure }: Props) {
 }
 
 /** Links to the pages of the other reachable nodes. */
-function OtherViews({ picture: { viewer, members } }: Pick<Props, "picture">) {
-  if (viewer === undefined) return null;
+function OtherViews({ picture: { viewer, reporter = viewer, members } }: Pick<Props, "picture">) {
+  if (viewer === undefined || reporter === undefined) return null;
   const others = members.filter(({ url = "", role }) => /^https?:/.test(url) && role !== "away");
   return (
     <>
       <span class="soft push">
-        This is the view of {viewer}.{" "}
-        {members.some(({ role }) => role === "unknown") && "Only a leader tracks every node."}
+        {reporter === viewer ? texts().ownView(viewer) : texts().reportedView(viewer, reporter)}
       </span>
       {others.map(({ id, url = "" }) => (
         <a key={id} href={url}>
-          View of {id}
+          {texts().linkTo(formatId(id))}
         </a>
       ))}
     </>

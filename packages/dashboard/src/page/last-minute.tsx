@@ -2,17 +2,46 @@
 // each pause in the writes as a labelled gap.
 
 import { Fragment, type JSX } from "preact";
-import { leaderOf, pauseOf } from "../explain.ts";
+import { lengthOf, type Pause, pauseOf } from "../explain.ts";
+import { leaderOf } from "../headline.ts";
 import { WINDOW_MS } from "../history.ts";
-import type { Period, Picture } from "../picture.ts";
+import { translated } from "../language.ts";
+import type { Picture } from "../picture.ts";
 import { Lanes } from "../views/lanes.tsx";
-import { formatDuration, formatNumber } from "../format.ts";
+import { formatNumber } from "../format.ts";
 
-/** A period without writes. */
-type Gap = Period & { readonly cause?: string | undefined };
+const texts = translated(
+  {
+    title: "The last minute",
+    withoutWrites: (time: string) => `${time} without writes`,
+    withoutLeader: (time: string) => `${time} without a leader`,
+    ago: "60 s ago",
+    unknown: (viewer: string) => `thin line: unknown to ${viewer}`,
+    now: "now",
+    entries: "entries/s",
+    writes: "writes/s",
+  },
+  {
+    title: "最近一分钟",
+    withoutWrites: (time) => `${time} 无写入`,
+    withoutLeader: (time) => `${time} 无领导者`,
+    ago: "60 秒前",
+    unknown: (viewer) => `细线：${viewer} 不知其状态`,
+    now: "现在",
+    entries: "条目/秒",
+    writes: "写入/秒",
+  },
+);
+
+/**
+ * A period without writes. A node without a leader cannot tell whether other nodes accept writes,
+ * so its gap is only a period without a leader.
+ */
+type Gap = Pause & { readonly cause?: string | undefined; readonly isLocal?: boolean };
 
 export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Element {
-  const { timeMs, lanes, bars, demo } = picture;
+  const { timeMs, lanes, bars, demo, viewer } = picture;
+  const hasUnknown = lanes.some(({ changes }) => changes.some(({ role }) => role === "unknown"));
   const fromMs = timeMs - WINDOW_MS;
   const latest = bars.at(-1);
   const highest = Math.max(1, ...bars.map(({ count }) => count));
@@ -22,8 +51,8 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
     (gap) => ((Math.max(fromMs, gap.fromMs) + gap.untilMs) / 2 - fromMs) / WINDOW_MS,
   );
   return (
-    <section class="minute" aria-label="The last minute">
-      <h2>The last minute</h2>
+    <section class="minute" aria-label={texts().title}>
+      <h2>{texts().title}</h2>
       <Lanes lanes={lanes} fromMs={fromMs} untilMs={timeMs}>
         {(place) => (
           <>
@@ -44,17 +73,18 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
               // Labels of neighbouring gaps are shortened. If two would still overlap, the earlier
               // label is hidden.
               const hasRoom = Math.min(pixelsTo(shares[at - 1]), pixelsTo(shares[at + 1])) > 450;
-              const duration = formatDuration(gap.untilMs - gap.fromMs);
+              const duration = lengthOf(gap);
+              const label = texts()[gap.isLocal ? "withoutLeader" : "withoutWrites"](duration);
               return (
                 <Fragment key={at}>
-                  <div class="gap" style={place(gap)} title={`${duration} without writes`} />
+                  <div class="gap" style={place(gap)} title={label} />
                   <b
                     class="gap-label bad"
                     hidden={pixelsTo(shares[at + 1]) < 80}
                     style={{ left: `${100 * share}%`, translate: `${-100 * share}%` }}
                   >
                     <span>{hasRoom && gap.cause && `${gap.cause} · `}</span>
-                    {duration} {hasRoom && "without writes"}
+                    {hasRoom ? label : duration}
                   </b>
                 </Fragment>
               );
@@ -64,11 +94,12 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
       </Lanes>
       <p class="row soft">
         <span class="push">
-          60 s ago{demo === undefined && bars.length < 55 && " · recorded while this page is open"}
+          {texts().ago}
+          {hasUnknown && viewer !== undefined && ` · ${texts().unknown(viewer)}`}
         </span>
-        now
+        {texts().now}
         {latest &&
-          ` · ${formatNumber(latest.count)} ${demo === undefined ? "entries" : "writes"}/s`}
+          ` · ${formatNumber(latest.count)} ${demo === undefined ? texts().entries : texts().writes}`}
       </p>
     </section>
   );
@@ -85,7 +116,8 @@ function gapsOf(picture: Picture): readonly Gap[] {
   const isLoadWaiting = isLoadRunning && timeMs - (demo.lastWriteAtMs ?? timeMs) > 500;
   if (leaderOf(picture) !== undefined && !isLoadWaiting) return gaps;
   const fromMs = demo?.lastWriteAtMs ?? leaderLostAtMs(picture);
-  return Number.isFinite(fromMs) ? [...gaps, { fromMs, untilMs: timeMs }] : gaps;
+  const current = { fromMs, untilMs: timeMs, isLocal: demo === undefined };
+  return Number.isFinite(fromMs) ? [...gaps, current] : gaps;
 }
 
 /** Returns when the latest leader was lost, or -Infinity if there is no sign of any leader. */

@@ -2,11 +2,36 @@
 // requires a token, and renders each picture.
 
 import { type ComponentChild, render } from "preact";
-import { language } from "../language.ts";
+import { language, translated } from "../language.ts";
 import type { Picture } from "../picture.ts";
 import { ClusterPage } from "./cluster-page.tsx";
-import { startLanguage } from "./language-switch.tsx";
+import { LanguageSwitch, startLanguage } from "./language-switch.tsx";
 import { readDemo, readNode, ResponseError, token } from "./requests.ts";
+
+const texts = translated(
+  {
+    noResponse: "The server does not respond.",
+    retrying: "Trying again …",
+    enterToken: "Enter a token",
+    demoToken: "The token is part of the address that the demo printed.",
+    nodeToken: "This cluster requires a token. The role read is enough.",
+    storage: "The token is stored until you close this tab.",
+    token: "Token",
+    refused: "The token was not accepted. It may be incomplete or revoked.",
+    submit: "Show the cluster",
+  },
+  {
+    noResponse: "服务器没有响应。",
+    retrying: "正在重试……",
+    enterToken: "请输入令牌",
+    demoToken: "令牌包含在演示程序输出的地址中。",
+    nodeToken: "此集群需要令牌，有 read 角色即可。",
+    storage: "令牌只保存到此标签页关闭为止。",
+    token: "令牌",
+    refused: "令牌未被接受，它可能不完整或已被吊销。",
+    submit: "查看集群",
+  },
+);
 
 const isDemo = document.body.dataset["source"] === "demo";
 const POLL_MS = isDemo ? 100 : 250;
@@ -30,11 +55,15 @@ async function poll(): Promise<void> {
       show(() => <TokenForm />);
       return;
     }
-    failure = error instanceof ResponseError ? error.message : "The server does not respond.";
+    failure = error instanceof ResponseError ? error.message : texts().noResponse;
   }
   const latest = picture;
   if (latest === undefined) {
-    show(() => <main class="entrance">{failure} Trying again …</main>);
+    show(() => (
+      <main class="entrance">
+        {failure} {texts().retrying}
+      </main>
+    ));
   } else {
     show(() => <ClusterPage picture={latest} failure={failure} />);
   }
@@ -53,26 +82,24 @@ function TokenForm() {
     <main class="entrance">
       <form onSubmit={submit}>
         <b class="good">Quorate</b>
-        <h1>Enter a token</h1>
+        <h1>{texts().enterToken}</h1>
         <p class="soft">
-          {isDemo
-            ? "The token is part of the address that the demo printed."
-            : "This cluster requires a token. The role read is enough."}{" "}
-          The token is stored until you close this tab.
+          {isDemo ? texts().demoToken : texts().nodeToken} {texts().storage}
         </p>
         <input
           type="password"
-          aria-label="Token"
+          aria-label={texts().token}
           pattern="[ -~]+"
           required
           ref={(input) => input?.focus()}
         />
         {token.get() !== null && (
           <p role="alert" class="bad">
-            The token was not accepted. It may be incomplete or revoked.
+            {texts().refused}
           </p>
         )}
-        <button class="primary">Show the cluster</button>
+        <button class="primary">{texts().submit}</button>
+        <LanguageSwitch />
       </form>
     </main>
   );

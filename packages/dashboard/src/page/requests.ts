@@ -2,11 +2,19 @@
 // build, so the responses are not validated.
 
 import { History } from "../history.ts";
-import { pictureOf } from "../node-picture.ts";
-import type { NodeStatus, Picture } from "../picture.ts";
+import { addPast, pictureOf } from "../node-picture.ts";
+import type { LeaderView, NodeStatus, Picture, Sample } from "../picture.ts";
 
 const TIMEOUT_MS = 4000;
+/** A follower forwards each request for the leader's view, so the page asks less often for it. */
+const VIEW_INTERVAL_MS = 400;
 const history = new History();
+/** The latest view of the leader, and the latest request for it. */
+const leader: { view: LeaderView | undefined; requestedAtMs: number; isPending: boolean } = {
+  view: undefined,
+  requestedAtMs: -Infinity,
+  isPending: false,
+};
 
 export const token = {
   get: (): string | null => sessionStorage.getItem("quorate-token"),
@@ -45,7 +53,7 @@ export async function request(
   throw error;
 }
 
-/** Reads the status of the node that served the page, and its elections if there is a new one. */
+/** Reads the status of the node that served the page, and the past that the page has missed. */
 export async function readNode(): Promise<Picture> {
   const response = await request("v1/status");
   const status: NodeStatus = await response.json();
@@ -56,7 +64,42 @@ export async function readNode(): Promise<Picture> {
   // A failure is ignored: the status contains the latest election, and only earlier elections would
   // be missing.
   if (isNew) await readElections().catch(() => {});
-  return pictureOf(status, history);
+  // Without the past, the chart is only shorter.
+  if (history.hasGapBefore(status.timeMs)) await readPast(status).catch(() => {});
+  await updateLeaderView(status);
+  return pictureOf(status, history, leader.view);
+}
+
+async function readPast(status: NodeStatus): Promise<void> {
+  // The view is as old as the gap.
+  leader.view = undefined;
+  const response = await request("v1/status/minute");
+  const { samples }: { samples: readonly Sample[] } = await response.json();
+  addPast(status, samples, history);
+}
+
+/**
+ * Waits for the view only briefly. A frozen leader would otherwise freeze the page, and without any
+ * wait, the first picture of each term would show healthy nodes as unknown.
+ */
+async function updateLeaderView({ role, leaderId }: NodeStatus): Promise<void> {
+  const isDue = !leader.isPending && performance.now() - leader.requestedAtMs >= VIEW_INTERVAL_MS;
+  if (role === "leader" || leaderId === undefined || !isDue) return;
+  const timeout = new Promise((resolve) => void setTimeout(resolve, VIEW_INTERVAL_MS));
+  await Promise.race([readLeaderView(), timeout]);
+}
+
+async function readLeaderView(): Promise<void> {
+  leader.isPending = true;
+  leader.requestedAtMs = performance.now();
+  try {
+    const response = await request("v1/status/leader");
+    const body: { leader: LeaderView | null } = await response.json();
+    leader.view = body.leader ?? undefined;
+  } catch {
+    leader.view = undefined;
+  }
+  leader.isPending = false;
 }
 
 async function readElections(): Promise<void> {

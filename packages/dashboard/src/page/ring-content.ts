@@ -3,11 +3,48 @@
 
 import type { Member, Picture } from "../picture.ts";
 import type { RingLink, RingNode } from "../views/ring.tsx";
-import { formatCount, formatDuration } from "../format.ts";
+import { formatCount, formatDuration, formatNumber } from "../format.ts";
+import { leaderOf } from "../headline.ts";
+import { translated } from "../language.ts";
+import { wordFor } from "../words.ts";
 
-export function nodesOf({ members, viewer }: Picture): readonly RingNode[] {
+const texts = translated(
+  {
+    term: (term: number) => `term ${term}`,
+    olderLeader: "replaced leader",
+    asks: "asks for votes",
+    noReport: "no report",
+    lacks: (count: number) => `lacks ${formatCount(count, "entry", "entries")}`,
+    upToDate: "log up to date",
+    contact: (time: string) => `contact ${time} ago`,
+    noResponse: "no response",
+    request: "vote for me?",
+    replicates: "replicates",
+    ping: (ms: string) => `ping ${ms} ms`,
+  },
+  {
+    term: (term) => `任期 ${term}`,
+    olderLeader: "已被取代的领导者",
+    asks: "正在请求投票",
+    noReport: "没有报告",
+    lacks: (count) => `缺少 ${formatNumber(count)} 个条目`,
+    upToDate: "日志已是最新",
+    contact: (time) => `${time} 前有联系`,
+    noResponse: "无响应",
+    request: "请投我一票",
+    replicates: "复制日志",
+    ping: (ms) => `往返 ${ms} ms`,
+  },
+);
+
+export function nodesOf(picture: Picture): readonly RingNode[] {
+  const { members } = picture;
   return members.map((member) => {
-    const notes = notesOf(member, viewer);
+    const notes = notesOf(member);
+    // A leader that is cut off keeps its role for a moment, but can no longer commit.
+    if (member.role === "leader" && member !== leaderOf(picture)) {
+      return { id: member.id, role: "unknown", title: texts().olderLeader, notes };
+    }
     return {
       id: member.id,
       role: member.role,
@@ -32,36 +69,34 @@ export function linksOf(picture: Picture): readonly RingLink[] {
 }
 
 function titleOf({ trouble, isLearner, role }: Member): string {
-  if (trouble !== undefined) return trouble;
-  if (isLearner) return "learner";
-  return role === "unknown" ? "voter" : role;
+  return wordFor()[trouble ?? (isLearner ? "learner" : role)];
 }
 
-function notesOf(member: Member, viewer: string | undefined): readonly string[] {
+function notesOf(member: Member): readonly string[] {
   switch (member.role) {
     case "leader":
-      return [`term ${member.term}`];
+      return [texts().term(member.term)];
     case "candidate":
-      return ["asks for votes"];
+      return [texts().asks];
     case "follower":
       return [...logNote(member), ...contactNote(member)];
     case "away":
       return member.missingEntries ? logNote(member) : [];
     case "unknown":
-      return [`not tracked by ${viewer}`];
+      return [texts().noReport];
   }
 }
 
 function logNote(member: Member): readonly string[] {
   const count = member.missingEntries;
   if (count === undefined) return [];
-  return [count > 0 ? `lacks ${formatCount(count, "entry", "entries")}` : "log up to date"];
+  return [count > 0 ? texts().lacks(count) : texts().upToDate];
 }
 
 function contactNote({ timer, follows }: Member): readonly string[] {
   // Without a leader, the timer may count from the start of the node instead of a contact.
   if (timer === undefined || follows === undefined) return [];
-  return [`contact ${formatDuration(timer.elapsedMs)} ago`];
+  return [texts().contact(formatDuration(timer.elapsedMs))];
 }
 
 /** Returns the remaining share of the election timeout. Only a voting follower has such a share. */
@@ -86,15 +121,16 @@ function linkOf(
 
   if (fault?.isCut) return { ...ends, kind: "cut", label: fault.label };
   if (viewer === undefined && rank(sender) >= 0 && receiver.role === "away") {
-    return { ...ends, kind: "cut", label: labelOr("no response") };
+    return { ...ends, kind: "cut", label: labelOr(texts().noResponse) };
   }
   if (sender.role === "candidate") {
-    return { ...ends, kind: "votes", label: labelOr("vote for me?") };
+    return { ...ends, kind: "votes", label: labelOr(texts().request) };
   }
   if (sender.role !== "leader" || receiver.follows !== sender.id) {
     return { ...ends, kind: "idle", label: fault?.label };
   }
   const { roundTripMs } = receiver;
-  const label = roundTripMs === undefined ? "replicates" : `ping ${roundTripMs.toFixed(1)} ms`;
+  const label =
+    roundTripMs === undefined ? texts().replicates : texts().ping(roundTripMs.toFixed(1));
   return { ...ends, kind: "messages", label: labelOr(label) };
 }

@@ -1,48 +1,100 @@
 // The section "Why" of the page. It explains how the leader was elected, or why there is no leader.
 // A click on an earlier election shows that election instead.
 
-import type { JSX } from "preact";
+import { Fragment, type JSX } from "preact";
 import { useState } from "preact/hooks";
 import {
   causeOf,
-  leaderOf,
+  lostTermsOf,
   outcomeOf,
   type Step,
   stepsOf,
   stepsWithoutLeader,
 } from "../explain.ts";
-import type { Picture } from "../picture.ts";
 import { formatDuration } from "../format.ts";
+import { leaderOf } from "../headline.ts";
+import { translated } from "../language.ts";
+import type { Election, Picture } from "../picture.ts";
+
+const texts = translated(
+  {
+    why: "Why",
+    noLeader: "Why there is no leader",
+    hasNoLeader: (id: string) => `Why ${id} has no leader`,
+    leads: (id: string) => `Why ${id} leads`,
+    led: (id: string, term: number) => `Why ${id} led term ${term}`,
+    won: (id: string, term: number) => `${id} won term ${term}`,
+    sentence: (text: string) => `${text}.`,
+    details: "Messages of the nodes",
+    elections: "Elections",
+    first: "first election",
+    start: "after the start",
+    leaderSilent: "leader silent",
+    leaderDisconnected: "leader disconnected",
+    steppedDown: "leader stepped down",
+    transfer: "handover",
+  },
+  {
+    why: "原因",
+    noLeader: "为什么没有领导者",
+    hasNoLeader: (id) => `为什么 ${id} 没有领导者`,
+    leads: (id) => `为什么 ${id} 是领导者`,
+    led: (id, term) => `为什么 ${id} 是任期 ${term} 的领导者`,
+    won: (id, term) => `${id} 赢得任期 ${term}`,
+    sentence: (text) => `${text}。`,
+    details: "节点的原始消息（英文）",
+    elections: "历次选举",
+    first: "首次选举",
+    start: "启动之后",
+    leaderSilent: "领导者无响应",
+    leaderDisconnected: "领导者连接断开",
+    steppedDown: "领导者退位",
+    transfer: "移交",
+  },
+);
 
 export const timeOfDay = (atMs: number): string => new Date(atMs).toTimeString().slice(0, 8);
 
-export function Why({ picture }: { readonly picture: Picture }): JSX.Element {
-  const { elections, problems } = picture;
-  const leader = leaderOf(picture);
+type Choice = {
+  readonly election: Election | undefined;
+  readonly choose: (election: Election | undefined) => void;
+};
+
+/** Returns the election that the reader has chosen, or else that of the current leader. */
+export function useChoice(picture: Picture): Choice {
+  const leaderTerm = leaderOf(picture)?.term;
   // `during` is the leader's term at the time of the click. The choice ends with that term, so that
   // an old election does not hide a current one.
-  const [choice, choose] = useState<{ term: number; during: number | undefined }>();
-  const term = choice !== undefined && choice.during === leader?.term ? choice.term : leader?.term;
-  const election = elections.find((each) => each.term === term);
-  const unexplained =
-    leader === undefined
-      ? stepsWithoutLeader(picture)
-      : [{ text: `${leader.id} won the election of term ${term}` }];
-  const steps: readonly Step[] = election === undefined ? unexplained : stepsOf(election);
+  const [choice, setChoice] = useState<{ term: number; during: number | undefined }>();
+  const term = choice !== undefined && choice.during === leaderTerm ? choice.term : leaderTerm;
+  return {
+    election: picture.elections.find((each) => each.term === term),
+    choose: (election) => setChoice(election && { term: election.term, during: leaderTerm }),
+  };
+}
+
+type Props = Choice & {
+  readonly picture: Picture;
+  /** The position of the step that a replay shows. */
+  readonly currentStep: number | undefined;
+};
+
+export function Why({ picture, election, choose, currentStep }: Props): JSX.Element {
+  const { problems, details = [] } = picture;
+  const steps = election === undefined ? stepsWithoutElection(picture) : stepsOf(election);
   const outcome = election && outcomeOf(election);
-  const present = leader === undefined ? "Why there is no leader" : `Why ${leader.id} leads`;
-  const timeOf = (atMs: number) =>
-    election === undefined ? "" : formatDuration(Math.max(0, atMs - (steps[0]?.atMs ?? atMs)));
+  const timeOf = (atMs: number) => formatDuration(Math.max(0, atMs - (steps[0]?.atMs ?? atMs)));
   return (
-    <section class="why" aria-label="Why" tabIndex={0}>
-      <h2>
-        {election === undefined || term === leader?.term
-          ? present
-          : `Why ${election.leaderId} led term ${term}`}
-      </h2>
+    <section class="why" aria-label={texts().why} tabIndex={0}>
+      <h2>{headingOf(picture, election)}</h2>
+      {problems.map(({ detail }, at) => (
+        <p key={at} class="warning">
+          {detail}
+        </p>
+      ))}
       <ol class="chain">
         {steps.map(({ atMs, text, note, kind }, at) => (
-          <li key={at} class={kind}>
+          <li key={at} class={kind} aria-current={at === currentStep ? "step" : undefined}>
             <time>{atMs !== undefined && timeOf(atMs)}</time>
             <p>
               {text} <small>{note}</small>
@@ -50,36 +102,62 @@ export function Why({ picture }: { readonly picture: Picture }): JSX.Element {
           </li>
         ))}
       </ol>
-      {outcome && <p class={election?.writes?.lost ? "outcome bad" : "outcome good"}>{outcome}.</p>}
-      {problems.map(({ detail }, at) => (
-        <p key={at} class="warning">
-          {detail}
+      {outcome && (
+        <p class={election?.writes?.lost ? "outcome bad" : "outcome good"}>
+          {texts().sentence(outcome)}
         </p>
-      ))}
-      <ol aria-label="Elections">
-        {elections.toReversed().map((each) => (
-          <li key={each.term}>
-            <button
-              title={causeOf(each)}
-              aria-pressed={each === election}
-              onClick={() =>
-                choose(each === election ? undefined : { term: each.term, during: leader?.term })
-              }
-            >
-              <time>{timeOfDay(each.wonAtMs)}</time> {each.leaderId} won term {each.term} ·{" "}
-              {each.incidents?.[0]?.text ?? reasons[each.reason]}
-            </button>
-          </li>
+      )}
+      <Elections picture={picture} election={election} choose={choose} />
+      <details hidden={details.length === 0}>
+        <summary>{texts().details}</summary>
+        {details.map((detail, at) => (
+          <p key={at} lang="en">
+            {detail}
+          </p>
         ))}
-      </ol>
+      </details>
     </section>
   );
 }
 
-const reasons = {
-  start: "after the start",
-  leaderSilent: "leader silent",
-  leaderDisconnected: "leader disconnected",
-  steppedDown: "leader stepped down",
-  transfer: "handover",
-};
+function headingOf(picture: Picture, election: Election | undefined): string {
+  const leader = leaderOf(picture);
+  if (election !== undefined && election.term !== leader?.term) {
+    return texts().led(election.leaderId, election.term);
+  }
+  if (leader !== undefined) return texts().leads(leader.id);
+  return picture.viewer === undefined ? texts().noLeader : texts().hasNoLeader(picture.viewer);
+}
+
+function stepsWithoutElection(picture: Picture): readonly Step[] {
+  const leader = leaderOf(picture);
+  if (leader === undefined) return stepsWithoutLeader(picture);
+  return [{ text: texts().won(leader.id, leader.term) }];
+}
+
+/** Lists the elections, newest first, and between them the terms without a winner. */
+function Elections({ picture, election, choose }: Omit<Props, "currentStep">) {
+  return (
+    <ol aria-label={texts().elections}>
+      {picture.elections.toReversed().map((each) => {
+        const isShown = each.term === election?.term;
+        const lostTerms = lostTermsOf(each);
+        return (
+          <Fragment key={each.term}>
+            <li>
+              <button
+                title={causeOf(each)}
+                aria-pressed={isShown}
+                onClick={() => choose(isShown ? undefined : each)}
+              >
+                <time>{timeOfDay(each.wonAtMs)}</time> {texts().won(each.leaderId, each.term)} ·{" "}
+                {each.incidents?.[0]?.text ?? texts()[each.isFirst ? "first" : each.reason]}
+              </button>
+            </li>
+            {lostTerms && <li class="lost">{lostTerms.text}</li>}
+          </Fragment>
+        );
+      })}
+    </ol>
+  );
+}

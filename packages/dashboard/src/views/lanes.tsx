@@ -1,8 +1,15 @@
 // The roles of the nodes over time, with one lane for each node. A bar means leader, a line
-// follower, strokes candidate, and dots a node that is away.
+// follower, strokes candidate, dots a node that is away, and a thin line an unknown role.
 
 import type { ComponentChildren, JSX } from "preact";
+import { formatId } from "../format.ts";
+import { translated } from "../language.ts";
 import type { Lane, Period } from "../picture.ts";
+
+const leadsTerm = translated(
+  (term: number) => `leads term ${term}`,
+  (term) => `任期 ${term} 的领导者`,
+);
 
 type Props = Period & {
   readonly lanes: readonly Lane[];
@@ -24,7 +31,7 @@ export function Lanes({ lanes, fromMs, untilMs, children }: Props): JSX.Element 
     <div class="lanes">
       <div aria-hidden="true">
         {lanes.map(({ id }) => (
-          <code key={id}>{id}</code>
+          <code key={id}>{formatId(id)}</code>
         ))}
       </div>
       <div class="axis">
@@ -36,7 +43,7 @@ export function Lanes({ lanes, fromMs, untilMs, children }: Props): JSX.Element 
                 class={role}
                 style={place({ fromMs: atMs, untilMs: changes[at + 1]?.atMs ?? untilMs })}
               >
-                {role === "leader" && <small>leads term {term}</small>}
+                {role === "leader" && <small>{leadsTerm()(term)}</small>}
               </span>
             ))}
           </div>

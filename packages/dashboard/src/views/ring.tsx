@@ -4,6 +4,7 @@
 
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { formatId } from "../format.ts";
 import type { Role } from "../picture.ts";
 
 /** A node and the text beside it. */
@@ -150,7 +151,7 @@ function Mark({
     below: [0, radius + 30],
   }[side];
   const corners = CORNERS[role];
-  const name = id.length > 12 ? `…${id.slice(-11)}` : id;
+  const name = formatId(id);
   return (
     <g class={`node ${role}`} transform={`translate(${place.x} ${place.y})`}>
       <g {...buttonFor(id, selection)}>

@@ -5,7 +5,7 @@
 
 import type { JSX } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { leaderOf } from "../../explain.ts";
+import { leaderOf } from "../../headline.ts";
 import { translated } from "../../language.ts";
 import type { Picture } from "../../picture.ts";
 import { Jobs } from "./jobs.tsx";

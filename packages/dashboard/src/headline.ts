@@ -1,0 +1,165 @@
+// Turns a `Picture` into the headline of the page: who leads, and whether writes succeed.
+
+import { formatCount, formatList, formatSentences } from "./format.ts";
+import { translated } from "./language.ts";
+import type { Member, Picture } from "./picture.ts";
+import { wordFor } from "./words.ts";
+
+export type Headline = {
+  readonly title: string;
+  /** Continues the title in a lighter colour. */
+  readonly rest?: string;
+  readonly detail: string;
+  readonly tone: "good" | "warning" | "bad";
+};
+
+const more = (hasTrouble: boolean): string => (hasTrouble ? "more " : "");
+
+const texts = translated(
+  {
+    proofFailed: "The proof failed",
+    proofHeld: "The proof held",
+    proof: (nodes: number) =>
+      `Every acknowledged write took effect exactly once on ${formatCount(nodes, "node")}.`,
+    proving: "Proving …",
+    provingDetail: "The demo reads every write back from each node.",
+    leads: (id: string) => `${id} leads`,
+    inTerm: (term: number) => `in term ${term}`,
+    noLeader: "No leader",
+    hasNoLeader: (id: string) => `${id} has no leader`,
+    noMajority: (id: string) => `${id} has no majority`,
+    electing: "Electing a leader",
+    empty: (id: string) => `${id} has no data`,
+    joining: (id: string) => `${id} is not a member yet`,
+    removed: (id: string) => `${id} was removed`,
+    emptyDetail: "It waits for the leader of an existing cluster, or forms a new one.",
+    outsideDetail: "Open the page of a member to see the cluster.",
+    checkVolumes: "Check the volumes: either side may have the wrong data.",
+    needs: (needed: number, voters: number) =>
+      `Writes need ${needed} of ${voters} nodes that reach each other.`,
+    waitForElection: "Writes wait until a node wins an election.",
+    waitAtViewer: (id: string) => `Writes to ${id} wait until it finds a leader or wins.`,
+    networkFaults: "The network has faults.",
+    trouble: (ids: readonly string[], trouble: string) =>
+      `${formatList(ids)} ${ids.length > 1 ? "are" : "is"} ${trouble}.`,
+    refuses: (id: string, cause: string) => `${id} refuses writes: ${cause}.`,
+    toleratesNone: (hasTrouble: boolean) => `If one ${more(hasTrouble)}node fails, writes wait.`,
+    tolerates: (count: number, hasTrouble: boolean) =>
+      `Writes continue if ${count} ${more(hasTrouble)}${count > 1 ? "nodes fail" : "node fails"}.`,
+    noReport: (id: string) => `${id} follows it, but has no report on the other nodes.`,
+  },
+  {
+    proofFailed: "验证失败",
+    proofHeld: "验证通过",
+    proof: (nodes) => `每个已确认的写入都在 ${nodes} 个节点上恰好生效一次。`,
+    proving: "正在验证……",
+    provingDetail: "演示程序正从每个节点读回所有写入。",
+    leads: (id) => `${id} 是领导者`,
+    inTerm: (term) => `任期 ${term}`,
+    noLeader: "没有领导者",
+    hasNoLeader: (id) => `${id} 没有领导者`,
+    noMajority: (id) => `${id} 失去了多数派`,
+    electing: "正在选举领导者",
+    empty: (id) => `${id} 没有数据`,
+    joining: (id) => `${id} 还不是成员`,
+    removed: (id) => `${id} 已被移除`,
+    emptyDetail: "它在等待已有集群的领导者，或者组建新集群。",
+    outsideDetail: "请打开某个成员的页面来查看集群。",
+    checkVolumes: "请检查存储卷：任何一方都可能用错了数据。",
+    needs: (needed, voters) => `写入需要 ${voters} 个节点中有 ${needed} 个互相连通。`,
+    waitForElection: "写入将等待，直到有节点赢得选举。",
+    waitAtViewer: (id) => `发往 ${id} 的写入将等待，直到它找到领导者或自己当选。`,
+    networkFaults: "网络存在故障。",
+    trouble: (ids, trouble) => `${formatList(ids)} ${trouble}。`,
+    refuses: (id, cause) => `${id} 拒绝写入：${cause}。`,
+    toleratesNone: (hasTrouble) => `只要${hasTrouble ? "再" : ""}有一个节点故障，写入就会等待。`,
+    tolerates: (count, hasTrouble) =>
+      `即使${hasTrouble ? "再" : ""}有 ${count} 个节点故障，写入仍可继续。`,
+    noReport: (id) => `${id} 跟随它，但没有收到关于其他节点的报告。`,
+  },
+);
+
+/**
+ * Returns the leader with the highest term. There can be several, because a leader that is cut off
+ * keeps its role for a moment.
+ */
+export function leaderOf({ members }: Picture): Member | undefined {
+  return members.filter(({ role }) => role === "leader").toSorted((a, b) => b.term - a.term)[0];
+}
+
+/** Returns the number of voters, and how many votes a leader needs. */
+export function quorumOf({ members, outsider }: Picture): { needed: number; voters: number } {
+  const voters = members.filter(({ isLearner }) => !isLearner).length;
+  // The first election of a cluster needs every vote.
+  return { needed: outsider === "empty" ? voters : Math.floor(voters / 2) + 1, voters };
+}
+
+/** Returns the most important fact about the cluster, such as who leads or why writes wait. */
+export function headlineOf(picture: Picture): Headline {
+  const { tolerates, problems, refusal, viewer = "", outsider } = picture;
+  const proof = proofHeadlineOf(picture);
+  if (proof !== undefined) return proof;
+  if (outsider !== undefined) {
+    const advice = outsider === "empty" ? texts().emptyDetail : texts().outsideDetail;
+    return { title: texts()[outsider](viewer), detail: advice, tone: "warning" };
+  }
+  const leader = leaderOf(picture);
+  if (leader === undefined || (tolerates ?? 0) < 0) return outageHeadlineOf(picture, leader);
+  const troubles = troublesOf(picture);
+  const title = { title: texts().leads(leader.id), rest: texts().inTerm(leader.term) };
+  if (refusal !== undefined) {
+    const detail = formatSentences([...troubles, texts().refuses(leader.id, refusal)]);
+    return { ...title, detail, tone: "bad" };
+  }
+  const tone = troubles.length + problems.length > 0 || !tolerates ? "warning" : "good";
+  const detail = formatSentences([...troubles, describeTolerance(picture, troubles.length > 0)]);
+  return { ...title, detail, tone };
+}
+
+/** Returns one sentence for each kind of trouble, such as "n1 and n2 are down." */
+export function troublesOf({ members, links }: Picture): readonly string[] {
+  const groups = [...Map.groupBy(members, ({ trouble }) => trouble)];
+  const sentences = groups.flatMap(([trouble, group]) => {
+    const ids = group.map(({ id }) => id);
+    return trouble === undefined ? [] : [texts().trouble(ids, wordFor()[trouble])];
+  });
+  return sentences.length === 0 && links.length > 0 ? [texts().networkFaults] : sentences;
+}
+
+function proofHeadlineOf({ demo, members }: Picture): Headline | undefined {
+  if (demo?.verdict?.holds === false) {
+    return { title: texts().proofFailed, detail: demo.verdict.problems.join("; "), tone: "bad" };
+  }
+  if (demo?.verdict !== undefined) {
+    return { title: texts().proofHeld, detail: texts().proof(members.length), tone: "good" };
+  }
+  if (demo?.actions.length !== 0) return undefined;
+  return { title: texts().proving, detail: texts().provingDetail, tone: "good" };
+}
+
+function outageHeadlineOf(picture: Picture, leader: Member | undefined): Headline {
+  const { members, tolerates = 0, viewer } = picture;
+  const detailWith = (last: string): string => formatSentences([...troublesOf(picture), last]);
+  // The other nodes may have a leader that the viewer cannot reach.
+  const noLeader = viewer === undefined ? texts().noLeader : texts().hasNoLeader(viewer);
+  if (members.some(({ trouble }) => trouble === "in another cluster")) {
+    return { title: noLeader, detail: detailWith(texts().checkVolumes), tone: "bad" };
+  }
+  if (tolerates < 0) {
+    const { needed, voters } = quorumOf(picture);
+    const title = leader === undefined ? noLeader : texts().noMajority(leader.id);
+    return { title, detail: detailWith(texts().needs(needed, voters)), tone: "bad" };
+  }
+  if (viewer !== undefined) {
+    return { title: noLeader, detail: detailWith(texts().waitAtViewer(viewer)), tone: "warning" };
+  }
+  const title = members.some(({ role }) => role === "candidate") ? texts().electing : noLeader;
+  return { title, detail: detailWith(texts().waitForElection), tone: "warning" };
+}
+
+/** Returns a sentence on how many more nodes may fail. */
+function describeTolerance({ tolerates, viewer = "" }: Picture, hasTrouble: boolean): string {
+  if (tolerates === undefined) return texts().noReport(viewer);
+  if (tolerates === 0) return texts().toleratesNone(hasTrouble);
+  return texts().tolerates(tolerates, hasTrouble);
+}

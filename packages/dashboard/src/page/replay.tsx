@@ -1,0 +1,108 @@
+// The slow replay of an election: when it starts, how it advances, and its controls.
+
+import type { JSX } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { leaderOf } from "../headline.ts";
+import { translated } from "../language.ts";
+import type { Election, Picture } from "../picture.ts";
+import { type Frame, framesOf } from "./replay-frames.ts";
+
+const FRAME_MS = 1800;
+
+const texts = translated(
+  {
+    label: (term: number) => `Replay of term ${term}, not live`,
+    start: "Replay the election",
+    stop: "Back to live",
+    previous: "Previous",
+    next: "Next",
+  },
+  {
+    label: (term) => `任期 ${term} 的回放，非实时`,
+    start: "回放选举",
+    stop: "返回实时",
+    previous: "上一步",
+    next: "下一步",
+  },
+);
+
+type Position = { readonly election: Election; readonly at: number; readonly isPlaying: boolean };
+
+type Shown = Position & { readonly frame: Frame; readonly count: number };
+
+type Replay = {
+  /** Undefined while the page shows the present. */
+  readonly shown: Shown | undefined;
+  readonly move: (position: Position | undefined) => void;
+};
+
+const allowsMotion = (): boolean => !matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+/**
+ * Keeps the position of the replay. An election that ends while the page of a node is open starts
+ * its own replay. With reduced motion, nothing starts or advances by itself. Neither does a replay
+ * start in the demo, where it would cover the nodes that the reader clicks.
+ */
+export function useReplay(picture: Picture, failure: string | undefined): Replay {
+  const [position, move] = useState<Position>();
+  const latest = picture.elections.at(-1);
+  const openedAtMs = useRef(picture.timeMs);
+  const leaderTerm = failure === undefined ? leaderOf(picture)?.term : undefined;
+  // A replay must not hide that the leader has changed again, or that the node is gone.
+  useLayoutEffect(() => move(undefined), [leaderTerm]);
+  const isCurrent = latest !== undefined && latest.term === leaderTerm;
+  const newTerm = isCurrent && latest.committedAtMs > openedAtMs.current ? latest.term : undefined;
+  useLayoutEffect(() => {
+    if (newTerm === undefined || latest === undefined || picture.demo !== undefined) return;
+    openedAtMs.current = latest.committedAtMs;
+    if (allowsMotion()) move({ election: latest, at: 0, isPlaying: true });
+  }, [newTerm]);
+
+  const frames = position === undefined ? [] : framesOf(position.election);
+  useLayoutEffect(() => {
+    if (!position?.isPlaying) return undefined;
+    const next = position.at + 1 < frames.length ? { ...position, at: position.at + 1 } : undefined;
+    const timer = setTimeout(() => move(next), FRAME_MS);
+    return () => clearTimeout(timer);
+  }, [position]);
+  const frame = frames[position?.at ?? 0];
+  return { shown: position && frame && { ...position, frame, count: frames.length }, move };
+}
+
+/** The line above the ring during a replay. */
+export function ReplayCaption({ shown }: { readonly shown: Shown }): JSX.Element {
+  return (
+    <p class="replay-caption" aria-live="polite">
+      <b>{texts().label(shown.election.term)}</b> {shown.at + 1}/{shown.count} ·{" "}
+      {shown.frame.caption}
+    </p>
+  );
+}
+
+type ControlsProps = { readonly replay: Replay; readonly election: Election | undefined };
+
+/** One button starts and ends the replay, so that it keeps the focus. */
+export function ReplayControls({ replay: { shown, move }, election }: ControlsProps): JSX.Element {
+  const start = election && { election, at: 0, isPlaying: allowsMotion() };
+  const stepButton = (label: string, by: number) => {
+    if (shown === undefined) return null;
+    const at = Math.min(shown.count - 1, Math.max(0, shown.at + by));
+    const step = () => move({ election: shown.election, at, isPlaying: false });
+    return (
+      <button aria-disabled={at === shown.at} onClick={step}>
+        {label}
+      </button>
+    );
+  };
+  return (
+    <>
+      {(shown ?? start) && (
+        <button onClick={() => move(shown === undefined ? start : undefined)}>
+          {shown === undefined ? texts().start : texts().stop}
+        </button>
+      )}
+      {stepButton(texts().previous, -1)}
+      {stepButton(texts().next, 1)}
+    </>
+  );
+}

@@ -1,0 +1,159 @@
+// The page of any node says only what that node and its leader have reported.
+import { expect, test } from "vitest";
+import { outcomeOf, pauseOf, stepsOf, stepsWithoutLeader } from "../src/explain.ts";
+import { headlineOf } from "../src/headline.ts";
+import { History } from "../src/history.ts";
+import { addPast, pictureOf } from "../src/node-picture.ts";
+import { framesOf } from "../src/page/replay-frames.ts";
+import { linksOf, nodesOf } from "../src/page/ring-content.ts";
+import type { NodeStatus, Picture } from "../src/picture.ts";
+import {
+  alone,
+  calm,
+  degraded,
+  electing,
+  election,
+  following,
+  healthyFollower,
+  membersOf,
+  minuteBefore,
+  viewOf,
+  wiped,
+} from "./statuses.ts";
+
+const seenBy = (status: NodeStatus, leader?: NodeStatus): Picture =>
+  pictureOf(status, new History(), leader && viewOf(leader));
+const titlesIn = (picture: Picture) => nodesOf(picture).map(({ title }) => title);
+const linesIn = (picture: Picture) => linksOf(picture).map(({ id, kind }) => `${id} ${kind}`);
+const reasonsIn = (picture: Picture) => stepsWithoutLeader(picture).map(({ text }) => text);
+
+test.each([
+  ["healthy", healthyFollower, calm],
+  ["degraded", following, degraded],
+])("a follower shows a %s cluster as its leader does", (_, follower, leader) => {
+  const picture = seenBy(follower, leader);
+  expect(titlesIn(picture)).toEqual(titlesIn(seenBy(leader)));
+  expect(linesIn(picture)).toEqual(linesIn(seenBy(leader)));
+  expect(headlineOf(picture)).toEqual(headlineOf(seenBy(leader)));
+  expect(linesIn(picture)).toContain("n1–n2 idle");
+});
+
+test.each([
+  ["no report", undefined],
+  ["a report of an earlier term", { ...degraded, term: 4 }],
+  ["a report of another node", { ...degraded, id: "n2" }],
+])("with %s, a follower shows its peer as unknown", (_, leader) => {
+  expect(titlesIn(seenBy(healthyFollower, leader))).toEqual(["follower", "unknown", "leader"]);
+});
+
+test("a follower that has lost its leader's connection drops that leader's report", () => {
+  const status = { ...following, members: membersOf("ok", "unknown", "silent") };
+  expect(titlesIn(seenBy(status, calm))).toEqual(["follower", "unknown", "unreachable"]);
+});
+
+test("a follower that alone cannot reach a peer shows it as a follower, and warns", () => {
+  const problems = [{ code: "QUORATE_PEER_UNREACHABLE", peer: "n2", detail: "cannot reach n2" }];
+  const picture = seenBy({ ...following, problems }, calm);
+  expect(titlesIn(picture)).toEqual(["follower", "follower", "leader"]);
+  expect(picture.problems).toEqual(problems);
+});
+
+test("a follower reports that its leader refuses writes, and does not blame it for its own disk", () => {
+  const problems = [{ detail: "the disk is full", refusesWrites: true }];
+  expect(headlineOf(seenBy(healthyFollower, { ...calm, problems }))).toMatchObject({
+    detail: "n3 refuses writes: the disk is full.",
+    tone: "bad",
+  });
+  expect(headlineOf(seenBy({ ...healthyFollower, problems }, calm)).detail).toMatch(/^Writes cont/);
+});
+
+test("of two leaders, only that of the later term is drawn as a leader", () => {
+  const members = [4, 5].map((term) => ({ id: `n${term}`, role: "leader" as const, term }));
+  expect(titlesIn({ ...seenBy(calm), members })).toEqual(["replaced leader", "leader"]);
+});
+
+test("the samples of a node fill the last minute", () => {
+  const history = new History();
+  addPast(calm, minuteBefore(degraded), history);
+  const { bars, lanes } = pictureOf(calm, history);
+  expect(bars.map(({ count }) => count)).toEqual(Array.from({ length: 59 }, () => 10));
+  expect(lanes.map(({ changes }) => changes.map(({ role }) => role))).toEqual([
+    ["follower"],
+    ["away", "follower"],
+    ["leader"],
+  ]);
+});
+
+test("the first commit index after a restart is not a burst of writes", () => {
+  const history = new History();
+  pictureOf({ ...calm, timeMs: 99_000, commitIndex: 0 }, history);
+  expect(pictureOf(calm, history).bars).toEqual([]);
+});
+
+test("an election is shown on the viewer's clock", () => {
+  const { elections } = seenBy({ ...calm, lastElection: { ...election, clockOffsetMs: 5000 } });
+  expect(elections.map(pauseOf)).toMatchObject([{ fromMs: 85_000, untilMs: 85_900 }]);
+});
+
+test("a pause is exact if the leader's connection closed, and otherwise an upper bound", () => {
+  const killed = { ...election, disconnectedAtMs: 80_110, pauseMs: 790 };
+  expect(stepsOf(killed)[0]).toMatchObject({ atMs: 80_110, text: "The connection to n2 closed" });
+  expect(outcomeOf(killed)).toBe("writes paused for 790 ms");
+  expect(outcomeOf(election)).toBe("writes paused for at most 900 ms");
+});
+
+test("the first election needed all votes", () => {
+  const steps = stepsOf({ ...election, isFirst: true, reason: "start", votes: ["n1", "n2", "n3"] });
+  const notes = steps.map(({ note }) => note).join();
+  expect(notes).toContain("The first election of a cluster needs every vote.");
+  expect(notes).not.toContain("majority");
+});
+
+test("terms without a winner are named, after an election and during one", () => {
+  const textsOf = (previousTerm: number | undefined) =>
+    stepsOf({ ...election, previousTerm }).filter(({ text }) => text.includes("winner"));
+  expect(textsOf(2)).toMatchObject([{ text: "Terms 3–4 have no known winner" }]);
+  expect([...textsOf(4), ...textsOf(undefined)]).toEqual([]);
+  expect(reasonsIn(seenBy({ ...electing, term: 6 }))).toContain("Term 6 has no known winner");
+});
+
+test("without a leader, log lines are details, and unobserved peers get no role", () => {
+  const problems = [
+    { code: "QUORATE_NO_LEADER", detail: "no leader for 4000 ms" },
+    { code: "QUORATE_PEER_UNREACHABLE", peer: "n3", detail: "cannot reach n3: ECONNREFUSED" },
+  ];
+  const picture = seenBy({ ...electing, problems, diagnosis: "n1 is a pre-candidate." });
+  expect(picture.problems).toEqual([]);
+  expect(picture.details).toHaveLength(3);
+  expect(reasonsIn(picture)).toEqual([
+    "n3 is unreachable",
+    "n1 has no report on n2",
+    "n1 asks for votes",
+    "A leader needs 2 of 3 votes",
+  ]);
+});
+
+test("a wiped node is not described as a cluster", () => {
+  const picture = seenBy(wiped);
+  expect(picture.title).toBe("shop · not a member");
+  expect(headlineOf(picture).title).toBe("n1 has no data");
+  expect(reasonsIn(picture)).toContain("A new cluster needs the votes of all 3 founders");
+});
+
+test("a removed node says so, with its remedy", () => {
+  const picture = seenBy({ ...alone, membership: "removed", diagnosis: "Stop this node" });
+  expect(headlineOf(picture).title).toBe("n1 was removed");
+  expect(picture.problems).toEqual([{ detail: "Stop this node" }]);
+});
+
+test("a replay shows only the roles that the winner has seen", () => {
+  const roles = framesOf(election).map(({ nodes }) => nodes.map(({ role }) => role).join(" "));
+  expect(roles).toEqual([
+    "unknown leader follower",
+    "unknown away follower",
+    "unknown away candidate",
+    "follower away candidate",
+    "follower away leader",
+    "follower away leader",
+  ]);
+});
