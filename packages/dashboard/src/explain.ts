@@ -28,6 +28,8 @@ const english = {
   majorityNote: "Two majorities always overlap, so a term never has two leaders.",
   needsAll: (voters: number) => `A new cluster needs the votes of all ${voters} founders`,
   allNote: "Otherwise, nodes that lost their disks could form a second cluster.",
+  remedy: "Start the missing nodes, or repair the network",
+  remedyNote: "If the data of a majority is lost, the cluster must be recovered.",
   lostTerms: (from: number, to: number) =>
     `${from === to ? `Term ${to} has` : `Terms ${from}–${to} have`} no known winner`,
   lostTermsNote: "A term stays without a leader if votes are split or lost.",
@@ -86,6 +88,8 @@ const texts = translated(english, {
   majorityNote: "任意两个多数派必有交集，所以一个任期不会有两个领导者。",
   needsAll: (voters) => `新集群需要全部 ${voters} 个创始节点的选票`,
   allNote: "否则，丢失磁盘的节点可能组建出第二个集群。",
+  remedy: "请启动缺失的节点，或修复网络",
+  remedyNote: "如果多数节点的数据已经丢失，就必须恢复集群。",
   lostTerms: (from, to) => `任期 ${from === to ? to : `${from}–${to}`} 没有已知的当选者`,
   lostTermsNote: "选票被瓜分或丢失时，该任期就没有领导者。",
   oldLeader: "原领导者",
@@ -130,7 +134,7 @@ const texts = translated(english, {
 
 /** Returns the reasons why there is no leader now. */
 export function stepsWithoutLeader(picture: Picture): readonly Step[] {
-  const { members, viewer, outsider } = picture;
+  const { members, viewer, outsider, tolerates = 0 } = picture;
   const steps = troublesOf(picture).map((text): Step => ({ text: text.slice(0, -1), kind: "bad" }));
   const unknown = members.filter(({ role }) => role === "unknown").map(({ id }) => id);
   if (viewer !== undefined && unknown.length > 0) {
@@ -148,6 +152,10 @@ export function stepsWithoutLeader(picture: Picture): readonly Step[] {
   if (outsider === "empty") steps.push({ text: texts().needsAll(voters), note: texts().allNote });
   if (outsider === undefined) {
     steps.push({ text: texts().needsMajority(needed, voters), note: texts().majorityNote });
+  }
+  const isUnreachable = members.some(({ trouble }) => trouble === "unreachable");
+  if (outsider === undefined && tolerates < 0 && isUnreachable) {
+    steps.push({ text: texts().remedy, note: texts().remedyNote });
   }
   return steps;
 }
