@@ -21,6 +21,8 @@ export default defineConfig({
   // The replay forbids styles inside its HTML.
   build: { inlineStylesheets: "never" },
   devToolbar: { enabled: false },
+  // Starlight would add a script to every page that loads each link under the pointer.
+  prefetch: false,
   integrations: [
     starlight({
       title: "Quorate",
