@@ -16,12 +16,12 @@ export function Caption({ player, texts }: Controls) {
       </div>
     );
   }
-  // A caption appears at its event. Until then, the previous caption stays.
-  const shown = phase.name === "moving" ? scene.steps[position - 1] : player.step;
+  // A caption appears at its event. Until then, the previous caption stays, with its number.
+  const shown = phase.name === "moving" ? position - 1 : position;
   return (
     <div class="caption" aria-live="polite">
-      <small>{texts.stepOf(position + 1, scene.steps.length)}</small>
-      <p>{shown?.caption ?? `${scene.title}…`}</p>
+      <small>{texts.stepOf(Math.max(shown, 0) + 1, scene.steps.length)}</small>
+      <p>{scene.steps[shown]?.caption ?? `${scene.title}…`}</p>
     </div>
   );
 }
