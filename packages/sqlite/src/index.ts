@@ -9,6 +9,7 @@
 //   sql/           one connection of SQLite, and the statements that it refuses
 //   replication/   from changed pages to the log, and back
 //   repair/        finds damaged pages, and fetches them from other members
+//   inspection/    runs the SQL of the cluster page in a process of its own
 //   wal/           the files that the engine shares with SQLite
 //   store/         checkpoints and transfers of the database file, in the worker thread
 //   pages/         the formats that the engine and the store share

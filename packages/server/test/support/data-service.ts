@@ -17,7 +17,7 @@ const shop = defineState({
 });
 
 /** The locks have an unusual name, which the page must find. */
-export const state = { shop, leases: locks.state };
+const state = { shop, leases: locks.state };
 
 /** Each token is the name of its role. */
 const tokens = (["read", "write", "admin"] as const).map((role) => {

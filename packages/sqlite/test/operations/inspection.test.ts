@@ -1,6 +1,7 @@
 // The SQL of the cluster page, which runs in a process of its own beside a real member.
 
-import * as childProcess from "node:child_process";
+import type { ChildProcess } from "node:child_process";
+import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { serve, type ServeOptions } from "@quorate/server";
@@ -8,7 +9,6 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { openDatabase } from "../../src/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
-vi.mock("node:child_process", { spy: true });
 vi.setConfig({ testTimeout: 120_000 });
 
 async function served(options: ServeOptions = {}) {
@@ -61,19 +61,24 @@ test("a query does not see the writes of an open transaction", async () => {
   expect(result).toMatchObject({ rows: [["1"]] });
 });
 
-test("a query is repeated if a checkpoint has begun before its process ends", async () => {
+test("a query is repeated if a checkpoint begins while its process runs", async () => {
   const { db, run } = await served();
-  const original = await vi.importActual<typeof childProcess>("node:child_process");
-  const writeAndCheckpoint = async (): Promise<void> => {
-    await db.sql`insert into notes (body) values ('second')`;
-    await db.node.raft.takeSnapshot();
-  };
-  vi.mocked(childProcess.execFile).mockImplementationOnce((file, flags, options, onEnd) =>
-    original.execFile(file, flags, options, (...results) => {
-      void writeAndCheckpoint().then(() => onEnd?.(...results));
-    }),
+  await db.node.raft.takeSnapshot();
+  const started = Promise.withResolvers<ChildProcess>();
+  const onProcess = vi.fn<(message: unknown) => void>((message) =>
+    started.resolve(Object(message).process),
   );
-  expect(await run("select count(*) from notes")).toMatchObject({ rows: [["2"]] });
+  subscribe("child_process", onProcess);
+  onTestFinished(() => void unsubscribe("child_process", onProcess));
+
+  const running = run("select count(*) from notes");
+  const child = await started.promise;
+  child.kill("SIGSTOP");
+  await db.sql`insert into notes (body) values ('second')`;
+  await db.node.raft.takeSnapshot();
+  child.kill("SIGCONT");
+  expect(await running).toMatchObject({ rows: [["2"]] });
+  expect(onProcess).toHaveBeenCalledTimes(2);
 });
 
 test("a result has at most 200 rows, and a cell at most 500 characters", async () => {
