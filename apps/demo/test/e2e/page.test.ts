@@ -20,7 +20,7 @@ beforeAll(async () => {
     onFailure: console.error,
   });
   session.startLoad();
-  served = await openPage(session, "3 nodes");
+  served = await openPage(session, "3 nodes, tcp, file storage");
 });
 afterAll(() => Promise.all([served.close(), session.close()]));
 
@@ -93,6 +93,16 @@ browserTest(
     expect(complaints).toEqual([]);
   },
 );
+
+browserTest("the buttons and faults of the demo are translated", async () => {
+  const { page } = await visit(served.url, { locale: "zh-CN", reducedMotion: "reduce" });
+  for (const target of ["n1", "n1–n2"]) {
+    await button(page, target).click();
+    const words = (await page.locator("main").innerText()).match(/[a-z]{3,}/gi);
+    expect(words).toEqual(["Quorate", "tcp", "file", "English"]);
+  }
+  await page.close();
+});
 
 browserTest(
   "a click cuts a link, and the verdict replaces the headline and all actions",

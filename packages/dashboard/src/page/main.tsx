@@ -5,6 +5,7 @@ import { type ComponentChild, render } from "preact";
 import { language, translated } from "../language.ts";
 import type { Picture } from "../picture.ts";
 import { ClusterPage } from "./cluster-page.tsx";
+import { withTranslatedPhrases } from "./demo-phrases.ts";
 import { LanguageSwitch, startLanguage } from "./language-switch.tsx";
 import { readDemo, readNode, ResponseError, token } from "./requests.ts";
 
@@ -65,7 +66,7 @@ async function poll(): Promise<void> {
       </main>
     ));
   } else {
-    show(() => <ClusterPage picture={latest} failure={failure} />);
+    show(() => <ClusterPage picture={withTranslatedPhrases(latest)} failure={failure} />);
   }
   const hasEnded = picture?.demo?.verdict !== undefined;
   if (!hasEnded) setTimeout(() => void poll(), failure === undefined ? POLL_MS : RETRY_MS);
