@@ -1,6 +1,7 @@
 // The data on the cluster page, in Chromium and on real members.
 
 import { browserTest, type PageOptions, violationsIn, visit } from "@quorate/programs/browser";
+import { maxKeyLength } from "@quorate/state";
 import { expect, vi } from "vitest";
 import { servedMember, servedMembers } from "./support/data-service.ts";
 
@@ -70,6 +71,17 @@ browserTest("in Chinese at 360 pixels, every tab fits and is accessible", async 
     expect(await violationsIn(page)).toEqual([]);
   }
   expect(await page.getByRole("link", { name: "SQL" }).count()).toBe(0);
+});
+
+browserTest("the longest key can be a prefix", async () => {
+  const { node, service } = await servedMember();
+  const key = "茶".repeat(maxKeyLength);
+  await node.call.shop.set({ [key]: 7, tea: 1 });
+  const { page, expectRow } = await open(`${service.url}/#tables`, "read");
+  await expectRow(/tea/);
+  await page.getByLabel("Prefix").fill(key);
+  await page.getByRole("row", { name: /tea/ }).waitFor({ state: "detached" });
+  await expectRow(/7 1 B/);
 });
 
 browserTest("the page reports refusals, and drops values that are no longer allowed", async () => {

@@ -30,13 +30,20 @@ test.each<[Write["value"], string]>([
   expect(memberWith([{ key: "a", value }]).rows().rows).toMatchObject([{ key: "a", preview }]);
 });
 
-test("a large value is not decoded, and ends its page", () => {
+test("a large value is not decoded, and does not end its page", () => {
   const { rows } = memberWith([
     { key: "a", value: "x".repeat(1_000_000) },
     { key: "b", value: 1 },
   ]);
   const large = { key: "a", preview: undefined, sizeBytes: expect.closeTo(1_000_000, -2) };
-  expect(rows()).toEqual({ keys: 2, rows: [large], next: "a" });
+  expect(rows()).toEqual({ keys: 2, rows: [large, { key: "b", preview: "1", sizeBytes: 1 }] });
+});
+
+test("a page ends when it has decoded 256 KiB", () => {
+  const { rows } = memberWith(
+    "abcdef".split("").map((key) => ({ key, value: "x".repeat(60_000) })),
+  );
+  expect(rows()).toMatchObject({ rows: { length: 5 }, next: "e" });
 });
 
 test("the keys with a prefix come in pages of 50", () => {

@@ -39,7 +39,7 @@ type RowsPage = {
 const MAX_ROWS = 50;
 /** Decoding a value of many megabytes would delay the heartbeats of the member. */
 const MAX_DECODED_BYTES = 64 * 1024;
-/** A page ends with the value that reaches this size. */
+/** A page ends with the row at which its keys and decoded values reach this size. */
 const MAX_PAGE_BYTES = 256 * 1024;
 
 const { exactObject, optional, string, text } = shape;
@@ -76,14 +76,15 @@ export function readRows(
     const isFull = rows.length >= MAX_ROWS || pageBytes >= MAX_PAGE_BYTES;
     if (isFull && last !== undefined) return { keys: view.size, rows, next: last.key };
     if (deadlineMs !== undefined) observer?.onTime();
+    const isDecoded = value.length <= MAX_DECODED_BYTES;
     rows.push({
       key,
-      preview: value.length > MAX_DECODED_BYTES ? undefined : previewOf(decodeValue(value)),
+      preview: isDecoded ? previewOf(decodeValue(value)) : undefined,
       sizeBytes: value.length,
       remainingMs:
         deadlineMs === undefined ? undefined : Math.max(0, deadlineMs - context.elapsedMs),
     });
-    pageBytes += value.length;
+    pageBytes += key.length + (isDecoded ? value.length : 0);
   }
   return { keys: view.size, rows };
 }

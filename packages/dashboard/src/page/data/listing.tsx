@@ -65,19 +65,21 @@ export function Listing<Page extends { readonly next?: string }>(props: Props<Pa
           />
         </label>
         <span class="soft push">{page && summaryOf?.(page)}</span>
-        {/* A button with `disabled` would lose the focus while the next page loads. */}
-        <button
-          aria-disabled={cursors.length === 0}
-          onClick={() => setPlace({ prefix, cursors: cursors.slice(0, -1) })}
-        >
-          {texts().previous}
-        </button>
-        <button
-          aria-disabled={next === undefined}
-          onClick={() => next !== undefined && setPlace({ prefix, cursors: [...cursors, next] })}
-        >
-          {texts().next}
-        </button>
+        <div class="row">
+          {/* A button with `disabled` would lose the focus while the next page loads. */}
+          <button
+            aria-disabled={cursors.length === 0}
+            onClick={() => setPlace({ prefix, cursors: cursors.slice(0, -1) })}
+          >
+            {texts().previous}
+          </button>
+          <button
+            aria-disabled={next === undefined}
+            onClick={() => next !== undefined && setPlace({ prefix, cursors: [...cursors, next] })}
+          >
+            {texts().next}
+          </button>
+        </div>
       </div>
       <Failure error={error} />
       {rows.length > 0 && <Grid label={label} columns={columns} rows={rows} />}

@@ -4,6 +4,8 @@
 import { useEffect, useState } from "preact/hooks";
 import { request, ResponseError } from "../requests.ts";
 
+const MAX_ADDRESS_LENGTH = 4000;
+
 /** Both members are absent until the first response. */
 export type Loaded<Body> = { readonly body?: Body | undefined; readonly error?: unknown };
 
@@ -21,7 +23,7 @@ export function useJson<Body>(path: string | undefined, pollMs: number = 1000): 
     const poll = async (): Promise<void> => {
       let error: unknown;
       try {
-        const response = await request(path);
+        const response = await read(path);
         body = await response.json();
       } catch (caught) {
         error = caught;
@@ -38,6 +40,18 @@ export function useJson<Body>(path: string | undefined, pollMs: number = 1000): 
     };
   }, [path, pollMs]);
   return loaded.path === path ? loaded : {};
+}
+
+/**
+ * Prefers GET, because a POST through a proxy needs the proxy's name in `http.hosts`. But the input
+ * of a query can contain keys so long that the server would refuse the address.
+ */
+function read(path: string): Promise<Response> {
+  if (path.length <= MAX_ADDRESS_LENGTH) return request(path);
+  const url = new URL(path, location.href);
+  const json = JSON.parse(url.searchParams.get("input") ?? "{}");
+  url.searchParams.delete("input");
+  return request(url.href, "POST", { json });
 }
 
 function isRefusal(error: unknown): boolean {
