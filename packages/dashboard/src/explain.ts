@@ -154,6 +154,7 @@ export function stepsWithoutLeader(picture: Picture): readonly Step[] {
     steps.push({ text: texts().needsMajority(needed, voters), note: texts().majorityNote });
   }
   const isUnreachable = members.some(({ trouble }) => trouble === "unreachable");
+  if (outsider === "empty" && isUnreachable) steps.push({ text: texts().remedy });
   if (outsider === undefined && tolerates < 0 && isUnreachable) {
     steps.push({ text: texts().remedy, note: texts().remedyNote });
   }

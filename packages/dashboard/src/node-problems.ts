@@ -30,9 +30,13 @@ export function problemsOf(
   formerClusterId: string | undefined,
 ): Pick<Picture, "refusal" | "problems" | "details"> {
   const reported = [...status.problems, ...problemsOfLeader(status, view)];
+  // Of all reasons why a node forms no cluster, the page explains only a missing founder.
+  const isAnySilent = status.members.some(({ state }) => state === "silent");
+  const isExplained = (code: string | undefined): boolean =>
+    explainedCodes.has(code) || (code === "QUORATE_NOT_FORMED" && isAnySilent);
   // While there is a leader, the ring does not show the connections between followers.
   const isShown = ({ code, peer }: Problem): boolean =>
-    explainedCodes.has(code) && !hasOnlyLocalFault(peer, status, view);
+    isExplained(code) && !hasOnlyLocalFault(peer, status, view);
   const problems = reported.filter((problem) => !isShown(problem));
   const details = reported.filter(isShown).map(({ detail }) => detail);
   const diagnosis = diagnosisOf(status);

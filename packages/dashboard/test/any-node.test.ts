@@ -140,6 +140,15 @@ test("a wiped node is not described as a cluster", () => {
   expect(reasonsIn(picture)).toContain("A new cluster needs the votes of all 3 founders");
 });
 
+test("the message of an empty node is a detail only if a missing founder explains it", () => {
+  const problems = [{ code: "QUORATE_NOT_FORMED", detail: "n1 forms no cluster" }];
+  const lonely = seenBy({ ...wiped, problems, members: membersOf("ok", "silent", "silent") });
+  expect(lonely.problems).toEqual([]);
+  expect(reasonsIn(lonely)).toContain("Start the missing nodes, or repair the network");
+  const connected = seenBy({ ...wiped, problems, members: membersOf("ok", "unknown", "unknown") });
+  expect(connected.problems).toEqual(problems);
+});
+
 test("a removed node says so, with its remedy", () => {
   const picture = seenBy({ ...alone, membership: "removed", diagnosis: "Stop this node" });
   expect(headlineOf(picture).title).toBe("n1 was removed");

@@ -57,9 +57,10 @@ export class LastMinute {
   }
 
   #takeSample(): void {
-    const { state, clusterId, role, term, leaderId, commitIndex } = this.#node.raft.currentStatus();
+    const status = this.#node.raft.currentStatus();
+    const { clusterId, role, term, leaderId, commitIndex } = status;
     // A timer would keep the process of a stopped node alive.
-    if (state !== "running") return;
+    if (status.state !== "running") return;
     // An ephemeral node can move to another cluster, whose terms and indexes begin again.
     if (this.#clusterId !== undefined && clusterId !== this.#clusterId) this.#samples = [];
     this.#clusterId = clusterId;
