@@ -33,18 +33,22 @@ scenes:
       - until: [s2 is leader, s1 is follower]
         en: s2 wins. s1 learns term 2 from s3 and steps down, although it was a healthy leader.
         zh: s2 当选。s1 从 s3 那里得知任期 2，只好退位，尽管它本是一个健康的领导者。
+      - until: s3 refuses s1 because logBehind
+        expect: [s3 is in term 3, s2 is leader]
+        en: >-
+          Now s1 gets no heartbeats, and campaigns for term 3. s3 refuses the vote, because s1 lacks
+          an entry. But s3 adopts term 3.
+        zh: 现在轮到 s1 收不到心跳，它参加任期 3 的选举。s1 缺少一条日志，所以 s3 拒绝投票，但仍然采用了任期 3。
       - until: s2 is follower
         expect: [no node leads, s2 is in term 3]
-        en: >-
-          Now s1 gets no heartbeats. It campaigns for term 3, and that term reaches s2 through s3.
-          The next healthy leader is deposed.
-        zh: 现在轮到 s1 收不到心跳。它参加任期 3 的选举，这个任期经 s3 传到 s2。又一个健康的领导者被赶下台。
+        en: s3 answers the next heartbeat of s2 with term 3. The next healthy leader is deposed.
+        zh: s3 用任期 3 回复 s2 的下一次心跳。又一个健康的领导者被赶下台。
       - until: s2 is leader
         expect: s2 is in term 4
         en: >-
-          s2 wins term 4, and s1 will time out again. This repeats until s3 happens to win. Writes
-          stop during each election.
-        zh: s2 赢得任期 4，而 s1 又会超时。如此反复，直到碰巧由 s3 当选。每次选举期间都无法写入。
+          s2 wins term 4, and s1 will time out again. Writes stop during each election. This repeats
+          until s3 happens to win, because only s3 reaches both others.
+        zh: s2 赢得任期 4，而 s1 又会超时。每次选举期间都无法写入。如此反复，直到碰巧由 s3 当选，因为只有它能联系到另外两个节点。
   - title: { en: With the lease, zh: 有了租约 }
     scenarios: S28
     nodes: 3
@@ -54,15 +58,15 @@ scenes:
     steps:
       - do: cut s1 s2
         until: s2 sends vote request to s3
-        expect: s2 is in term 2
+        expect: [s2 is in term 2, s3 is bound by the lease]
         en: The same link is cut, but the leader lease is on. Again s2 campaigns for term 2.
         zh: 断开的还是同一条链路，但这次打开了领导者租约。s2 又一次参加任期 2 的选举。
       - until: s3 refuses s2 because hearsLeader
         expect: [s3 is in term 1, s3 follows s1]
         en: >-
-          s3 got a heartbeat from s1 less than 150 ms ago. So s3 refuses the vote, and does not even
-          adopt term 2.
-        zh: s3 在 150 毫秒之内收到过 s1 的心跳。所以 s3 拒绝投票，连任期 2 也不采用。
+          Each heartbeat gives s3 a lease for the minimum election timeout, 150 ms. While it lasts,
+          s3 refuses the vote, and does not even adopt term 2.
+        zh: 每次心跳都在 s3 上续一次租约，时长为最小选举超时，即 150 毫秒。租约有效期间，s3 拒绝投票，连任期 2 也不采用。
       - do: x = 4 at s1
         until: [call 1 returns 4, s2 is in term 3, s3 refuses s2 because hearsLeader]
         expect: [s1 is leader, s1 is in term 1]
@@ -78,17 +82,23 @@ scenes:
       - { wait: 35 }
     steps:
       - expect: [s1 is in term 1, s2 is in term 4]
-        en: The lease protects s1, but each failed election has raised the term of s2.
-        zh: 租约保护了 s1，但 s2 每失败一次选举，任期就增加一次。
+        en: >-
+          In a new cluster, the same link has been cut for a while. The lease protects s1, but each
+          failed election has raised the term of s2.
+        zh: 在一个新的集群里，同一条链路已经断开了一阵。租约保护了 s1，但 s2 每失败一次选举，任期就增加一次。
       - do: mend s1 s2
         until: s1 is follower
-        en: The link returns. s2 answers a heartbeat with its higher term, which deposes s1 anyway.
-        zh: 链路恢复。s2 用更高的任期回复心跳，s1 还是被赶下了台。
+        en: >-
+          The link returns, and s2 answers a heartbeat with its higher term. The lease applies only
+          to requests for votes, so this response deposes s1.
+        zh: 链路恢复，s2 用更高的任期回复心跳。租约只管投票请求，所以这条响应还是把 s1 赶下了台。
       - do: switch preVote on
         until: [s1 is leader, s2 has committed 2]
         expect: s1 is in term 5
-        en: After a needless election, s1 leads term 5. Now PreVote is switched on.
-        zh: 经过一次不必要的选举，s1 成为任期 5 的领导者。现在打开 PreVote。
+        en: >-
+          After a needless election, s1 leads term 5. Now PreVote is switched on: a node raises its
+          term only if a majority says that it would vote for the node.
+        zh: 经过一次不必要的选举，s1 成为任期 5 的领导者。现在打开 PreVote：只有多数派表示愿意投票，节点才增加任期。
       - do: cut s1 s2
         until: s3 refuses s2 because hearsLeader
         expect: [s2 is preCandidate, s2 is in term 5]

@@ -29,11 +29,11 @@ scenes:
           anything. s2, s3 and s4 reach each other, and s5 is isolated.
         zh: 领导者 s1 只能联系到 s2。五个节点中的两个不是多数派，所以 s1 无法提交任何写入。s2、s3、s4 彼此连通，s5 被隔离。
       - until: s2 refuses s3 because hearsLeader
-        expect: s4 voted for s3
+        expect: [s4 voted for s3, s2 is bound by the lease]
         en: >-
-          s2, s3 and s4 would be a majority, so s3 campaigns. s4 votes for it. But s2 still gets
-          heartbeats from s1, and the leader lease makes s2 refuse.
-        zh: s2、s3、s4 本可以构成多数派，于是 s3 参选，s4 也投了它。但 s2 仍能收到 s1 的心跳，领导者租约使它拒绝投票。
+          s3 times out and campaigns. s4 votes for it, and s2 would complete a majority. But s2
+          still gets heartbeats from s1, and the leader lease makes s2 refuse.
+        zh: s3 超时后参选。s4 投了它，再加上 s2 就是多数派。但 s2 仍能收到 s1 的心跳，领导者租约使它拒绝投票。
       - do: x = 4 at s1
         until: [s3 is in term 4, s2 refuses s3 because hearsLeader]
         expect: [s1 is leader, s1 is in term 1, call 1 is waiting]
@@ -56,13 +56,21 @@ scenes:
           that respond: only s2, so two of five with s1 itself.
         zh: 断开的还是那些链路，s2 也再次拒绝。但有了 CheckQuorum，s1 会清点有响应的节点：只有 s2，算上自己是五个中的两个。
       - until: s1 is follower
-        expect: [no node leads, s1 is in term 1]
-        en: After 300 ms without a majority, s1 steps down by itself. Its heartbeats stop.
-        zh: 连续 300 毫秒联系不到多数派之后，s1 主动退位。它的心跳停止了。
+        expect: [no node leads, s1 is in term 1, s2 is bound by the lease]
+        en: >-
+          After the maximum election timeout, 300 ms, without a majority, s1 steps down by itself.
+          Its heartbeats stop.
+        zh: 在最大选举超时（300 毫秒）之内一直联系不到多数派，s1 便主动退位。它的心跳停止了。
+      - until: s2 is free of the lease
+        expect: no node leads
+        en: >-
+          150 ms after the last heartbeat, the lease on s2 expires, and s2 may vote again. Until
+          now, each election of s3 has failed and raised its term.
+        zh: 最后一次心跳过去 150 毫秒，s2 上的租约过期，它又可以投票了。在此之前，s3 每次参选都失败，任期也随之增加。
       - until: s3 is leader
         expect: [s2 voted for s3, s4 voted for s3]
-        en: Without heartbeats, the lease on s2 expires. s2 and s4 vote for s3, which wins.
-        zh: 没有了心跳，s2 上的租约随之过期。s2 和 s4 都投给 s3，s3 当选。
+        en: In its next election, s3 gets the votes of s2 and s4, and wins.
+        zh: 在下一次选举中，s3 得到 s2 和 s4 的选票，成功当选。
       - do: x = 7 at s3
         until: [call 1 returns 7, s2 has x = 7]
         en: >-
@@ -80,14 +88,16 @@ scenes:
     steps:
       - expect: [s3 is in term 4, s1 is in term 1]
         en: >-
-          Without PreVote, the isolated s3 has reached term 4. The lease refuses its requests, and
-          s3 rejects heartbeats of term 1. Can it ever rejoin?
-        zh: 没有 PreVote 时，被隔离的 s3 已涨到任期 4。租约会拒绝它的请求，它又不接受任期 1 的心跳。它还能重新加入吗？
+          In a new cluster of three without PreVote, the isolated s3 has reached term 4. The others
+          would refuse it their votes, and it would reject heartbeats of term 1. Can it rejoin?
+        zh: 在一个没有 PreVote 的新三节点集群里，被隔离的 s3 已涨到任期 4。即使链路恢复，租约也会拒绝它的投票请求，它又不接受任期 1 的心跳。它还能重新加入吗？
       - do: reconnect s3
         until: s1 is follower
         expect: s1 is in term 4
-        en: Yes. s3 answers a heartbeat with term 4, and the lease does not apply to responses.
-        zh: 能。s3 用任期 4 回复心跳，而租约只管投票请求，不管响应。
+        en: >-
+          Yes. The links return, and s3 answers a heartbeat with term 4. The lease does not apply to
+          responses, so s1 adopts that term and steps down.
+        zh: 能。链路恢复后，s3 用任期 4 回复心跳。租约不管响应，所以 s1 采用这个任期并退位。
       - until: [s1 is leader, s3 has x = 4]
         en: >-
           After one election, all three nodes work together again. PreVote would have saved that

@@ -5,6 +5,7 @@ import type { Call } from "./call.ts";
 import type { Disk, Snapshot } from "./disk.ts";
 import { Service } from "./service.ts";
 import { needsSnapshot, snapshotIn, snapshotRequest } from "./snapshots.ts";
+import { MIN_TIMEOUT_MS } from "./timeouts.ts";
 
 export interface Surroundings {
   readonly disk: Disk;
@@ -19,6 +20,8 @@ export class Driver {
   readonly #surroundings: Surroundings;
   /** The time by which `fireTimer` has put this node's clock forward. */
   #skippedMs = 0;
+  /** The last time that the core was told. Its status is as old as that. */
+  #toldAt = 0;
 
   constructor(options: RaftOptions, surroundings: Surroundings) {
     this.#surroundings = surroundings;
@@ -30,6 +33,13 @@ export class Driver {
   /** The time until the election timeout, or for a leader until its next heartbeat. */
   get timerMs(): number {
     return this.raft.nextDeadline() - this.#now;
+  }
+
+  /** True while the leader lease makes this follower refuse votes. */
+  get isBoundByLease(): boolean {
+    const { leaderHeardMsAgo } = this.raft.status();
+    if (!this.raft.options.protection.leaderLease || leaderHeardMsAgo === undefined) return false;
+    return leaderHeardMsAgo + (this.#now - this.#toldAt) < MIN_TIMEOUT_MS;
   }
 
   tick(): void {
@@ -72,6 +82,7 @@ export class Driver {
 
   /** Performs outputs until none is left, because each completion can release further outputs. */
   #performOutputs(): void {
+    this.#toldAt = this.#now;
     let ready: Ready;
     do {
       ready = this.raft.ready(this.#now);

@@ -2,7 +2,8 @@
 // always happens as its captions say.
 import type { NodeId } from "@quorate/core";
 
-/** The core's default maximum of the election timeout. */
+/** The core's default range of the election timeout. */
+export const MIN_TIMEOUT_MS = 150;
 export const MAX_TIMEOUT_MS = 300;
 
 export class Timeouts {

@@ -28,6 +28,7 @@ export const english = {
   },
   term: (term: number) => `term ${term}`,
   votedFor: (id: string) => `voted for ${id}`,
+  lease: "lease",
   stopNode: "Stop this node",
   startNode: "Start this node",
   cutLink: (one: string, other: string) => `Cut the link between ${one} and ${other}`,
@@ -57,7 +58,7 @@ export const english = {
     hearsLeader: "has a leader",
   },
   commit: (index: number) => `commit ${index}`,
-  after: (index: number, term: number) => `after ${index}, term ${term}`,
+  after: (index: number, term: number) => `after ${index} of term ${term}`,
   probe: "probe",
 
   logs: "Logs",
@@ -67,7 +68,7 @@ export const english = {
   empty: "empty",
   inSnapshot: "snapshot",
   uncommitted: "not committed",
-  logLegend: "The small number is the term. Dashed: not known to be committed.",
+  logLegend: "Small number and colour: the term. Dashed: not known to be committed.",
 
   client: "Client",
   sendTo: "Send to",

@@ -28,6 +28,7 @@ export const chinese: typeof english = {
   },
   term: (term) => `任期 ${term}`,
   votedFor: (id) => `投给了 ${id}`,
+  lease: "租约",
   stopNode: "停止这个节点",
   startNode: "启动这个节点",
   cutLink: (one, other) => `切断 ${one} 和 ${other} 之间的链路`,
@@ -57,7 +58,7 @@ export const chinese: typeof english = {
     hearsLeader: "已有领导者",
   },
   commit: (index) => `提交 ${index}`,
-  after: (index, term) => `接索引 ${index}，任期 ${term}`,
+  after: (index, term) => `接任期 ${term} 的索引 ${index}`,
   probe: "探测",
 
   logs: "日志",
@@ -67,7 +68,7 @@ export const chinese: typeof english = {
   empty: "空",
   inSnapshot: "快照",
   uncommitted: "未提交",
-  logLegend: "小数字是任期。虚线框表示该节点还不知道它已提交。",
+  logLegend: "小数字和颜色表示任期。虚线框表示该节点还不知道它已提交。",
 
   client: "客户端",
   sendTo: "发往",

@@ -16,6 +16,12 @@ export const facts: Grammar<Fact> = {
   "no node leads": () => (cluster) => cluster.leader === undefined,
   "NODE is in term NUMBER": (id, term) => status(id, (own) => own.term === Number(term)),
   "NODE is beyond term NUMBER": (id, term) => status(id, (own) => own.term > Number(term)),
+  "NODE is bound by the lease": (id) => (cluster) => {
+    return cluster.node(id).driver?.isBoundByLease === true;
+  },
+  "NODE is free of the lease": (id) => (cluster) => {
+    return cluster.node(id).driver?.isBoundByLease === false;
+  },
   "NODE is WORDS": (id, role) => status(id, (own) => own.role === oneOf(roles, role)),
   "NODE follows NODE": (id, leaderId) => status(id, (own) => own.leaderId === leaderId),
   "NODE voted for NODE": (id, candidate) => status(id, (own) => own.votedFor === candidate),

@@ -69,14 +69,16 @@ function NodeButton({ node: { id, driver, disk }, ...controls }: Controls & { no
       onClick={acting(controls, { type: driver === undefined ? "start" : "stop", id })}
     >
       <b>{id}</b> <span>{texts.roles[role]}</span> <span>{texts.term(disk.hardState.term)}</span>{" "}
-      {driver !== undefined && <small>{badgeOf(driver, texts)}</small>}
+      {driver !== undefined && <small>{badgeOf(driver, texts)}</small>}{" "}
+      {driver?.isBoundByLease && <small class="lease">{texts.lease}</small>}
     </button>
   );
 }
 
 /** Returns the node's vote while an election is open, and otherwise its value of `x`. */
 function badgeOf({ raft, service }: Driver, texts: Texts): string {
-  const { id, votedFor, leaderId } = raft.status();
-  const isVoter = leaderId === undefined && votedFor !== undefined && votedFor !== id;
+  const { id, role, votedFor, leaderId } = raft.status();
+  const isElectionOpen = role === "follower" && leaderId === undefined;
+  const isVoter = isElectionOpen && votedFor !== undefined && votedFor !== id;
   return isVoter ? texts.votedFor(votedFor) : `x = ${service.state.x}`;
 }
