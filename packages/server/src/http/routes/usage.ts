@@ -1,5 +1,5 @@
-// `GET /v1/status/usage`: how much of its disk and of its quotas this node uses. It is not a part of
-// the status, because measuring the disk takes longer and can hang with that disk.
+// `GET /v1/status/usage`: how much of its disk and of its quotas this node uses. It is not a part
+// of the status, because measuring the disk takes longer and can hang with that disk.
 
 import { Hono } from "hono";
 import * as v from "valibot";
