@@ -155,7 +155,9 @@ test("server-sent events end when their permission does", async () => {
     scopeOf(c).streamedActions.push({ type: "query", path: "counters.all", input: undefined });
     return c.body(events, 200, { "content-type": "text/event-stream" });
   });
-  const reader = (await app.request("/")).body?.getReader();
+  const response = await app.request("/", {}, {});
+  expect(response.status).toBe(200);
+  const reader = response.body?.getReader();
   expect((await reader?.read())?.done).toBe(false);
   await clock.run(10_000);
   expect((await reader?.read())?.done).toBe(true);
