@@ -29,6 +29,9 @@ export function select(files: DatabaseFiles, sql: string): Inspection {
   const database = files.connect({ readOnly: true, defensive: true, limits });
   // A large sort would fill the disk with temporary files. In memory, the watchdog limits it.
   database.exec("pragma temp_store = memory; pragma query_only = on");
+  // An R-tree prepares its own writes when it is first used, and the authorizer would deny them.
+  // This pragma uses every virtual table before there is an authorizer.
+  database.exec("pragma table_list");
   const statement = compile(database, sql);
   statement.setReadBigInts(true);
   statement.setReturnArrays(true);

@@ -130,6 +130,22 @@ test("virtual tables can be read", async () => {
   expect(await run(sql)).toMatchObject({ rows: [["green tea"], ["1"], ["id"], ["body"]] });
 });
 
+test("an R-tree and a full-text index can be read, but not changed", async () => {
+  const { db, run } = await served();
+  await db.sql`create virtual table spans using rtree(id, low, high, +label)`;
+  await db.sql`insert into spans values (1, 2, 3, 'tea')`;
+  await db.sql`create virtual table words using fts5(body)`;
+  expect(await run("select label from spans where low < 5")).toMatchObject({ rows: [["tea"]] });
+  for (const sql of [
+    "insert into spans values (2, 2, 3, 'milk') returning id",
+    "delete from spans_node returning nodeno",
+    "insert into words(words) values ('rebuild')",
+  ]) {
+    expect({ sql, ...(await run(sql)) }).toMatchObject({ status: 422 });
+  }
+  expect(await db.sql`select id from spans`).toEqual([{ id: 1 }]);
+});
+
 test.each(["admin", "query"])("authorize can refuse the action %s", async (refused) => {
   const { run } = await served({ authorize: { allow: ({ type }) => type !== refused } });
   expect(await run("select 1")).toMatchObject({ status: 403, code: "QUORATE_FORBIDDEN" });
