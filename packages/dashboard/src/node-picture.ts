@@ -17,6 +17,9 @@ import type {
   Sample,
 } from "./picture.ts";
 
+/** Under load, even a healthy member has not applied the latest entries. */
+const USUAL_LAG_ENTRIES = 1000;
+
 const texts = translated(
   {
     nodes: (count: number) => formatCount(count, "node"),
@@ -50,6 +53,8 @@ export function pictureOf(status: NodeStatus, history: History, reported?: Leade
     title: titleOf(status),
     viewer: id,
     outsider: outsiderOf(status),
+    isBehind: isBehind(status, view),
+    storedEntries: knowsCommitIndex(status) ? undefined : status.lastIndex,
     reporter: view?.id,
     members,
     links: cutLinksOf(view?.id ?? id, members),
@@ -112,6 +117,19 @@ function leaderViewOf(status: NodeStatus, reported: LeaderView | undefined) {
   const isLeaderSilent = members.some((each) => each.id === leaderId && each.state === "silent");
   const isCurrent = reported?.id === leaderId && reported?.term === term;
   return isCurrent && !isLeaderSilent ? reported : undefined;
+}
+
+/** A node does not store its commit index. After a restart, only a leader can tell it. */
+function knowsCommitIndex({ leaderId, commitIndex, lastIndex }: NodeStatus): boolean {
+  return commitIndex > 0 && (leaderId !== undefined || commitIndex >= lastIndex);
+}
+
+function isBehind(status: NodeStatus, view: LeaderView | undefined): boolean {
+  const { id, lastIndex, lastApplied } = status;
+  if (!knowsCommitIndex(status) || lastApplied === 0 || outsiderOf(status)) return true;
+  const state = view?.members.find((member) => member.id === id)?.state;
+  if (state === "behind" || state === "replaced") return true;
+  return Math.max(lastIndex, view?.commitIndex ?? 0) - lastApplied > USUAL_LAG_ENTRIES;
 }
 
 function outsiderOf({ membership, clusterId, leaderId }: NodeStatus): Picture["outsider"] {

@@ -8,6 +8,10 @@ export type Picture = {
   readonly viewer?: string;
   /** Set if the viewer has no data, or is not a member. It then cannot describe a cluster. */
   readonly outsider?: "empty" | "joining" | "removed" | undefined;
+  /** True if the viewer's copy of the data lacks more than the latest writes. */
+  readonly isBehind?: boolean;
+  /** The length of the viewer's log. Set while the viewer cannot know how much is committed. */
+  readonly storedEntries?: number | undefined;
   /** The leader, if it has told the viewer about the other members. */
   readonly reporter?: string | undefined;
   readonly members: readonly Member[];
@@ -163,6 +167,8 @@ export type NodeStatus = Omit<Sample, "members"> & {
   readonly cluster: string;
   readonly clusterId: string | null;
   readonly id: string;
+  readonly lastIndex: number;
+  readonly lastApplied: number;
   readonly membership?: "joining" | "removed" | undefined;
   readonly leaderContactMs?: number | undefined;
   readonly electionTimeoutMs: readonly [min: number, max: number];

@@ -1,13 +1,15 @@
-// The tabs "SQL" and "Node" against scripted responses. The tests of the server open the other tabs
-// on real nodes.
+// The tabs with data against scripted responses. The tests of the server open them on real nodes.
 import { browserTest, violationsIn, visit } from "@quorate/programs/browser";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
+import { History } from "../src/history.ts";
 import { pageResponse } from "../src/index.ts";
-import { calm } from "./statuses.ts";
+import { pictureOf } from "../src/node-picture.ts";
+import type { NodeStatus } from "../src/picture.ts";
+import { alone, calm, healthyFollower, membersOf, viewOf, wiped } from "./statuses.ts";
 
 const DAY_MS = 86_400_000;
 
-async function open(tab: string, role: string) {
+async function open(tab: string, role: string, status: NodeStatus = calm) {
   const { page } = await visit("about:blank", { viewport: { width: 360, height: 800 } });
   const response = await pageResponse();
   const html = { headers: Object.fromEntries(response.headers), body: await response.text() };
@@ -15,10 +17,18 @@ async function open(tab: string, role: string) {
     peer: { validUntilMs: calm.timeMs + 12.5 * DAY_MS },
     http: { validUntilMs: calm.timeMs - 1 },
   };
-  const contents = { role, tables: [], hiddenTables: 0, hasDatabase: true };
+  const contents = {
+    role,
+    tables: ["shop.stock"],
+    hiddenTables: 0,
+    locks: "locks",
+    hasDatabase: true,
+  };
   await page.route("**/shop/", (route) => route.fulfill(html));
-  await page.route("**/v1/*", (route) => route.fulfill({ json: { ...calm, certificates } }));
+  await page.route("**/v1/*", (route) => route.fulfill({ json: { ...status, certificates } }));
   await page.route("**/v1/data", (route) => route.fulfill({ json: contents }));
+  const answer = { keys: 0, rows: [], locks: [], jobs: [] };
+  await page.route("**/v1/read/**", (route) => route.fulfill({ json: { answer } }));
   await page.route("**/v1/data/sql", (route, request) => {
     const { sql } = request.postDataJSON();
     if (sql === "drop") return route.fulfill({ status: 422, json: { detail: "it writes" } });
@@ -50,4 +60,43 @@ browserTest("the page names the role that SQL needs, and the days of certificate
   await page.getByText("SQL needs the role admin, and your token has the role write").waitFor();
   await page.getByRole("link", { name: "Node" }).click();
   await page.getByText(/peer12 days left.*httpexpired/).waitFor();
+});
+
+const restarted: NodeStatus = { ...alone, commitIndex: 0, lastApplied: 0 };
+
+browserTest("a node that restarts without a majority does not call its data empty", async () => {
+  const page = await open("sql", "admin", restarted);
+  await page.getByText("n1 has not applied the whole log yet").waitFor();
+  for (const name of ["Tables", "Locks", "Jobs"]) {
+    await page.getByRole("link", { name }).click();
+    await page.getByRole("region", { name }).getByText("cannot tell yet").waitFor();
+    expect(await page.getByText("0 keys").count()).toBe(0);
+  }
+  await page.getByRole("link", { name: "Cluster" }).click();
+  await page.getByText("22,866 entries in the log of this node").waitFor();
+});
+
+browserTest("a current node calls an empty table empty", async () => {
+  const page = await open("tables", "read");
+  await page.getByText("This table is empty.").waitFor();
+  await page.getByText("0 keys in this table").waitFor();
+});
+
+const early = { commitIndex: 50, lastApplied: 50, lastIndex: 50 };
+
+test.each<[string, NodeStatus, boolean]>([
+  ["has restarted from a snapshot", { ...alone, commitIndex: 22_860, lastApplied: 22_860 }, true],
+  ["has no data", wiped, true],
+  ["is joining", { ...healthyFollower, membership: "joining" }, true],
+  ["applies its log", { ...calm, lastApplied: 50 }, true],
+  ["receives the log", { ...healthyFollower, ...early }, true],
+  ["has only lost its leader", alone, false],
+  ["lacks only the latest writes", { ...healthyFollower, lastApplied: 22_860 }, false],
+])("the picture tells whether a node that %s is behind", (_situation, status, isBehind) => {
+  expect(pictureOf(status, new History(), viewOf(calm))).toMatchObject({ isBehind });
+});
+
+test.each(["behind", "replaced"] as const)("a node that its leader calls %s is behind", (state) => {
+  const view = viewOf({ ...calm, members: membersOf(state, "ok", "ok") });
+  expect(pictureOf(healthyFollower, new History(), view).isBehind).toBe(true);
 });

@@ -37,6 +37,8 @@ export const calm: NodeStatus = {
   term: 5,
   leaderId: "n3",
   commitIndex: 22_866,
+  lastIndex: 22_866,
+  lastApplied: 22_866,
   electionTimeoutMs: [150, 300],
   tolerates: 1,
   problems: [],
@@ -72,6 +74,8 @@ export const wiped: NodeStatus = {
   role: "follower",
   term: 0,
   commitIndex: 0,
+  lastIndex: 0,
+  lastApplied: 0,
   lastElection: undefined,
 };
 

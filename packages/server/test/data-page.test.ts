@@ -84,6 +84,16 @@ browserTest("the longest key can be a prefix", async () => {
   await expectRow(/7 1 B/);
 });
 
+browserTest("the next page can follow a long key", async () => {
+  const { node, service } = await servedMember();
+  const items = Array.from({ length: 51 }, (_, at) => [`${10 + at}${"茶".repeat(2000)}`, at]);
+  await node.call.shop.set(Object.fromEntries(items));
+  const { page, expectText } = await open(`${service.url}/#tables`, "read");
+  await expectText("51 keys in this table");
+  await page.getByRole("button", { name: "Next" }).press("Enter");
+  await expectText(/^60茶/);
+});
+
 browserTest("the page reports refusals, and drops values that are no longer allowed", async () => {
   const allowed = new Set(["shop.stock"]);
   const { node, service } = await servedMember({

@@ -36,6 +36,7 @@ const texts = translated(
     outdated: (time: string) => `This picture is from ${time}. Trying again …`,
     entries: (count: number) => formatCount(count, "entry", "entries"),
     committed: "committed to the log",
+    stored: "in the log of this node",
     writes: (count: number) => formatCount(count, "write"),
     acknowledged: "acknowledged",
     faults: (lost: string, doubled: string) => `${lost} lost · ${doubled} doubled`,
@@ -58,6 +59,7 @@ const texts = translated(
     outdated: (time) => `这是 ${time} 的画面。正在重试……`,
     entries: (count) => `${formatNumber(count)} 个条目`,
     committed: "已提交到日志",
+    stored: "在本节点的日志中",
     writes: (count) => `${formatNumber(count)} 个写入`,
     acknowledged: "已确认",
     faults: (lost, doubled) => `丢失 ${lost} · 重复 ${doubled}`,
@@ -203,7 +205,7 @@ function Header(props: ViewProps & { readonly children?: ComponentChildren }) {
 }
 
 function Summary({ picture, failure }: Props) {
-  const { total, demo, viewer = texts().demo, timeMs } = picture;
+  const { total, storedEntries, demo, viewer = texts().demo, timeMs } = picture;
   const outdated = `${failure} ${texts().outdated(timeOfDay(timeMs))}`;
   const { title, rest, detail, tone }: Headline =
     failure === undefined
@@ -222,7 +224,8 @@ function Summary({ picture, failure }: Props) {
       </div>
       {demo === undefined ? (
         <p class="soft">
-          <strong>{texts().entries(total)}</strong> {texts().committed}
+          <strong>{texts().entries(storedEntries ?? total)}</strong>{" "}
+          {storedEntries === undefined ? texts().committed : texts().stored}
         </p>
       ) : (
         <p class="soft">

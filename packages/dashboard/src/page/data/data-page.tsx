@@ -29,6 +29,9 @@ const texts = translated(
       `Read-only. This is the copy of ${node}, which may be behind the leader ${leader}.`,
     noLeader: (node: string) =>
       `${node} has no leader, so its copy may be stale. Other nodes may have newer data.`,
+    behind: (node: string) =>
+      `${node} has not applied the whole log yet. ` +
+      "Data that is missing here may be in its log, or on other nodes.",
     noContact: (node: string) => `No contact with ${node}. The data on this page may be stale.`,
     ownFacts: (node: string) => `These facts are about ${node}. Each node has its own page.`,
     absent: "This cluster has no data of this kind.",
@@ -37,6 +40,7 @@ const texts = translated(
     ofLeader: (node) => `只读。这是领导者 ${node} 的副本。`,
     ofFollower: (node, leader) => `只读。这是 ${node} 的副本，可能落后于领导者 ${leader}。`,
     noLeader: (node) => `${node} 当前没有领导者，其副本可能已过时。其他节点可能有更新的数据。`,
+    behind: (node) => `${node} 尚未应用全部日志。此处缺少的数据可能仍在其日志中，或在其他节点上。`,
     noContact: (node) => `无法连接 ${node}。本页的数据可能已过时。`,
     ownFacts: (node) => `以下是 ${node} 的信息。每个节点都有自己的页面。`,
     absent: "此集群没有这类数据。",
@@ -68,18 +72,21 @@ function freshnessOf({ picture, isOutdated, tab }: Props): { text: string; tone:
   const { viewer = "" } = picture;
   const leader = leaderOf(picture)?.id;
   if (isOutdated) return { text: texts().noContact(viewer), tone: "notice bad" };
+  if (picture.isBehind) return { text: texts().behind(viewer), tone: "notice warning" };
   if (tab === "node") return { text: texts().ownFacts(viewer), tone: "soft" };
   if (leader === undefined) return { text: texts().noLeader(viewer), tone: "notice warning" };
   if (leader === viewer) return { text: texts().ofLeader(viewer), tone: "soft" };
   return { text: texts().ofFollower(viewer, leader), tone: "soft" };
 }
 
-function View({ tab, contents: { body, error } }: Navigation): JSX.Element {
+function View({ tab, contents: { body, error }, picture, isOutdated }: Props): JSX.Element {
   if (tab === "node") return <NodeFacts />;
   if (body === undefined) return <Failure error={error} />;
   if (!isOffered(tab, body)) return <p class="soft">{texts().absent}</p>;
-  if (tab === "tables") return <Tables {...body} />;
+  const isCurrent = !isOutdated && !picture.isBehind && leaderOf(picture) !== undefined;
+  if (tab === "tables") return <Tables {...body} isCurrent={isCurrent} />;
   if (tab === "sql") return <Sql role={body.role} />;
   const { locks = "" } = body;
-  return tab === "locks" ? <Locks definition={locks} /> : <Jobs definition={locks} />;
+  const List = tab === "locks" ? Locks : Jobs;
+  return <List definition={locks} isCurrent={isCurrent} />;
 }

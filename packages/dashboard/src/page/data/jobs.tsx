@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { translated } from "../../language.ts";
-import { Listing } from "./listing.tsx";
+import { type Freshness, Listing } from "./listing.tsx";
 import { formatDate } from "./parts.tsx";
 import { tabTexts } from "./tabs.tsx";
 
@@ -60,7 +60,10 @@ const texts = translated(
   },
 );
 
-export function Jobs({ definition }: { readonly definition: string }): JSX.Element {
+export function Jobs({
+  definition,
+  isCurrent,
+}: Freshness & { readonly definition: string }): JSX.Element {
   return (
     <Listing<JobPage>
       query={`${encodeURIComponent(definition)}/listJobs`}
@@ -69,6 +72,7 @@ export function Jobs({ definition }: { readonly definition: string }): JSX.Eleme
       columns={texts().columns}
       rowsOf={({ jobs }) => jobs.map(cellsOf)}
       empty={texts().empty}
+      isCurrent={isCurrent}
     />
   );
 }

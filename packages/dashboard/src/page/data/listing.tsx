@@ -14,6 +14,7 @@ const texts = translated(
     loading: "Loading …",
     noMatch: "No name begins with this prefix.",
     pastEnd: "This page has no entries any more.",
+    unknown: "This node cannot tell yet whether there is data.",
   },
   {
     prefix: "前缀",
@@ -22,10 +23,19 @@ const texts = translated(
     loading: "正在加载……",
     noMatch: "没有以此前缀开头的名称。",
     pastEnd: "这一页已经没有内容。",
+    unknown: "此节点尚无法确定是否有数据。",
   },
 );
 
-type Props<Page> = {
+export type Freshness = {
+  /**
+   * False if the node's copy may lack data. The list then states no count and no "empty", which
+   * could lead an operator to restore a backup over intact data.
+   */
+  readonly isCurrent: boolean;
+};
+
+type Props<Page> = Freshness & {
   /** The definition and the query, such as `locks/list`. */
   readonly query: string;
   /** The input of the query, besides `prefix` and `after`. */
@@ -39,7 +49,7 @@ type Props<Page> = {
 };
 
 export function Listing<Page extends { readonly next?: string }>(props: Props<Page>): JSX.Element {
-  const { query, label, columns, rowsOf, summaryOf, empty } = props;
+  const { query, label, columns, rowsOf, summaryOf, empty, isCurrent } = props;
   // `cursors` has the `after` of each page up to the open page, except for the first page.
   const [{ prefix, cursors }, setPlace] = useState({ prefix: "", cursors: [] as string[] });
   const input = JSON.stringify({ ...props.input, prefix, after: cursors.at(-1) });
@@ -50,7 +60,8 @@ export function Listing<Page extends { readonly next?: string }>(props: Props<Pa
   const rows = page === undefined ? [] : rowsOf(page);
   const next = page?.next;
   const noMatch = prefix === "" ? empty : texts().noMatch;
-  const noRows = cursors.length > 0 ? texts().pastEnd : noMatch;
+  const noEntries = cursors.length > 0 ? texts().pastEnd : noMatch;
+  const noRows = isCurrent ? noEntries : texts().unknown;
   return (
     <>
       <div class="row">
@@ -64,7 +75,7 @@ export function Listing<Page extends { readonly next?: string }>(props: Props<Pa
             onInput={({ currentTarget }) => setPlace({ prefix: currentTarget.value, cursors: [] })}
           />
         </label>
-        <span class="soft push">{page && summaryOf?.(page)}</span>
+        <span class="soft push">{page && isCurrent && summaryOf?.(page)}</span>
         <div class="row">
           {/* A button with `disabled` would lose the focus while the next page loads. */}
           <button

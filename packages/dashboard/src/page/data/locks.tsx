@@ -3,7 +3,7 @@
 import type { JSX } from "preact";
 import { formatDuration, formatNumber } from "../../format.ts";
 import { translated } from "../../language.ts";
-import { Listing } from "./listing.tsx";
+import { type Freshness, Listing } from "./listing.tsx";
 import { tabTexts } from "./tabs.tsx";
 
 /** The answer of the query `list` of `@quorate/locks`. */
@@ -36,7 +36,10 @@ const texts = translated(
   },
 );
 
-export function Locks({ definition }: { readonly definition: string }): JSX.Element {
+export function Locks({
+  definition,
+  isCurrent,
+}: Freshness & { readonly definition: string }): JSX.Element {
   return (
     <Listing<LockPage>
       query={`${encodeURIComponent(definition)}/list`}
@@ -45,6 +48,7 @@ export function Locks({ definition }: { readonly definition: string }): JSX.Elem
       columns={texts().columns}
       rowsOf={({ locks }) => locks.map(cellsOf)}
       empty={texts().empty}
+      isCurrent={isCurrent}
     />
   );
 }

@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { formatCount, formatDuration, formatNumber } from "../../format.ts";
 import { translated } from "../../language.ts";
-import { Listing } from "./listing.tsx";
+import { type Freshness, Listing } from "./listing.tsx";
 import { formatSize } from "./parts.tsx";
 import { type Contents, tabTexts } from "./tabs.tsx";
 
@@ -39,7 +39,7 @@ const texts = translated(
   },
 );
 
-export function Tables({ tables, hiddenTables }: Contents): JSX.Element {
+export function Tables({ tables, hiddenTables, isCurrent }: Contents & Freshness): JSX.Element {
   const [chosen, choose] = useState<string>();
   const table = tables.find((name) => name === chosen) ?? tables[0];
   return (
@@ -63,6 +63,7 @@ export function Tables({ tables, hiddenTables }: Contents): JSX.Element {
             rowsOf={({ rows }) => rows.map(cellsOf)}
             summaryOf={({ keys }) => texts().keys(keys)}
             empty={texts().empty}
+            isCurrent={isCurrent}
           />
         </>
       )}
