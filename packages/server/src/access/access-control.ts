@@ -5,6 +5,7 @@ import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import { type Call, migratePath } from "@quorate/state/internal";
 import { plainJson } from "../json/json-value.ts";
+import { auditedText } from "./audited-text.ts";
 import { type Authorization, Permissions } from "./authorization.ts";
 import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
 import type { Access, AccessLimits, ExposedPort, Grant, Role } from "./rules.ts";
@@ -16,7 +17,7 @@ export type AuditRecord = {
   readonly address: string | undefined;
   /** For example `DELETE /v1/cluster/members/n3`. */
   readonly action: string;
-  /** The first KiB of the request's content. */
+  /** The request's content. It ends with `…` after 1 MiB of a body, or 1 KiB of a refusal. */
   readonly input: string;
   /** `ok`, or the code of the error. */
   readonly result: string;
@@ -72,9 +73,6 @@ type AccessParts = AccessOptions & {
   /** Receives the errors of `authorize`. */
   readonly onDefect?: (error: unknown) => void;
 };
-
-/** An audit record keeps this many characters of the action and of the input. */
-export const MAX_AUDITED_LENGTH = 1024;
 
 /** The rules of one node, and the usage of its clients. */
 export class AccessControl {
@@ -298,8 +296,8 @@ export class Caller {
     this.control.onAudit?.({
       client: this.#account.name,
       address: this.#credentials.remote.address,
-      action: action.slice(0, MAX_AUDITED_LENGTH),
-      input: input.slice(0, MAX_AUDITED_LENGTH),
+      action: auditedText(action, { result }),
+      input: auditedText(input, { result }),
       result,
     });
   }

@@ -161,6 +161,30 @@ test("a route that requires the role admin twice has one audit record", async ()
   expect(records).toMatchObject([{ action: "POST /reset", input: "all", result: "ok" }]);
 });
 
+const padding = " ".repeat(5000);
+const mebibyte = "x".repeat(2 ** 20);
+
+test.each([
+  ["spaces in a string", `{"sql":"${padding}select 1"}`, `{"sql":"${padding}select 1"}`],
+  ["spaces in JSON", `${padding}{"sql":"select 1"}`, '{"sql":"select 1"}'],
+  ["a repeated member", `{"sql":"${padding}","sql":"select 1"}`, '{"sql":"select 1"}'],
+  ["spaces in text", `${padding}all`, `${padding}all`],
+  ["more than 1 MiB", `${mebibyte}x`, `${mebibyte}…`],
+])("the audit shows what a request with %s asks for", async (_kind, body, input) => {
+  const records: AuditRecord[] = [];
+  const routes = new Hono<ServiceEnv>().post("/reset", requireRole("admin"), async (c) =>
+    c.text(await c.req.text()),
+  );
+  const ask = await start({ routes, onAudit: (record) => records.push(record) });
+  const action = `POST /reset?note=${"x".repeat(2000)}&force=true`;
+  await ask("admin", action, { body });
+  await ask("read", action, { body });
+  expect(records).toMatchObject([
+    { action, input, result: "ok" },
+    { action: `${action.slice(0, 1024)}…`, input: "", result: "QUORATE_FORBIDDEN" },
+  ]);
+});
+
 test.each([
   ["a coded error", requestError("QUORATE_NOT_FOUND", "No such cart."), 404, 0],
   ["an HTTPException", new HTTPException(418), 418, 0],

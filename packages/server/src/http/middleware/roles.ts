@@ -5,7 +5,7 @@ import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Context, MiddlewareHandler, Next } from "hono";
 import { matchedRoutes, routePath } from "hono/route";
 import { findTargetHandler, isMiddleware } from "hono/utils/handler";
-import { MAX_AUDITED_LENGTH } from "../../access/access-control.ts";
+import { AuditedBody } from "../../access/audited-text.ts";
 import { adminActions } from "../../access/authorization.ts";
 import { type Role, roles } from "../../access/rules.ts";
 import { checkRequestCluster, scopeOf } from "../context.ts";
@@ -55,11 +55,8 @@ async function requireAdmin(c: Context, next: Next): Promise<void> {
   }
 
   const action = `${c.req.method} ${pathOf(c.req.url)}`;
-  let input = "";
-  observeRequestBody(c, (bytes) => {
-    if (input.length >= MAX_AUDITED_LENGTH) return;
-    input += Buffer.from(bytes.subarray(0, MAX_AUDITED_LENGTH)).toString();
-  });
+  const body = new AuditedBody();
+  observeRequestBody(c, (bytes) => body.add(bytes));
   let result = "QUORATE_INTERNAL";
   try {
     await permitAdmin(c);
@@ -69,7 +66,7 @@ async function requireAdmin(c: Context, next: Next): Promise<void> {
     result = codeOf(error) ?? result;
     throw error;
   } finally {
-    caller.audit({ action, input, result });
+    caller.audit({ action, input: body.text(), result });
   }
 }
 
