@@ -98,6 +98,8 @@ export type LogStorage = {
    * leader then accepts no new commands. Only stores with `reservesSpace` have this property.
    */
   readonly isShortOfSpace?: boolean;
+  /** The directory of the store's files, if it has one. The cluster page shows its disk use. */
+  readonly directory?: string;
   /**
    * Opens the store and returns its state. Called once, before any other method.
    *

@@ -99,6 +99,7 @@ async function startMember<S extends State>(
   const address = checkedListenAddress(options);
   const { onEvent = printProblem, clock = systemClock, wallClock = Date.now } = options;
   const { monitor = new NodeMonitor({ clock, wallClock }) } = options;
+  if ("directory" in options.storage) monitor.dataDirectory ??= options.storage.directory;
   const onWarning = (warning: NodeWarning): void => {
     monitor.onEvent(warning);
     onEvent(warning);

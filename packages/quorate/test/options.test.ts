@@ -1,6 +1,7 @@
 // Every wrong or contradictory option of `start` gets an error with its cause and its remedy.
 
 import { readdirSync } from "node:fs";
+import { resolve } from "node:path";
 import { inspect } from "node:util";
 import { jsonCodec } from "@quorate/codec-json";
 import { memoryLogStorage } from "@quorate/memory";
@@ -85,6 +86,11 @@ test("the warning about a log without snapshots names no function below start", 
   await node.ready();
   const warning = { code: "QUORATE_NO_SNAPSHOTS", hint: expect.not.stringMatching(innerFunctions) };
   expect(onEvent).toHaveBeenCalledWith(expect.objectContaining(warning));
+});
+
+test("a node knows the directory of the files that it is given, to measure them", async () => {
+  await using node = await startWith(files("own"));
+  expect(node.monitor.dataDirectory).toBe(resolve("own"));
 });
 
 test("an error about the secret does not contain it", async () => {

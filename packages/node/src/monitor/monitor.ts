@@ -84,7 +84,7 @@ export class NodeMonitor {
    */
   readonly certificates: Map<string, LoadedCertificate> = new Map();
   /**
-   * The directory of the node's files, if the program that chose the stores has reported it.
+   * The directory of the node's files, if the log storage or the program has reported it.
    *
    * @internal
    */

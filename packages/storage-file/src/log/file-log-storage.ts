@@ -110,6 +110,10 @@ class FileLogStorage implements LogStorage {
     return "FileLogStorage";
   }
 
+  get directory(): string {
+    return this.#settings.directory;
+  }
+
   get isShortOfSpace(): boolean {
     return this.#lifecycle.loaded?.writer.supply.isShortOfSpace === true;
   }
