@@ -56,8 +56,10 @@ export {
 // The member's side: the engine, watches and the change feed.
 export { ChangePages } from "./changes/change-pages.ts";
 export { changesPath } from "./changes/page.ts";
+export { privateTable } from "./definition/table.ts";
 export { releaseOutdated } from "./engine/failures.ts";
 export { migratePath, type MigrationStatus } from "./engine/migrations.ts";
+export { storedNamesOf } from "./engine/release.ts";
 export { rowsPath } from "./engine/rows.ts";
 export { TableEngine, type TableEngineOptions } from "./engine/table-engine.ts";
 export { type Memory, resolveLimits } from "./limits.ts";

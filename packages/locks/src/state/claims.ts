@@ -4,7 +4,8 @@
 // the leader deletes a claim that is not renewed. A key consists of the name of the lock and a
 // position, so the keys of a lock are sorted in the order of arrival.
 
-import { type ReadableTables, table, type WritableTables } from "@quorate/state";
+import type { ReadableTables, WritableTables } from "@quorate/state";
+import { privateTable } from "@quorate/state/internal";
 import type { ListOptions } from "./inputs.ts";
 
 /** The place of one caller in the queue of a lock. */
@@ -23,7 +24,8 @@ export type Claim = {
 
 export type StoredClaim = { readonly key: string; readonly claim: Claim };
 
-export const claimTables = { lockClaims: table<Claim>("locks.claims") };
+/** Private, because a writer who knows the id of a claim can release the lock of its owner. */
+export const claimTables = { lockClaims: privateTable<Claim>("locks.claims") };
 type Readable = ReadableTables<typeof claimTables>;
 type Writable = WritableTables<typeof claimTables>;
 

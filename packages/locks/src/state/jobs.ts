@@ -7,13 +7,8 @@
 // instance are both ahead, a due time in the future starts and blocks all earlier due times.
 // `startRun` reports this block, and `resetJob` removes it.
 
-import {
-  type Context,
-  type ReadableTables,
-  refusal,
-  table,
-  type WritableTables,
-} from "@quorate/state";
+import { type Context, type ReadableTables, refusal, type WritableTables } from "@quorate/state";
+import { privateTable } from "@quorate/state/internal";
 import { firstClaim, firstLiveClaim, remainingMs } from "./claims.ts";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { acquire, type Grant, queueTables, release } from "./queue.ts";
@@ -113,7 +108,7 @@ export type Started = Grant & {
 /** The facts of the refusal `QUORATE_JOB_BLOCKED`. */
 export type Blocked = { readonly name: string; readonly latestDueAt: number; readonly now: number };
 
-export const jobTables = { ...queueTables, lockJobs: table<Job>("locks.jobs") };
+export const jobTables = { ...queueTables, lockJobs: privateTable<Job>("locks.jobs") };
 type Readable = ReadableTables<typeof jobTables>;
 type Writable = WritableTables<typeof jobTables>;
 

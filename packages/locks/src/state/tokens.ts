@@ -3,9 +3,10 @@
 // The counter never falls behind the wall clock in microseconds. So if a cluster loses its data and
 // forms again, its tokens continue above the tokens of the lost cluster.
 
-import { type Context, table, type WritableTables } from "@quorate/state";
+import type { Context, WritableTables } from "@quorate/state";
+import { privateTable } from "@quorate/state/internal";
 
-export const tokenTables = { lockCounters: table<number>("locks.counters") };
+export const tokenTables = { lockCounters: privateTable<number>("locks.counters") };
 type Writable = WritableTables<typeof tokenTables>;
 
 /**

@@ -55,6 +55,24 @@ test("a rule that hides a change feed hides the name and the rows, on both ports
   await expect(Object(client.read).quorate.rows(secrets)).rejects.toMatchObject(forbidden);
 });
 
+test.each(["nope", "lockClaims", "lockCounters", "lockJobs"])(
+  "leases.%s has no rows and no feed, and the error names no other table",
+  async (name) => {
+    const { service } = await servedMember({ client: 0 });
+    const unknown = { code: "QUORATE_QUERY_UNKNOWN" };
+    const input = { table: `leases.${name}` };
+    const rows = await send(service, "admin", rowsPath, input);
+    expect(rows).toMatchObject(unknown);
+    const feed = await send(service, "admin", `/v1/changes/leases/${name}`);
+    expect(feed).toMatchObject(unknown);
+    expect(JSON.stringify([rows, feed])).not.toContain("secrets");
+
+    const client = connect({ endpoints: [service.clientUrl ?? ""], token: "admin" });
+    onTestFinished(() => client.close());
+    await expect(Object(client.read).quorate.rows(input)).rejects.toMatchObject(unknown);
+  },
+);
+
 test("a user whom the application does not recognize sees no table", async () => {
   const authorize = { identify: () => undefined, allow: () => true };
   const { service } = await servedMember({ authorize });

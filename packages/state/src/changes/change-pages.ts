@@ -3,7 +3,7 @@
 
 import { check, shape } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
-import { releaseOutdated, unknownName } from "../engine/failures.ts";
+import { releaseOutdated, unknownTable } from "../engine/failures.ts";
 import { storedNamesOf } from "../engine/release.ts";
 import type { TableEngine } from "../engine/table-engine.ts";
 import { fingerprintOf } from "../watches/fingerprint.ts";
@@ -65,7 +65,7 @@ export class ChangePages {
     const { missing } = this.#engine.migrations;
     if (missing.length > 0) throw releaseOutdated(missing);
     const table = this.#tables.get(request.table);
-    if (table === undefined) throw unknownName("table", request.table, this.#tables.keys());
+    if (table === undefined) throw unknownTable(request.table);
 
     const { page: requestedPage = "", offset = 0 } = request;
     const kept = this.#kept.get(requestedPage);

@@ -131,3 +131,8 @@ export function table<Value extends PlainData<Value>>(name: string): Table<Value
   checkArgument(shape.string, "name", name);
   return Object.freeze({ name });
 }
+
+/** Declares a table that only commands and queries can read. It has no change feed and no rows. */
+export function privateTable<Value extends PlainData<Value>>(name: string): Table<Value> {
+  return Object.freeze({ name, isPrivate: true });
+}

@@ -58,16 +58,22 @@ export function releaseOutdated(missing: readonly string[]): Rejected {
 }
 
 export function unknownName(
-  kind: "command" | "migration" | "query" | "table",
+  kind: "command" | "migration" | "query",
   name: string,
   known: Iterable<string>,
 ): Rejected {
-  const isRead = kind === "query" || kind === "table";
+  const isRead = kind === "query";
   const code = isRead ? "QUORATE_QUERY_UNKNOWN" : "QUORATE_COMMAND_UNKNOWN";
   const names = Array.from(known).join(", ") || "none";
   const owner = isRead ? "the member that answered" : "the leader";
   const message = `the release of ${owner} has no ${kind} ${shortened(name)}; it has ${names}`;
   return new Rejected(code, message, {});
+}
+
+/** Does not list the known tables, because the application may hide their names from the caller. */
+export function unknownTable(name: string): Rejected {
+  const message = `the release of the member that answered offers no table ${shortened(name)}`;
+  return new Rejected("QUORATE_QUERY_UNKNOWN", message, {});
 }
 
 export function commandFailed({ path, error }: CommandFailure): Refused {

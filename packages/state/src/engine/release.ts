@@ -82,12 +82,12 @@ function functionsOf(state: State, kind: "commands" | "queries"): Map<string, Us
   return functions;
 }
 
-/** Returns `Release.tables`. */
+/** Returns `Release.tables`, which omits the private tables. */
 export function storedNamesOf(state: State): Map<string, string> {
   const names = new Map<string, string>();
   for (const [definitionName, { tables }] of Object.entries(state)) {
-    for (const [alias, { name }] of Object.entries(tables)) {
-      names.set(`${definitionName}.${alias}`, name);
+    for (const [alias, table] of Object.entries(tables)) {
+      if (!("isPrivate" in table)) names.set(`${definitionName}.${alias}`, table.name);
     }
   }
   return names;

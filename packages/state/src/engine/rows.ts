@@ -4,7 +4,7 @@
 import { check, shape } from "@quorate/contracts/internal";
 import { previewOf } from "../data/preview.ts";
 import { decodeValue } from "../data/reader.ts";
-import { unknownName } from "./failures.ts";
+import { unknownTable } from "./failures.ts";
 import { keyAfter } from "./sorted-keys.ts";
 import type { Reading } from "./queries.ts";
 
@@ -62,7 +62,7 @@ export function readRows(
   check(requestShape, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
   const { table, prefix = "", after } = input as RowsRequest; // checked above
   const name = tables.get(table);
-  if (name === undefined) throw unknownName("table", table, tables.keys());
+  if (name === undefined) throw unknownTable(table);
   // The number of keys depends on the whole table.
   observer?.onScan(name, "");
 

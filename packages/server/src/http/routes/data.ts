@@ -4,6 +4,7 @@
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
 import type { Definition, State } from "@quorate/state";
+import { storedNamesOf } from "@quorate/state/internal";
 import { Hono } from "hono";
 import * as v from "valibot";
 import { type Permissions, tableActions } from "../../access/authorization.ts";
@@ -16,8 +17,6 @@ import { whole } from "../responses/schemas.ts";
 
 type Node = Pick<StateNode<State>, "state" | "machine">;
 
-/** The stored names of the tables of `@quorate/locks`. Their records are not for people. */
-const lockTables = ["locks.claims", "locks.counters", "locks.jobs"];
 const MAX_SQL_LENGTH = 10_000;
 const noStore = { "cache-control": "no-store" };
 
@@ -39,7 +38,7 @@ const sql = v.pipe(
 );
 
 export function dataRoutes({ state, machine: { extension } }: Node): Hono {
-  const tables = tablesOf(state);
+  const tables = Array.from(storedNamesOf(state).keys());
   const [locks] = Object.entries(state).find(([, definition]) => isLocks(definition)) ?? [];
   const app = new Hono();
 
@@ -85,18 +84,9 @@ export function dataRoutes({ state, machine: { extension } }: Node): Hono {
   return app;
 }
 
-/** Returns names such as `shop.orders`. */
-function tablesOf(state: State): readonly string[] {
-  return Object.entries(state).flatMap(([definition, { tables }]) =>
-    Object.entries(tables)
-      .filter(([, { name }]) => !lockTables.includes(name))
-      .map(([alias]) => `${definition}.${alias}`),
-  );
-}
-
 /** An application may give `locks.state` any name, and may use its tables in other definitions. */
 function isLocks({ tables, queries }: Definition): boolean {
-  const hasLockTable = Object.values(tables).some(({ name }) => lockTables.includes(name));
+  const hasLockTable = Object.values(tables).some(({ name }) => name === "locks.claims");
   return hasLockTable && "list" in queries && "listJobs" in queries;
 }
 
