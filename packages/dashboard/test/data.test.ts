@@ -66,7 +66,7 @@ const restarted: NodeStatus = { ...alone, commitIndex: 0, lastApplied: 0 };
 
 browserTest("a node that restarts without a majority does not call its data empty", async () => {
   const page = await open("sql", "admin", restarted);
-  await page.getByText("n1 has not applied the whole log yet").waitFor();
+  await page.getByText(/n1 has not applied the whole log yet.*n1 has no leader/).waitFor();
   for (const name of ["Tables", "Locks", "Jobs"]) {
     await page.getByRole("link", { name }).click();
     await page.getByRole("region", { name }).getByText("cannot tell yet").waitFor();

@@ -72,7 +72,10 @@ function freshnessOf({ picture, isOutdated, tab }: Props): { text: string; tone:
   const { viewer = "" } = picture;
   const leader = leaderOf(picture)?.id;
   if (isOutdated) return { text: texts().noContact(viewer), tone: "notice bad" };
-  if (picture.isBehind) return { text: texts().behind(viewer), tone: "notice warning" };
+  if (picture.isBehind) {
+    const cause = leader === undefined ? texts().noLeader(viewer) : "";
+    return { text: `${texts().behind(viewer)} ${cause}`, tone: "notice warning" };
+  }
   if (tab === "node") return { text: texts().ownFacts(viewer), tone: "soft" };
   if (leader === undefined) return { text: texts().noLeader(viewer), tone: "notice warning" };
   if (leader === viewer) return { text: texts().ofLeader(viewer), tone: "soft" };
