@@ -69,11 +69,11 @@ browserTest("a node that restarts without a majority does not call its data empt
   await page.getByText(/n1 has not applied the whole log yet.*n1 has no leader/).waitFor();
   for (const name of ["Tables", "Locks", "Jobs"]) {
     await page.getByRole("link", { name }).click();
-    await page.getByRole("region", { name }).getByText("cannot tell yet").waitFor();
+    await page.getByRole("region", { name }).getByText("Not known yet").waitFor();
     expect(await page.getByText("0 keys").count()).toBe(0);
   }
   await page.getByRole("link", { name: "Cluster" }).click();
-  await page.getByText("22,866 entries in the log of this node").waitFor();
+  await page.getByText("22,866 entries in the log").waitFor();
 });
 
 browserTest("a current node calls an empty table empty", async () => {

@@ -30,8 +30,7 @@ const texts = translated(
     noLeader: (node: string) =>
       `${node} has no leader, so its copy may be stale. Other nodes may have newer data.`,
     behind: (node: string) =>
-      `${node} has not applied the whole log yet. ` +
-      "Data that is missing here may be in its log, or on other nodes.",
+      `${node} has not applied the whole log yet. Missing data may still exist.`,
     noContact: (node: string) => `No contact with ${node}. The data on this page may be stale.`,
     ownFacts: (node: string) => `These facts are about ${node}. Each node has its own page.`,
     absent: "This cluster has no data of this kind.",
@@ -40,7 +39,7 @@ const texts = translated(
     ofLeader: (node) => `只读。这是领导者 ${node} 的副本。`,
     ofFollower: (node, leader) => `只读。这是 ${node} 的副本，可能落后于领导者 ${leader}。`,
     noLeader: (node) => `${node} 当前没有领导者，其副本可能已过时。其他节点可能有更新的数据。`,
-    behind: (node) => `${node} 尚未应用全部日志。此处缺少的数据可能仍在其日志中，或在其他节点上。`,
+    behind: (node) => `${node} 尚未应用全部日志。缺少的数据可能仍然存在。`,
     noContact: (node) => `无法连接 ${node}。本页的数据可能已过时。`,
     ownFacts: (node) => `以下是 ${node} 的信息。每个节点都有自己的页面。`,
     absent: "此集群没有这类数据。",

@@ -14,7 +14,7 @@ const texts = translated(
     loading: "Loading …",
     noMatch: "No name begins with this prefix.",
     pastEnd: "This page has no entries any more.",
-    unknown: "This node cannot tell yet whether there is data.",
+    unknown: "Not known yet.",
   },
   {
     prefix: "前缀",
@@ -23,7 +23,7 @@ const texts = translated(
     loading: "正在加载……",
     noMatch: "没有以此前缀开头的名称。",
     pastEnd: "这一页已经没有内容。",
-    unknown: "此节点尚无法确定是否有数据。",
+    unknown: "尚无法确定。",
   },
 );
 
