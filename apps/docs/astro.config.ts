@@ -31,7 +31,10 @@ export default defineConfig({
         "zh-cn": { label: "简体中文", lang: "zh-CN" },
       },
       customCss: ["./src/site/theme.css"],
-      components: { Header: "./src/site/Header.astro" },
+      components: {
+        Header: "./src/site/Header.astro",
+        FallbackContentNotice: "./src/site/FallbackContentNotice.astro",
+      },
       expressiveCode: {
         defaultProps: { frame: "none" },
         styleOverrides: { borderRadius: "0.4rem", codeFontSize: "0.8125rem" },

@@ -6,12 +6,12 @@ rule:
   en: >-
     A stale read is only eventually consistent; a strong read returns every completed write, on
     whichever node it runs.
-  zh: 过期读只有最终一致性；强一致读无论发往哪个节点，都能看到所有已完成的写入。
+  zh: 陈旧读只有最终一致性；强一致读（也叫线性一致读）无论发往哪个节点，都能看到所有已完成的写入。
 exercise:
   en: >-
     In the second scene, cut both links of s2 and write to s1. Then send s2 a stale read and a
     strong read.
-  zh: 在第二个场景中切断 s2 的两条链路，并向 s1 写入。再向 s2 分别发送过期读和强一致读。
+  zh: 在第二个场景中切断 s2 的两条链路，并向 s1 写入。再向 s2 分别发送陈旧读和强一致读。
 source: { path: packages/core/src/rules/reads.ts, name: requestRead }
 scenes:
   - title: { en: One node, zh: 单个节点 }
@@ -54,7 +54,7 @@ scenes:
         en: >-
           A stale read asks only s3. It returns the old value 0 at once, and names the last entry
           of the log that it includes.
-        zh: 过期读只询问 s3。它立即返回旧值 0，并注明这个值包含到哪一条日志。
+        zh: 陈旧读只询问 s3。它立即返回旧值 0，并注明这个值包含到哪一条日志。
       - do: [mend s1 s3, read at s3]
         until: s3 sends read request to s1
         expect: [call 3 is waiting, s3 has x = 0]

@@ -23,7 +23,7 @@ scenes:
       - until: s1 sends vote request to s2
         expect: [s1 is candidate, s1 is in term 1]
         en: The timer of s1 runs out first. s1 becomes a candidate, opens term 1 and requests votes.
-        zh: s1 的计时器最先走完。s1 成为候选者，开启任期 1，并向其他节点请求投票。
+        zh: s1 的计时器最先走完。s1 成为候选人，开启任期 1，并向其他节点请求投票。
       - until: s1 sends heartbeat to s2
         expect: [s1 is leader, s2 is in term 1, s3 is in term 1]
         en: >-
@@ -63,5 +63,7 @@ scenes:
         zh: s3 重新启动，为早已结束的任期 2 请求投票。s2 拒绝了这个较低的任期，并在回复中带上任期 3。
       - until: s3 is in term 3
         expect: [s3 is follower, s1 is leader]
-        en: s3 adopts term 3 and becomes a follower. One message was enough to update its term.
-        zh: s3 采用任期 3，变回跟随者。一条消息就足以更新它的任期。
+        en: >-
+          s3 adopts term 3 and becomes a follower. One message was enough to update its term.
+          Chapter 11 adds two exceptions to this rule: the leader lease and PreVote.
+        zh: s3 采用任期 3，变回跟随者。一条消息就足以更新它的任期。第 11 章会讲到这条规则的两个例外：领导者租约和 PreVote。

@@ -6,7 +6,7 @@ rule:
   en: >-
     A follower that gets no heartbeat for its random election timeout becomes a candidate, and a
     majority of votes makes it the leader.
-  zh: 跟随者在随机的选举超时内收不到心跳，就成为候选者；得到多数派的选票，就成为领导者。
+  zh: 跟随者在随机的选举超时内收不到心跳，就成为候选人；得到多数派的选票，就成为领导者。
 exercise:
   en: Stop two of the three nodes. Can the last one win? Then switch PreVote on and watch its term.
   zh: 停掉三个节点中的两个。剩下的那个能当选吗？再打开 PreVote，观察它的任期。

@@ -27,7 +27,7 @@ scenes:
         en: >-
           s2 votes for s1, and s4 votes for s3. Each candidate has two votes, but a majority of four
           is three. Term 1 has no leader.
-        zh: s2 投给了 s1，s4 投给了 s3。两个候选者各得两票，而四个节点的多数派是三票。任期 1 没有领导者。
+        zh: s2 投给了 s1，s4 投给了 s3。两个候选人各得两票，而四个节点的多数派是三票。任期 1 没有领导者。
       - until: s3 sends heartbeat to s1
         expect: [s3 is leader, s3 is in term 2]
         en: Each node has drawn a new random timeout. s3 starts first this time, and wins term 2.

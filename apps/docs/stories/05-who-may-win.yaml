@@ -6,13 +6,13 @@ rule:
   en: >-
     A node votes only for a candidate whose log is at least as up to date as its own: it compares
     the last term first, and then the last index.
-  zh: 节点只把票投给日志至少和自己一样新的候选者：先比较最后一条日志的任期，再比较它的索引。
+  zh: 节点只把票投给日志至少和自己一样新的候选人：先比较最后一条日志的任期，再比较它的索引。
 exercise:
   en: Go back to the second step, and fire the timer of s3 as often as you like. Can s3 ever win?
   zh: 回到第二步，随意多次触发 s3 的计时器。s3 有可能当选吗？
 source: { path: packages/core/src/rules/election.ts, name: logRefusal }
 scenes:
-  - title: { en: A candidate that is behind, zh: 日志落后的候选者 }
+  - title: { en: A candidate that is behind, zh: 日志落后的候选人 }
     scenarios: [S11, S20]
     nodes: 3
     leader: s1

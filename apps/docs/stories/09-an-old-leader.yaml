@@ -1,7 +1,7 @@
 title: { en: An old leader returns, zh: 旧领导者归来 }
 question:
-  en: A leader was cut off and has been replaced without knowing it. What harm can it do?
-  zh: 一个领导者被隔离后已被取代，自己却不知道。它会造成危害吗？
+  en: A leader was cut off and has been replaced without knowing it. Is that a split brain?
+  zh: 一个领导者被隔离后已被取代，自己却不知道。这会造成脑裂吗？
 rule:
   en: >-
     A node rejects every request of a lower term and responds with its own term, which makes the old
@@ -23,8 +23,8 @@ scenes:
         expect: [s1 is leader, s2 is leader, s2 is in term 2]
         en: >-
           s1 is cut off, and s2 wins term 2. Two nodes now call themselves leader, but in different
-          terms. Only s2 can reach a majority.
-        zh: s1 被隔离，s2 赢得任期 2。现在有两个节点自认是领导者，但任期不同。只有 s2 能联系到多数派。
+          terms. Only s2 reaches a majority and can commit, so this is no split brain.
+        zh: s1 被隔离，s2 赢得任期 2。现在有两个节点自认是领导者，但任期不同。只有 s2 能联系到多数派并提交写入，所以这不是脑裂。
       - do: [mend s1 s3, x = 4 at s1]
         until: s1 sends append to s3
         expect: s1 is leader
@@ -43,7 +43,7 @@ scenes:
         expect: s1 follows s2
         en: s1 follows s2, whose entry replaces x = 4. The client learns that it has to retry.
         zh: s1 开始跟随 s2，x = 4 被 s2 的日志替换。客户端得知需要重试。
-  - title: { en: A candidate meets a leader, zh: 候选者遇到领导者 }
+  - title: { en: A candidate meets a leader, zh: 候选人遇到领导者 }
     scenarios: S13
     nodes: 3
     steps:
@@ -54,7 +54,7 @@ scenes:
         zh: s1 和 s2 都参加任期 1 的选举。s1 赢得了 s3 的选票，并发出心跳。
       - until: s2 follows s1
         en: The heartbeat has the candidate's own term, so the election is decided. s2 follows s1.
-        zh: 心跳的任期与候选者的相同，说明选举已有结果。s2 转而跟随 s1。
+        zh: 心跳的任期与候选人的相同，说明选举已有结果。s2 转而跟随 s1。
       - do: [cut s2 s3, fire s2, drop s2 to s1]
         until: s1 sends heartbeat to s2
         expect: [s2 is candidate, s2 is in term 2, s1 is leader]

@@ -8,4 +8,4 @@ scenes:
     steps:
       - expect: [s1 is leader, s2 has x = 4]
         en: Three nodes run the published core in this page, in slow motion. Each has x = 4.
-        zh: 三个节点就在本页中以慢动作运行着发布的核心库，每个节点都有 x = 4。
+        zh: 这三个节点在本页中运行真正的 Quorate 核心库，速度已放慢。每个节点都有 x = 4。

@@ -22,7 +22,7 @@ export const wordFor: () => Readonly<Record<Role | Trouble | "learner", string>>
   },
   {
     leader: "领导者",
-    candidate: "候选者",
+    candidate: "候选人",
     follower: "跟随者",
     learner: "学习者",
     away: "无法连接",

@@ -56,7 +56,7 @@ async function loadPages(context: LoaderContext, path: string, topics: Topics): 
   }
   // Without these words, a search in Chinese would find only the index, and never this guide.
   const topic = topics.get(path);
-  const tag = '<p lang="zh-CN" data-pagefind-weight="10">';
+  const tag = '<p lang="zh-CN" data-pagefind-weight="10" data-pagefind-meta="title">';
   const preface = topic === undefined ? "" : `${tag}<strong>${topic}</strong></p>\n\n`;
   return loadPage(context, { path, locale: "zh-cn", document: original, preface });
 }

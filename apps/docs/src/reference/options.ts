@@ -34,6 +34,11 @@ export function optionTypes(): [Package, OptionType[]][] {
   return groups.filter(([, types]) => types.length > 0);
 }
 
+/** Returns the page and anchor that list all fields of a type of options, if it is one. */
+export function optionsLinkOf(place: Place): string | undefined {
+  return isListed(place) ? `${path}#${anchorOf(place)}` : undefined;
+}
+
 /** Returns one field for each name. */
 export function optionsOf(declaration: Declaration, anchor: string): Term[] {
   return termsOf(fieldsOfDeclaration(declaration), anchor);
@@ -88,7 +93,8 @@ function typeOf({ node, source }: Field): Part[] {
     const start = index === 0 ? text.replace(/^\|\s*/, "") : text;
     const part = partOf({ text: start.replace(/\s*\| undefined$/, ""), target });
     const place = target && placeOf(target);
-    return place && isListed(place) ? { ...part, link: `${path}#${anchorOf(place)}` } : part;
+    const link = place && optionsLinkOf(place);
+    return link === undefined ? part : { ...part, link };
   });
 }
 

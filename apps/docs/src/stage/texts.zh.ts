@@ -21,8 +21,8 @@ export const chinese: typeof english = {
     "点击节点可停止它，点击圆点可切断链路（✕），点击消息可丢弃它。圆环表示距选举超时还有多久。",
   roles: {
     follower: "跟随者",
-    preCandidate: "预候选者",
-    candidate: "候选者",
+    preCandidate: "预候选人",
+    candidate: "候选人",
     leader: "领导者",
     stopped: "已停止",
   },
@@ -74,7 +74,7 @@ export const chinese: typeof english = {
   sendTo: "发往",
   theLeader: "领导者",
   read: "强一致读",
-  "stale read": "过期读",
+  "stale read": "陈旧读",
   retry: "重试",
   outcomes: {
     waiting: "等待中…",

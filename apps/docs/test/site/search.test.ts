@@ -24,6 +24,9 @@ browserTest("it finds guides by their topic, by a flag, and by an error", async 
     ["restore a backup", "/guides/operate/restore/"],
     ["rotate secret", "/guides/operate/rotate-secret/"],
     ["kubernetes", "/guides/deploy/kubernetes/"],
+    ["k8s", "/guides/deploy/kubernetes/"],
+    ["split brain", "/learn/an-old-leader/"],
+    ["NOT_FORMED", "/errors/QUORATE_NOT_FORMED/"],
     ["--data", "/reference/commands/"],
     ["memorySnapshotStore", "/reference/api/memory/"],
     ["quorate_peer_lag_entries", "/reference/metrics/"],
@@ -40,6 +43,7 @@ browserTest("it finds Chinese words inside sentences, and guides without transla
   for (const [words, path] of [
     ["恢复备份", "/zh-cn/guides/operate/restore/"],
     ["密钥", "/zh-cn/guides/operate/rotate-secret/"],
+    ["脑裂", "/zh-cn/learn/an-old-leader/"],
     ["分布式锁", "/zh-cn/guides/use/locks/"],
     ["定时任务", "/zh-cn/guides/use/jobs/"],
     ["线性一致", "/zh-cn/guides/use/reads/"],
