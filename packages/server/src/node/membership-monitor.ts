@@ -153,13 +153,14 @@ export class MembershipMonitor {
   #commandToAdd(): string {
     const { addresses } = this.#parts;
     const nodeId = this.#nodeId;
-    const flags = flagsFor(addresses.of(nodeId) ?? { http: "ADDRESS" });
+    const flags = flagsFor(addresses.of(nodeId) ?? {});
     return `quorate members add ${nodeId} ${flags}`;
   }
 }
 
-function flagsFor({ peer, http, client }: MemberAddress): string {
-  const known = { peer, http: http?.replace(/^http:\/\//, ""), client };
+/** The command requires `--http`, so it has a placeholder if the options name no such address. */
+function flagsFor({ peer, http = "HOST:PORT", client }: MemberAddress): string {
+  const known = { peer, http: http.replace(/^http:\/\//, ""), client };
   return Object.entries(known)
     .flatMap(([name, address]) => (address === undefined ? [] : [`--${name} ${address}`]))
     .join(" ");

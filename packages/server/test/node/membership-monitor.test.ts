@@ -14,12 +14,14 @@ beforeEach(() => {
   network = memoryNetwork();
 });
 
-async function start(id: string, listed: readonly string[], formUntil?: string) {
+type Options = Pick<Parameters<typeof startNode>[0], "formUntil" | "members">;
+
+async function start(id: string, listed: readonly string[], options: Options = {}) {
   const node = await startNode({
     cluster: "shop",
     id,
     members: Object.fromEntries(listed.map((each) => [each, { http: `http://${each}:8101` }])),
-    formUntil,
+    ...options,
     state: shop,
     storage: memoryLogStorage(),
     transport: network.transport(id),
@@ -67,6 +69,13 @@ test("a node reports that it waits, has joined, was removed, and has joined agai
   expect(b.monitor.explain()).toBeUndefined();
 });
 
+test("the command that adds a node has --http even if the options have no such address", async () => {
+  await start("a", ["a"]);
+  const b = await start("b", [], { members: { a: "a:7101", b: "b:7101" } });
+  await clock.run(4000);
+  expect(b.monitor.explain()).toMatch(/members add b --peer b:7101 --http HOST:PORT$/);
+});
+
 test("a founder reports the missing founders after three seconds, and only once", async () => {
   const a = await start("a", ["a", "b"]);
   await clock.run(2500);
@@ -77,7 +86,7 @@ test("a founder reports the missing founders after three seconds, and only once"
 });
 
 test("a node that may not form a cluster reports it once, although the suggested time moves", async () => {
-  const a = await start("a", ["a"], "2000-01-01T00:00Z");
+  const a = await start("a", ["a"], { formUntil: "2000-01-01T00:00Z" });
   await clock.run(8000);
   const detail = expect.stringMatching(/formUntil has passed.*set "formUntil": "2027-01-15T/s);
   expect(a.notices).toEqual([{ type: "noLeader", detail }]);
