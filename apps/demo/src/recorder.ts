@@ -116,13 +116,11 @@ export class Recorder {
    * the ledger can measure that pause. Until then, each sample calls this method again.
    */
   #explain(election: Election): void {
-    const { term, leaderId, wonAtMs, committedAtMs, pauseMs } = election;
-    const pause = this.#ledger.pauseAround({
-      fromMs: committedAtMs - pauseMs,
-      toMs: committedAtMs,
-    });
+    const { term, leaderId, wonAtMs, committedAtMs, startedAtMs, silentMs } = election;
+    const lostAtMs = election.disconnectedAtMs ?? startedAtMs - silentMs;
+    const pause = this.#ledger.pauseAround({ fromMs: lostAtMs, toMs: committedAtMs });
     const previous = this.#history.elections.findLast((each) => each.term < term);
-    const pausedAtMs = Math.min(pause?.fromMs ?? Infinity, committedAtMs - pauseMs);
+    const pausedAtMs = Math.min(pause?.fromMs ?? Infinity, lostAtMs);
     const sinceMs = Math.max(previous?.wonAtMs ?? 0, pausedAtMs - causeWithinMs);
     const incidents = this.#incidents.filter(({ atMs }) => atMs >= sinceMs && atMs <= wonAtMs);
     const explained = {

@@ -18,7 +18,6 @@ const lastElection: Election = {
   startedAtMs: 5214,
   wonAtMs: 5230,
   committedAtMs: 5240,
-  pauseMs: 240,
 };
 const why = "why: n3 missed n2's heartbeats for 214 ms; n3 asked n1 and n2; n1 voted for n3";
 

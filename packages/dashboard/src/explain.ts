@@ -73,7 +73,8 @@ const english = {
   won: (id: string, term: number) => `${id} became leader of term ${term}`,
   firstWrite: "First write acknowledged",
   firstCommit: "First entry committed",
-  atMost: (time: string) => `at most ${time}`,
+  leaderless: (time: string) => `this node had no leader for ${time}; `,
+  unknownPause: "the pause of writes is unknown",
   paused: (time: string) => `writes paused for ${time}`,
   lost: (count: number) => `, ${count === 0 ? "none was" : formatCount(count, "was", "were")} lost`,
 };
@@ -127,7 +128,8 @@ const texts = translated(english, {
   won: (id, term) => `${id} 成为任期 ${term} 的领导者`,
   firstWrite: "第一个写入得到确认",
   firstCommit: "第一个条目已提交",
-  atMost: (time) => `至多 ${time}`,
+  leaderless: (time) => `本节点有 ${time} 没有领导者；`,
+  unknownPause: "写入暂停的时长未知",
   paused: (time) => `写入暂停了 ${time}`,
   lost: (count) => (count === 0 ? "，没有丢失" : `，丢失 ${count} 个`),
 });
@@ -149,12 +151,13 @@ export function stepsWithoutLeader(picture: Picture): readonly Step[] {
     }
   }
   const { needed, voters } = quorumOf(picture);
-  if (outsider === "empty") steps.push({ text: texts().needsAll(voters), note: texts().allNote });
+  if (picture.lacksFounders) {
+    steps.push({ text: texts().needsAll(voters), note: texts().allNote }, { text: texts().remedy });
+  }
   if (outsider === undefined) {
     steps.push({ text: texts().needsMajority(needed, voters), note: texts().majorityNote });
   }
   const isUnreachable = members.some(({ trouble }) => trouble === "unreachable");
-  if (outsider === "empty" && isUnreachable) steps.push({ text: texts().remedy });
   if (outsider === undefined && tolerates < 0 && isUnreachable) {
     steps.push({ text: texts().remedy, note: texts().remedyNote });
   }
@@ -197,7 +200,7 @@ export function stepsOf(election: Election): readonly Step[] {
   return [...steps, firstWriteStep(election)];
 }
 
-/** Returns the step with which the pause began, if the old leader has failed. */
+/** Returns the step in which the winner lost the old leader, unless that was planned. */
 function lossSteps(election: Election): readonly Step[] {
   const { previousLeaderId = texts().oldLeader, reason, disconnectedAtMs } = election;
   if (disconnectedAtMs !== undefined) {
@@ -268,24 +271,26 @@ function votesOf({ leaderId, votes }: Election): string {
   return texts().voted(formatList(others), leaderId);
 }
 
-/** A period without writes. An upper bound begins with the last sign of the old leader. */
-export type Pause = Period & { readonly isUpperBound?: boolean };
+/**
+ * A period without writes. A node without a leader cannot tell whether other nodes accept writes,
+ * so a local pause is only the viewer's period without a leader.
+ */
+export type Pause = Period & { readonly isLocal?: boolean };
 
 /**
- * Returns the period in which an election interrupted writes. Returns undefined if writes had not
- * begun before the election.
+ * Returns the period in which an election interrupted writes, or the local pause if that is
+ * unknown. Returns undefined if writes had not begun before the election.
  */
 export function pauseOf(election: Election): Pause | undefined {
-  const { writes, reason, committedAtMs, pauseMs, disconnectedAtMs } = election;
+  const { writes, isFirst, committedAtMs, pauseMs, leaderless } = election;
   if (writes !== undefined) return writes ?? undefined;
-  if (reason === "start") return undefined;
-  const isUpperBound = disconnectedAtMs === undefined && reason !== "transfer";
-  return { fromMs: committedAtMs - pauseMs, untilMs: committedAtMs, isUpperBound };
+  if (isFirst) return undefined;
+  if (pauseMs === undefined) return leaderless && { ...leaderless, isLocal: true };
+  return { fromMs: committedAtMs - pauseMs, untilMs: committedAtMs };
 }
 
-export function lengthOf({ fromMs, untilMs, isUpperBound }: Pause): string {
-  const duration = formatDuration(untilMs - fromMs);
-  return isUpperBound ? texts().atMost(duration) : duration;
+export function lengthOf({ fromMs, untilMs }: Period): string {
+  return formatDuration(untilMs - fromMs);
 }
 
 /**
@@ -293,11 +298,12 @@ export function lengthOf({ fromMs, untilMs, isUpperBound }: Pause): string {
  * writes, so the page of a node reports only the pause.
  */
 export function outcomeOf(election: Election): string | undefined {
+  const { writes, isFirst } = election;
   const pause = pauseOf(election);
-  if (pause === undefined) return undefined;
+  if (pause === undefined) return isFirst || writes === null ? undefined : texts().unknownPause;
+  if (pause.isLocal) return texts().leaderless(lengthOf(pause)) + texts().unknownPause;
   const paused = texts().paused(lengthOf(pause));
-  const lost = election.writes?.lost;
-  return lost === undefined ? paused : paused + texts().lost(lost);
+  return writes ? paused + texts().lost(writes.lost) : paused;
 }
 
 /** Describes an election in one line for a terminal: its cause, the votes, and the pause. */

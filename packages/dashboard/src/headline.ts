@@ -88,10 +88,9 @@ export function leaderOf({ members }: Picture): Member | undefined {
 }
 
 /** Returns the number of voters, and how many votes a leader needs. */
-export function quorumOf({ members, outsider }: Picture): { needed: number; voters: number } {
+export function quorumOf({ members }: Picture): { needed: number; voters: number } {
   const voters = members.filter(({ isLearner }) => !isLearner).length;
-  // The first election of a cluster needs every vote.
-  return { needed: outsider === "empty" ? voters : Math.floor(voters / 2) + 1, voters };
+  return { needed: Math.floor(voters / 2) + 1, voters };
 }
 
 /** Returns the most important fact about the cluster, such as who leads or why writes wait. */

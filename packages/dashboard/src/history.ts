@@ -36,9 +36,9 @@ export class History {
     this.elections = [];
   }
 
-  /** Returns true if the history lacks the time before `atMs`. */
+  /** Returns true if the history lacks the time before `atMs`, as it does if a clock is set. */
   hasGapBefore(atMs: number): boolean {
-    return atMs - this.sampledAtMs > MAX_SAMPLE_GAP_MS;
+    return atMs < this.sampledAtMs || atMs - this.sampledAtMs > MAX_SAMPLE_GAP_MS;
   }
 
   /**

@@ -67,11 +67,14 @@ export function pictureOf(status: NodeStatus, history: History, reported?: Leade
   };
 }
 
-/** Adds those samples of a node's last minute that the history lacks and that precede `status`. */
+/**
+ * Adds the samples of a node's last minute that precede `status`. If they overlap the history, they
+ * replace it: the node's clock may have been set, and only the node can date its past again.
+ */
 export function addPast(status: NodeStatus, samples: readonly Sample[], history: History): void {
   for (const sample of samples) {
     const { timeMs, term } = sample;
-    if (timeMs <= history.sampledAtMs || timeMs > status.timeMs) continue;
+    if (timeMs > status.timeMs) continue;
     const roles = sample.members.map(({ id, state }) => {
       const role = id === status.id ? ownRoleOf(sample) : pastRoleOf({ id, state }, sample);
       return { id, role, term };

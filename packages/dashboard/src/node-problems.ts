@@ -28,15 +28,15 @@ export function problemsOf(
   status: NodeStatus,
   view: LeaderView | undefined,
   formerClusterId: string | undefined,
-): Pick<Picture, "refusal" | "problems" | "details"> {
+): Pick<Picture, "refusal" | "problems" | "details" | "lacksFounders"> {
   const reported = [...status.problems, ...problemsOfLeader(status, view)];
-  // Of all reasons why a node forms no cluster, the page explains only a missing founder.
-  const isAnySilent = status.members.some(({ state }) => state === "silent");
-  const isExplained = (code: string | undefined): boolean =>
-    explainedCodes.has(code) || (code === "QUORATE_NOT_FORMED" && isAnySilent);
+  // Of all reasons why a node forms no cluster, the page explains only a missing founder. Silent
+  // members do not show that reason: a node that has heard of a cluster never forms another one.
+  const lacksFounders = reported.some((problem) => problem.lacksFounders);
   // While there is a leader, the ring does not show the connections between followers.
-  const isShown = ({ code, peer }: Problem): boolean =>
-    isExplained(code) && !hasOnlyLocalFault(peer, status, view);
+  const isShown = (problem: Problem): boolean =>
+    problem.lacksFounders ??
+    (explainedCodes.has(problem.code) && !hasOnlyLocalFault(problem.peer, status, view));
   const problems = reported.filter((problem) => !isShown(problem));
   const details = reported.filter(isShown).map(({ detail }) => detail);
   const diagnosis = diagnosisOf(status);
@@ -47,7 +47,7 @@ export function problemsOf(
     problems.unshift({ detail: texts().moved(status.id, formerClusterId) });
   }
   const refusal = view?.problems.find(({ refusesWrites }) => refusesWrites)?.detail;
-  return { refusal, problems, details };
+  return { refusal, problems, details, lacksFounders };
 }
 
 /** Returns the leader's problems that the viewer does not report itself, with the leader's name. */

@@ -12,6 +12,8 @@ export type Picture = {
   readonly isBehind?: boolean;
   /** The length of the viewer's log. Set while the viewer cannot know how much is committed. */
   readonly storedEntries?: number | undefined;
+  /** True if the viewer would form a new cluster, but some founders do not respond. */
+  readonly lacksFounders?: boolean;
   /** The leader, if it has told the viewer about the other members. */
   readonly reporter?: string | undefined;
   readonly members: readonly Member[];
@@ -79,6 +81,7 @@ export type Problem = {
   readonly peer?: string | undefined;
   readonly detail: string;
   readonly refusesWrites?: boolean;
+  readonly lacksFounders?: boolean | undefined;
 };
 
 export type Period = { readonly fromMs: number; readonly untilMs: number };
@@ -136,7 +139,8 @@ export type Election = {
   readonly startedAtMs: number;
   readonly wonAtMs: number;
   readonly committedAtMs: number;
-  readonly pauseMs: number;
+  readonly pauseMs?: number | undefined;
+  readonly leaderless?: Period | undefined;
   readonly clockOffsetMs?: number | undefined;
   readonly incidents?: readonly Incident[];
   /** The pause in the writes, as the clients measured it. Null if they had not begun to write. */

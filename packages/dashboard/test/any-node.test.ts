@@ -91,16 +91,39 @@ test("the first commit index after a restart is not a burst of writes", () => {
 });
 
 test("an election is shown on the viewer's clock", () => {
-  const { elections } = seenBy({ ...calm, lastElection: { ...election, clockOffsetMs: 5000 } });
+  const lastElection = { ...election, pauseMs: 900, clockOffsetMs: 5000 };
+  const { elections } = seenBy({ ...calm, lastElection });
   expect(elections.map(pauseOf)).toMatchObject([{ fromMs: 85_000, untilMs: 85_900 }]);
 });
 
-test("a pause is exact if the leader's connection closed, and otherwise an upper bound", () => {
+test("a pause that the winner has not measured is unknown, and the node tells its own view", () => {
   const killed = { ...election, disconnectedAtMs: 80_110, pauseMs: 790 };
   expect(stepsOf(killed)[0]).toMatchObject({ atMs: 80_110, text: "The connection to n2 closed" });
   expect(outcomeOf(killed)).toBe("writes paused for 790 ms");
-  expect(outcomeOf(election)).toBe("writes paused for at most 900 ms");
+  expect(outcomeOf({ ...killed, pauseMs: undefined })).toBe(
+    "this node had no leader for 900 ms; the pause of writes is unknown",
+  );
+  expect(outcomeOf({ ...election, leaderless: undefined })).toBe("the pause of writes is unknown");
 });
+
+test("an outage stays in the chart if a restarted node ends it", () => {
+  expect(pauseOf({ ...election, reason: "start" })).toMatchObject({ fromMs: 80_000 });
+});
+
+test.each([2000, 10_000, 365 * 86_400_000])(
+  "the last minute returns after the clock was %i ms ahead",
+  (aheadMs) => {
+    const history = new History();
+    const poll = (timeMs: number): Picture => {
+      const status = { ...calm, timeMs };
+      if (history.hasGapBefore(timeMs)) addPast(status, minuteBefore(status), history);
+      return pictureOf(status, history);
+    };
+    poll(100_000);
+    poll(100_000 + aheadMs);
+    expect(poll(101_000).bars).toHaveLength(59);
+  },
+);
 
 test("the first election needed all votes", () => {
   const steps = stepsOf({ ...election, isFirst: true, reason: "start", votes: ["n1", "n2", "n3"] });
@@ -137,16 +160,23 @@ test("a wiped node is not described as a cluster", () => {
   const picture = seenBy(wiped);
   expect(picture.title).toBe("shop · not a member");
   expect(headlineOf(picture).title).toBe("n1 has no data");
-  expect(reasonsIn(picture)).toContain("A new cluster needs the votes of all 3 founders");
 });
 
-test("the message of an empty node is a detail only if a missing founder explains it", () => {
-  const problems = [{ code: "QUORATE_NOT_FORMED", detail: "n1 forms no cluster" }];
-  const lonely = seenBy({ ...wiped, problems, members: membersOf("ok", "silent", "silent") });
-  expect(lonely.problems).toEqual([]);
-  expect(reasonsIn(lonely)).toContain("Start the missing nodes, or repair the network");
-  const connected = seenBy({ ...wiped, problems, members: membersOf("ok", "unknown", "unknown") });
-  expect(connected.problems).toEqual(problems);
+test("the page explains a missing founder in its own words", () => {
+  const problems = [{ code: "QUORATE_NOT_FORMED", detail: "No answer: n2", lacksFounders: true }];
+  const picture = seenBy({ ...wiped, problems });
+  expect(picture.problems).toEqual([]);
+  expect(reasonsIn(picture).slice(-2)).toEqual([
+    "A new cluster needs the votes of all 3 founders",
+    "Start the missing nodes, or repair the network",
+  ]);
+});
+
+test("an empty node whose cluster is down shows its own reason, and nothing about founders", () => {
+  const problems = [{ code: "QUORATE_NOT_FORMED", detail: "n2 has the data of cluster aa" }];
+  const picture = seenBy({ ...wiped, problems });
+  expect(picture.problems).toEqual(problems);
+  expect(reasonsIn(picture).join()).not.toContain("founders");
 });
 
 test("a removed node says so, with its remedy", () => {

@@ -71,10 +71,11 @@ test("a refused vote has its reason", () => {
 });
 
 test("a node reports no pause before its first leader, and makes no claim about lost writes", () => {
-  expect(describeElection({ ...election, reason: "start", asked: [], votes: ["n3"] })).toBe(
+  const first = { ...election, isFirst: true, asked: [], votes: ["n3"] };
+  expect(describeElection({ ...first, reason: "start" })).toBe(
     "n3 started and found no leader; n3 is the only voter",
   );
-  expect(describeElection(election)).toMatch(/; writes paused for at most 900 ms$/);
+  expect(describeElection({ ...election, pauseMs: 900 })).toMatch(/; writes paused for 900 ms$/);
 });
 
 test("the history keeps one minute and 20 elections", () => {

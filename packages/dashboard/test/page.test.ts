@@ -24,7 +24,7 @@ async function open(options: PageOptions = {}, token?: string) {
   const { page, complaints } = await visit("about:blank", options);
   const response = await pageResponse();
   const html = { headers: Object.fromEntries(response.headers), body: await response.text() };
-  const firstElection = { ...election, term: 3, reason: "start", leaderId: "n2" };
+  const firstElection = { ...election, term: 3, reason: "start", isFirst: true, leaderId: "n2" };
   const events = `data: ${JSON.stringify({ ...firstElection, type: "electionCompleted" })}\n\n`;
   await page.route("**/shop/", (route) =>
     route.fulfill({ ...html, status: token === undefined ? 200 : 401 }),
@@ -109,7 +109,9 @@ browserTest(
     node.status = following;
     await page.getByText("This is the view of n1").waitFor();
     expect(await page.locator(".timer").first().getAttribute("stroke-dasharray")).toBe("0.75 1");
-    expect(await page.getByLabel("The last minute").innerText()).toContain("900 ms without writes");
+    expect(await page.getByLabel("The last minute").innerText()).toContain(
+      "900 ms without a leader",
+    );
     const animations = () => page.evaluate(() => document.getAnimations().length);
     await expect.poll(animations).toBeGreaterThan(0);
     await page.emulateMedia({ reducedMotion: "reduce" });
@@ -196,6 +198,15 @@ browserTest("an election between two requests is replayed slowly, and labelled",
     await page.waitForResponse("**/v1/status");
   }
   expect([...captions].join()).toMatch(/n3 asked n1 and n2.*n1 voted for n3.*became leader/);
+});
+
+browserTest("a page that was opened under a wrong clock replays the next election", async () => {
+  const { page, node, expectHeading } = await open();
+  node.status = { ...calm, timeMs: 9_000_000 };
+  await page.reload();
+  await expectHeading("n3 leads in term 5");
+  node.status = reelected;
+  await page.getByText("Replay of term 6, not live").waitFor();
 });
 
 browserTest("with reduced motion, a replay starts and advances only by keys", async () => {

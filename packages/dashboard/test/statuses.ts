@@ -15,7 +15,7 @@ export const election: Election = {
   startedAtMs: 80_214,
   wonAtMs: 80_238,
   committedAtMs: 80_900,
-  pauseMs: 900,
+  leaderless: { fromMs: 80_000, untilMs: 80_900 },
 };
 
 export const membersOf = (

@@ -109,6 +109,8 @@ export type MemberWarning = {
   readonly hint: string;
   /** The server that the problem concerns, if there is one. */
   readonly peer?: NodeId;
+  /** True if the node would form a new cluster, but some founders do not respond. */
+  readonly lacksFounders?: boolean;
 };
 
 /**

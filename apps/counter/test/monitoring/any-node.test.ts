@@ -24,6 +24,12 @@ async function idleCluster(): Promise<VirtualCluster> {
   return cluster;
 }
 
+async function leaderlessMsOf(cluster: VirtualCluster, id: string): Promise<number> {
+  const { lastElection } = await cluster.status(id);
+  const { fromMs = NaN, untilMs = NaN } = lastElection?.leaderless ?? {};
+  return untilMs - fromMs;
+}
+
 test("the pause of an idle cluster begins when the leader's connection closes", async () => {
   await using cluster = await idleCluster();
   await cluster.kill("n1");
@@ -35,17 +41,77 @@ test("the pause of an idle cluster begins when the leader's connection closes", 
   expect(lastElection?.disconnectedAtMs).toBe(killedAtMs);
 });
 
-test("a connection that closes after a missed heartbeat does not shorten the pause", async () => {
+test("a leader that is killed just before its next heartbeat still has a pause", async () => {
+  await using cluster = await idleCluster();
+  await cluster.clock.run(40);
+  await cluster.kill("n1");
+  await cluster.clock.run(30);
+  for (const id of ["n2", "n3"]) cluster.report(id, closed);
+  await cluster.clock.run(1000);
+  expect((await cluster.status("n2")).lastElection?.pauseMs).toBeGreaterThan(0);
+});
+
+test("a connection that closes after a missed heartbeat does not date the pause", async () => {
   await using cluster = await idleCluster();
   await cluster.kill("n1");
   const lastHeartbeatAtMs = epochMs + cluster.clock.now() - 200;
-  await cluster.clock.run(100);
+  await cluster.clock.run(120);
   for (const id of ["n2", "n3"]) cluster.report(id, closed);
   await cluster.clock.run(1000);
   const { lastElection } = await cluster.status("n2");
-  const pausedAtMs = (lastElection?.committedAtMs ?? 0) - (lastElection?.pauseMs ?? 0);
-  expect(Math.abs(pausedAtMs - lastHeartbeatAtMs)).toBeLessThan(3);
+  expect(Math.abs((lastElection?.leaderless?.fromMs ?? 0) - lastHeartbeatAtMs)).toBeLessThan(3);
   expect(lastElection?.disconnectedAtMs).toBeUndefined();
+  expect(lastElection?.pauseMs).toBeUndefined();
+});
+
+test("a winner that was cut off from a working leader reports no pause", async () => {
+  await using cluster = await idleCluster();
+  cluster.loses = ({ from, to }) => from !== "n3" && to !== "n3";
+  cluster.report("n2", closed);
+  await cluster.clock.run(5000);
+  await cluster.kill("n1");
+  cluster.loses = ({ from, type }) => from === "n3" && type === "preVoteRequest";
+  await cluster.clock.run(2000);
+  const { lastElection } = await cluster.status("n2");
+  expect(lastElection).toMatchObject({ leaderId: "n2", disconnectedAtMs: expect.any(Number) });
+  expect(lastElection?.pauseMs).toBeUndefined();
+  expect(await leaderlessMsOf(cluster, "n2")).toBeGreaterThan(5000);
+  expect(await leaderlessMsOf(cluster, "n3")).toBeLessThan(1500);
+});
+
+test("a leader that loses its majority leaves the pause unknown", async () => {
+  await using cluster = await idleCluster();
+  cluster.loses = ({ from, to, type }) =>
+    to === "n1" || (from === "n1" && type === "preVoteRequest");
+  await cluster.clock.run(4000);
+  const { lastElection } = await cluster.status("n2");
+  expect(lastElection).toMatchObject({ previousLeaderId: "n1", reason: "leaderSilent" });
+  expect(lastElection?.pauseMs).toBeUndefined();
+});
+
+test("a node that starts after an election was not leaderless in it", async () => {
+  await using cluster = await VirtualCluster.start();
+  await cluster.startEmpty("n3");
+  await cluster.clock.run(2000);
+  const { lastElection } = await cluster.status("n3");
+  expect(lastElection?.leaderId).toBe("n1");
+  expect(lastElection?.leaderless).toBeUndefined();
+});
+
+test("a connection that closes right after a late heartbeat does not date the pause", async () => {
+  await using cluster = await idleCluster();
+  await cluster.kill("n1");
+  await cluster.clock.run(150);
+  for (const id of ["n2", "n3"]) {
+    const { monitor } = cluster.service(id).node;
+    const message = { type: "heartbeatRequest", from: "n1", to: id, round: 0 } as const;
+    monitor.observe({ type: "received", message, atMs: cluster.clock.now() });
+    cluster.report(id, closed);
+  }
+  await cluster.clock.run(1000);
+  const { lastElection } = await cluster.status("n2");
+  expect(lastElection?.previousLeaderId).toBe("n1");
+  expect(lastElection?.pauseMs).toBeUndefined();
 });
 
 test("only the first election of a cluster needs all votes", async () => {

@@ -25,15 +25,15 @@ test("after a failover every node has the same summary of the election, even a n
     asked: ["n1", expect.any(String)],
     votes: ["n2", "n3"],
   });
-  const { silentMs = 0, pauseMs = 0, startedAtMs = 0, committedAtMs = 0 } = lastElection ?? {};
+  const { silentMs = 0, startedAtMs = 0, committedAtMs = 0 } = lastElection ?? {};
   expect(Math.abs(startedAtMs - silentMs - killedAtMs)).toBeLessThan(10);
-  expect(pauseMs).toBe(silentMs + committedAtMs - startedAtMs);
+  const { leaderless: _ownView, ...shared } = lastElection ?? {};
   for (const id of ["n1", "n2", "n3"]) {
     const summary = (await cluster.events(id)).findLast(({ type }) => type === "electionCompleted");
     expect(summary).toMatchObject({
-      ...lastElection,
+      ...shared,
       node: id,
-      text: expect.stringContaining(`paused for at most ${pauseMs} ms`),
+      text: expect.stringContaining(`it committed ${committedAtMs - startedAtMs} ms after`),
     });
   }
 });

@@ -27,11 +27,11 @@ browserTest("the page of a follower describes the whole cluster and its past", a
   await expectText(page, /Replay of term \d+, not live/);
   const { lastElection } = await observer.leader(first.term);
   assert(lastElection !== undefined);
-  const { committedAtMs, pauseMs, disconnectedAtMs } = lastElection;
-  // On a busy machine, a heartbeat can be overdue before the kill. The pause is then a bound.
-  const isBound = disconnectedAtMs === undefined;
-  expect(isBound || pauseMs <= committedAtMs - killedAtMs + 1).toBe(true);
-  await expectText(page, isBound ? /Writes paused for at most \d/ : /Writes paused for \d/);
+  const { committedAtMs, pauseMs } = lastElection;
+  // On a busy machine, a heartbeat can be overdue before the kill. The pause is then unknown.
+  const isKnown = pauseMs !== undefined;
+  expect(!isKnown || pauseMs <= committedAtMs - killedAtMs + 1).toBe(true);
+  await expectText(page, isKnown ? /Writes paused for \d/ : /This node had no leader for \d/);
 
   // The new page has not seen the first leader. Only the node remembers it.
   await page.reload();

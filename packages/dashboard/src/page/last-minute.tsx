@@ -33,11 +33,7 @@ const texts = translated(
   },
 );
 
-/**
- * A period without writes. A node without a leader cannot tell whether other nodes accept writes,
- * so its gap is only a period without a leader.
- */
-type Gap = Pause & { readonly cause?: string | undefined; readonly isLocal?: boolean };
+type Gap = Pause & { readonly cause?: string | undefined };
 
 export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Element {
   const { timeMs, lanes, bars, demo, viewer } = picture;
@@ -45,7 +41,8 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
   const fromMs = timeMs - WINDOW_MS;
   const latest = bars.at(-1);
   const highest = Math.max(1, ...bars.map(({ count }) => count));
-  const gaps = gapsOf(picture).filter(({ untilMs }) => untilMs > fromMs);
+  // An election that was dated by a wrong clock can lie in the future.
+  const gaps = gapsOf(picture).filter((gap) => gap.untilMs > fromMs && gap.fromMs <= timeMs);
   // The middle of each gap, as a share of the chart's width.
   const shares = gaps.map(
     (gap) => ((Math.max(fromMs, gap.fromMs) + gap.untilMs) / 2 - fromMs) / WINDOW_MS,

@@ -46,17 +46,19 @@ const allowsMotion = (): boolean => !matchMedia("(prefers-reduced-motion: reduce
 export function useReplay(picture: Picture, failure: string | undefined): Replay {
   const [position, move] = useState<Position>();
   const latest = picture.elections.at(-1);
-  const openedAtMs = useRef(picture.timeMs);
   const leaderTerm = failure === undefined ? leaderOf(picture)?.term : undefined;
   // A replay must not hide that the leader has changed again, or that the node is gone.
   useLayoutEffect(() => move(undefined), [leaderTerm]);
-  const isCurrent = latest !== undefined && latest.term === leaderTerm;
-  const newTerm = isCurrent && latest.committedAtMs > openedAtMs.current ? latest.term : undefined;
+  // Terms tell which election is new. Times cannot, because the node's clock may be set.
+  const seenTerm = useRef(leaderTerm ?? latest?.term);
+  const current = latest?.term === leaderTerm ? latest : undefined;
   useLayoutEffect(() => {
-    if (newTerm === undefined || latest === undefined || picture.demo !== undefined) return;
-    openedAtMs.current = latest.committedAtMs;
-    if (allowsMotion()) move({ election: latest, at: 0, isPlaying: true });
-  }, [newTerm]);
+    if (current === undefined || current.term === seenTerm.current) return;
+    seenTerm.current = current.term;
+    // A node that has just started also reports an election that it did not attend.
+    const isNews = current.leaderless !== undefined && picture.demo === undefined;
+    if (isNews && allowsMotion()) move({ election: current, at: 0, isPlaying: true });
+  }, [current?.term]);
 
   const frames = position === undefined ? [] : framesOf(position.election);
   useLayoutEffect(() => {

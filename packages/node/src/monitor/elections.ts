@@ -1,4 +1,12 @@
 // Summarizes an election on its winner: why it started, who voted, and how long writes paused.
+//
+// A node knows only when it has lost its own leader. That is not always when writes paused:
+//
+// - The node alone was cut off, and the leader went on with the others.
+// - The leader had lost its majority, and still sent heartbeats for a while.
+// - The node was not running.
+//
+// So the summary has a pause only if the end of the leader has a time, and a majority confirms it.
 
 import type { NodeId } from "@quorate/core";
 import type { NodeEvent } from "../api.ts";
@@ -55,11 +63,15 @@ export type ElectionCompleted = {
   /** When the first entry of the term was committed. */
   readonly committedAtMs: number;
   /**
-   * The time from `disconnectedAtMs` until `committedAtMs`. Without `disconnectedAtMs`, it counts
-   * from the last contact with the previous leader, or from the winner's start. A leader may have
-   * worked for a while after that contact, so the pause is then an upper bound.
+   * How long writes paused: from `disconnectedAtMs` or the transfer until `committedAtMs`. Absent
+   * if neither happened, or if the winner's first attempt found no majority without a leader.
    */
-  readonly pauseMs: number;
+  readonly pauseMs?: number | undefined;
+  /**
+   * When the reporting node had no leader, on its own clock: from the last sign of its previous
+   * leader, or from its start. Absent if the node has started after the election.
+   */
+  readonly leaderless?: { readonly fromMs: number; readonly untilMs: number } | undefined;
   /**
    * How far the clock of the reporting node is ahead of the winner's clock. Absent if the
    * difference is too small to be measured.
@@ -67,9 +79,14 @@ export type ElectionCompleted = {
   readonly clockOffsetMs?: number | undefined;
 };
 
+/** A usual delay of a message, or of the end of a killed process's connections. */
+const JITTER_MS = 50;
+
 type Campaign = {
   readonly startedMs: number;
   readonly refusals: Map<NodeId, string>;
+  /** The voters that had no leader either when they responded to the first attempt. */
+  readonly witnesses: Set<NodeId>;
   rounds: number;
   isPreVote: boolean;
   victory?: { readonly term: number; readonly votes: readonly NodeId[]; readonly atMs: number };
@@ -96,6 +113,10 @@ export class Elections {
   /** The time between heartbeats that the leader has announced. */
   #nextWithinMs = 0;
   #disconnectedMs: number | undefined;
+  /** When a message of the leader last came late. */
+  #lateMs = -Infinity;
+  /** The period that ended when this node found the leader of its latest term. */
+  #leaderless = { fromMs: 0, untilMs: 0 };
   #isLogEmpty = true;
   #campaign: Campaign | undefined;
 
@@ -130,6 +151,7 @@ export class Elections {
     if (type === "heartbeatResponse") this.contactMs = nowMs;
     if (from !== this.#leaderId) return;
     if (type !== "heartbeatRequest" && type !== "appendRequest" && type !== "timeoutNow") return;
+    if (this.#isHeartbeatOverdue(nowMs)) this.#lateMs = nowMs;
     this.contactMs = nowMs;
     this.#disconnectedMs = undefined;
     this.#nextWithinMs = nextWithinMs ?? this.#nextWithinMs;
@@ -148,7 +170,7 @@ export class Elections {
         this.#onStarted(event, nowMs);
         break;
       case "voteReceived":
-        if (event.reason !== undefined) this.#campaign?.refusals.set(event.from, event.reason);
+        this.#onVote(event);
         break;
       case "electionWon":
         if (this.#campaign !== undefined) {
@@ -157,6 +179,7 @@ export class Elections {
         break;
       case "leaderChanged":
         if (event.leaderId !== undefined && event.leaderId !== this.id) {
+          if (event.term !== this.#leaderTerm) this.#endLeaderless(nowMs);
           this.#follow({ id: event.leaderId, term: event.term }, nowMs);
         }
         break;
@@ -171,11 +194,13 @@ export class Elections {
   /** Returns the summary if this is the first commit after a won election. */
   onCommit(nowMs: number, wallClock: () => number): ElectionCompleted | undefined {
     if (this.#campaign?.victory === undefined) return undefined;
-    const { startedMs, rounds, refusals, victory } = this.#campaign;
+    const { startedMs, rounds, refusals, witnesses, victory } = this.#campaign;
     const offsetMs = wallClock() - nowMs;
     const wallTimeOf = (atMs: number): number => Math.round(offsetMs + atMs);
     const disconnectedMs = this.#disconnectedMs;
     const isFirst = this.#isLogEmpty && this.#leaderId === undefined;
+    const pausedMs = this.#reason === "transfer" ? this.contactMs : disconnectedMs;
+    const isConfirmed = witnesses.size >= victory.votes.length;
     const election: ElectionCompleted = {
       type: "electionCompleted",
       term: victory.term,
@@ -193,27 +218,60 @@ export class Elections {
       startedAtMs: wallTimeOf(startedMs),
       wonAtMs: wallTimeOf(victory.atMs),
       committedAtMs: wallTimeOf(nowMs),
-      pauseMs: Math.round(nowMs - (disconnectedMs ?? this.contactMs)),
+      pauseMs: isConfirmed && pausedMs !== undefined ? Math.round(nowMs - pausedMs) : undefined,
     };
+    this.#endLeaderless(victory.atMs);
     this.#follow({ id: this.id, term: victory.term }, nowMs);
     return election;
+  }
+
+  /** Adds this node's own time without a leader to a summary. `offsetMs` gives its wall clock. */
+  withOwnView(election: ElectionCompleted, offsetMs: number): ElectionCompleted {
+    const fromMs = Math.round(offsetMs + this.#leaderless.fromMs);
+    const untilMs = Math.round(offsetMs + this.#leaderless.untilMs);
+    const { term, committedAtMs, clockOffsetMs = 0 } = election;
+    const wasPresent = term === this.#leaderTerm && fromMs <= committedAtMs + clockOffsetMs;
+    return { ...election, leaderless: wasPresent ? { fromMs, untilMs } : undefined };
+  }
+
+  #endLeaderless(untilMs: number): void {
+    this.#leaderless = { fromMs: this.#disconnectedMs ?? this.contactMs, untilMs };
   }
 
   /**
    * An idle leader sends few heartbeats, so its last message can be much older than its failure.
    * The end of its connection dates the failure, unless a heartbeat was already overdue: a frozen
-   * leader keeps its connection for a while.
+   * leader keeps its connection for a while. Neither does it if it comes right after a late
+   * message: a node that was frozen itself reads old heartbeats and the end all at once.
    */
   #onLeaderDisconnected(nowMs: number): void {
-    const isHeartbeatOverdue = nowMs > this.contactMs + this.#nextWithinMs;
-    if (!isHeartbeatOverdue && this.#campaign === undefined) this.#disconnectedMs ??= nowMs;
+    const followsStall = nowMs <= this.#lateMs + JITTER_MS;
+    if (this.#isHeartbeatOverdue(nowMs) || followsStall || this.#campaign !== undefined) return;
+    this.#disconnectedMs ??= nowMs;
+  }
+
+  #isHeartbeatOverdue(nowMs: number): boolean {
+    return nowMs > this.contactMs + this.#nextWithinMs + JITTER_MS;
+  }
+
+  #onVote({ from, reason }: Extract<NodeEvent, { type: "voteReceived" }>): void {
+    if (this.#campaign === undefined) return;
+    const { rounds, refusals, witnesses } = this.#campaign;
+    if (reason !== undefined) refusals.set(from, reason);
+    if (rounds === 1 && reason !== "hearsLeader") witnesses.add(from);
   }
 
   #onStarted(event: Extract<NodeEvent, { type: "electionStarted" }>, nowMs: number): void {
     if (event.isDisconnected === true && this.#reason === "leaderSilent") {
       this.#reason = "leaderDisconnected";
     }
-    this.#campaign ??= { startedMs: nowMs, refusals: new Map(), rounds: 0, isPreVote: false };
+    this.#campaign ??= {
+      startedMs: nowMs,
+      refusals: new Map(),
+      witnesses: new Set([this.id]),
+      rounds: 0,
+      isPreVote: false,
+    };
     // A vote that follows a pre-vote continues the same round.
     if (event.preVote || !this.#campaign.isPreVote) {
       this.#campaign.rounds += 1;

@@ -268,10 +268,9 @@ function describeElection(election: ElectionCompleted): string {
   }[reason];
   const round = rounds > 1 ? ` in round ${rounds}` : "";
   const voting = `it asked ${list(asked)}; ${list(votes)} voted for it${round}`;
-  const isMeasured = election.disconnectedAtMs !== undefined || reason === "transfer";
   const pause =
-    reason === "start"
-      ? `the first commit came after ${pauseMs} ms`
-      : `writes paused for ${isMeasured ? "" : "at most "}${pauseMs} ms`;
+    pauseMs === undefined
+      ? `it committed ${election.committedAtMs - election.startedAtMs} ms after its first request`
+      : `writes paused for ${pauseMs} ms`;
   return `${leaderId} won term ${term}: ${cause}; ${voting}; ${pause}`;
 }

@@ -56,7 +56,8 @@ const electionShape = object<ElectionCompleted>({
   startedAtMs: count,
   wonAtMs: count,
   committedAtMs: count,
-  pauseMs: count,
+  pauseMs: optional(count),
+  leaderless: optional(object({ fromMs: number, untilMs: number })),
   clockOffsetMs: optional(number),
 });
 const memberShape = object<LeaderView["members"][number]>({
@@ -72,6 +73,7 @@ const problemShape = object<Problem>({
   detail: text,
   peer: optional(text),
   refusesWrites: optional(flag),
+  lacksFounders: optional(flag),
 });
 const viewShape = object<LeaderView>({
   id: text,

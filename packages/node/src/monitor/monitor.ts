@@ -213,11 +213,13 @@ export class NodeMonitor {
    * @internal
    */
   record(event: Notice | ElectionCompleted): void {
-    if (event.type === "electionCompleted") {
-      if (event.term <= (this.lastElection?.term ?? 0)) return;
-      this.lastElection = event;
+    const timeMs = this.wallClock();
+    if (event.type !== "electionCompleted") {
+      this.history.add(event, timeMs);
+    } else if (event.term > (this.lastElection?.term ?? 0)) {
+      this.lastElection = this.elections.withOwnView(event, timeMs - this.#clock.now());
+      this.history.add(this.lastElection, timeMs);
     }
-    this.history.add(event, this.wallClock());
   }
 
   /**

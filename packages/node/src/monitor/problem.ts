@@ -9,4 +9,6 @@ export type Problem = {
   readonly peer?: NodeId;
   /** True if some or all writes fail while this node leads. */
   readonly refusesWrites?: boolean;
+  /** True if the node would form a new cluster, but some founders do not respond. */
+  readonly lacksFounders?: boolean;
 };

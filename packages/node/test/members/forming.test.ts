@@ -32,7 +32,11 @@ test("founders wait for the last one, and name it", async () => {
   await site.run(10_000);
   expect(a?.raft.explain()).toContain("requires all 3 voters. No answer: c");
   expect(a?.events.filter(({ type }) => type === "nodeWarning")).toMatchObject([
-    { code: "QUORATE_NOT_FORMED", detail: expect.stringContaining("No answer: c") },
+    {
+      code: "QUORATE_NOT_FORMED",
+      detail: expect.stringContaining("No answer: c"),
+      lacksFounders: true,
+    },
   ]);
   const c = await site.start("c");
   await site.run(100);

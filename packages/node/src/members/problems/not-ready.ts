@@ -22,7 +22,8 @@ type Surroundings = {
 export function notFormed(node: EmptyNode, cause: Obstacle, around: Surroundings): MemberWarning {
   const [reason, hint] = describeObstacle(node, cause, around);
   const detail = `${node.id} has no data and forms no cluster: ${reason}`;
-  return { code: "QUORATE_NOT_FORMED", detail, hint };
+  const warning = { code: "QUORATE_NOT_FORMED", detail, hint };
+  return cause.type === "noAnswer" ? { ...warning, lacksFounders: true } : warning;
 }
 
 export type Leaderless = {
@@ -75,7 +76,7 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
       ];
     case "notAdded":
       return [
-        "a cluster runs, and has not added this node",
+        "a cluster exists, and has not added this node",
         "add it as a member. With the option voters, see the warnings of the leader",
       ];
     case "notAFounder":

@@ -67,15 +67,13 @@ const certificate = v.object({
 const election = v.object({
   ...v.entriesFromList(["type", "leaderId", "reason"], text),
   ...v.entriesFromList(["term", "rounds"], whole),
-  ...v.entriesFromList(
-    ["silentMs", "startedAtMs", "wonAtMs", "committedAtMs", "pauseMs"],
-    v.number(),
-  ),
+  ...v.entriesFromList(["silentMs", "startedAtMs", "wonAtMs", "committedAtMs"], v.number()),
   ...v.entriesFromList(["asked", "votes"], v.array(text)),
   previousLeaderId: v.optional(text),
   previousTerm: v.optional(whole),
   isFirst: v.optional(v.boolean()),
-  ...v.entriesFromList(["disconnectedAtMs", "clockOffsetMs"], v.optional(v.number())),
+  ...v.entriesFromList(["disconnectedAtMs", "pauseMs", "clockOffsetMs"], v.optional(v.number())),
+  leaderless: v.optional(v.object({ fromMs: v.number(), untilMs: v.number() })),
   refusals: v.array(v.object({ from: text, reason: text })),
 });
 
@@ -84,6 +82,7 @@ export const problemSchema: v.GenericSchema = v.object({
   detail: text,
   peer: v.optional(text),
   refusesWrites: v.optional(v.boolean()),
+  lacksFounders: v.optional(v.boolean()),
 });
 
 const database = v.object({
