@@ -28,7 +28,7 @@ scenes:
           s2 votes for s1, and s4 votes for s3. Each candidate has two votes, but a majority of four
           is three. Term 1 has no leader.
         zh: s2 投给了 s1，s4 投给了 s3。两个候选人各得两票，而四个节点的多数派是三票。任期 1 没有领导者。
-      - until: s3 sends heartbeat to s1
+      - until: s1 follows s3
         expect: [s3 is leader, s3 is in term 2]
         en: Each node has drawn a new random timeout. s3 starts first this time, and wins term 2.
         zh: 每个节点都重新随机取了选举超时。这次 s3 先发起选举，赢得了任期 2。
