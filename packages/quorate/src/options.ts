@@ -33,7 +33,7 @@ export type OwnOptions = {
   /**
    * 32 random bytes as base64 or hex. The secret encrypts the traffic, and every instance that has
    * it can become a member. Required beyond loopback addresses. To rotate it, pass two secrets: in
-   * an array, or in one string with a comma.
+   * an array, or in one string with a comma or a line break between them.
    */
   readonly secret?: string | readonly (string | undefined)[] | undefined;
   /**

@@ -110,7 +110,7 @@ export class DialledConnection {
     socket.on("drain", () => this.#onDrain());
     socket.on("error", (error) => this.#lose(describeSocketError(error)));
     for (const event of ["end", "close"]) {
-      socket.on(event, () => this.#lose(" closed the connection"));
+      socket.on(event, () => this.#onClosed(encryption === undefined));
     }
   }
 
@@ -252,6 +252,13 @@ export class DialledConnection {
 
   #onUntrusted({ code, detail }: Failure): void {
     this.#end({ code, detail: `${this.#attempt}: ${detail}` });
+  }
+
+  /** A server with TLS closes a connection in plain text, and cannot send the reason. */
+  #onClosed(isPlainText: boolean): void {
+    const mayRequireTls = isPlainText && this.#state === "greeting";
+    const cause = mayRequireTls ? ": it may require a secret or a certificate" : "";
+    this.#lose(` closed the connection${cause}`);
   }
 
   #onOverdue(what: Overdue): void {

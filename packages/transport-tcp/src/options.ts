@@ -89,7 +89,7 @@ export type TcpTransportOptions = {
   /**
    * 32 random bytes as base64 or hex (`openssl rand -base64 32`), the same on all servers. They
    * encrypt all connections, and every holder can become a member. Of a list, or of a string with
-   * commas, a server presents the first secret and accepts all. `undefined` is an error.
+   * commas or lines, a server presents the first secret and accepts all. `undefined` is an error.
    */
   readonly secret?: TcpSecret;
   /** A certificate for each server, instead of `secret`. The transport then has no `discovery`. */

@@ -56,12 +56,16 @@ const secretMismatch: Failure = {
 };
 
 function readSecrets(option: unknown): readonly Buffer[] {
-  // An environment variable can hold only a string, so commas separate secrets too.
-  const values: unknown = typeof option === "string" ? option.split(",") : option;
-  if (!Array.isArray(values)) return [readSecret("secret", values)];
+  const values = [option].flat().flatMap(splitSecrets);
   return values.map((value, position) =>
     readSecret(values.length === 1 ? "secret" : `secret[${position}]`, value),
   );
+}
+
+/** A variable or a file holds only a string, so commas and white space separate secrets too. */
+function splitSecrets(value: unknown): readonly unknown[] {
+  const parts = typeof value === "string" ? value.match(/[^\s,]+/g) : null;
+  return parts ?? [value];
 }
 
 /**
@@ -78,7 +82,8 @@ function readSecret(name: string, value: unknown): Buffer {
   if (/^[\w+/-]{43}=?$/.test(text)) return Buffer.from(text, "base64");
   throw invalid(
     `${name} must be 32 random bytes as base64 (44 characters) or hex (64 characters). ` +
-      `The value has ${text.length} characters and is neither.`,
+      `The value has ${text.length} characters and is neither. ` +
+      "Separate several secrets with commas or lines.",
   );
 }
 

@@ -34,6 +34,8 @@ describe("servers", () => {
     ["the first step of a rotation", oldSecret, [oldSecret, newSecret]],
     ["its second step", [oldSecret, newSecret], `${newSecret}, ${oldSecret}`],
     ["its third step", [newSecret, oldSecret], newSecret],
+    ["the lines of a file", `${oldSecret}\n${newSecret}\n`, `${newSecret}\r\n${oldSecret}\r\n`],
+    ["a list inside an array", [`${oldSecret},${newSecret},`], [newSecret, oldSecret]],
     ["one secret in two encodings", newSecret, `${Buffer.alloc(32, 0x5c).toString("base64")}\n`],
   ])("accept each other with %s", async (_title, first, second) => {
     await using stage = new Stage();
@@ -109,7 +111,7 @@ describe("without the secret", () => {
     const n1 = await stage.start("n1", { secret: oldSecret });
     const n2 = await stage.start("n2");
     await expect(identify(n1, n2)).rejects.toThrow(/does not support TLS.*secret/);
-    await expect(identify(n2, n1)).rejects.toThrow(/the server at|dialled/);
+    await expect(identify(n2, n1)).rejects.toThrow(/may require a secret/);
   });
 });
 
@@ -123,6 +125,7 @@ describe("the option", () => {
     [[oldSecret, undefined], "secret[1] is undefined"],
     [Buffer.alloc(32), "secret must be a string"],
     ["hunter2", "The value has 7 characters"],
+    [oldSecret + newSecret, "Separate several secrets with commas or lines"],
     [newSecret.slice(2), "must be 32 random bytes"],
   ])("rejects %j with the command that creates a secret", (secret, problem) => {
     expect(make({ secret })).toThrow(problem);

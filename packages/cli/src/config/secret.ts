@@ -44,7 +44,8 @@ function split(path: "secret" | "secretFile", text: string, problems: Problems):
     const message =
       `secret ${position + 1} has ${secret.length} characters, ` +
       "and is not 32 bytes as base64 or hex";
-    problems.add({ path, message, hint: secretHint });
+    const hint = `${secretHint} Separate several secrets with commas or lines.`;
+    problems.add({ path, message, hint });
   }
   return secrets;
 }
