@@ -64,6 +64,20 @@ test("a member without a majority names the missing voters, until it has a leade
   expect(warningsOf(a)).toEqual([]);
 });
 
+test.each([
+  ["QUORATE_SECRET_MISMATCH", /^correct the secret[^;]*names$/],
+  ["QUORATE_CERTIFICATE_REFUSED", /^correct the secret[^;]*names$/],
+  ["QUORATE_PEER_UNREACHABLE", /^start a majority.*recover/],
+])("a member whose connections fail with %s gives the remedy for that", async (code, hint) => {
+  const [a, b, c] = await site.form(0);
+  await closeAll([b, c]);
+  site.report("a", { type: "peerUnreachable", peer: "b", code, detail: "the cause" });
+  await site.run(10_000);
+  expect(a.raft.currentStatus().warnings).toMatchObject([
+    { detail: expect.stringContaining("b (the cause)"), hint: expect.stringMatching(hint) },
+  ]);
+});
+
 test("founders that wait exchange hellos about once a second", async () => {
   await site.start("a");
   await site.run(1050);

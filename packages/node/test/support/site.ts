@@ -1,7 +1,13 @@
 // Processes of `startNode` in virtual time, on a network that delivers by address. So two processes
 // can have one node id, and a node can move. Like a broker, the network reports no connections.
 
-import type { Message, PeerDirectory, Transport, TransportReceiver } from "@quorate/contracts";
+import type {
+  Message,
+  PeerDirectory,
+  Transport,
+  TransportEvent,
+  TransportReceiver,
+} from "@quorate/contracts";
 import {
   memoryDisk,
   type MemoryDisk,
@@ -85,6 +91,11 @@ export class Site {
   async restart(process: Process, options: Options = {}): Promise<Process> {
     await process.close();
     return this.start(process.id, { disk: process.disk, ...options });
+  }
+
+  /** Makes the transport at this address report an event. */
+  report(address: string, event: TransportEvent): void {
+    this.#listeners.get(address)?.onEvent(event);
   }
 
   /** Disconnects the process at this address, in both directions. */

@@ -24,7 +24,7 @@ export type Peer = {
   /** When the server is removed from the registry, unless it is a member. */
   keptUntilMs: number;
   /** Why the transport could not reach the server, if it has not connected since. */
-  failure?: string | undefined;
+  failure?: { readonly code: string; readonly detail: string } | undefined;
 };
 
 /** How long a server that is not a member stays after the last reason to keep it. */
@@ -99,7 +99,7 @@ export class PeerRegistry {
   noteFailure(event: TransportEvent): void {
     if (event.type !== "peerUnreachable" && event.type !== "peerConnected") return;
     const peer = this.#peers.get(event.peer);
-    if (peer !== undefined) peer.failure = "detail" in event ? event.detail : undefined;
+    if (peer !== undefined) peer.failure = "detail" in event ? event : undefined;
   }
 
   /** Keeps the servers that the options of this node list, even if they are not members. */

@@ -10,6 +10,9 @@ import type { Gap } from "../peers/peer-discovery.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { clusterOf, list, otherStorage } from "./warnings.ts";
 
+/** Matches the codes of the handshakes that fail because the settings of two servers differ. */
+const REFUSAL = /SECRET|CERT|TLS|CLUSTER|VERSION/;
+
 type ReasonAndHint = readonly [reason: string, hint: string];
 
 type Surroundings = {
@@ -45,7 +48,8 @@ export function noLeader({ id, voters, silent, gap, isAlone, peers }: Leaderless
   const hints = [
     hasMajority
       ? "see the warnings of the other voters, and check that they reach each other"
-      : "start a majority of the voters with their data, or recover the cluster if that is lost",
+      : (hintIfRefused(silent, peers, gap) ??
+        "start a majority of the voters with their data, or recover the cluster if that is lost"),
   ];
   if (isAlone) hints.unshift("this data belongs to a cluster of several members, so set peers");
   if (silent.length > 0) facts.push(`No answer: ${describeSilent(silent, peers)}`);
@@ -77,7 +81,7 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
     case "notAdded":
       return [
         "a cluster exists, and has not added this node",
-        "add it as a member. With the option voters, see the warnings of the leader",
+        "add it with quorate members add. With the option voters, see the warnings of the leader",
       ];
     case "notAFounder":
       return ["it does not list itself as a voter", "start the cluster that it is to join"];
@@ -91,7 +95,7 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
       return [
         `forming a cluster requires all ${node.founders.length} voters. ` +
           `No answer: ${describeSilent(cause.peers, around.peers)}`,
-        "start all founders, and check their addresses",
+        hintIfRefused(cause.peers, around.peers) ?? "start all founders, and check their addresses",
       ];
     case "gap":
       return describeGap(cause.gap);
@@ -161,9 +165,16 @@ function describeGap(gap: Gap): ReasonAndHint {
   }
 }
 
+/** Servers that refuse a connection run. A recovery would drop their writes for no reason. */
+function hintIfRefused(ids: readonly NodeId[], peers: PeerRegistry, gap?: Gap): string | undefined {
+  const codes = ids.map((id) => peers.get(id)?.failure?.code ?? "");
+  const isRefused = gap?.type === "refused" || codes.some((code) => REFUSAL.test(code));
+  return isRefused ? "correct the secret, or the other setting that the error names" : undefined;
+}
+
 function describeSilent(ids: readonly NodeId[], peers: PeerRegistry): string {
   const described = ids.toSorted().map((id) => {
-    const cause = peers.get(id)?.failure;
+    const cause = peers.get(id)?.failure?.detail;
     return printable(cause === undefined ? id : `${id} (${cause})`);
   });
   return described.join(", ");
