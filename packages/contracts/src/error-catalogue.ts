@@ -337,7 +337,8 @@ const descriptions = {
   ),
   QUORATE_NOT_FORMED: permanent(
     "The node has no data and forms no cluster",
-    "Start the members that have the data. For a new cluster, give all founders the same members.",
+    "Start the members that have the data. After a restore, run quorate members add. " +
+      "For a new cluster, give all founders the same members.",
   ),
   QUORATE_CLUSTER_MISMATCH: permanent(
     "The data belongs to another cluster",

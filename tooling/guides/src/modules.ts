@@ -66,7 +66,8 @@ function completed({ path, code }: Snippet): string {
 function contextOf(path: string): Scope {
   const name = path.replace(/^docs\//, "").replace(/(\/README)?(\.zh-CN)?\.md$/, "");
   const files = ["common", name].map((each) => join(contextFolder, `${each}.ts`));
-  const scope: Scope = new Map();
+  // A guide may import the state that its reader has defined.
+  const scope: Scope = new Map([["./state.ts", join(contextFolder, "common.ts")]]);
   for (const file of files.filter(existsSync)) {
     for (const each of exportedNames(readFileSync(file, "utf8"))) scope.set(each, file);
   }

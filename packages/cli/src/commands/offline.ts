@@ -131,7 +131,8 @@ function report(cli: Cli, created: NewCluster, founder: Founder & { isNamed: boo
   const withMembers = [
     `  3. Start all nodes: ${id} with this directory, the others with empty directories.`,
     `     Each configuration must list all of them in "members", also that of ${id}.`,
-    "  4. For each of the others: quorate members add ID --peer … --http … --client … --wait",
+    "  4. For each of the others: quorate members add ID --peer … --http … --wait",
+    "     quorate status shows the complete command for each of them.",
   ];
   const withPeers = [
     '  3. Start one instance with this directory and with "peers".',
