@@ -7,7 +7,6 @@ export type { BrowserContextOptions as PageOptions, Page };
 
 const missing = process.env["QUORATE_CHROMIUM_MISSING"];
 let browser: Promise<Browser> | undefined;
-afterAll(async () => (await browser)?.close());
 
 /**
  * Declares a test that needs a browser. Without a browser, the test is skipped, and its title gives
@@ -16,6 +15,15 @@ afterAll(async () => (await browser)?.close());
 export function browserTest(title: string, expectations: () => Promise<void>): void {
   const reason = missing === undefined ? "" : ` (skipped: ${missing})`;
   test.skipIf(missing !== undefined)(`${title}${reason}`, () => expectations());
+  // Files that share a process load this module once. A hook at its top would run only for the
+  // first file, and leave a closed browser to the next.
+  afterAll(closeBrowser);
+}
+
+async function closeBrowser(): Promise<void> {
+  const closing = browser;
+  browser = undefined;
+  await (await closing)?.close();
 }
 
 /**
