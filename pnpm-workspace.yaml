@@ -10,6 +10,7 @@ catalog:
   "@biomejs/biome": 2.6.8
   "@changesets/cli": 3.0.3
   "@hono/node-server": 2.1.8
+  "@informalsystems/quint": 0.35.0
   "@libsql/client": 0.18.0
   "@libsql/kysely-libsql": 0.4.1
   "@nats-io/transport-node": ^3.4.0
@@ -87,6 +88,11 @@ saveExact: true
 # msgpackr works without its native helper, so nothing has to be compiled.
 allowBuilds:
   msgpackr-extract: false
+  protobufjs: false
+
+# Quint's range also admits 0.5.0-dev, which fails to load.
+overrides:
+  antlr4ts: 0.5.0-alpha.4
 
 # Astro would resize pictures with it. The site serves its pictures as they are.
 ignoredOptionalDependencies:

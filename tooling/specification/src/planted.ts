@@ -1,0 +1,58 @@
+// Plants a mistake in a copy of the code or of a specification. A check that does not find such a
+// mistake would not find a real one either.
+
+import { cpSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { registerHooks } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+/** Replaces the text `correct`, which must occur once in `file`. */
+export type Mistake = {
+  /** For code, the path from the workspace's root. For a specification, the name in its folder. */
+  readonly file: string;
+  readonly correct: string;
+  readonly wrong: string;
+};
+
+/** The URLs of a copy's modules end in "?planted=N", where N is an index into this list. */
+const planted: Mistake[] = [];
+
+registerHooks({
+  resolve(specifier, context, next) {
+    const resolved = next(specifier, context);
+    const mark = /\?planted=\d+$/.exec(context.parentURL ?? "")?.[0];
+    if (mark === undefined || !resolved.url.endsWith(".ts")) return resolved;
+    return { ...resolved, url: resolved.url + mark };
+  },
+  load(url, context, next) {
+    const loaded = next(url, context);
+    const { pathname, searchParams } = new URL(url);
+    const mistake = planted[Number(searchParams.get("planted") ?? -1)];
+    if (mistake === undefined || !pathname.endsWith(`/${mistake.file}`)) return loaded;
+    return { ...loaded, source: withMistake(readFileSync(new URL(url), "utf8"), mistake) };
+  },
+});
+
+/** Imports a second copy of a module and of all TypeScript that it imports, with the mistake. */
+export async function importWithMistake<Module>(url: string, mistake: Mistake): Promise<Module> {
+  const index = planted.push(mistake) - 1;
+  return (await import(`${url}?planted=${index}`)) as Module;
+}
+
+/** Copies the folder of a specification, with the mistake. Disposing the copy deletes it. */
+export function copyWithMistake(folder: string, mistake: Mistake): Disposable & { path: string } {
+  const wrongText = withMistake(readFileSync(join(folder, mistake.file), "utf8"), mistake);
+  const copy = mkdtempDisposableSync(join(tmpdir(), "quorate-planted-"));
+  cpSync(folder, copy.path, { recursive: true });
+  writeFileSync(join(copy.path, mistake.file), wrongText);
+  return copy;
+}
+
+function withMistake(text: string, { file, correct, wrong }: Mistake): string {
+  const parts = text.split(correct);
+  if (parts.length !== 2) {
+    const found = `${file} contains "${correct}" ${parts.length - 1} times, and not once`;
+    throw new Error(`${found}. Adapt the planted mistake to that file.`);
+  }
+  return parts.join(wrong);
+}
