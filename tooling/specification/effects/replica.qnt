@@ -1,0 +1,93 @@
+// The replicated state, and how a member applies a batch to it.
+//
+// Read the files in this order: replica, leader, cluster, properties, runs.
+module replica {
+  // The application has counters. Its answers show a wrong order, a lost write and a double run.
+  //   Add      adds one, and returns the new value
+  //   Take     subtracts one and returns the new value, but refuses if the value is 0
+  //   Throw    adds one, and then throws
+  //   Missing  is a command that the leader's release does not have
+  type Command = Add(str) | Take(str) | Throw(str) | Missing
+  type Values = str -> int
+
+  type Outcome =
+    | Value(int)
+    | Refused | Failed | UnknownCommand // The call has no effect, and never will.
+    | NotLeader                         // This attempt did not run. Another attempt may.
+    | Forgotten                         // The caller has acknowledged the number of this call.
+    | Unknown                           // The call may have taken effect, or may still do so.
+
+  // A session and a number identify a call. With `acknowledged`, the caller states that it no
+  // longer waits for any call with a lower number.
+  type Call = { session: str, number: int, acknowledged: int, command: Command }
+
+  // The result of one run of a call. The log carries this, and not the command: `call.command`
+  // is here only for the properties.
+  type Effect = { call: Call, outcome: Outcome, writes: Values, revision: int }
+
+  type Name = { term: int, counter: int }
+  type Batch = { name: Name, predecessor: Name, effects: List[Effect] }
+
+  type Replica = {
+    values: Values,
+    revision: int,                   // counts the calls that wrote
+    lastBatch: Name,
+    acknowledged: str -> int,        // for each session
+    kept: Set[Effect],               // the outcomes that a repeated call may still ask for
+    history: List[Call],             // all applied calls; only the properties read it
+  }
+
+  pure val KEYS = Set("x", "y")
+  pure val SESSIONS = Set("p", "q")
+
+  pure val EMPTY: Replica = {
+    values: KEYS.mapBy(_ => 0),
+    revision: 0,
+    lastBatch: { term: 0, counter: 0 },
+    acknowledged: SESSIONS.mapBy(_ => 1),
+    kept: Set(),
+    history: [],
+  }
+
+  pure def larger(a: int, b: int): int = if (a > b) a else b
+
+  pure def isSameCall(a: Call, b: Call): bool = a.session == b.session and a.number == b.number
+
+  // The user's code. A command that does not succeed writes nothing.
+  pure def execute(values: Values, command: Command): { outcome: Outcome, writes: Values } =
+    pure def write(key, value) = { outcome: Value(value), writes: Map(key -> value) }
+    pure def reject(outcome) = { outcome: outcome, writes: Map() }
+    match command {
+      | Add(key) => write(key, values.get(key) + 1)
+      | Take(key) => if (values.get(key) > 0) write(key, values.get(key) - 1) else reject(Refused)
+      | Throw(_) => reject(Failed)
+      | Missing => reject(UnknownCommand)
+    }
+
+  pure def overwrite(values: Values, writes: Values): Values =
+    writes.keys().fold(values, (result, key) => result.set(key, writes.get(key)))
+
+  // Copies an effect. No command runs here.
+  pure def applyEffect(state: Replica, effect: Effect): Replica =
+    val call = effect.call
+    val acknowledged = state.acknowledged.setBy(call.session, n => larger(n, call.acknowledged))
+    // Refusals and errors are kept too. Otherwise a late duplicate could succeed after the caller
+    // was told that the call has no effect.
+    val kept = state.kept.union(Set(effect))
+    {
+      ...state,
+      values: state.values.overwrite(effect.writes),
+      revision: effect.revision,
+      acknowledged: acknowledged,
+      kept: kept.filter(e => e.call.number >= acknowledged.get(e.call.session)),
+      history: state.history.append(call),
+    }
+
+  pure def applyBatch(state: Replica, batch: Batch): Replica =
+    { ...batch.effects.foldl(state, applyEffect), lastBatch: batch.name }
+
+  // A batch was computed on top of its predecessor. After any other batch, its values are wrong.
+  // A batch that reached the log in a later term than its own is skipped as well.
+  pure def accepts(state: Replica, batch: Batch, loggedInTerm: int): bool =
+    batch.predecessor == state.lastBatch and batch.name.term == loggedInTerm
+}
