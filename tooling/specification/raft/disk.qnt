@@ -1,0 +1,42 @@
+// Persistence (thesis 3.8). Writes complete in order, and a crash loses those in progress.
+module disk {
+  import state.* from "./state"
+  import additions.* from "./additions"
+
+  pure val EMPTY_DISK: Stored = { term: 0, votedFor: NOBODY, log: [] }
+
+  /// Returns a server that has just started on the given disk.
+  pure def start(id: Id, incarnation: int, stored: Stored, mayForm: bool, now: int): Server = {
+    id: id, incarnation: incarnation, mayForm: mayForm,
+    term: stored.term, votedFor: stored.votedFor, log: stored.log, disk: stored, writes: [],
+    role: Follower, commitIndex: 0, votes: Map(), peers: Map(), hasHandedOver: false,
+    promisedUntil: 0, timerAt: 0, outbox: Set(),
+  }.promise(now)
+
+  /// These messages report state that a crash must not undo.
+  pure def waitsForDisk(m: Message): bool = match m.body {
+    | VoteRequest(_) => true
+    | VoteResponse(_) => true
+    | AppendAccepted(_) => true
+    | _ => false
+  }
+
+  pure def startWrite(s: Server): Server = {
+    val stored = { term: s.term, votedFor: s.votedFor, log: s.log }
+    val written = if (s.writes == []) s.disk else s.writes[s.writes.length() - 1].stored
+    if (stored == written) s
+    else { ...s, writes: s.writes.append({ stored: stored, waiting: Set() }) }
+  }
+
+  pure def holdMessages(s: Server): Server =
+    if (s.writes == []) s
+    else {
+      val held = s.outbox.filter(waitsForDisk)
+      val newest = s.writes.length() - 1
+      val write = { ...s.writes[newest], waiting: s.writes[newest].waiting.union(held) }
+      { ...s, outbox: s.outbox.exclude(held), writes: s.writes.replaceAt(newest, write) }
+    }
+
+  pure def completeWrite(s: Server): Server =
+    { ...s, disk: s.writes.head().stored, writes: s.writes.tail() }
+}

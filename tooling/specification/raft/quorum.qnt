@@ -1,0 +1,33 @@
+// Which servers decide: the configuration in use, and its majorities (thesis, chapter 4).
+module quorum {
+  import state.* from "./state"
+
+  pure val FOUNDING: Configuration =
+    { voters: FOUNDERS, outgoing: Set(), learners: Set(), incarnations: Map() }
+
+  /// Thesis 4.1: a server uses the latest configuration in its log, committed or not.
+  pure def configuration(log: List[Entry]): Configuration =
+    log.foldl(FOUNDING, (latest, entry) => match entry.content {
+      | Members(c) => c
+      | _ => latest
+    })
+
+  pure def committedConfiguration(s: Server): Configuration =
+    s.log.slice(0, s.commitIndex).configuration()
+
+  pure def isChanging(s: Server): bool =
+    s.log.slice(s.commitIndex, s.log.length()).foldl(false, (found, entry) => match entry.content {
+      | Members(_) => true
+      | _ => found
+    })
+
+  pure def allVoters(c: Configuration): Set[Id] = c.voters.union(c.outgoing)
+  pure def members(c: Configuration): Set[Id] = c.allVoters().union(c.learners)
+
+  pure def isMajority(ids: Set[Id], voters: Set[Id]): bool =
+    2 * ids.intersect(voters).size() > voters.size()
+
+  /// Thesis 4.3: a joint configuration needs a majority of the old and of the new voters.
+  pure def isQuorum(c: Configuration, ids: Set[Id]): bool =
+    ids.isMajority(c.voters) and (c.outgoing == Set() or ids.isMajority(c.outgoing))
+}

@@ -1,0 +1,88 @@
+// The state of a server and the messages between servers (thesis, figure 3.1).
+// Each rule in the other files is a function from a server to that server after the rule.
+module state {
+  type Id = str
+  pure val NOBODY = ""
+  pure val FOUNDERS = Set("a", "b", "c")
+  pure val IDS = FOUNDERS.union(Set("d"))
+
+  /// The minimum election timeout in ticks of the clock. It differs between servers on purpose.
+  pure val TIMEOUT = Map("a" -> 3, "b" -> 2, "c" -> 4, "d" -> 2)
+
+  type Configuration = {
+    voters: Set[Id],
+    outgoing: Set[Id],        // the old voters of a joint configuration (4.3)
+    learners: Set[Id],        // members without a vote (4.2.1)
+    incarnations: Id -> int,  // the disk with which each member counts
+  }
+  type Content = Empty | Command(int) | Members(Configuration)
+  type Entry = { term: int, content: Content }
+  type EntryId = { index: int, term: int }
+
+  type Body =
+    | PreVoteRequest(EntryId)
+    | PreVoteResponse({ campaignTerm: int, granted: bool })
+    | VoteRequest({ last: EntryId, isTransfer: bool })
+    | VoteResponse(bool)
+    | AppendRequest({ prev: EntryId, entries: List[Entry], commitIndex: int })
+    | AppendAccepted(int)
+    | AppendRejected
+    | HeartbeatRequest({ sentAt: int, commitIndex: int, pause: int })
+    | HeartbeatResponse({ sentAt: int, promise: int })
+    | TimeoutNow
+  type Message = { sender: Id, receiver: Id, term: int, incarnation: int, body: Body }
+
+  type Role = Follower | PreCandidate | Candidate | Leader
+  type Stored = { term: int, votedFor: Id, log: List[Entry] }
+  type Write = { stored: Stored, waiting: Set[Message] }
+  type Progress = { matchIndex: int, incarnation: int, promisedUntil: int }
+
+  type Server = {
+    id: Id,
+    incarnation: int,         // counts the disks of this server, from 1
+    mayForm: bool,
+    term: int,
+    votedFor: Id,
+    log: List[Entry],
+    disk: Stored,             // the part of term, vote and log that survives a crash
+    writes: List[Write],      // in progress, the oldest first
+    role: Role,
+    commitIndex: int,
+    votes: Id -> int,         // of a candidate: the incarnation of each server that voted for it
+    peers: Id -> Progress,    // of a leader
+    hasHandedOver: bool,      // of a leader: it has sent TimeoutNow in this term
+    promisedUntil: int,       // the server refuses votes before this time
+    timerAt: int,             // the election timer may fire at this time, or at any later time
+    outbox: Set[Message],
+  }
+
+  pure val NO_PROGRESS = { matchIndex: 0, incarnation: 0, promisedUntil: 0 }
+
+  pure def min(x: int, y: int): int = if (x < y) x else y
+  pure def max(x: int, y: int): int = if (x > y) x else y
+
+  /// The log starts at index 1. Index 0 has the term 0.
+  pure def idAt(log: List[Entry], index: int): EntryId =
+    { index: index, term: if (index == 0) 0 else log[index - 1].term }
+
+  pure def lastId(log: List[Entry]): EntryId = log.idAt(log.length())
+
+  pure def holds(log: List[Entry], id: EntryId): bool =
+    id.index <= log.length() and log.idAt(id.index) == id
+
+  pure def appendEntry(s: Server, content: Content): Server =
+    { ...s, log: s.log.append({ term: s.term, content: content }) }
+
+  pure def send(s: Server, receiver: Id, body: Body): Server = {
+    val message =
+      { sender: s.id, receiver: receiver, term: s.term, incarnation: s.incarnation, body: body }
+    { ...s, outbox: s.outbox.union(Set(message)) }
+  }
+
+  pure def becomeFollower(s: Server): Server =
+    { ...s, role: Follower, votes: Map(), peers: Map(), hasHandedOver: false }
+
+  /// Thesis 3.3: a server that sees a later term adopts it.
+  pure def adoptTerm(s: Server, term: int): Server =
+    if (term > s.term) { ...s.becomeFollower(), term: term, votedFor: NOBODY } else s
+}
