@@ -1,5 +1,5 @@
 // Which calls share a request, and which are sent on their own.
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { decodeBundle } from "../src/protocol/bundle.ts";
 import { Bundler, type OutgoingRequest } from "../src/callers/bundler.ts";
 import { decodeBody } from "../src/protocol/call.ts";
@@ -41,6 +41,33 @@ test("a getter of an input may make a call itself", async () => {
   expect(requests).toHaveLength(1);
 });
 
+test("an overflow of the stack in the first call of a turn leaves no later call waiting", async () => {
+  const { bundler } = echoing(Infinity);
+  const scheduling = vi.spyOn(globalThis, "queueMicrotask").mockImplementationOnce(overflow);
+  onTestFinished(() => scheduling.mockRestore());
+
+  expect(() => bundler.call({ path: "echo", input: "a" }, 1000)).toThrow(RangeError);
+
+  expect(await bundler.call({ path: "echo", input: "b" }, 1000)).toBe("b");
+});
+
+test("an overflow of the stack in a bundle rejects its calls, and later calls get their own answers", async () => {
+  const { bundler, clock } = echoing(Infinity);
+  const call = (input: string) => bundler.call({ path: "echo", input }, 1000);
+  vi.spyOn(clock, "now").mockImplementationOnce(overflow);
+
+  const failed = Promise.allSettled([call("a"), call("b")]);
+  bundler.flush();
+
+  expect(await Promise.all([call("c"), call("d")])).toEqual(["c", "d"]);
+  expect(await failed).toMatchObject([{ status: "rejected" }, { status: "rejected" }]);
+});
+
+/** The place of a real overflow depends on the compiler, so the tests choose it. */
+function overflow(): never {
+  throw new RangeError("Maximum call stack size exceeded");
+}
+
 /** Makes the calls in one turn, checks their answers, and returns the inputs of each request. */
 async function requestsFor(inputs: readonly string[], maxRuns = Infinity) {
   const { bundler, requests } = echoing(maxRuns);
@@ -58,7 +85,8 @@ function echoing(maxRuns: number) {
     const answer = Array.isArray(request) ? outcomesOf(request.slice(0, maxRuns)) : request;
     return { type: "answered", answer, index: 1, term: 1, replayed: false };
   };
-  return { bundler: new Bundler(send, { now: () => 0 }), requests };
+  const clock = { now: () => 0 };
+  return { bundler: new Bundler(send, clock), requests, clock };
 }
 
 function inputOf(body: Uint8Array): string {

@@ -72,9 +72,9 @@ export class Bundler {
       const request = { path: call.path, body, isBundle: false, isRetry: false, timeoutMs };
       return this.#send(request).then(answerOf);
     }
+    const bundle = this.#bundleFor(body.length, timeoutMs);
     this.#callsInFlight += 1;
     this.#bytesInFlight += body.length;
-    const bundle = this.#bundleFor(body.length, timeoutMs);
     bundle.sizeBytes += body.length;
     return new Promise((resolve, reject) => {
       bundle.calls.push({ path: call.path, body, resolve, reject });
@@ -91,7 +91,10 @@ export class Bundler {
     if (bundle.calls.length === 1) {
       this.#sendAlone(first, bundle.timeoutMs, false);
     } else {
-      void this.#sendBundle(first.path, bundle);
+      // The caller's stack may overflow before the bundle is sent. Its calls would wait for ever.
+      this.#sendBundle(first.path, bundle).catch((error: unknown) => {
+        for (const call of bundle.calls) this.#reject(call, error);
+      });
     }
   }
 
@@ -103,9 +106,11 @@ export class Bundler {
       open.sizeBytes + sizeBytes <= MAX_BUNDLE_BYTES;
     if (fits) return open;
     this.flush();
+    // This comes first, because it throws if the caller's stack overflows. A bundle that was
+    // already open would then never be sent, and neither would the calls that join it.
+    if (open === undefined) queueMicrotask(() => this.flush());
     const bundle = { calls: [], timeoutMs, sizeBytes: 0 };
     this.#open = bundle;
-    if (open === undefined) queueMicrotask(() => this.flush());
     return bundle;
   }
 
