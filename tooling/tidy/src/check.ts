@@ -2,6 +2,7 @@
 // it no longer applies.
 import type { Finding, Rule } from "./repository.ts";
 import * as codeRules from "./rules/code.ts";
+import * as evidenceRules from "./rules/evidence.ts";
 import * as packageRules from "./rules/packages.ts";
 import * as textRules from "./rules/texts.ts";
 
@@ -10,6 +11,7 @@ export const allRules: Readonly<Record<string, Rule>> = {
   ...packageRules,
   ...codeRules,
   ...textRules,
+  ...evidenceRules,
 };
 
 export interface Allowance extends Pick<Finding, "path" | "subject"> {
