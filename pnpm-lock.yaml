@@ -1540,9 +1540,21 @@ importers:
       '@informalsystems/quint':
         specifier: 'catalog:'
         version: 0.35.0
+      '@quorate/contracts':
+        specifier: workspace:*
+        version: link:../../packages/contracts
       '@quorate/core':
         specifier: workspace:*
         version: link:../../packages/core
+      '@quorate/memory':
+        specifier: workspace:*
+        version: link:../../packages/memory
+      '@quorate/node':
+        specifier: workspace:*
+        version: link:../../packages/node
+      '@quorate/state':
+        specifier: workspace:*
+        version: link:../../packages/state
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6

@@ -2,135 +2,180 @@
 module leader {
   import replica.* from "./replica"
 
-  // One arrival of a call at a member. A repeated call is a new attempt.
-  type Attempt = { id: int, call: Call }
-  type Answer = { attempt: Attempt, outcome: Outcome }
+  type Answer = { attempt: Attempt, outcome: Outcome, isRepeated: bool }
 
-  // Effects that are not committed yet, and the answers that wait for them.
-  type Pending = { effects: List[Effect], held: Set[Answer] }
+  // A barrier is an entry without effects. When it is applied, every earlier batch is applied or
+  // lost. A leader that ran calls before that would mostly make batches that are skipped.
+  type Content = Barrier | Effects(Batch)
+  type Proposal = { name: Name, content: Content }
+  type Phase = Follower | NeedsBarrier | AwaitsBarrier(Name) | Running
 
-  type Role = Follower | Elected | Leading // `Elected` until the term's first entry is applied
+  // The batch that the leader is filling, and the answers that wait for it.
+  type OpenBatch = { effects: List[Effect], acknowledged: str -> int, held: List[Answer] }
 
   type Member = {
     committed: Replica,
-    applied: int,                  // the number of log entries that it has applied
-    role: Role,
-    term: int,                     // the latest term in which it was elected
-    counter: int,                  // the number of batches that it has sealed in this term
-    queue: List[Attempt],          // attempts that wait for the term's first entry
-    open: Pending,                 // the batch that it is filling
-    inFlight: List[{ batch: Batch, held: Set[Answer] }],
+    applied: int,              // the number of log entries that it has applied
+    phase: Phase,
+    term: int,                 // the latest term in which it was elected
+    counter: int,              // the number of its proposals in this term
+    queue: List[Attempt],      // attempts that wait for a barrier
+    open: OpenBatch,
+    inFlight: List[Batch],     // the sealed batches on which the next call runs
+    // Its proposals without a result, and the answers that wait for each. An undo keeps them.
+    awaited: Set[{ name: Name, held: List[Answer] }],
     // The outputs of the current step.
-    released: Set[Answer],
-    proposed: List[Batch],
+    released: List[Answer],
+    proposed: List[Proposal],
   }
 
   pure val MAX_IN_FLIGHT = 2
-  pure val NOTHING: Pending = { effects: [], held: Set() }
+  pure val NOTHING: OpenBatch = { effects: [], acknowledged: EMPTY.acknowledged, held: [] }
 
   pure def started(committed: Replica, applied: int): Member = {
-    committed: committed, applied: applied, role: Follower, term: 0, counter: 0,
-    queue: [], open: NOTHING, inFlight: [], released: Set(), proposed: [],
+    committed: committed, applied: applied, phase: Follower, term: 0, counter: 0,
+    queue: [], open: NOTHING, inFlight: [], awaited: Set(), released: [], proposed: [],
   }
 
-  pure def release(m: Member, answers: Set[Answer]): Member =
-    { ...m, released: m.released.union(answers) }
+  pure def mapList(list: List[a], f: a => b): List[b] =
+    list.foldl([], (results, each) => results.append(f(each)))
+
+  pure def effectsOf(state: Replica, call: Call): Set[Effect] =
+    state.kept.filter(effect => effect.attempt.call == call)
 
   // The state that commands see: the committed state with all pending writes.
   pure def ahead(m: Member): Replica =
-    val sealed = m.inFlight.foldl(m.committed, (state, sent) => state.applyBatch(sent.batch))
-    m.open.effects.foldl(sealed, applyEffect)
+    val sealed = m.inFlight.foldl(m.committed, applyBatch)
+    m.open.effects.foldl(sealed, applyEffect).acknowledge(m.open.acknowledged)
 
   // The state that queries see. Pending writes may still be lost.
   pure def query(m: Member): Values = m.committed.values
 
-  // Holds an answer until the batch with the effect of its call is applied.
-  pure def hold(m: Member, attempt: Attempt, effect: Effect): Member =
-    val answer = Set({ attempt: attempt, outcome: effect.outcome })
-    pure def heldWith(held, effects) =
-      if (effects.select(e => e == effect) != []) held.union(answer) else held
-    {
-      ...m,
-      open: { ...m.open, held: m.open.held.heldWith(m.open.effects) },
-      inFlight: m.inFlight.foldl([], (list, sent) =>
-        list.append({ ...sent, held: sent.held.heldWith(sent.batch.effects) })),
-    }
+  // Every answer waits for the open batch. Even a refusal or a repeated answer may rest on a
+  // pending write that is lost.
+  pure def hold(m: Member, answer: Answer): Member =
+    { ...m, open: { ...m.open, held: m.open.held.append(answer) } }
 
   // Rule 1, run: a call runs on top of the pending writes, unless it has run before.
-  pure def runCall(m: Member, attempt: Attempt): Member =
+  pure def runCall(before: Member, attempt: Attempt): Member =
     val call = attempt.call
+    val numbers = before.open.acknowledged.setBy(call.session, n => larger(n, attempt.acknowledged))
+    val m = { ...before, open: { ...before.open, acknowledged: numbers } }
     val state = m.ahead()
-    val earlier = state.kept.filter(e => e.call.isSameCall(call))
-    pure def answerNow(outcome) = m.release(Set({ attempt: attempt, outcome: outcome }))
+    val earlier = state.effectsOf(call)
     // The outcome of an acknowledged call is no longer kept, so a late duplicate would run again.
-    if (call.number < state.acknowledged.get(call.session)) answerNow(Forgotten)
+    if (call.number < state.acknowledged.get(call.session))
+      m.hold({ attempt: attempt, outcome: Forgotten, isRepeated: false })
     else if (earlier != Set())
-      val effect = earlier.getOnlyElement()
-      if (m.committed.kept.contains(effect)) answerNow(effect.outcome) else m.hold(attempt, effect)
+      m.hold({ attempt: attempt, outcome: earlier.getOnlyElement().outcome, isRepeated: true })
     else
       val result = execute(state.values, call.command)
       val revision = if (result.writes == Map()) state.revision else state.revision + 1
       val effect =
-        { call: call, outcome: result.outcome, writes: result.writes, revision: revision }
+        { attempt: attempt, outcome: result.outcome, writes: result.writes, revision: revision }
       val filled = { ...m, open: { ...m.open, effects: m.open.effects.append(effect) } }
-      // A refusal or an error waits too, because it may rest on a write that is lost.
-      filled.hold(attempt, effect)
+      filled.hold({ attempt: attempt, outcome: result.outcome, isRepeated: false })
 
-  // Rule 2, seal: the open batch gets a name that is never used again, and is proposed.
+  // A name is never used again. With a mere count of applied batches, a batch that timed out could
+  // commit in place of its replacement.
+  pure def nextName(m: Member): Name = { term: m.term, counter: m.counter + 1 }
+
+  pure def propose(m: Member, proposal: Proposal, held: List[Answer]): Member = {
+    ...m,
+    counter: m.counter + 1,
+    awaited: m.awaited.union(Set({ name: proposal.name, held: held })),
+    proposed: m.proposed.append(proposal),
+  }
+
+  // Rule 2, seal: the open batch gets its name and that of its predecessor, and is proposed.
   pure def seal(m: Member): Member =
-    if (m.open.effects == [] or m.inFlight.length() == MAX_IN_FLIGHT) m
+    if (m.open.held == [] or m.inFlight.length() == MAX_IN_FLIGHT) m
     else
       val batch = {
-        name: { term: m.term, counter: m.counter + 1 },
-        predecessor: m.ahead().lastBatch,
+        name: m.nextName(),
+        predecessor: m.inFlight.foldl(m.committed.lastBatch, (_, sent) => sent.name),
         effects: m.open.effects,
+        acknowledged: m.open.acknowledged,
       }
-      {
-        ...m,
-        counter: m.counter + 1,
-        open: NOTHING,
-        inFlight: m.inFlight.append({ batch: batch, held: m.open.held }),
-        proposed: m.proposed.append(batch),
-      }
+      val sealed = { ...m, open: NOTHING, inFlight: m.inFlight.append(batch) }
+      sealed.propose({ name: batch.name, content: Effects(batch) }, m.open.held)
 
-  // Rule 4, undo: drops everything pending. A dropped batch may still commit, so the outcome of
-  // its calls is unknown.
-  pure def undo(m: Member): Member =
-    val held = m.inFlight.foldl(m.open.held, (answers, sent) => answers.union(sent.held))
-    { ...m, open: NOTHING, inFlight: [] }.release(held.map(a => { ...a, outcome: Unknown }))
+  pure def turn(m: Member): Member =
+    if (m.phase == Running) m.queue.foldl({ ...m, queue: [] }, runCall).seal()
+    else if (m.phase == NeedsBarrier)
+      val name = m.nextName()
+      { ...m, phase: AwaitsBarrier(name) }.propose({ name: name, content: Barrier }, [])
+    else m
+
+  // Rule 4, undo: drops all pending writes. The calls of the open batch were never proposed, so
+  // they run again. The callers of a sealed batch go on waiting, because it may still commit.
+  pure def dropPending(m: Member): Member =
+    // A repeated answer includes the log position of the first answer. The member learns that
+    // position only while the first answer is pending, so it now lacks it.
+    pure def afterUndo(answer) =
+      val isFirstPending = answer.isRepeated and m.committed.effectsOf(answer.attempt.call) == Set()
+      if (isFirstPending) { ...answer, outcome: Unknown } else answer
+    {
+      ...m,
+      phase: NeedsBarrier,
+      queue: m.open.held.mapList(answer => answer.attempt),
+      open: NOTHING,
+      inFlight: [],
+      awaited: m.awaited.map(sent => { ...sent, held: sent.held.mapList(afterUndo) }),
+    }
+
+  pure def undo(m: Member): Member = if (m.phase == Running) m.dropPending().turn() else m
+
+  // Ends the wait for a proposal, and releases its answers, changed by `decide`.
+  pure def release(m: Member, name: Name, decide: Answer => Answer): Member =
+    val ended = m.awaited.filter(sent => sent.name == name)
+    val answers = ended.fold([], (list, sent) => list.concat(sent.held.mapList(decide)))
+    { ...m, awaited: m.awaited.exclude(ended), released: m.released.concat(answers) }
+
+  pure def dropQueue(m: Member): Member =
+    val answers = m.queue.mapList(a => { attempt: a, outcome: Dropped, isRepeated: false })
+    { ...m, queue: [], released: m.released.concat(answers) }
 
   // Rule 3, apply: every member applies or skips a committed batch. The leader's pending writes
   // remain valid only if this is the oldest of its batches in flight, and is not skipped.
   pure def onBatch(m: Member, batch: Batch, loggedInTerm: int): Member =
-    val isAccepted = m.committed.accepts(batch, loggedInTerm)
-    val isExpected = m.inFlight != [] and m.inFlight.head().batch.name == batch.name
-    val after = if (isAccepted) { ...m, committed: m.committed.applyBatch(batch) } else m
-    if (isAccepted and isExpected)
-      { ...after, inFlight: m.inFlight.tail() }.release(m.inFlight.head().held).seal()
-    else after.undo()
+    pure def commit(member) =
+      { ...member, committed: m.committed.applyBatch(batch) }.release(batch.name, answer => answer)
+    if (not(m.committed.accepts(batch, loggedInTerm)))
+      m.undo().release(batch.name, answer => { ...answer, outcome: Dropped })
+    else if (m.inFlight != [] and m.inFlight.head().name == batch.name)
+      { ...m, inFlight: m.inFlight.tail() }.commit().turn()
+    else m.undo().commit()
 
-  // After the first entry of its term, a leader has applied all batches of earlier leaders.
-  pure def onFirstEntry(m: Member, term: int): Member =
-    if (m.role == Elected and m.term == term)
-      m.queue.foldl({ ...m, role: Leading, queue: [] }, runCall).seal()
-    else m
+  pure def onBarrier(m: Member, name: Name): Member =
+    val ended = m.release(name, answer => answer)
+    if (m.phase == AwaitsBarrier(name)) { ...ended, phase: Running }.turn() else ended
 
-  pure def onAttempt(m: Member, attempt: Attempt): Member =
-    match m.role {
-      | Follower => m.release(Set({ attempt: attempt, outcome: NotLeader }))
-      | Elected => { ...m, queue: m.queue.append(attempt) }
-      | Leading => m.runCall(attempt).seal()
+  pure def onEntry(before: Member, proposal: Proposal, term: int): Member =
+    val m = { ...before, applied: before.applied + 1 }
+    match proposal.content {
+      | Barrier => m.onBarrier(proposal.name)
+      | Effects(batch) => m.onBatch(batch, term)
     }
 
-  // Without this undo, the leader would build on a batch that may never commit.
-  pure def onProposalFailed(m: Member, name: Name): Member =
-    if (m.inFlight.select(sent => sent.batch.name == name) != []) m.undo() else m
+  pure def onAttempt(m: Member, attempt: Attempt): Member =
+    val queued = { ...m, queue: m.queue.append(attempt) }
+    if (m.phase == Follower) queued.dropQueue() else queued.turn()
+
+  // A rejected proposal never commits. After a timeout, it still may.
+  pure def onProposalFailed(m: Member, name: Name, isRejected: bool): Member =
+    val outcome = if (isRejected) Dropped else Unknown
+    val failed = m.release(name, answer => { ...answer, outcome: outcome })
+    // The next attempt that arrives causes another barrier.
+    if (m.phase == AwaitsBarrier(name)) { ...failed, phase: NeedsBarrier }.dropQueue()
+    // Without this undo, the leader would build on a batch that may never commit.
+    else if (m.inFlight.select(batch => batch.name == name) != []) failed.undo()
+    else failed
 
   pure def becomeFollower(m: Member): Member =
-    val rejected = m.queue.foldl(Set(), (answers, attempt) =>
-      answers.union(Set({ attempt: attempt, outcome: NotLeader })))
-    { ...m.undo(), role: Follower, queue: [] }.release(rejected)
+    val undone = if (m.phase == Running) m.dropPending() else m
+    { ...undone, phase: Follower }.dropQueue()
 
   pure def becomeLeader(m: Member, term: int): Member =
-    { ...m.becomeFollower(), role: Elected, term: term, counter: 0 }
+    { ...m.becomeFollower(), phase: NeedsBarrier, term: term, counter: 0 }.turn()
 }

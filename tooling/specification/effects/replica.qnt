@@ -13,28 +13,31 @@ module replica {
   type Outcome =
     | Value(int)
     | Refused | Failed | UnknownCommand // The call has no effect, and never will.
-    | NotLeader                         // This attempt did not run. Another attempt may.
+    | Dropped                           // This attempt has no effect. Another attempt may have.
     | Forgotten                         // The caller has acknowledged the number of this call.
-    | Unknown                           // The call may have taken effect, or may still do so.
+    | Unknown                           // This attempt may have taken effect, or may still do so.
 
-  // A session and a number identify a call. With `acknowledged`, the caller states that it no
-  // longer waits for any call with a lower number.
-  type Call = { session: str, number: int, acknowledged: int, command: Command }
+  // A session and a number identify a call.
+  type Call = { session: str, number: int, command: Command }
 
-  // The result of one run of a call. The log carries this, and not the command: `call.command`
-  // is here only for the properties.
-  type Effect = { call: Call, outcome: Outcome, writes: Values, revision: int }
+  // One arrival of a call at a member. With `acknowledged`, the caller states that it no longer
+  // waits for any call of the session with a lower number.
+  type Attempt = { id: int, call: Call, acknowledged: int }
+
+  // The result of one run of a call. The real log has only the call's session and number, and not
+  // its command. The whole attempt is here for the properties.
+  type Effect = { attempt: Attempt, outcome: Outcome, writes: Values, revision: int }
 
   type Name = { term: int, counter: int }
-  type Batch = { name: Name, predecessor: Name, effects: List[Effect] }
+  type Batch = { name: Name, predecessor: Name, effects: List[Effect], acknowledged: str -> int }
 
   type Replica = {
     values: Values,
-    revision: int,                   // counts the calls that wrote
+    revision: int,             // counts the calls that wrote
     lastBatch: Name,
-    acknowledged: str -> int,        // for each session
-    kept: Set[Effect],               // the outcomes that a repeated call may still ask for
-    history: List[Call],             // all applied calls; only the properties read it
+    acknowledged: str -> int,  // for each session
+    kept: Set[Effect],         // the outcomes that a repeated call may still ask for
+    history: List[Attempt],    // all applied runs; only the properties read it
   }
 
   pure val KEYS = Set("x", "y")
@@ -51,8 +54,6 @@ module replica {
 
   pure def larger(a: int, b: int): int = if (a > b) a else b
 
-  pure def isSameCall(a: Call, b: Call): bool = a.session == b.session and a.number == b.number
-
   // The user's code. A command that does not succeed writes nothing.
   pure def execute(values: Values, command: Command): { outcome: Outcome, writes: Values } =
     pure def write(key, value) = { outcome: Value(value), writes: Map(key -> value) }
@@ -68,23 +69,25 @@ module replica {
     writes.keys().fold(values, (result, key) => result.set(key, writes.get(key)))
 
   // Copies an effect. No command runs here.
-  pure def applyEffect(state: Replica, effect: Effect): Replica =
-    val call = effect.call
-    val acknowledged = state.acknowledged.setBy(call.session, n => larger(n, call.acknowledged))
+  pure def applyEffect(state: Replica, effect: Effect): Replica = {
+    ...state,
+    values: state.values.overwrite(effect.writes),
+    revision: effect.revision,
     // Refusals and errors are kept too. Otherwise a late duplicate could succeed after the caller
     // was told that the call has no effect.
-    val kept = state.kept.union(Set(effect))
-    {
-      ...state,
-      values: state.values.overwrite(effect.writes),
-      revision: effect.revision,
-      acknowledged: acknowledged,
-      kept: kept.filter(e => e.call.number >= acknowledged.get(e.call.session)),
-      history: state.history.append(call),
-    }
+    kept: state.kept.union(Set(effect)),
+    history: state.history.append(effect.attempt),
+  }
+
+  // Discards the outcomes that the callers have acknowledged.
+  pure def acknowledge(state: Replica, numbers: str -> int): Replica =
+    val highest = SESSIONS.mapBy(s => larger(state.acknowledged.get(s), numbers.get(s)))
+    val kept = state.kept.filter(e => e.attempt.call.number >= highest.get(e.attempt.call.session))
+    { ...state, acknowledged: highest, kept: kept }
 
   pure def applyBatch(state: Replica, batch: Batch): Replica =
-    { ...batch.effects.foldl(state, applyEffect), lastBatch: batch.name }
+    val written = batch.effects.foldl(state, applyEffect)
+    { ...written.acknowledge(batch.acknowledged), lastBatch: batch.name }
 
   // A batch was computed on top of its predecessor. After any other batch, its values are wrong.
   // A batch that reached the log in a later term than its own is skipped as well.

@@ -9,63 +9,52 @@ module runs {
   export properties.*
 
   pure val COMMANDS =
-    [Add("x"), Add("x"), Add("y"), Take("x"), Take("x"), Take("y"), Throw("x"), Missing]
+    [Add("x"), Add("x"), Add("x"), Add("y"), Take("x"), Take("x"), Take("x"), Throw("x"), Missing]
 
-  val leaders = MEMBERS.filter(id => cluster.members.get(id).role != Follower)
+  val leaders = MEMBERS.filter(id => member(id).phase != Follower)
+  val running = MEMBERS.filter(id => member(id).phase == Running)
 
-  // The next call of a session. Its caller acknowledges all earlier calls, or no further ones.
-  def nextCall(session: str, command: Command, acknowledgesAll: bool): Call =
-    val earlier = cluster.calls.filter(call => call.session == session)
-    val number = earlier.size() + 1
-    val acknowledged = earlier.fold(1, (n, call) => larger(n, call.acknowledged))
-    {
-      session: session,
-      number: number,
-      acknowledged: if (acknowledgesAll) number else acknowledged,
-      command: command,
-    }
+  // One attempt in five acknowledges all earlier calls, even if they have no answer yet.
+  action send(targets: Set[str], call: Call): bool =
+    nondet id = targets.oneOf()
+    nondet die = 1.to(5).oneOf()
+    submit(id, call, if (die == 1) call.number else 1)
 
   action newCall(targets: Set[str]): bool =
-    nondet id = targets.oneOf()
     nondet session = SESSIONS.oneOf()
     nondet command = COMMANDS.indices().oneOf()
-    nondet die = 1.to(4).oneOf()
-    submit(id, nextCall(session, COMMANDS[command], die == 1))
+    val number = cluster.calls.filter(call => call.session == session).size() + 1
+    send(targets, { session: session, number: number, command: COMMANDS[command] })
 
-  action repeatedCall: bool =
-    nondet id = leaders.oneOf()
-    nondet call = cluster.calls.oneOf()
-    submit(id, call)
-
-  // Commits the oldest batch in flight, as Raft does without faults.
+  // Commits the oldest proposal of the current term that has not failed, as Raft normally does.
   action commitInOrder: bool =
-    nondet batch = cluster.proposals.filter(batch =>
-      batch.name.term == cluster.term
-        and cluster.proposals.forall(other => other.name != batch.predecessor)).oneOf()
-    commit(batch)
+    val awaited = MEMBERS.map(id => member(id).awaited.map(sent => sent.name)).flatten()
+    val live = cluster.proposals.filter(p => p.name.term == cluster.term and p.name.in(awaited))
+    nondet oldest = live.filter(p => live.forall(q => p.name.counter <= q.name.counter)).oneOf()
+    commitProposal(oldest)
 
-  // `any` takes one of the possible steps. A step behind `die <= n` is offered in n of 20 cases.
+  // `any` takes one of the possible steps. The die offers each fault only now and then.
   action step =
-    nondet die = 1.to(20).oneOf()
+    nondet die = 1.to(30).oneOf()
     nondet id = MEMBERS.oneOf()
     nondet coin = Bool.oneOf()
     any {
-      newCall(leaders),
-      all { die > 4, repeatedCall },
+      newCall(running),
+      nondet call = cluster.calls.oneOf() send(running, call),
       commitInOrder,
-      applyNext("a"),
-      applyNext("b"),
       nondet leader = leaders.oneOf() applyNext(leader),
+      applyNext(id),
       all { leaders == Set() or die == 1, elect(id) },
       all { die == 2, stepDown(id) },
       all { die == 3, restart(id, coin) },
-      all { die == 4, newCall(MEMBERS) },
-      all { die == 5, nondet source = MEMBERS.oneOf() install(id, source) },
-      all { die > 12, nondet batch = cluster.proposals.oneOf() commit(batch) },
+      all { die <= 6, nondet source = MEMBERS.oneOf() install(id, source) },
+      all { die <= 3 or leaders.exists(l => member(l).phase == NeedsBarrier), newCall(MEMBERS) },
+      all { die > 20, nondet proposal = cluster.proposals.oneOf() commitProposal(proposal) },
       all {
-        die > 12,
-        nondet proposal = cluster.awaited.oneOf()
-        failProposal(proposal.member, proposal.name, coin),
+        die > 27 or (die > 15 and (member(id).phase == Running or member(id).queue != [])),
+        nondet sent = member(id).awaited.oneOf() failProposal(id, sent.name, coin),
       },
+      // Without this, a run would end early whenever the die allows none of the other steps.
+      all { running == Set() and cluster.proposals == Set(), newCall(leaders) },
     }
 }

@@ -1,0 +1,147 @@
+// The real call layer with the real engine for tables, and the application of the specification.
+// The member records its proposals and answers. It has no Raft: real-cluster.ts decides on each
+// proposal.
+
+import { type Clock, QuorateError } from "@quorate/contracts";
+import {
+  CallLayer,
+  decodeProposal,
+  type LoggedBatch,
+} from "@quorate/node/test/support/call-layer.ts";
+import { seededRandom } from "@quorate/node/test/support/seeded-random.ts";
+import { defineState, refusal, table } from "@quorate/state";
+import { decodeOutcome, type Request, resolveLimits, TableEngine } from "@quorate/state/internal";
+import { describeName, KEYS, SESSIONS } from "./trace.ts";
+import type { MemberView, OutcomeView, ProposalView } from "./view.ts";
+
+const app = defineState({
+  tables: { counters: table<number>("counters") },
+  commands: {
+    Add({ counters }, key: string) {
+      const value = (counters.get(key) ?? 0) + 1;
+      counters.set(key, value);
+      return value;
+    },
+    Take({ counters }, key: string) {
+      const value = (counters.get(key) ?? 0) - 1;
+      if (value < 0) return refusal("EMPTY");
+      counters.set(key, value);
+      return value;
+    },
+    Throw({ counters }, key: string) {
+      counters.set(key, (counters.get(key) ?? 0) + 1);
+      throw new Error("the command has failed after a write");
+    },
+  },
+  queries: { get: ({ counters }, key: string) => counters.get(key) ?? 0 },
+});
+
+/** The specification's names for the codes of refusals. */
+const outcomesByCode: Readonly<Record<string, string>> = {
+  EMPTY: "Refused",
+  QUORATE_COMMAND_FAILED: "Failed",
+  QUORATE_COMMAND_UNKNOWN: "UnknownCommand",
+  QUORATE_ANSWER_DISCARDED: "Forgotten",
+};
+
+/** Every batch fits one entry of this size. */
+const MAX_BYTES = 1024 * 1024;
+
+export class RealMember {
+  readonly layer: CallLayer;
+  /** The promises of the proposals without a result, by name. */
+  readonly awaited = new Map<string, PromiseWithResolvers<void>>();
+  readonly #tables: TableEngine;
+  #proposed: ProposalView[] = [];
+  #released: (readonly [number, OutcomeView])[] = [];
+
+  /** The member adds its proposals to `proposals`, by name. */
+  constructor(clock: Clock, proposals: Map<string, Uint8Array>) {
+    const limits = resolveLimits();
+    this.#tables = new TableEngine({ app }, { limits, onAlarm: raise });
+    this.layer = new CallLayer({
+      engines: [this.#tables],
+      limits,
+      clock,
+      wallClock: () => 0,
+      random: seededRandom(1),
+      timeLimit: (run) => run(),
+      onWarning: raise,
+    });
+    this.layer.connect({
+      propose: (entry) => this.#propose(entry, proposals),
+      activeMs: () => clock.now(),
+      expectPause: () => {},
+      notLeading: () => new QuorateError({ code: "QUORATE_NO_LEADER", message: "not leading" }),
+      fail: raise,
+      maxCommandBytes: MAX_BYTES,
+      maxUncommittedBytes: MAX_BYTES,
+    });
+  }
+
+  /** Submits an attempt, whose answer appears in a later view. */
+  submit(id: number, request: Request): void {
+    this.layer.submit({
+      request,
+      isAbandoned: false,
+      onRun: () => {},
+      onResult: ({ outcome }) => this.#released.push([id, outcomeView(outcome)]),
+      onFailure: ({ outcome }) =>
+        this.#released.push([id, outcome === "none" ? "Dropped" : "Unknown"]),
+    });
+  }
+
+  /** Forgets the proposals and answers of the previous step. */
+  beginStep(): void {
+    this.#proposed = [];
+    this.#released = [];
+  }
+
+  view(): MemberView {
+    const { revision, lastBatch } = this.layer.progress;
+    const context = this.layer.queryContext();
+    const read = (key: string) => this.#tables.read({ path: "app.get", input: key }, context);
+    return {
+      values: Object.fromEntries(KEYS.map((key) => [key, read(key)])),
+      revision,
+      lastBatch: describeName(lastBatch),
+      proposed: this.#proposed,
+      released: this.#released.toSorted(([one], [other]) => one - other),
+    };
+  }
+
+  #propose(entry: Uint8Array, proposals: Map<string, Uint8Array>): Promise<void> {
+    const { name, batch } = decodeProposal(entry);
+    const key = `${name.term}.${name.counter}`;
+    const result = Promise.withResolvers<void>();
+    proposals.set(key, entry);
+    this.awaited.set(key, result);
+    this.#proposed.push(
+      batch === undefined ? { name: key } : { name: key, batch: batchView(batch) },
+    );
+    return result.promise;
+  }
+}
+
+function batchView({ predecessor, answers }: LoggedBatch): NonNullable<ProposalView["batch"]> {
+  const outcomes: Record<string, OutcomeView> = {};
+  const acknowledged: Record<string, number> = {};
+  for (const [position, session] of SESSIONS.entries()) {
+    const use = answers.used.get(position + 1);
+    acknowledged[session] = use?.acknowledgedBelow ?? 1;
+    for (const [number, { outcome }] of use?.answers ?? []) {
+      outcomes[`${session}${number}`] = outcome === undefined ? "Started" : outcomeView(outcome);
+    }
+  }
+  return { predecessor: describeName(predecessor), outcomes, acknowledged };
+}
+
+function outcomeView(bytes: Uint8Array): OutcomeView {
+  const outcome = decodeOutcome(bytes);
+  if (outcome.type === "answered") return Number(outcome.answer);
+  return outcomesByCode[outcome.code] ?? outcome.code;
+}
+
+function raise(error: unknown): never {
+  throw error;
+}

@@ -1,0 +1,22 @@
+// The call layer and the engine for tables follow the specification, step by step.
+import { expect, test } from "vitest";
+import { countGoals, describeGoals, findDifference, missedGoals } from "../../src/comparison.ts";
+import { effects } from "../../src/effects/comparison.ts";
+import type { State } from "../../src/effects/trace.ts";
+import { simulate } from "../../src/quint.ts";
+
+const { traces, violated } = simulate<State>(effects.simulation);
+
+test("the runs keep the properties", () => {
+  expect(violated).toEqual([]);
+});
+
+test("the runs reach every goal", async ({ annotate }) => {
+  const counts = countGoals(effects.goals, traces);
+  await annotate(describeGoals(counts));
+  expect(missedGoals(counts)).toEqual([]);
+});
+
+test("the code follows every run", async () => {
+  expect(await findDifference(effects, traces)).toBeUndefined();
+});
