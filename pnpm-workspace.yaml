@@ -18,6 +18,8 @@ catalog:
   "@nestjs/core": 12.7.0
   "@nestjs/schedule": 12.0.2
   "@preact/signals": 2.11.4
+  "@stryker-mutator/api": 10.1.1
+  "@stryker-mutator/core": 10.1.1
   "@types/node": ^26.0.0
   "@seriousme/openapi-schema-validator": 2.11.0
   "@valibot/to-json-schema": ^1.8.1

@@ -1,0 +1,133 @@
+// A test runner for Stryker that keeps the tests loaded. Stryker's runner for vitest starts a worker
+// for each mutant, which takes far longer than most tests of this project.
+
+import { INSTRUMENTER_CONSTANTS, type InstrumenterContext } from "@stryker-mutator/api/core";
+import { commonTokens, declareClassPlugin, PluginKind, tokens } from "@stryker-mutator/api/plugin";
+import {
+  type DryRunResult,
+  DryRunStatus,
+  type MutantRunOptions,
+  type MutantRunResult,
+  MutantRunStatus,
+  type TestResult,
+  type TestRunner,
+  TestStatus,
+} from "@stryker-mutator/api/test-runner";
+import { configureGlobal } from "fast-check";
+import { failureOf } from "./attempt.ts";
+import { Copy } from "./loader.ts";
+
+/** The global object through which instrumented code learns its mutant and reports coverage. */
+const context: InstrumenterContext = {};
+Object.assign(globalThis, { [INSTRUMENTER_CONSTANTS.NAMESPACE]: context });
+
+// With a new seed for each run, a property could catch a mutant today and miss it tomorrow.
+configureGlobal({ seed: 1 });
+
+/** The id of a test is its file and its index in that file, as in "log.test.ts#3". */
+type TestId = string;
+
+class LoadedTestRunner implements TestRunner {
+  static readonly inject = tokens(commonTokens.options);
+  readonly #files: readonly string[];
+  readonly #original = new Copy();
+  /** The milliseconds that each test has spent since it last caught a mutant. */
+  readonly #wastedMs = new Map<TestId, number>();
+
+  constructor(options: Record<string, unknown>) {
+    this.#files = options["loadedTestFiles"] as string[];
+  }
+
+  capabilities() {
+    return { reloadEnvironment: true };
+  }
+
+  async dryRun(): Promise<DryRunResult> {
+    const tests: TestResult[] = [];
+    for (const file of this.#files) {
+      for (const [index, { title, run }] of (await this.#original.testsIn(file)).entries()) {
+        const id = `${file}#${index}`;
+        const start = performance.now();
+        context.currentTestId = id;
+        const failureMessage = await failureOf(run);
+        delete context.currentTestId;
+        const test = { id, name: `${file}: ${title}`, timeSpentMs: performance.now() - start };
+        if (failureMessage === undefined) tests.push({ ...test, status: TestStatus.Success });
+        else tests.push({ ...test, status: TestStatus.Failed, failureMessage });
+      }
+    }
+    return { status: DryRunStatus.Complete, tests, mutantCoverage: coverage() };
+  }
+
+  async mutantRun(options: MutantRunOptions): Promise<MutantRunResult> {
+    const copy = options.mutantActivation === "static" ? new Copy() : this.#original;
+    const ids = options.testFilter ?? (await this.#allIds());
+    // A test that has just caught a mutant will probably catch its neighbour too.
+    const ordered = ids.toSorted((a, b) => this.#wasteOf(a) - this.#wasteOf(b));
+    for (const [count, id] of ordered.entries()) {
+      const failureMessage = await this.#runWithMutant(copy, id, options);
+      if (failureMessage === undefined) continue;
+      await this.#confirmPassWithoutMutant(id);
+      this.#wastedMs.set(id, -1);
+      const nrOfTests = count + 1;
+      return { status: MutantRunStatus.Killed, killedBy: [id], failureMessage, nrOfTests };
+    }
+    return { status: MutantRunStatus.Survived, nrOfTests: ids.length };
+  }
+
+  async #runWithMutant(copy: Copy, id: TestId, { activeMutant, hitLimit }: MutantRunOptions) {
+    // The shared copy must not load while a mutant is active, or it would keep its effects.
+    await this.#original.testsIn(fileOf(id));
+    const start = performance.now();
+    Object.assign(context, { activeMutant: activeMutant.id, hitCount: 0, hitLimit });
+    const failure = await failureOf(() => runTest(copy, id));
+    delete context.activeMutant;
+    this.#wastedMs.set(id, this.#wasteOf(id) + performance.now() - start);
+    return failure;
+  }
+
+  /**
+   * An earlier mutant may have damaged this process, so that the test fails with every mutant. If
+   * the process ends, Stryker tries the mutant again in a new one.
+   */
+  async #confirmPassWithoutMutant(id: TestId): Promise<void> {
+    const failure = await failureOf(() => runTest(this.#original, id));
+    if (failure !== undefined) process.exit(1);
+  }
+
+  #wasteOf(id: TestId): number {
+    return this.#wastedMs.get(id) ?? 0;
+  }
+
+  async #allIds(): Promise<readonly TestId[]> {
+    const ids: TestId[] = [];
+    for (const file of this.#files) {
+      const tests = await this.#original.testsIn(file);
+      ids.push(...tests.map((_, index) => `${file}#${index}`));
+    }
+    return ids;
+  }
+}
+
+function fileOf(id: TestId): string {
+  return id.slice(0, id.lastIndexOf("#"));
+}
+
+async function runTest(copy: Copy, id: TestId): Promise<void> {
+  const tests = await copy.testsIn(fileOf(id));
+  await tests[Number(id.slice(id.lastIndexOf("#") + 1))]?.run();
+}
+
+/** Only mutants that no test reaches count as static, because each of them needs its own copy. */
+function coverage() {
+  const { static: whileLoading = {}, perTest = {} } = context.mutantCoverage ?? {};
+  const inTests = new Set(Object.values(perTest).flatMap((hits) => Object.keys(hits)));
+  const onlyWhileLoading = Object.entries(whileLoading).filter(([id]) => !inTests.has(id));
+  return { static: Object.fromEntries(onlyWhileLoading), perTest };
+}
+
+export const strykerPlugins = [
+  declareClassPlugin(PluginKind.TestRunner, "loaded", LoadedTestRunner),
+];
+
+export const strykerValidationSchema = { properties: { loadedTestFiles: { type: "array" } } };

@@ -1,0 +1,46 @@
+// Runs Stryker. It mutates copies of the sources, so the workspace stays unchanged.
+
+import { globSync, mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { LogLevel, MutantResult } from "@stryker-mutator/api/core";
+import { Stryker } from "@stryker-mutator/core";
+import { root } from "../../checks/src/workspace.ts";
+import type { Target } from "./targets.ts";
+
+/** Returns the result of each mutant in `file`. The working directory must be the root. */
+export async function mutate(
+  file: string,
+  target: Target,
+  { concurrency }: { readonly concurrency: number },
+): Promise<readonly MutantResult[]> {
+  using sandbox = mkdtempDisposableSync(join(tmpdir(), "quorate-mutants-"));
+  const testFiles = globSync([...target.tests], { cwd: root, exclude: [...target.omittedTests] });
+  const stryker = new Stryker({
+    mutate: [file],
+    ignorePatterns: ["**", `!${file}`],
+    tempDirName: sandbox.path,
+    symlinkNodeModules: false,
+    disableTypeChecks: false,
+    plugins: [join(import.meta.dirname, "runner/plugin.ts")],
+    testRunner: "loaded",
+    logLevel: "error" as LogLevel,
+    loadedTestFiles: testFiles.toSorted(),
+    testRunnerNodeArgs: [
+      "--conditions=quorate-source",
+      "--max-old-space-size=2048",
+      "--no-warnings",
+      "--expose-gc",
+      "--no-concurrent-recompilation",
+    ],
+    // A module is never unloaded, so the copies for static mutants would fill the heap.
+    maxTestRunnerReuse: 500,
+    // A timeout counts as caught, so a busy machine must not cause one.
+    timeoutFactor: 5,
+    timeoutMS: 20_000,
+    dryRunTimeoutMinutes: 30,
+    concurrency,
+    reporters: [],
+  });
+  return await stryker.runMutationTest();
+}
