@@ -29,7 +29,7 @@ function byPosition({ location: { start: a } }: Mutant, { location: { start: b }
 }
 
 /** Lines and columns count from 1, and the end is exclusive. */
-function describe({ location, replacement = "" }: Mutant, lines: readonly string[]): string {
+function describe({ location, replacement }: Mutant, lines: readonly string[]): string {
   const { start, end } = location;
   const text = lines.slice(start.line - 1, end.line).join("\n");
   const from = start.column - 1;

@@ -24,6 +24,8 @@ export async function mutate(
     disableTypeChecks: false,
     plugins: [join(import.meta.dirname, "runner/plugin.ts")],
     testRunner: "loaded",
+    // LogLevel is a const enum, so it has no value that this file could import.
+    // oxlint-disable-next-line typescript/no-unsafe-enum-assignment
     logLevel: "error" as LogLevel,
     loadedTestFiles: testFiles.toSorted(),
     testRunnerNodeArgs: [

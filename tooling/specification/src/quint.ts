@@ -41,7 +41,7 @@ export function simulate<State>(simulation: Simulation): Simulated<State> {
     throw new Error(`Quint could not simulate ${simulation.file}:\n${output.slice(-4000)}`);
   }
   const files = readdirSync(folder.path).toSorted();
-  const traces = files.map((file) => readTrace<State>(join(folder.path, file)));
+  const traces = files.map((file) => readTrace(join(folder.path, file)) as State[]);
   return { traces, violated };
 }
 
@@ -72,8 +72,8 @@ function violatedIn(output: string, invariants: readonly string[]): readonly str
   return output.match(/(?<=❌ )\w+/g) ?? [];
 }
 
-function readTrace<State>(path: string): readonly State[] {
-  const trace = JSON.parse(readFileSync(path, "utf8"), fromItf) as { states: State[] };
+function readTrace(path: string): unknown[] {
+  const trace = JSON.parse(readFileSync(path, "utf8"), fromItf) as { states: unknown[] };
   return trace.states;
 }
 
