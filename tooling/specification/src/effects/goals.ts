@@ -31,6 +31,15 @@ const situations: Readonly<Record<string, (change: Change) => boolean>> = {
     step.tag === "Submit" &&
     isAmong(step.value.attempt, was.committed.history) &&
     held(is).some(({ attempt, isRepeated }) => isRepeated && attempt.id === step.value.attempt.id),
+  "a duplicate acknowledges further answers": ({ is }) =>
+    is.proposed.some(
+      ({ content }) =>
+        content.tag === "Effects" &&
+        content.value.effects.length === 0 &&
+        [...content.value.acknowledged].some(
+          ([session, number]) => number > (is.committed.acknowledged.get(session) ?? 1),
+        ),
+    ),
   "a refusal is repeated": ({ is }) =>
     is.released.some(({ outcome, isRepeated }) => isRepeated && outcome.tag === "Refused"),
   "a late duplicate is below the acknowledged number": ({ is }) =>

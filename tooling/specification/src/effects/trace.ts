@@ -40,6 +40,7 @@ export type Member = {
     readonly values: ReadonlyMap<string, number>;
     readonly revision: number;
     readonly lastBatch: Name;
+    readonly acknowledged: ReadonlyMap<string, number>;
     readonly history: readonly Attempt[];
   };
   readonly applied: number;
@@ -68,7 +69,6 @@ export type State = {
   readonly cluster: {
     readonly members: ReadonlyMap<string, Member>;
     readonly log: readonly { readonly term: number; readonly proposal: Proposal }[];
-    readonly refusedCalls: readonly Call[];
   };
 };
 

@@ -3,7 +3,9 @@ import { expect, test } from "vitest";
 import { countGoals, describeGoals, findDifference, missedGoals } from "../../src/comparison.ts";
 import { effects } from "../../src/effects/comparison.ts";
 import type { State } from "../../src/effects/trace.ts";
+import { importWithMistake } from "../../src/planted.ts";
 import { simulate } from "../../src/quint.ts";
+import { mistakesInCode } from "./mistakes.ts";
 
 const { traces, violated } = simulate<State>(effects.simulation);
 
@@ -19,4 +21,10 @@ test("the runs reach every goal", async ({ annotate }) => {
 
 test("the code follows every run", async () => {
   expect(await findDifference(effects, traces)).toBeUndefined();
+});
+
+test.for(Object.entries(mistakesInCode))("the code differs if %s", async ([, mistake]) => {
+  const url = import.meta.resolve("../../src/effects/comparison.ts");
+  const copy = await importWithMistake<{ effects: typeof effects }>(url, mistake);
+  expect(await findDifference(copy.effects, traces)).toContain("specification:");
 });
