@@ -88,8 +88,8 @@ class EnvelopeWriter {
       this.#elements += 1;
       if (typeof value === "number") this.#out.count(value);
       else if (typeof value === "string") {
-        if (kind === "name") this.#out.text(value);
-        else this.#out.count(voteRefusals.findIndex((one) => one === value));
+        if (kind === "refusal?") this.#out.count(voteRefusals.findIndex((one) => one === value));
+        else this.#out.text(value);
       } else if (value instanceof Uint8Array) this.#out.bytes(value);
       else if (Array.isArray(value)) this.#writeEntries(value);
       else if (value === undefined) this.#out.nil();

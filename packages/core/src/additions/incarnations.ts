@@ -8,15 +8,32 @@
 // incarnation of each voter. Votes and acknowledgements from another incarnation do not count. The
 // leader readmits such a member as a learner, and promotes it when it has caught up.
 
-import { incarnationOf, isJoint } from "../data/configuration.ts";
+import { incarnationOf, isJoint, votersOf } from "../data/configuration.ts";
 import type { MembershipChange } from "../data/membership-change.ts";
-import type { FollowerResponse, HeartbeatRequest, Message } from "../data/message.ts";
+import type { FollowerResponse, HeartbeatRequest, Message, VoteResponse } from "../data/message.ts";
 import type { Configuration, NodeId } from "../data/types.ts";
 import type { ServerView } from "./server-view.ts";
 
 /** Returns true if the configuration records another store for the sender of a message. */
 export function isFromOtherStore(server: ServerView, message: Message): boolean {
   return !isRecorded(server.configuration, message.from, message.incarnation);
+}
+
+/**
+ * Returns true if a vote was given to an earlier store of this candidate. That store may have won
+ * the term with it, so a duplicate of the vote must not elect a second leader.
+ */
+export function isForOtherStore({ options }: ServerView, vote: VoteResponse): boolean {
+  const { candidateIncarnation = options.incarnation } = vote;
+  return candidateIncarnation !== options.incarnation;
+}
+
+/**
+ * Returns true if this server is a voter of `configuration` with its present store. A readmitted
+ * learner must not campaign in place of its old store, which may have won the same term already.
+ */
+export function isVotingStore({ id, options }: ServerView, configuration: Configuration): boolean {
+  return votersOf(configuration).includes(id) && isRecorded(configuration, id, options.incarnation);
 }
 
 /**

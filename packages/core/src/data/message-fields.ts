@@ -9,6 +9,7 @@ import type { Entry, EntryKind } from "./types.ts";
 type Values = {
   /** The id of a server, cluster or incarnation: a well-formed string of 1 to 256 UTF-16 units. */
   name: string;
+  "name?": string | undefined;
   /** A term, index, round, size or number of a request: a whole number from 0 to 2^53 - 1. */
   count: number;
   "count?": number | undefined;
@@ -68,7 +69,7 @@ export const raftMessageFields: FieldsByType<Message> = {
     isTransfer: "flag",
     backoffMs: "count?",
   },
-  voteResponse: { granted: "flag", reason: "refusal?" },
+  voteResponse: { granted: "flag", reason: "refusal?", candidateIncarnation: "name?" },
   appendRequest: {
     prevLogIndex: "count",
     prevLogTerm: "count",
@@ -134,6 +135,7 @@ export type Malformed = { readonly field: string; readonly problem: string };
 export const maxNameLength = 256;
 const expectations: Readonly<Record<FieldKind, string>> = {
   name: `text of 1 to ${maxNameLength} characters`,
+  "name?": `text of 1 to ${maxNameLength} characters`,
   count: "a whole number from 0 to 2^53 - 1",
   "count?": "a whole number from 0 to 2^53 - 1",
   flag: "true or false",
@@ -197,6 +199,8 @@ function isOfKind(value: unknown, kind: FieldKind): boolean {
       return value === undefined || isCount(value);
     case "name":
       return isId(value);
+    case "name?":
+      return value === undefined || isId(value);
     case "flag":
       return typeof value === "boolean";
     case "bytes":

@@ -59,6 +59,8 @@ export type VoteResponse = Header & {
   readonly granted: boolean;
   /** The reason of a refusal. Absent if the vote is granted. */
   readonly reason?: VoteRefusal;
+  /** The `incarnation` of the request. Another store of the candidate does not count the vote. */
+  readonly candidateIncarnation?: string;
 };
 
 /** Why a vote or pre-vote was refused. */

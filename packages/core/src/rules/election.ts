@@ -9,7 +9,7 @@
 // reaches `startElection` through `startPreVote`.
 
 import { withBackoff } from "../additions/election-backoff.ts";
-import { isFromOtherStore } from "../additions/incarnations.ts";
+import { isForOtherStore, isFromOtherStore } from "../additions/incarnations.ts";
 import { votersOf } from "../data/configuration.ts";
 import type {
   PreVoteRequest,
@@ -119,11 +119,12 @@ function grantVote(server: Server, message: VoteRequest): void {
 /** Responds as soon as term and vote are durable. The vote is granted if there is no `reason`. */
 function sendVoteResponse(
   server: Server,
-  { from, term }: VoteRequest,
+  { from, term, incarnation }: VoteRequest,
   reason: VoteRefusal | undefined,
 ): void {
   reportVote(server, { to: from, term, preVote: false }, reason);
-  server.sendWhenDurable({ type: "voteResponse", ...server.headerTo(from), ...verdict(reason) });
+  const fields = { ...verdict(reason), ...(incarnation && { candidateIncarnation: incarnation }) };
+  server.sendWhenDurable({ type: "voteResponse", ...server.headerTo(from), ...fields });
 }
 
 /** Counts a candidate's vote for itself once it is durable. Called after each completed write. */
@@ -150,7 +151,7 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
     return "staleResponse";
   }
   const candidate = server.role;
-  if (candidate.name !== "candidate") return "staleResponse";
+  if (candidate.name !== "candidate" || isForOtherStore(server, message)) return "staleResponse";
   if (isFromOtherStore(server, message)) return "incarnationMismatch";
   server.forming.onVoteResponse(message);
   reportResponse(server, message);

@@ -5,11 +5,11 @@ import { AdaptiveTimeouts } from "../additions/adaptive-timeouts.ts";
 import { CommitNotices } from "../additions/commit-notices.ts";
 import { ElectionBackoff } from "../additions/election-backoff.ts";
 import { Forming } from "../additions/forming.ts";
-import { hasLostStore } from "../additions/incarnations.ts";
+import { hasLostStore, isVotingStore } from "../additions/incarnations.ts";
 import { FailedOffers } from "../additions/preferred-leader.ts";
 import { Removal } from "../additions/removal.ts";
 import { DiskSpeed } from "../additions/slow-hardware.ts";
-import { membersOf, votersOf } from "../data/configuration.ts";
+import { membersOf } from "../data/configuration.ts";
 import type { Message } from "../data/message.ts";
 import type { CompleteOptions } from "../data/options.ts";
 import type { RaftEvent, Ready, StepDownReason } from "../data/ready.ts";
@@ -132,7 +132,7 @@ export class Server {
   get mayCampaign(): boolean {
     if (hasLostStore(this) || this.forming.forbidsCampaign(this)) return false;
     const inUse = this.configurations.since(this.commitIndex);
-    return inUse.some(({ configuration }) => votersOf(configuration).includes(this.id));
+    return inUse.some(({ configuration }) => isVotingStore(this, configuration));
   }
 
   // Terms and roles

@@ -20,6 +20,7 @@ const types = Object.keys(messageFields) as readonly MessageType[];
 /** Sample values for each kind of field. The n-th sample of a message uses the n-th values. */
 const sampleValues: Readonly<Record<FieldKind, readonly unknown[]>> = {
   name: ["n1", "节点一", "n\u{1f980}"],
+  "name?": ["n1", undefined],
   count: [300, 0, largest],
   "count?": [2 ** 32, undefined, 0],
   flag: [true, false, false, false, false],
@@ -57,6 +58,7 @@ export function randomEnvelope(random: SeededRandom): Envelope {
     name: () =>
       random.pick(["n", "ü", "中", "\u{1f980}"]).repeat(random.integer(1, 12)) +
       random.integer(0, 99),
+    "name?": () => (random.chance(0.5) ? draw.name() : undefined),
     count: () => randomNumber(random),
     "count?": () => (random.chance(0.5) ? randomNumber(random) : undefined),
     flag: () => random.chance(0.5),

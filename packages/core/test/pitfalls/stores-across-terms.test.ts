@@ -1,0 +1,83 @@
+// A new store meets messages that were meant for its predecessor, or a leader that is deposed
+// already. The tests replay trails of the models in tooling/spin.
+import { expect, test } from "vitest";
+import type { Message } from "../../src/index.ts";
+import { bytes, LoneServer, text } from "../support/lone-server.ts";
+
+const start = (id: string, store: string) => new LoneServer({ id, incarnation: `${id} ${store}` });
+const isVoting = ({ type }: Message) => /vote/i.test(type);
+
+/** Delivers the messages and all responses among `servers`. Returns the delivered messages. */
+function exchange(
+  servers: readonly LoneServer[],
+  messages: readonly Message[],
+  arrives: (message: Message) => boolean = () => true,
+): readonly Message[] {
+  return messages.filter(arrives).flatMap((message) => {
+    const sender = servers.find(({ id }) => id === message.from);
+    const receiver = servers.find(({ id }) => id === message.to);
+    if (sender === undefined || receiver === undefined) return [];
+    const responses = receiver.tell(message, sender.raft.options.incarnation);
+    return [message, ...exchange(servers, responses, arrives)];
+  });
+}
+
+const timeOut = (server: LoneServer) => server.wait(server.raft.nextDeadline() - server.now);
+
+/** n1 leads term 1. It does not notice that n2 and n3 have stopped waiting for it. */
+function clusterWithSilentLeader(): readonly [LoneServer, LoneServer, LoneServer] {
+  const [n1, n2, n3] = [start("n1", "a"), start("n2", "a"), start("n3", "a")];
+  exchange([n1, n2, n3], timeOut(n1));
+  timeOut(n2);
+  timeOut(n3);
+  return [n1, n2, n3];
+}
+
+/** Wipes n3. The deposed leader readmits it, and sends it a log that can never be committed. */
+function readmittedBy(deposed: LoneServer): LoneServer {
+  const n3 = start("n3", "b");
+  exchange([deposed, n3], timeOut(deposed));
+  deposed.raft.proposeConfiguration({
+    changes: [{ type: "readmit", id: "n3", incarnation: "n3 b" }],
+  });
+  exchange([deposed, n3], deposed.messages());
+  expect(n3.raft.status().configuration.learners).toEqual(["n3"]);
+  return n3;
+}
+
+test("P55 a new store applies no entry of a deposed leader because its old store had that index", () => {
+  const [n1, n2, oldN3] = clusterWithSilentLeader();
+  n1.raft.propose(bytes("never committed"));
+  exchange([n2, oldN3], timeOut(n2));
+  expect(n2.raft.status()).toMatchObject({ role: "leader", term: 2, commitIndex: 2 });
+  const n3 = readmittedBy(n1);
+
+  exchange([n2, n3], timeOut(n2));
+
+  expect(n3.applied.map(text)).not.toContain("never committed");
+});
+
+test("P55 a readmitted learner does not win the term that its old store has won", () => {
+  const [n1, n2, oldN3] = clusterWithSilentLeader();
+  exchange([n2, oldN3], timeOut(oldN3), isVoting);
+  expect(oldN3.raft.status()).toMatchObject({ role: "leader", term: 2 });
+  const n3 = readmittedBy(n1);
+  n1.wait(1_000);
+
+  exchange([n1, n2, n3], timeOut(n3), isVoting);
+
+  expect(n3.raft.status()).toMatchObject({ role: "follower", term: 1 });
+});
+
+test("P55 a first leader that lost its store does not win again by duplicates of its votes", () => {
+  const [oldN1, n2, n3] = [start("n1", "a"), start("n2", "a"), start("n3", "a")];
+  const delivered = exchange([oldN1, n2, n3], timeOut(oldN1), isVoting);
+  expect(oldN1.raft.status()).toMatchObject({ role: "leader", term: 1 });
+  const n1 = start("n1", "b");
+  const duplicates = delivered.filter(({ to }) => to === "n1");
+  timeOut(n1);
+
+  exchange([n1, n2, n3], duplicates, ({ to }) => to === "n1");
+
+  expect(n1.raft.status()).toMatchObject({ role: "candidate", term: 1 });
+});
