@@ -6,6 +6,7 @@ import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import type { MutantResult } from "@stryker-mutator/api/core";
 import { root } from "../../checks/src/workspace.ts";
 import { type Account, accountFor, readEquivalents } from "./account.ts";
 import { mutate } from "./stryker.ts";
@@ -32,10 +33,12 @@ const selected = sources.filter(
 const commit = execFileSync("git", ["describe", "--always", "--dirty", "--exclude=*"]);
 console.log(`${new Date().toISOString().slice(0, 10)}, commit ${String(commit).trim()}`);
 for (const [name, target] of Object.entries(targets)) {
-  const accounts: Account[] = [];
-  // Instrumented code is slow, so each file has a run of its own.
-  for (const source of selected) if (source.target === target) accounts.push(await check(source));
-  if (accounts.length > 1) console.log(`All of ${name}: ${summary(accounts)}`);
+  const files = selected.filter((source) => source.target === target);
+  if (files.length === 0) continue;
+  const paths = files.map(({ path }) => path);
+  const mutants = await mutate(paths, target, { concurrency });
+  const accounts = files.map((file) => report(file, mutants));
+  console.log(`${files.length} files of ${name}: ${summary(accounts)}`);
 }
 
 type Source = { readonly name: string; readonly path: string; readonly target: Target };
@@ -46,10 +49,9 @@ function sourcesOf(targetName: string, target: Target): readonly Source[] {
     .map((file) => ({ name: join(targetName, file), path: join(target.folder, file), target }));
 }
 
-async function check({ name, path, target }: Source): Promise<Account> {
-  const code = readFileSync(path, "utf8");
-  const mutants = await mutate(path, target, { concurrency });
-  const account = accountFor(mutants, code, readEquivalents(name));
+function report({ name, path }: Source, mutants: readonly MutantResult[]): Account {
+  const inFile = mutants.filter(({ fileName }) => fileName === join(root, path));
+  const account = accountFor(inFile, readFileSync(path, "utf8"), readEquivalents(name));
   console.log([`${name}: ${summary([account])}`, ...account.problems].join("\n  "));
   if (account.problems.length > 0) process.exitCode = 1;
   return account;

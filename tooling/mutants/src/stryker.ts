@@ -6,19 +6,20 @@ import { join } from "node:path";
 import type { LogLevel, MutantResult } from "@stryker-mutator/api/core";
 import { Stryker } from "@stryker-mutator/core";
 import { root } from "../../checks/src/workspace.ts";
+import type { LoadedOptions } from "./runner/plugin.ts";
 import type { Target } from "./targets.ts";
 
-/** Returns the result of each mutant in `file`. The working directory must be the root. */
+/** Returns the result of each mutant in `files`. The working directory must be the root. */
 export async function mutate(
-  file: string,
-  target: Target,
+  files: readonly string[],
+  { tests, omittedTests, omittedTitles }: Target,
   { concurrency }: { readonly concurrency: number },
 ): Promise<readonly MutantResult[]> {
   using sandbox = mkdtempDisposableSync(join(tmpdir(), "quorate-mutants-"));
-  const testFiles = globSync([...target.tests], { cwd: root, exclude: [...target.omittedTests] });
+  const testFiles = globSync([...tests], { cwd: root, exclude: [...omittedTests] });
   const stryker = new Stryker({
-    mutate: [file],
-    ignorePatterns: ["**", `!${file}`],
+    mutate: [...files],
+    ignorePatterns: ["**", ...files.map((file) => `!${file}`)],
     tempDirName: sandbox.path,
     symlinkNodeModules: false,
     disableTypeChecks: false,
@@ -27,7 +28,7 @@ export async function mutate(
     // LogLevel is a const enum, so it has no value that this file could import.
     // oxlint-disable-next-line typescript/no-unsafe-enum-assignment
     logLevel: "error" as LogLevel,
-    loadedTestFiles: testFiles.toSorted(),
+    loaded: { files: testFiles.toSorted(), omittedTitles } satisfies LoadedOptions,
     testRunnerNodeArgs: [
       "--conditions=quorate-source",
       "--max-old-space-size=2048",
@@ -38,8 +39,8 @@ export async function mutate(
     // A module is never unloaded, so the copies for static mutants would fill the heap.
     maxTestRunnerReuse: 500,
     // A timeout counts as caught, so a busy machine must not cause one.
-    timeoutFactor: 5,
-    timeoutMS: 20_000,
+    timeoutFactor: 2,
+    timeoutMS: 6000,
     dryRunTimeoutMinutes: 30,
     concurrency,
     reporters: [],

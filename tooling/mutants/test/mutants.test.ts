@@ -8,8 +8,13 @@ import { mutate } from "../src/stryker.ts";
 test("mutants are caught, also in a constant or by a hang, and all others are reported", async () => {
   process.chdir(root);
   const folder = "tooling/mutants/test/sample";
-  const target = { folder, tests: [`${folder}/sample.checks.ts`], omittedTests: [] };
-  const mutants = await mutate(`${folder}/sample.ts`, target, { concurrency: 1 });
+  const target = {
+    folder,
+    tests: [`${folder}/sample.checks.ts`],
+    omittedTests: [],
+    omittedTitles: [],
+  };
+  const mutants = await mutate([`${folder}/sample.ts`], target, { concurrency: 1 });
   const source = readFileSync(`${folder}/sample.ts`, "utf8");
 
   const unreached = [

@@ -1,21 +1,22 @@
 // Loads test files from the workspace, together with the sources that Stryker has instrumented.
 //
-// A mutant of a constant acts only while its module loads. So the loader can make any number of
-// copies of all modules. The URLs of a copy's modules end in "?copy=N".
+// The loader makes any number of copies of all modules, whose URLs end in "?copy=N". Instrumented
+// code is slow, so a copy for running mutants has only one instrumented file. A mutant of a constant
+// acts only while its module loads, so it needs a copy of its own.
 
 import { existsSync, readFileSync } from "node:fs";
 import { registerHooks, stripTypeScriptTypes } from "node:module";
 import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { root } from "../../../checks/src/workspace.ts";
-import { collect, type CollectedTest } from "./vitest.ts";
+import { type CollectedTest, collect } from "./vitest.ts";
 
 const COLLECTOR = import.meta.resolve("./vitest.ts");
-const MARK = /\?copy=\d+$/;
+const MARK = /\?copy=(\d+)$/;
 
+const copies: Copy[] = [];
 /** The JavaScript of each file. Stripping the types would be most of the work for each copy. */
 const scripts = new Map<string, string>();
-let copyCount = 0;
 
 registerHooks({
   resolve(specifier, context, next) {
@@ -26,24 +27,22 @@ registerHooks({
     return resolved.url.endsWith(".ts") ? { ...resolved, url: resolved.url + mark } : resolved;
   },
   load(url, context, next) {
-    if (!MARK.test(url)) return next(url, context);
-    const path = fileURLToPath(url);
-    const source = scripts.get(path) ?? readScript(path);
-    scripts.set(path, source);
-    return { format: "module", source, shortCircuit: true };
+    const copy = copies[Number(MARK.exec(url)?.[1])];
+    if (copy === undefined) return next(url, context);
+    return { format: "module", source: copy.scriptOf(fileURLToPath(url)), shortCircuit: true };
   },
 });
 
-/** Stryker runs this process in its sandbox, which contains only the instrumented sources. */
-function readScript(path: string): string {
-  const instrumented = join(process.cwd(), relative(root, path));
-  return stripTypeScriptTypes(readFileSync(existsSync(instrumented) ? instrumented : path, "utf8"));
-}
-
 /** One copy of the tests and of all TypeScript that they import. */
 export class Copy {
-  readonly #number = ++copyCount;
+  /** The path of the only instrumented file. If undefined, all files record their coverage. */
+  readonly mutatedFile: string | undefined;
+  readonly #number = copies.push(this) - 1;
   readonly #testsByFile = new Map<string, readonly CollectedTest[]>();
+
+  constructor(mutatedFile?: string) {
+    this.mutatedFile = mutatedFile;
+  }
 
   /** Returns the tests in a file, whose path begins at the workspace's root. */
   async testsIn(file: string): Promise<readonly CollectedTest[]> {
@@ -52,4 +51,23 @@ export class Copy {
     this.#testsByFile.set(file, tests);
     return tests;
   }
+
+  scriptOf(path: string): string {
+    // Stryker runs this process in its sandbox, which contains only the instrumented sources.
+    const instrumented = join(process.cwd(), relative(root, path));
+    if (path === this.mutatedFile) return withoutCoverage(readScript(instrumented));
+    const recordsCoverage = this.mutatedFile === undefined && existsSync(instrumented);
+    return readScript(recordsCoverage ? instrumented : path);
+  }
+}
+
+function readScript(path: string): string {
+  const script = scripts.get(path) ?? stripTypeScriptTypes(readFileSync(path, "utf8"));
+  scripts.set(path, script);
+  return script;
+}
+
+/** Makes the function that counts the hits of each mutant return at once. */
+function withoutCoverage(script: string): string {
+  return script.replace(/function stryCov_\w+\(\) \{/, "$& return;");
 }

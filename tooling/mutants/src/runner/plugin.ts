@@ -16,9 +16,19 @@ import {
 import { configureGlobal } from "fast-check";
 import { failureOf } from "./attempt.ts";
 import { Copy } from "./loader.ts";
+import type { CollectedTest } from "./vitest.ts";
+
+/** The option `loaded`: the test files, and parts of the titles of tests to leave out. */
+export type LoadedOptions = {
+  readonly files: readonly string[];
+  readonly omittedTitles: readonly string[];
+};
+
+/** Deleting a field would make every access to the object slow. */
+type Unsettable<T> = { [Key in keyof T]: T[Key] | undefined };
 
 /** The global object through which instrumented code learns its mutant and reports coverage. */
-const context: InstrumenterContext = {};
+const context: Unsettable<InstrumenterContext> = {};
 Object.assign(globalThis, { [INSTRUMENTER_CONSTANTS.NAMESPACE]: context });
 
 // With a new seed for each run, a property could catch a mutant today and miss it tomorrow.
@@ -30,12 +40,16 @@ type TestId = string;
 class LoadedTestRunner implements TestRunner {
   static readonly inject = tokens(commonTokens.options);
   readonly #files: readonly string[];
-  readonly #original = new Copy();
+  readonly #omittedTitles: readonly string[];
+  /** The copy that the mutants of one file share. It loads only while no mutant is active. */
+  #shared = new Copy();
   /** The milliseconds that each test has spent since it last caught a mutant. */
   readonly #wastedMs = new Map<TestId, number>();
 
   constructor(options: Record<string, unknown>) {
-    this.#files = options["loadedTestFiles"] as string[];
+    const { files, omittedTitles } = options["loaded"] as LoadedOptions;
+    this.#files = files;
+    this.#omittedTitles = omittedTitles;
   }
 
   capabilities() {
@@ -44,24 +58,23 @@ class LoadedTestRunner implements TestRunner {
 
   async dryRun(): Promise<DryRunResult> {
     const tests: TestResult[] = [];
-    for (const file of this.#files) {
-      for (const [index, { title, run }] of (await this.#original.testsIn(file)).entries()) {
-        const id = `${file}#${index}`;
-        const start = performance.now();
-        context.currentTestId = id;
-        const failureMessage = await failureOf(run);
-        delete context.currentTestId;
-        const test = { id, name: `${file}: ${title}`, timeSpentMs: performance.now() - start };
-        if (failureMessage === undefined) tests.push({ ...test, status: TestStatus.Success });
-        else tests.push({ ...test, status: TestStatus.Failed, failureMessage });
-      }
+    for (const { id, title, run } of await this.#allTests()) {
+      const start = performance.now();
+      context.currentTestId = id;
+      const failureMessage = await failureOf(run);
+      context.currentTestId = undefined;
+      const test = { id, name: `${fileOf(id)}: ${title}`, timeSpentMs: performance.now() - start };
+      if (failureMessage === undefined) tests.push({ ...test, status: TestStatus.Success });
+      else tests.push({ ...test, status: TestStatus.Failed, failureMessage });
     }
     return { status: DryRunStatus.Complete, tests, mutantCoverage: coverage() };
   }
 
   async mutantRun(options: MutantRunOptions): Promise<MutantRunResult> {
-    const copy = options.mutantActivation === "static" ? new Copy() : this.#original;
-    const ids = options.testFilter ?? (await this.#allIds());
+    const { fileName } = options.activeMutant;
+    if (this.#shared.mutatedFile !== fileName) this.#shared = new Copy(fileName);
+    const copy = options.mutantActivation === "static" ? new Copy(fileName) : this.#shared;
+    const ids = options.testFilter ?? (await this.#allTests()).map(({ id }) => id);
     // A test that has just caught a mutant will probably catch its neighbour too.
     const ordered = ids.toSorted((a, b) => this.#wasteOf(a) - this.#wasteOf(b));
     for (const [count, id] of ordered.entries()) {
@@ -76,12 +89,11 @@ class LoadedTestRunner implements TestRunner {
   }
 
   async #runWithMutant(copy: Copy, id: TestId, { activeMutant, hitLimit }: MutantRunOptions) {
-    // The shared copy must not load while a mutant is active, or it would keep its effects.
-    await this.#original.testsIn(fileOf(id));
+    await this.#shared.testsIn(fileOf(id));
     const start = performance.now();
     Object.assign(context, { activeMutant: activeMutant.id, hitCount: 0, hitLimit });
     const failure = await failureOf(() => runTest(copy, id));
-    delete context.activeMutant;
+    context.activeMutant = undefined;
     this.#wastedMs.set(id, this.#wasteOf(id) + performance.now() - start);
     return failure;
   }
@@ -91,7 +103,7 @@ class LoadedTestRunner implements TestRunner {
    * the process ends, Stryker tries the mutant again in a new one.
    */
   async #confirmPassWithoutMutant(id: TestId): Promise<void> {
-    const failure = await failureOf(() => runTest(this.#original, id));
+    const failure = await failureOf(() => runTest(this.#shared, id));
     if (failure !== undefined) process.exit(1);
   }
 
@@ -99,13 +111,13 @@ class LoadedTestRunner implements TestRunner {
     return this.#wastedMs.get(id) ?? 0;
   }
 
-  async #allIds(): Promise<readonly TestId[]> {
-    const ids: TestId[] = [];
+  async #allTests(): Promise<readonly (CollectedTest & { readonly id: TestId })[]> {
+    const all = [];
     for (const file of this.#files) {
-      const tests = await this.#original.testsIn(file);
-      ids.push(...tests.map((_, index) => `${file}#${index}`));
+      const tests = await this.#shared.testsIn(file);
+      all.push(...tests.map((test, index) => ({ ...test, id: `${file}#${index}` })));
     }
-    return ids;
+    return all.filter(({ title }) => !this.#omittedTitles.some((part) => title.includes(part)));
   }
 }
 
@@ -130,4 +142,4 @@ export const strykerPlugins = [
   declareClassPlugin(PluginKind.TestRunner, "loaded", LoadedTestRunner),
 ];
 
-export const strykerValidationSchema = { properties: { loadedTestFiles: { type: "array" } } };
+export const strykerValidationSchema = { properties: { loaded: { type: "object" } } };
