@@ -20,3 +20,4 @@ export type { Address } from "./listen-error.ts";
 export { Liveness } from "./liveness.ts";
 export type { LivenessTimeouts, Overdue } from "./liveness.ts";
 export { certificatesIn, privateKeyIn } from "./pem.ts";
+export { encodingOfSecret, splitSecrets } from "./secrets.ts";

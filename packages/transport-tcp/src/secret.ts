@@ -5,6 +5,7 @@ import { createPrivateKey, createPublicKey, hkdfSync, sign } from "node:crypto";
 import type { Socket } from "node:net";
 import { connect, createSecureContext, createServer, TLSSocket } from "node:tls";
 import type { SecureContext, SecureContextOptions, Server } from "node:tls";
+import { encodingOfSecret, splitSecrets } from "@quorate/connection/internal";
 import { QuorateError } from "@quorate/contracts";
 import type { DialTarget } from "./address.ts";
 import { codes, type Failure } from "./handshake.ts";
@@ -56,16 +57,16 @@ const secretMismatch: Failure = {
 };
 
 function readSecrets(option: unknown): readonly Buffer[] {
-  const values = [option].flat().flatMap(splitSecrets);
+  const values = [option].flat().flatMap(partsOf);
   return values.map((value, position) =>
     readSecret(values.length === 1 ? "secret" : `secret[${position}]`, value),
   );
 }
 
-/** A variable or a file holds only a string, so commas and white space separate secrets too. */
-function splitSecrets(value: unknown): readonly unknown[] {
-  const parts = typeof value === "string" ? value.match(/[^\s,]+/g) : null;
-  return parts ?? [value];
+/** Keeps a value without any secret, so that `readSecret` reports it. */
+function partsOf(value: unknown): readonly unknown[] {
+  const parts = typeof value === "string" ? splitSecrets(value) : [];
+  return parts.length > 0 ? parts : [value];
 }
 
 /**
@@ -78,8 +79,8 @@ function readSecret(name: string, value: unknown): Buffer {
   if (typeof value !== "string") throw invalid(`${name} must be a string.`);
   const text = value.trim();
   if (text === "") throw invalid(`${name} is empty. ${unset}`);
-  if (/^[\da-f]{64}$/i.test(text)) return Buffer.from(text, "hex");
-  if (/^[\w+/-]{43}=?$/.test(text)) return Buffer.from(text, "base64");
+  const encoding = encodingOfSecret(text);
+  if (encoding !== undefined) return Buffer.from(text, encoding);
   throw invalid(
     `${name} must be 32 random bytes as base64 (44 characters) or hex (64 characters). ` +
       `The value has ${text.length} characters and is neither. ` +

@@ -2,12 +2,10 @@
 // operator may have written the secret itself in the place of the path.
 
 import { readFileSync } from "node:fs";
+import { encodingOfSecret, splitSecrets } from "@quorate/connection/internal";
 import { codeOf } from "@quorate/contracts";
 import type { Problems } from "./problems.ts";
 import { type Settings, secretHint } from "./schema.ts";
-
-/** 32 bytes as hex or base64. */
-const secretPattern = /^(?:[\da-fA-F]{64}|[\w+/-]{43}=?)$/;
 
 /** Returns the secrets in their order, or undefined if neither key is set. */
 export function checkSecret(
@@ -33,14 +31,14 @@ export function checkSecret(
   }
 }
 
-/** Splits at commas and white space, and reports each part that is not a valid secret. */
+/** Splits a list, and reports each part that is not a valid secret. */
 function split(path: "secret" | "secretFile", text: string, problems: Problems): readonly string[] {
-  const secrets = text.match(/[^\s,]+/g) ?? [];
+  const secrets = splitSecrets(text);
   if (secrets.length === 0) {
     problems.add({ path, message: "is empty", hint: secretHint });
   }
   for (const [position, secret] of secrets.entries()) {
-    if (secretPattern.test(secret)) continue;
+    if (encodingOfSecret(secret) !== undefined) continue;
     const message =
       `secret ${position + 1} has ${secret.length} characters, ` +
       "and is not 32 bytes as base64 or hex";
