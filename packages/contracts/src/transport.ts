@@ -45,6 +45,12 @@ export type PeerFailure = {
   readonly peer: string;
   readonly code: string;
   readonly detail: string;
+  /**
+   * True if the settings of the two servers do not permit a connection: their secrets,
+   * certificates, cluster names or versions. The peer may be running, so the node's warning
+   * advises to correct the settings, and not to recover the cluster.
+   */
+  readonly isRefusal?: boolean;
 };
 
 /** A certificate that a server presents. */

@@ -108,7 +108,7 @@ export class DialledConnection {
     socket.on(encryption === undefined ? "connect" : "secureConnect", () => this.#sendHello());
     socket.on("data", (chunk: Buffer) => this.#onData(chunk));
     socket.on("drain", () => this.#onDrain());
-    socket.on("error", (error) => this.#lose(describeSocketError(error)));
+    socket.on("error", (error) => this.#onSocketError(error));
     for (const event of ["end", "close"]) {
       socket.on(event, () => this.#onClosed(encryption === undefined));
     }
@@ -254,11 +254,32 @@ export class DialledConnection {
     this.#end({ code, detail: `${this.#attempt}: ${detail}` });
   }
 
-  /** A server with TLS closes a connection in plain text, and cannot send the reason. */
+  #onSocketError(error: Error): void {
+    const code = codeOf(error) ?? "unknown error";
+    if (notTlsCodes.includes(code)) {
+      const problem = ` does not support TLS 1.3 (${code}): it may have no secret or certificate`;
+      this.#lose(problem, { code: codes.tlsRequired });
+    } else if (code === codes.lookupFailed) {
+      this.#lose(`: the name was not found (${error.message})`);
+    } else {
+      const known = socketProblems.find(([pattern]) => pattern.test(code));
+      this.#lose(known?.[1] ?? ` failed: ${code}`);
+    }
+  }
+
+  /**
+   * A server with TLS closes a connection in plain text, and cannot send the reason. A proxy whose
+   * server is down does the same, so the code remains `QUORATE_PEER_UNREACHABLE`.
+   */
   #onClosed(isPlainText: boolean): void {
-    const mayRequireTls = isPlainText && this.#state === "greeting";
-    const cause = mayRequireTls ? ": it may require a secret or a certificate" : "";
-    this.#lose(` closed the connection${cause}`);
+    if (isPlainText && this.#state === "greeting") {
+      const problem =
+        " closed the connection: it may require a secret or a certificate, " +
+        "or be down behind a proxy";
+      this.#lose(problem, { code: codes.unreachable, isRefusal: true });
+    } else {
+      this.#lose(" closed the connection");
+    }
   }
 
   #onOverdue(what: Overdue): void {
@@ -281,12 +302,12 @@ export class DialledConnection {
     this.#hasWritten = false;
   }
 
-  #lose(problem: string): void {
+  #lose(problem: string, kind: Omit<Failure, "detail"> = { code: codes.unreachable }): void {
     if (this.#untrusted !== undefined) {
       this.#onUntrusted(this.#untrusted);
       return;
     }
-    this.#end({ code: codes.unreachable, detail: `${this.#name}${problem}` });
+    this.#end({ ...kind, detail: `${this.#name}${problem}` });
   }
 
   #end(failure: Failure): void {
@@ -303,13 +324,4 @@ export class DialledConnection {
     this.#reader.stop();
     this.#context.certificates?.watched.delete(this.#socket);
   }
-}
-
-function describeSocketError(error: Error): string {
-  const code = codeOf(error) ?? "unknown error";
-  if (code === codes.lookupFailed) return `: the name was not found (${error.message})`;
-  if (notTlsCodes.includes(code)) {
-    return ` does not support TLS 1.3 (${code}): it may have no secret or certificate`;
-  }
-  return socketProblems.find(([pattern]) => pattern.test(code))?.[1] ?? ` failed: ${code}`;
 }

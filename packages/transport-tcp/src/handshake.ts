@@ -58,6 +58,21 @@ export const codes = {
   lookupFailed: "QUORATE_LOOKUP_FAILED",
 } as const;
 
+/** A wrong node id is no refusal: the peer may be down, and another server may have its address. */
+const refusalCodes: readonly string[] = [
+  codes.clusterMismatch,
+  codes.versionMismatch,
+  codes.tlsRequired,
+  codes.certificateMismatch,
+  codes.certificateRefused,
+  codes.secretMismatch,
+];
+
+/** Sets `isRefusal` if the settings of the two servers cause the failure. */
+export function markRefusal(failure: Failure): Failure {
+  return refusalCodes.includes(failure.code) ? { ...failure, isRefusal: true } : failure;
+}
+
 const { count, listOf, object, oneOf, optional, string, wholeNumber } = shape;
 const identity = { clusterName: string, nodeId: string, incarnation: string };
 

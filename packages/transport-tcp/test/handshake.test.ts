@@ -20,6 +20,7 @@ test("servers of two clusters refuse each other, and both report it", async () =
       peer: "n2",
       code: "QUORATE_CLUSTER_MISMATCH",
       detail: `dialled 127.0.0.1:${port} expecting n2 of cluster 7c1e, but it is in cluster 9f02`,
+      isRefusal: true,
     },
   ]);
   expect(n2.events).toEqual([
@@ -45,6 +46,7 @@ test("the failure for a mistyped peer address names the server that responded", 
     code: "QUORATE_PEER_MISMATCH",
     detail: `dialled 127.0.0.1:${addressOf(n3).port} expecting n2, but n3 answered`,
   });
+  expect(eventOf(n1, "peerUnreachable")).not.toHaveProperty("isRefusal");
   expect(eventOf(n3, "peerRefused")).toMatchObject({ peer: "n1", code: "QUORATE_PEER_MISMATCH" });
 });
 
@@ -73,6 +75,7 @@ test.each([
   n1.transport.send(beat("n1", "n2"));
   await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
   expect(eventOf(n1, "peerUnreachable")?.code).toBe("QUORATE_VERSION_MISMATCH");
+  expect(eventOf(n1, "peerUnreachable")?.isRefusal).toBe(true);
   expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(detail);
   expect(eventOf(n2, "peerRefused")?.detail).toMatch(detail);
 });

@@ -65,7 +65,7 @@ describe("servers", () => {
     for (let count = 0; count < 5; count += 1) {
       await expect(identify(n1, n2)).rejects.toMatchObject(mismatch);
     }
-    expect(n1.events).toMatchObject([{ type: "peerUnreachable", ...mismatch }]);
+    expect(n1.events).toMatchObject([{ type: "peerUnreachable", ...mismatch, isRefusal: true }]);
     expect(n2.events).toMatchObject([{ type: "peerRefused", ...mismatch }]);
     expect(n2.messages).toEqual([]);
   });
@@ -112,6 +112,20 @@ describe("without the secret", () => {
     const n2 = await stage.start("n2");
     await expect(identify(n1, n2)).rejects.toThrow(/does not support TLS.*secret/);
     await expect(identify(n2, n1)).rejects.toThrow(/may require a secret/);
+  });
+
+  test("a server in plain text and its peer both report a refusal", async () => {
+    await using stage = new Stage();
+    const n1 = await stage.start("n1", { secret: oldSecret });
+    const n2 = await stage.start("n2");
+    n1.transport.send(beat("n1", "n2"));
+    n2.transport.send(beat("n2", "n1"));
+    await eventually(() =>
+      expect([eventOf(n1, "peerUnreachable"), eventOf(n2, "peerUnreachable")]).toMatchObject([
+        { code: "QUORATE_TLS_REQUIRED", isRefusal: true },
+        { code: "QUORATE_PEER_UNREACHABLE", isRefusal: true },
+      ]),
+    );
   });
 });
 

@@ -188,6 +188,7 @@ describe("a server is refused", () => {
     await eventually(() =>
       expect(eventOf(n1, "peerUnreachable")?.code).toBe("QUORATE_CERTIFICATE_MISMATCH"),
     );
+    expect(eventOf(n1, "peerUnreachable")?.isRefusal).toBe(true);
     expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
       /expecting n2: its certificate names .*n3/,
     );

@@ -64,18 +64,49 @@ test("a member without a majority names the missing voters, until it has a leade
   expect(warningsOf(a)).toEqual([]);
 });
 
+/** Makes the transport of a report these peers as unreachable. The code reveals no cause. */
+function reportFailures(ids: string, { refusing }: { readonly refusing: string }): void {
+  for (const peer of ids) {
+    const failure = { peer, code: "X", detail: "the cause", isRefusal: refusing.includes(peer) };
+    site.report("a", { type: "peerUnreachable", ...failure });
+  }
+}
+
 test.each([
-  ["QUORATE_SECRET_MISMATCH", /^correct the secret[^;]*names$/],
-  ["QUORATE_CERTIFICATE_REFUSED", /^correct the secret[^;]*names$/],
-  ["QUORATE_PEER_UNREACHABLE", /^start a majority.*recover/],
-])("a member whose connections fail with %s gives the remedy for that", async (code, hint) => {
+  ["bc", /^correct the secret[^;]*names$/],
+  ["b", /^correct the secret[^;]*; start the voters that are down, with their data$/],
+  ["", /^start a majority.*recover/],
+])("a member that is refused by '%s' of b and c gives each remedy", async (refusing, hint) => {
   const [a, b, c] = await site.form(0);
   await closeAll([b, c]);
-  site.report("a", { type: "peerUnreachable", peer: "b", code, detail: "the cause" });
+  reportFailures("bc", { refusing });
   await site.run(10_000);
   expect(a.raft.currentStatus().warnings).toMatchObject([
     { detail: expect.stringContaining("b (the cause)"), hint: expect.stringMatching(hint) },
   ]);
+});
+
+test("one refusing voter does not hide that a majority is down", async () => {
+  const options = { members: listOf("abcde") };
+  const others = [await site.start("d", options), await site.start("e", options)];
+  const [a, b, c] = await site.form(0, options);
+  await closeAll([b, c, ...others]);
+  reportFailures("bcde", { refusing: "b" });
+  await site.run(10_000);
+  expect(a.raft.currentStatus().warnings).toMatchObject([
+    { hint: expect.stringMatching(/^correct the secret.*; start a majority.*recover/) },
+  ]);
+});
+
+test.each([
+  ["bc", /^correct the secret[^;]*names$/],
+  ["b", /^correct the secret[^;]*; start all founders/],
+])("a founder that is refused by '%s' of b and c gives each remedy", async (refusing, hint) => {
+  const a = await site.start("a");
+  await site.run(100);
+  reportFailures("bc", { refusing });
+  await site.run(10_000);
+  expect(a.raft.currentStatus().warnings).toMatchObject([{ hint: expect.stringMatching(hint) }]);
 });
 
 test("founders that wait exchange hellos about once a second", async () => {

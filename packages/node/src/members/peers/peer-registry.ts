@@ -4,7 +4,7 @@
 // while every server that sends a hello. Those senders are needed because a lagging node's log may
 // lack the newest members, and one of them may be the leader (thesis 4.1).
 
-import type { PeerDirectory, TransportEvent } from "@quorate/contracts";
+import type { PeerDirectory, PeerFailure, TransportEvent } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { addressOf, membersOf } from "@quorate/core/internal";
 import type { Loop } from "../../raft/loop.ts";
@@ -24,7 +24,7 @@ export type Peer = {
   /** When the server is removed from the registry, unless it is a member. */
   keptUntilMs: number;
   /** Why the transport could not reach the server, if it has not connected since. */
-  failure?: { readonly code: string; readonly detail: string } | undefined;
+  failure?: PeerFailure | undefined;
 };
 
 /** How long a server that is not a member stays after the last reason to keep it. */

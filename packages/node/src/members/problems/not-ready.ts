@@ -10,8 +10,7 @@ import type { Gap } from "../peers/peer-discovery.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import { clusterOf, list, otherStorage } from "./warnings.ts";
 
-/** Matches the codes of the handshakes that fail because the settings of two servers differ. */
-const REFUSAL = /SECRET|CERT|TLS|CLUSTER|VERSION/;
+const REFUSAL_HINT = "correct the secret, or the other setting that the error names";
 
 type ReasonAndHint = readonly [reason: string, hint: string];
 
@@ -41,16 +40,14 @@ export type Leaderless = {
 };
 
 /** Explains why a node with data has no leader. */
-export function noLeader({ id, voters, silent, gap, isAlone, peers }: Leaderless): MemberWarning {
+export function noLeader(node: Leaderless): MemberWarning {
+  const { id, voters, silent, gap, isAlone, peers } = node;
   const answering = voters.length - silent.length;
   const hasMajority = 2 * answering > voters.length;
   const facts = [`${id} has no leader, and reaches ${answering} of ${voters.length} voters`];
-  const hints = [
-    hasMajority
-      ? "see the warnings of the other voters, and check that they reach each other"
-      : (hintIfRefused(silent, peers, gap) ??
-        "start a majority of the voters with their data, or recover the cluster if that is lost"),
-  ];
+  const hints = hasMajority
+    ? ["see the warnings of the other voters, and check that they reach each other"]
+    : hintsWithoutMajority(node);
   if (isAlone) hints.unshift("this data belongs to a cluster of several members, so set peers");
   if (silent.length > 0) facts.push(`No answer: ${describeSilent(silent, peers)}`);
   if (gap !== undefined && gap.type !== "pending") {
@@ -95,7 +92,7 @@ function describeObstacle(node: EmptyNode, cause: Obstacle, around: Surroundings
       return [
         `forming a cluster requires all ${node.founders.length} voters. ` +
           `No answer: ${describeSilent(cause.peers, around.peers)}`,
-        hintIfRefused(cause.peers, around.peers) ?? "start all founders, and check their addresses",
+        hintsForFounders(cause.peers, around.peers).join("; "),
       ];
     case "gap":
       return describeGap(cause.gap);
@@ -166,10 +163,31 @@ function describeGap(gap: Gap): ReasonAndHint {
 }
 
 /** Servers that refuse a connection run. A recovery would drop their writes for no reason. */
-function hintIfRefused(ids: readonly NodeId[], peers: PeerRegistry, gap?: Gap): string | undefined {
-  const codes = ids.map((id) => peers.get(id)?.failure?.code ?? "");
-  const isRefused = gap?.type === "refused" || codes.some((code) => REFUSAL.test(code));
-  return isRefused ? "correct the secret, or the other setting that the error names" : undefined;
+function hintsWithoutMajority({ voters, silent, gap, peers }: Leaderless): string[] {
+  // A refusing address has no id. It may belong to a voter that is counted already.
+  const refusingAddresses = gap?.type === "refused" ? gap.addresses.length : 0;
+  const refusing = Math.max(countRefusing(silent, peers), refusingAddresses);
+  const down = silent.length - refusing;
+  const hints = refusing > 0 ? [REFUSAL_HINT] : [];
+  if (2 * down >= voters.length) {
+    hints.push(
+      "start a majority of the voters with their data, or recover the cluster if that is lost",
+    );
+  } else if (down > 0) {
+    hints.push("start the voters that are down, with their data");
+  }
+  return hints;
+}
+
+function hintsForFounders(silent: readonly NodeId[], peers: PeerRegistry): string[] {
+  const refusing = countRefusing(silent, peers);
+  const hints = refusing > 0 ? [REFUSAL_HINT] : [];
+  if (refusing < silent.length) hints.push("start all founders, and check their addresses");
+  return hints;
+}
+
+function countRefusing(ids: readonly NodeId[], peers: PeerRegistry): number {
+  return ids.filter((id) => peers.get(id)?.failure?.isRefusal === true).length;
 }
 
 function describeSilent(ids: readonly NodeId[], peers: PeerRegistry): string {
