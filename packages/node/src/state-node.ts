@@ -245,7 +245,11 @@ export class StateNode<S extends State> implements AsyncDisposable {
    */
   async writeRefusals(): Promise<readonly string[] | undefined> {
     const report = await this.#reports.request();
-    return report?.refusals;
+    if (report === undefined) return undefined;
+    // A leader that has just handed over sends no view. That must not fail a readiness probe.
+    const problems = report.view?.problems ?? [];
+    const refusals = problems.filter(({ refusesWrites }) => refusesWrites === true);
+    return refusals.map(({ detail }) => detail);
   }
 
   /**

@@ -1,5 +1,5 @@
-// Lets a follower request the facts that only the leader has: the summary of its election, the
-// reasons for which it refuses writes, and the state of each member.
+// Lets a follower request the facts that only the leader has: the summary of its election, its
+// problems, and the state of each member.
 
 import { shape } from "@quorate/contracts/internal";
 import { encodeJson } from "../raft/json.ts";
@@ -23,7 +23,6 @@ export type LeaderView = {
 
 type Report = {
   readonly election: ElectionCompleted | undefined;
-  readonly refusals: readonly string[];
   /** Absent if the sender no longer leads. */
   readonly view?: LeaderView | undefined;
   /** The sender's clock, in milliseconds since 1970. */
@@ -86,7 +85,6 @@ const viewShape = object<LeaderView>({
 });
 const reportShape = object<Report>({
   election: optional(electionShape),
-  refusals: listOf(text),
   view: optional(viewShape),
   timeMs: optional(number),
 });
@@ -94,6 +92,8 @@ const reportShape = object<Report>({
 /** Requests reports while this member follows, and responds with them while it leads. */
 export class LeaderReports {
   readonly #member: Member;
+  /** The requests in flight, by the id of the leader. */
+  readonly #requests = new Map<string, Promise<Report | undefined>>();
   #cancelTimer = (): void => {};
 
   constructor(member: Member) {
@@ -113,12 +113,23 @@ export class LeaderReports {
     return data[0] === callTypes.leaderReport ? encodeJson(this.#ownReport()) : undefined;
   }
 
-  /** Resolves with the leader's report, or with undefined if no leader responds. */
+  /**
+   * Resolves with the leader's report, or with undefined if no leader responds. Concurrent callers
+   * share one request, so that the leader's load does not grow with the number of open pages.
+   */
   async request(): Promise<Report | undefined> {
-    const { raft, peers, monitor } = this.#member;
-    const { id, leaderId } = raft.currentStatus();
+    const { id, leaderId } = this.#member.raft.currentStatus();
     if (leaderId === undefined) return undefined;
     if (leaderId === id) return this.#ownReport();
+    const inFlight = this.#requests.get(leaderId);
+    if (inFlight !== undefined) return inFlight;
+    const request = this.#requestFrom(leaderId).finally(() => this.#requests.delete(leaderId));
+    this.#requests.set(leaderId, request);
+    return request;
+  }
+
+  async #requestFrom(leaderId: string): Promise<Report | undefined> {
+    const { peers, monitor } = this.#member;
     const request = { type: callTypes.leaderReport, expected: reportShape, timeoutMs: TIMEOUT_MS };
     const sentAtMs = monitor.wallClock();
     const report = await ask<Report>(peers, { to: leaderId, ...request });
@@ -134,10 +145,8 @@ export class LeaderReports {
     const { problems, tolerates, ...health } = healthOf(this.#member);
     const members = health.members.map(({ lastError: _lastError, ...member }) => member);
     const view = { id, term, commitIndex, contactTimeoutMs, members, problems };
-    const refusals = problems.filter(({ refusesWrites }) => refusesWrites === true);
     return {
       election: monitor.lastElection,
-      refusals: refusals.map(({ detail }) => detail),
       view: tolerates === undefined ? undefined : { ...view, tolerates },
       timeMs: monitor.wallClock(),
     };

@@ -1,0 +1,41 @@
+// A follower requests the facts that only its leader has.
+
+import { expect, onTestFinished, test } from "vitest";
+import { callTypes } from "../src/raft/peer-calls.ts";
+import { Site } from "./support/site.ts";
+
+async function startCluster() {
+  const site = new Site();
+  onTestFinished(() => site.close());
+  const nodes = await site.form(1);
+  const follower = site.leader === nodes[0] ? nodes[1] : nodes[0];
+  await site.run(1000);
+  site.messages.length = 0;
+  const requests = () =>
+    site.messages.filter(
+      (message) => message.type === "callRequest" && message.data[0] === callTypes.leaderReport,
+    );
+  return { site, follower, requests };
+}
+
+test("concurrent callers share one request, and a later caller sends its own", async () => {
+  const { site, follower, requests } = await startCluster();
+  const polls = [follower.leaderView(), follower.leaderView(), follower.writeRefusals()];
+  const view = { id: site.leader.id };
+  expect(await site.settle(Promise.all(polls))).toMatchObject([view, view, []]);
+  expect(requests()).toHaveLength(1);
+  await site.settle(follower.leaderView());
+  expect(requests()).toHaveLength(2);
+});
+
+test("a new leader is asked while a request to the previous leader is in flight", async () => {
+  const { site, follower } = await startCluster();
+  const previous = site.leader;
+  const next = site.processes.find((each) => each !== previous && each !== follower);
+  site.tamper = (message) =>
+    message.type === "callRequest" && message.to === previous.id ? undefined : message;
+  const unanswered = follower.leaderView();
+  await site.settle(previous.raft.transferLeadership(next?.id));
+  expect(await site.settle(follower.leaderView())).toMatchObject({ id: next?.id });
+  expect(await site.settle(unanswered)).toBeUndefined();
+});
