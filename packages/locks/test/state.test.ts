@@ -1,7 +1,7 @@
 // The rules of the state without a cluster: tokens, bounds, and use from other definitions.
 
-import { defineState, localState } from "@quorate/state";
-import { expect, test } from "vitest";
+import { defineState, localState, table } from "@quorate/state";
+import { expect, expectTypeOf, test } from "vitest";
 import { locks } from "../src/index.ts";
 import { definition } from "../src/state/definition.ts";
 
@@ -149,4 +149,12 @@ test("invalid input is refused", async () => {
   await expect(start().call.locks.acquire({ ...claim, ttlMs: -1 })).rejects.toThrow(
     "locks.acquire: ttlMs: must be",
   );
+});
+
+test("the tables of locks have no change feed, in the types and at run time", () => {
+  const shop = defineState({ tables: { ...locks.state.tables, orders: table<number>("orders") } });
+  const { changes } = localState({ locks: locks.state, shop });
+  expectTypeOf<keyof typeof changes.locks>().toBeNever();
+  expectTypeOf<keyof typeof changes.shop>().toEqualTypeOf<"orders">();
+  expect(changes).toEqual({ locks: {}, shop: { orders: expect.any(Function) } });
 });

@@ -3,12 +3,20 @@
 
 import { expect, onTestFinished, test } from "vitest";
 import { once } from "../src/croner.ts";
-import { connect, type Locks, locks, start, type StateNode } from "../src/index.ts";
+import {
+  connect,
+  defineState,
+  type Locks,
+  locks,
+  start,
+  type StateNode,
+  table,
+} from "../src/index.ts";
 import { oncePer } from "../src/interval.ts";
 import { OncePer } from "../src/nestjs.ts";
 import { coordinator } from "../src/node-cron.ts";
 
-const state = { locks: locks.state };
+const state = { locks: locks.state, notes: defineState({ tables: { texts: table("texts") } }) };
 const typo: object = { timeout: 5 };
 const work = () => {};
 const lock = { name: "x" };
@@ -54,7 +62,7 @@ test.for<(node: StateNode<typeof state>) => unknown>([
   (node) => node.batch((call) => [call.locks.revoke(lock)], typo),
   (node) => node.read.locks.get("x", typo),
   (node) => node.watch.locks.get("x", typo),
-  (node) => node.changes.locks.lockJobs(typo),
+  (node) => node.changes.notes.texts(typo),
   (node) => node.ready(typo),
   (node) => node.migrate(typo),
   (node) => node.handOver(typo),
@@ -76,7 +84,7 @@ test.for<(client: ReturnType<typeof newClient>) => unknown>([
   (client) => client.batch((call) => [call.locks.revoke(lock)], typo),
   (client) => client.read.locks.get("x", typo),
   (client) => client.watch.locks.get("x", typo),
-  (client) => client.changes.locks.lockJobs(typo),
+  (client) => client.changes.notes.texts(typo),
   (client) => client.status(endpoint, typo),
   (client) => client.transferLeadership(undefined, typo),
 ])("a client refuses a misspelled option: %s", async (use) => {

@@ -34,10 +34,12 @@ import { MAX_TOKEN_FLOOR, raiseTokens } from "./tokens.ts";
  */
 export interface LocksState extends PublicDefinition<OpaqueTables> {}
 
+type OpaqueTable = Table<Data> & { readonly isPrivate: true };
+
 type OpaqueTables = {
-  readonly lockClaims: Table<Data>;
-  readonly lockCounters: Table<Data>;
-  readonly lockJobs: Table<Data>;
+  readonly lockClaims: OpaqueTable;
+  readonly lockCounters: OpaqueTable;
+  readonly lockJobs: OpaqueTable;
 };
 
 type PublicDefinition<T extends Definition["tables"]> = Definition<

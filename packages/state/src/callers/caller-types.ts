@@ -102,9 +102,9 @@ export type Change<Value> = {
 export type Changes<S, Options = ChangesOptions> = {
   readonly [Name in keyof S]: S[Name] extends { readonly tables: infer T }
     ? {
-        readonly [Alias in keyof T]: (
-          options?: Options,
-        ) => AsyncIterableIterator<Change<ValueOf<T[Alias]>>>;
+        readonly [Alias in keyof T as T[Alias] extends { readonly isPrivate: true }
+          ? never
+          : Alias]: (options?: Options) => AsyncIterableIterator<Change<ValueOf<T[Alias]>>>;
       }
     : never;
 };

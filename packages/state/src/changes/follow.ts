@@ -27,10 +27,11 @@ const optionsShape = shape.exactObject<ChangesOptions>({
   timeoutMs: shape.optional(shape.duration),
 });
 
-/** Returns the tables of a state as functions that follow their changes. */
+/** Returns the public tables of a state as functions that follow their changes. */
 export function changeFollowers<S extends State>(state: S, watch: StartWatch): Changes<S> {
   const definitions = Object.entries(state).map(([name, { tables }]) => {
-    const functions = Object.keys(tables).map((alias) => {
+    const publicTables = Object.entries(tables).filter(([, table]) => table.isPrivate !== true);
+    const functions = publicTables.map(([alias]) => {
       const follow = (options?: ChangesOptions) =>
         followChanges(watch, `${name}.${alias}`, options);
       return [alias, follow] as const;

@@ -31,9 +31,14 @@ type PlainProperty<Property> = unknown extends Property
 export type Table<Value extends Storable> = {
   /** The name in the log and in snapshots. */
   readonly name: string;
+  /** True if only commands and queries can read the table. It has no change feed and no rows. */
+  readonly isPrivate?: boolean;
   /** Only carries the type of the values. The property does not exist at run time. */
   readonly [valueType]?: Value;
 };
+
+/** A table of a library whose records are not for its users. */
+type PrivateTable<Value extends Storable> = Table<Value> & { readonly isPrivate: true };
 
 /** The tables of a definition, by the names that its functions use. */
 export type Tables = { readonly [name: string]: Table<Storable> };
@@ -133,6 +138,6 @@ export function table<Value extends PlainData<Value>>(name: string): Table<Value
 }
 
 /** Declares a table that only commands and queries can read. It has no change feed and no rows. */
-export function privateTable<Value extends PlainData<Value>>(name: string): Table<Value> {
+export function privateTable<Value extends PlainData<Value>>(name: string): PrivateTable<Value> {
   return Object.freeze({ name, isPrivate: true });
 }

@@ -87,7 +87,7 @@ export function storedNamesOf(state: State): Map<string, string> {
   const names = new Map<string, string>();
   for (const [definitionName, { tables }] of Object.entries(state)) {
     for (const [alias, table] of Object.entries(tables)) {
-      if (!("isPrivate" in table)) names.set(`${definitionName}.${alias}`, table.name);
+      if (table.isPrivate !== true) names.set(`${definitionName}.${alias}`, table.name);
     }
   }
   return names;
