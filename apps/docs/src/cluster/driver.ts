@@ -5,7 +5,6 @@ import type { Call } from "./call.ts";
 import type { Disk, Snapshot } from "./disk.ts";
 import { Service } from "./service.ts";
 import { needsSnapshot, snapshotIn, snapshotRequest } from "./snapshots.ts";
-import { MIN_TIMEOUT_MS } from "./timeouts.ts";
 
 export interface Surroundings {
   readonly disk: Disk;
@@ -35,11 +34,18 @@ export class Driver {
     return this.raft.nextDeadline() - this.#now;
   }
 
+  /** The longest election timeout that this node can draw. */
+  get maxTimeoutMs(): number {
+    return this.raft.options.timing.electionTimeoutMs[1];
+  }
+
   /** True while the leader lease makes this follower refuse votes. */
   get isBoundByLease(): boolean {
     const { leaderHeardMsAgo } = this.raft.status();
-    if (!this.raft.options.protection.leaderLease || leaderHeardMsAgo === undefined) return false;
-    return leaderHeardMsAgo + (this.#now - this.#toldAt) < MIN_TIMEOUT_MS;
+    const { protection, timing } = this.raft.options;
+    if (!protection.leaderLease || leaderHeardMsAgo === undefined) return false;
+    const [minTimeoutMs] = timing.electionTimeoutMs;
+    return leaderHeardMsAgo + (this.#now - this.#toldAt) < minTimeoutMs;
   }
 
   tick(): void {

@@ -2,10 +2,6 @@
 // always happens as its captions say.
 import type { NodeId } from "@quorate/core";
 
-/** The core's default range of the election timeout. */
-export const MIN_TIMEOUT_MS = 150;
-export const MAX_TIMEOUT_MS = 300;
-
 export class Timeouts {
   /** This node draws short timeouts and all others long ones, so that a story can name a winner. */
   favoured: NodeId | undefined;

@@ -2,7 +2,6 @@
 import type { NodeId } from "@quorate/core";
 import type { Node } from "../../cluster/cluster.ts";
 import type { Driver } from "../../cluster/driver.ts";
-import { MAX_TIMEOUT_MS } from "../../cluster/timeouts.ts";
 import type { Texts } from "../texts.ts";
 import { acting, type Controls } from "./controls.ts";
 import { dotOf, placeOf, styleAt } from "./geometry.ts";
@@ -59,12 +58,13 @@ function NodeButton({ node: { id, driver, disk }, ...controls }: Controls & { no
   const role = driver?.raft.status().role ?? "stopped";
   const hasElectionTimer = driver !== undefined && role !== "leader";
   const leftMs = hasElectionTimer ? driver.timerMs - (player.now - player.cluster.now) : 0;
+  const leftShare = hasElectionTimer ? leftMs / driver.maxTimeoutMs : 0;
   return (
     <button
       type="button"
       class="node"
       data-role={role}
-      style={{ ...styleAt(placeOf(player.cluster, id)), "--left": leftMs / MAX_TIMEOUT_MS }}
+      style={{ ...styleAt(placeOf(player.cluster, id)), "--left": leftShare }}
       title={driver === undefined ? texts.startNode : texts.stopNode}
       onClick={acting(controls, { type: driver === undefined ? "start" : "stop", id })}
     >
