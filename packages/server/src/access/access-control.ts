@@ -5,7 +5,7 @@ import { type Clock, QuorateError, systemClock } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import { type Call, migratePath } from "@quorate/state/internal";
 import { plainJson } from "../json/json-value.ts";
-import { auditedText } from "./audited-text.ts";
+import { auditedText, type Stage } from "./audited-text.ts";
 import { type Authorization, Permissions } from "./authorization.ts";
 import { checkAccess, hashToken, invalidAccess, roles } from "./rules.ts";
 import type { Access, AccessLimits, ExposedPort, Grant, Role } from "./rules.ts";
@@ -17,7 +17,7 @@ export type AuditRecord = {
   readonly address: string | undefined;
   /** For example `DELETE /v1/cluster/members/n3`. */
   readonly action: string;
-  /** The request's content. It ends with `…` after 1 MiB of a body, or 1 KiB of a refusal. */
+  /** The request's content. It ends with `…` after 1 MiB of a body, or 1 KiB if it is denied. */
   readonly input: string;
   /** `ok`, or the code of the error. */
   readonly result: string;
@@ -38,7 +38,7 @@ export type AccessOptions = {
 };
 
 /** Records the result of an administrative request: `ok`, or the code of its error. */
-export type Audit = (result: string) => void;
+export type Audit = (result: string, stage: Stage) => void;
 
 /** The connection of a client. */
 export type Remote = {
@@ -227,8 +227,8 @@ export class Caller {
    * the function that audits the result of the request.
    */
   requireAdmin(request: Pick<AuditRecord, "action" | "input">): Audit {
-    const audit: Audit = (result) => this.audit({ ...request, result });
-    if (this.#account.role !== "admin") audit("QUORATE_FORBIDDEN");
+    const audit: Audit = (result, stage) => this.audit({ ...request, result }, stage);
+    if (this.#account.role !== "admin") audit("QUORATE_FORBIDDEN", "denied");
     this.require("admin");
     return audit;
   }
@@ -290,14 +290,18 @@ export class Caller {
     };
   }
 
-  audit({ action, input, result }: Pick<AuditRecord, "action" | "input" | "result">): void {
-    // The leader records the request when it arrives there.
-    if (result === "QUORATE_NOT_LEADER" || result === "QUORATE_NO_LEADER") return;
+  audit(
+    { action, input, result }: Pick<AuditRecord, "action" | "input" | "result">,
+    stage: Stage,
+  ): void {
+    // The leader records the request when it arrives there. After a write, it is not sent on.
+    const needsLeader = result === "QUORATE_NOT_LEADER" || result === "QUORATE_NO_LEADER";
+    if (needsLeader && stage !== "written") return;
     this.control.onAudit?.({
       client: this.#account.name,
       address: this.#credentials.remote.address,
-      action: auditedText(action, { result }),
-      input: auditedText(input, { result }),
+      action: auditedText(action, stage),
+      input: auditedText(input, stage),
       result,
     });
   }

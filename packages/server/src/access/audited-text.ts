@@ -1,23 +1,24 @@
 // Decides how much of a request the audit keeps. If it kept only the beginning, a client could
 // hide the part that matters behind padding. So a request that may have had an effect is whole.
 
-/** A refused request keeps this many characters, so that it cannot flood the log. */
+/** A denied request keeps this many characters, so that it cannot flood the log. */
 const SHORT_LENGTH = 1024;
 /** The built-in routes refuse a larger body. Only a route of the application can read more. */
 const MAX_BODY_BYTES = 1024 * 1024;
 
-const refusals = new Set([
-  "QUORATE_FORBIDDEN",
-  "QUORATE_UNAUTHENTICATED",
-  "QUORATE_AUTHORIZATION_FAILED",
-  "QUORATE_JSON_INVALID",
-  "QUORATE_REQUEST_INVALID",
-  "QUORATE_TOO_LARGE",
-]);
+/**
+ * How far a request has come. Its error cannot tell that, because a route of the application may
+ * throw any code after an effect.
+ *
+ * - `denied`: its role or the option `authorize` has refused it, so nothing has run.
+ * - `permitted`: it has passed these checks.
+ * - `written`: its route has also begun a write that may have changed the cluster.
+ */
+export type Stage = "denied" | "permitted" | "written";
 
-/** Returns the action or the input for the record of a request with this result. */
-export function auditedText(text: string, { result }: { readonly result: string }): string {
-  const isCut = refusals.has(result) && text.length > SHORT_LENGTH;
+/** Returns the action or the input for the record of a request. */
+export function auditedText(text: string, stage: Stage): string {
+  const isCut = stage === "denied" && text.length > SHORT_LENGTH;
   return isCut ? `${text.slice(0, SHORT_LENGTH)}…` : text;
 }
 

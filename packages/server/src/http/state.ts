@@ -20,6 +20,7 @@ import {
 import type { Context } from "hono";
 import { routePath } from "hono/route";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
+import type { Stage } from "../access/audited-text.ts";
 import {
   type Action,
   callActions,
@@ -201,20 +202,22 @@ async function runRequest(c: Context, call: Call | readonly Call[]): Promise<Cal
   let name: CallName = callNameOf(c) ?? {};
   const audit = scope.isAdminRoute ? undefined : scope.caller.requireCommands(calls);
   let result: CallResult;
+  let stage: Stage = "denied";
   try {
     if (permissions !== undefined) {
       const user = await permissions.require(callActions(calls));
       if (name.key !== undefined) name = { ...name, key: keyOfUser(user, name.key) };
     }
+    stage = "permitted";
     checkRequestCluster(c);
     const request = encodeCall(call, name);
     const proposal = await scope.writes.track(() => node.runRequest(request));
     result = proposal.result;
   } catch (error) {
-    audit?.(codeOf(error) ?? "QUORATE_INTERNAL");
+    audit?.(codeOf(error) ?? "QUORATE_INTERNAL", stage);
     throw error;
   }
-  audit?.(result.type === "refused" ? result.code : "ok");
+  audit?.(result.type === "refused" ? result.code : "ok", stage);
   scope.facts = { clusterId: node.raft.clusterId, position: result, consistency: "linearizable" };
   if (result.type === "refused") scope.writes.onRefused();
   if (result.replayed) c.header("idempotency-replayed", "true");

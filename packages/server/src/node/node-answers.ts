@@ -16,6 +16,7 @@ import {
   type Place,
 } from "@quorate/state/internal";
 import type { Audit, Caller } from "../access/access-control.ts";
+import type { Stage } from "../access/audited-text.ts";
 import { checkCluster } from "./expected-cluster.ts";
 import { serverStatus } from "./status.ts";
 import { countedQuery } from "./waiting-inputs.ts";
@@ -124,8 +125,10 @@ export class NodeAnswers {
     asked: SingleRequest | Promise<SingleRequest>,
     { audit, expectedClusterId }: AnswerOptions = {},
   ): Promise<Uint8Array> {
+    let stage: Stage = "denied";
     try {
       const request = "type" in asked ? asked : await asked;
+      stage = "permitted";
       // The node may have changed its cluster while the request waited for its permission.
       this.checkCluster(request, expectedClusterId);
       if (request.type === "query") {
@@ -143,10 +146,10 @@ export class NodeAnswers {
         request.type === "write"
           ? (await this.#node.runRequest(request.request)).result
           : await this.#resultOf(request);
-      audit?.(result.type === "refused" ? result.code : "ok");
+      audit?.(result.type === "refused" ? result.code : "ok", stage);
       return encodeResult(result);
     } catch (error) {
-      audit?.(codeOf(error) ?? "QUORATE_INTERNAL");
+      audit?.(codeOf(error) ?? "QUORATE_INTERNAL", stage);
       return this.#failure(error);
     }
   }

@@ -185,6 +185,37 @@ test.each([
   ]);
 });
 
+test.each(["QUORATE_FORBIDDEN", "QUORATE_REQUEST_INVALID", "QUORATE_NO_LEADER"] as const)(
+  "a route that writes and then throws %s has a whole audit record",
+  async (code) => {
+    const records: AuditRecord[] = [];
+    const routes = new Hono<ServiceEnv>().post("/reset", requireRole("admin"), async (c) => {
+      await c.req.text();
+      await call.counters.add(hit, c);
+      throw requestError(code, "Too late.");
+    });
+    const ask = await start({ routes, onAudit: (record) => records.push(record) });
+    await ask("admin", "POST /reset", { body: `${padding}all` });
+    expect(records).toMatchObject([{ input: `${padding}all`, result: code }]);
+  },
+);
+
+const longAction = `POST /reset?${"x".repeat(2000)}`;
+
+test.each([
+  ["its route forbids is audited whole", true, longAction],
+  ["authorize forbids is cut in the audit", false, `${longAction.slice(0, 1024)}…`],
+])("a request that %s", async (_title, isAllowed, action) => {
+  const records: AuditRecord[] = [];
+  const routes = new Hono().post("/reset", requireRole("admin"), () => {
+    throw requestError("QUORATE_FORBIDDEN", "Not your cart.");
+  });
+  const authorize = { identify: () => ({ id: "ann" }), allow: () => isAllowed };
+  const ask = await start({ routes, authorize, onAudit: (record) => records.push(record) });
+  await ask("admin", longAction);
+  expect(records).toMatchObject([{ action, result: "QUORATE_FORBIDDEN" }]);
+});
+
 test.each([
   ["a coded error", requestError("QUORATE_NOT_FOUND", "No such cart."), 404, 0],
   ["an HTTPException", new HTTPException(418), 418, 0],

@@ -5,7 +5,7 @@ import { checkArgument, shape } from "@quorate/contracts/internal";
 import type { Context, MiddlewareHandler, Next } from "hono";
 import { matchedRoutes, routePath } from "hono/route";
 import { findTargetHandler, isMiddleware } from "hono/utils/handler";
-import { AuditedBody } from "../../access/audited-text.ts";
+import { AuditedBody, type Stage } from "../../access/audited-text.ts";
 import { adminActions } from "../../access/authorization.ts";
 import { type Role, roles } from "../../access/rules.ts";
 import { checkRequestCluster, scopeOf } from "../context.ts";
@@ -58,15 +58,18 @@ async function requireAdmin(c: Context, next: Next): Promise<void> {
   const body = new AuditedBody();
   observeRequestBody(c, (bytes) => body.add(bytes));
   let result = "QUORATE_INTERNAL";
+  let stage: Stage = "denied";
   try {
     await permitAdmin(c);
+    stage = "permitted";
     await next();
     result = await resultOf(c.res);
   } catch (error) {
     result = codeOf(error) ?? result;
     throw error;
   } finally {
-    caller.audit({ action, input: body.text(), result });
+    if (scope.writes.mayHaveEffect) stage = "written";
+    caller.audit({ action, input: body.text(), result }, stage);
   }
 }
 
