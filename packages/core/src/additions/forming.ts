@@ -19,7 +19,7 @@ import {
   withRecord,
 } from "../data/configuration.ts";
 import type { ChangeRequest } from "../data/membership-change.ts";
-import type { VoteRequest, VoteResponse } from "../data/message.ts";
+import type { PreVoteResponse, VoteRequest, VoteResponse } from "../data/message.ts";
 import { majorityOf } from "../data/quorum.ts";
 import type { Configuration, Entry, NodeId } from "../data/types.ts";
 import type { ServerView } from "./server-view.ts";
@@ -31,8 +31,8 @@ export class Forming {
   #foundersByMember: ReadonlyMap<NodeId, readonly NodeId[]> = new Map();
   /** The incarnation of the candidate that received this server's vote. It is not persisted. */
   #votedForIncarnation: string | undefined;
-  /** The incarnation of each server that has responded to this candidate. */
-  readonly #voterIncarnations = new Map<NodeId, string>();
+  /** The incarnation in the latest pre-vote of each founder. */
+  readonly #founderIncarnations = new Map<NodeId, string | undefined>();
 
   /** Returns true while the log is empty and no incarnations are recorded. */
   isInProgress({ options, log, configuration }: ServerView): boolean {
@@ -62,19 +62,25 @@ export class Forming {
 
   onTermChanged(): void {
     this.#votedForIncarnation = undefined;
-    this.#voterIncarnations.clear();
   }
 
   onVoteGranted(request: VoteRequest): void {
     this.#votedForIncarnation = request.incarnation;
   }
 
-  onOwnVoteDurable({ id, options }: ServerView): void {
-    if (options.incarnation !== undefined) this.#voterIncarnations.set(id, options.incarnation);
+  onPreVoteResponse(server: ServerView, { from, incarnation }: PreVoteResponse): void {
+    if (this.isInProgress(server)) this.#founderIncarnations.set(from, incarnation);
   }
 
-  onVoteResponse({ from, incarnation }: VoteResponse): void {
-    if (incarnation !== undefined) this.#voterIncarnations.set(from, incarnation);
+  /**
+   * Returns true if a vote of the first election is not from the store that gave the pre-vote.
+   *
+   * Example: S3 votes for S2, which is then paused. S1 and S3 commit entries in a later term, and
+   * S1 loses its disk. With the vote of that new store, S2 would form a second cluster. The stores
+   * of the pre-votes were all empty at one moment: when the election began.
+   */
+  isFromUnknownStore(server: ServerView, { from, incarnation }: VoteResponse): boolean {
+    return this.isInProgress(server) && this.#founderIncarnations.get(from) !== incarnation;
   }
 
   /**
@@ -84,8 +90,10 @@ export class Forming {
   firstEntry(server: ServerView): Entry | undefined {
     if (!this.isInProgress(server)) return undefined;
     let formed = server.configuration;
-    for (const [id, incarnation] of this.#voterIncarnations) {
-      formed = withRecord(formed, { id, incarnation });
+    this.#founderIncarnations.set(server.id, server.options.incarnation);
+    for (const id of formed.voters) {
+      const incarnation = this.#founderIncarnations.get(id);
+      if (incarnation !== undefined) formed = withRecord(formed, { id, incarnation });
     }
     return {
       index: 1,

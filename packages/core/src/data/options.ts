@@ -69,7 +69,10 @@ const timingRules: Rules<TimingOptions> = {
 
 /** Protections against disruptive elections and isolated leaders. Every combination is safe. */
 export type ProtectionOptions = {
-  /** Start an election only after a majority has granted a pre-vote. Default true. Thesis 9.6. */
+  /**
+   * Start an election only after a majority has granted a pre-vote. Default true. Thesis 9.6. With
+   * an `incarnation`, the first election of a cluster always has pre-votes.
+   */
   readonly preVote: boolean;
   /**
    * After a message from a leader, a server refuses votes for the minimum election timeout, even if

@@ -36,7 +36,7 @@ export function onElectionTimeout(server: Server): void {
     server.restartElectionTimer();
   } else if (server.disk.delaysElection(server)) {
     server.restartElectionTimer();
-  } else if (server.options.protection.preVote) {
+  } else if (server.options.protection.preVote || server.forming.isInProgress(server)) {
     startPreVote(server);
   } else {
     startElection(server, { isTransfer: false });
@@ -133,7 +133,6 @@ export function countOwnVote(server: Server): void {
   if (candidate.name !== "candidate" || candidate.votes.has(server.id)) return;
   if (!server.durability.isDurable(candidate.voteSequence)) return;
   server.backoff.onOwnVoteDurable(server);
-  server.forming.onOwnVoteDurable(server);
   candidate.votes.set(server.id, true);
   countVotes(server, candidate);
 }
@@ -153,7 +152,7 @@ export function onVoteResponse(server: Server, message: VoteResponse): IgnoredRe
   const candidate = server.role;
   if (candidate.name !== "candidate" || isForOtherStore(server, message)) return "staleResponse";
   if (isFromOtherStore(server, message)) return "incarnationMismatch";
-  server.forming.onVoteResponse(message);
+  if (server.forming.isFromUnknownStore(server, message)) return "incarnationMismatch";
   reportResponse(server, message);
   if (message.reason === "logBehind") server.backoff.yieldToBetterLog(server);
   candidate.votes.set(message.from, message.granted);
@@ -300,6 +299,7 @@ export function onPreVoteResponse(
     return "staleResponse";
   }
   if (isFromOtherStore(server, message)) return "incarnationMismatch";
+  server.forming.onPreVoteResponse(server, message);
   reportResponse(server, message);
   preCandidate.votes.set(message.from, message.granted);
   countPreVotes(server, preCandidate);

@@ -81,3 +81,25 @@ test("P55 a first leader that lost its store does not win again by duplicates of
 
   expect(n1.raft.status()).toMatchObject({ role: "candidate", term: 1 });
 });
+
+test("P86 a slow first election forms no second cluster with a store that was created during it", () => {
+  const [oldN1, n2, n3] = [start("n1", "a"), start("n2", "a"), start("n3", "a")];
+  const delayed: Message[] = [];
+  const arrivesUnless = (type: Message["type"]) => (message: Message) => {
+    const isDelayed = message.type === type && message.to === "n1";
+    if (isDelayed) delayed.push(message);
+    return isVoting(message) && !isDelayed;
+  };
+  // n1 wins term 1 just after n2 has begun term 2 with the vote of n3. Then n2 is paused.
+  exchange([oldN1, n2, n3], timeOut(oldN1), arrivesUnless("voteResponse"));
+  exchange([oldN1, n2, n3], timeOut(n2), arrivesUnless("voteRequest"));
+  const requestOfN2 = delayed.splice(-1);
+  exchange([oldN1, n2, n3], delayed, ({ to }) => to === "n1");
+  oldN1.wait(1_000);
+  for (let round = 0; round < 2; round++) exchange([oldN1, n3], timeOut(oldN1));
+  expect(oldN1.raft.status()).toMatchObject({ role: "leader", term: 3, commitIndex: 2 });
+
+  exchange([start("n1", "b"), n2], requestOfN2);
+
+  expect(n2.raft.status()).toMatchObject({ role: "candidate", term: 2 });
+});
