@@ -1,0 +1,53 @@
+// The program behind `pnpm spin`. It searches every model at its long bounds, and prints a table.
+// An argument selects one model. The exit code is 1 if a property is violated, a witness is not
+// reached, or a search is not complete.
+import { run } from "@quorate/programs/src/processes.ts";
+import { type Model, models, type Settings } from "./models.ts";
+import { provideTools } from "./tools.ts";
+import { Verifier } from "./verifier.ts";
+
+const [name] = process.argv.slice(2);
+const chosen = models.filter((model) => name === undefined || model.name === name);
+if (chosen.length === 0) {
+  const names = models.map((model) => model.name).join(", ");
+  console.error(`There is no model "${name}". Name one of ${names}, or none for all.`);
+  process.exit(1);
+}
+
+const tools = await provideTools();
+const commit = await run(["git", "describe", "--always", "--dirty", "--exclude=*"]).catch(
+  () => "unknown",
+);
+console.log(`${new Date().toISOString().slice(0, 10)}, commit ${commit.trim()}\n`);
+printRow("model", "bounds", "states", "result");
+printRow("---", "---", "---:", "---");
+for (const model of chosen) await searchAll(model);
+
+async function searchAll(model: Model): Promise<void> {
+  using verifier = new Verifier(model, tools, { depth: 2_000_000, memoryMb: 4000, tableBits: 26 });
+  await verifier.compile();
+  for (const bounds of model.long) {
+    const { states, violated, unreached } = await verifier.search(bounds);
+    const cells = [model.name, describe(bounds), states.toLocaleString("en")];
+    if (violated !== undefined) {
+      printRow(...cells, `**violates ${violated}**`);
+      console.log(`\n${await verifier.trail(bounds)}\n`);
+      process.exitCode = 1;
+    } else if (unreached.length > 0) {
+      printRow(...cells, `**does not reach ${unreached.join(", ")}**`);
+      process.exitCode = 1;
+    } else {
+      printRow(...cells, "complete, no violation");
+    }
+  }
+}
+
+function describe(bounds: Settings): string {
+  return Object.entries(bounds)
+    .map(([bound, value]) => `${bound}=${value}`)
+    .join(" ");
+}
+
+function printRow(...cells: readonly string[]): void {
+  console.log(`| ${cells.join(" | ")} |`);
+}

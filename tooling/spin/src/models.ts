@@ -1,0 +1,117 @@
+// The models in models/, with their bounds and their planted mistakes. The first comment of each
+// model says what it checks and what its bounds mean.
+
+/** Bounds, and 1 for a mistake that is planted. */
+export type Settings = Readonly<Record<string, number>>;
+
+export type Model = {
+  readonly name: string;
+  /** The bounds of each search in the tests. */
+  readonly short: readonly [Settings, ...Settings[]];
+  /** The bounds of each search of `pnpm spin`. */
+  readonly long: readonly Settings[];
+  /** Each mistake breaks one rule. The search must find it within the first short bounds. */
+  readonly mistakes: Readonly<Record<string, string>>;
+};
+
+export const models: readonly Model[] = [
+  {
+    name: "incarnations",
+    short: [{ MAX_TERM: 2, MAX_WIPES: 1, MAX_PROPOSALS: 2 }],
+    long: [
+      { MAX_TERM: 2, MAX_WIPES: 2, MAX_PROPOSALS: 2 },
+      { MAX_TERM: 2, MAX_WIPES: 1, MAX_PROPOSALS: 3 },
+      { MAX_TERM: 3, MAX_WIPES: 1, MAX_PROPOSALS: 1 },
+    ],
+    mistakes: {
+      COUNTS_VOTE_OF_ANY_STORE: "a candidate counts the vote of a store that is not recorded",
+      COUNTS_ENTRIES_OF_ANY_STORE: "a leader counts the entries of a store that is not recorded",
+      CAMPAIGNS_FOR_OLD_STORE: "a readmitted learner campaigns because its old store was a voter",
+      COMMITS_UNCHECKED_ENTRIES: "a heartbeat commits entries that came from another leader",
+      READMITS_AS_VOTER: "a readmission replaces the store of a voter in one step",
+      CHANGES_OVERLAP: "a change begins before the previous change is committed",
+    },
+  },
+  {
+    name: "forming",
+    short: [
+      { MAX_TERM: 3, MAX_WIPES: 1, MAX_PROPOSALS: 0 },
+      { MAX_TERM: 2, MAX_WIPES: 2, MAX_PROPOSALS: 0 },
+    ],
+    long: [
+      { MAX_TERM: 2, MAX_WIPES: 1, MAX_PROPOSALS: 2 },
+      { MAX_TERM: 2, MAX_WIPES: 2, MAX_PROPOSALS: 1 },
+    ],
+    mistakes: {
+      MAJORITY_FORMS: "a majority of the founders wins the first election",
+      VOTES_FOR_BOTH_STORES: "a voter does not compare the stores of a candidate",
+      COUNTS_VOTE_FOR_OLD_STORE: "a candidate counts a duplicate of a vote for its old store",
+      FORMS_WITH_NEWER_STORE: "the first election counts a store that was created during it",
+      RESTART_FREES_THE_VOTE: "a voter that has forgotten the candidate's store accepts any store",
+    },
+  },
+  {
+    name: "founders",
+    short: [{ MAX_SERVERS: 5 }],
+    long: [{ MAX_SERVERS: 6 }],
+    mistakes: {
+      IGNORES_LISTS: "the voters change although a member lists too few of them",
+      TRUSTS_PROMISED_VOTERS: "learners on the list excuse a majority of voters that it omits",
+      READMITS_ANY_FOUNDER: "a readmission leaves a majority of voters that the list omits",
+    },
+  },
+  {
+    name: "leases",
+    short: [{ MAX_TERM: 3, MAX_RESTARTS: 1, MAX_TRANSFERS: 1 }],
+    long: [
+      { MAX_TERM: 3, MAX_RESTARTS: 2, MAX_TRANSFERS: 2 },
+      { MAX_TERM: 4, MAX_RESTARTS: 1, MAX_TRANSFERS: 1 },
+    ],
+    mistakes: {
+      VOTES_DESPITE_PROMISE: "a follower votes although it has promised not to",
+      NEW_TERM_ENDS_PROMISE: "a later term ends the promise",
+      ASSUMES_EQUAL_TIMEOUTS: "the leader takes its own timeout for the promise of a follower",
+      IGNORES_DRIFT: "the lease is as long as the promise",
+      COUNTS_FROM_RESPONSE: "the lease begins when the response arrives",
+      TRANSFER_KEEPS_LEASE: "the leader keeps its lease when it sends timeoutNow",
+      RENEWS_AFTER_TRANSFER: "the leader gets a new lease after it has sent timeoutNow",
+      OBEYS_OLD_TIMEOUT_NOW: "a server obeys timeoutNow of an earlier term",
+      RESTART_ENDS_PROMISE: "a server votes at once after a restart",
+      RESTART_SHORTENS_PROMISE: "a restart with a shorter timeout shortens the promise",
+    },
+  },
+  {
+    name: "timing",
+    short: [{ MIN_TIMEOUT: 3, MAX_EXTENSION: 4 }],
+    long: [{ MIN_TIMEOUT: 5, MAX_EXTENSION: 9 }],
+    mistakes: {
+      SHORTENS_WHEN_FAST: "a timeout falls below the minimum if nothing is delayed",
+      IGNORES_ANNOUNCEMENT: "the timer ignores an announced pause",
+      CAMPAIGNS_WHEN_TOLD: "a server campaigns at once when its caller asks for that",
+      DISCONNECT_ENDS_PROMISE: "a server campaigns two heartbeats after a disconnect",
+      DISCONNECT_FREES_THE_VOTE: "a server votes at once after a disconnect",
+      BEHIND_ENDS_PROMISE: "a server campaigns at once after refusing a candidate",
+      BEHIND_ENDS_PAUSE: "refusing a candidate drops the announced pause too",
+    },
+  },
+  {
+    name: "effects",
+    short: [{ MAX_CALLS: 2, MAX_BATCHES: 3, MAX_FOREIGN: 1 }],
+    long: [
+      { MAX_CALLS: 3, MAX_BATCHES: 3, MAX_FOREIGN: 2 },
+      { MAX_CALLS: 2, MAX_BATCHES: 4, MAX_FOREIGN: 1 },
+    ],
+    mistakes: {
+      IGNORES_PREDECESSOR: "a member applies a batch whose predecessor is missing",
+      COUNTS_BATCHES: "a batch names its predecessor by a count",
+      KEEPS_PENDING_WRITES: "the leader does not undo when it applies another batch",
+      ANSWERS_AT_COMMIT: "the callers of a skipped batch receive their answers",
+      RELEASES_REFUSAL_AT_ONCE: "a refusal does not wait for its batch",
+      RELEASES_REPETITION_AT_ONCE: "the answer to a repetition does not wait for its batch",
+      IGNORES_PENDING_ANSWERS: "the leader looks a repetition up only in the committed answers",
+      FORGETS_REFUSALS: "a refusal is not cached",
+      RUNS_ACKNOWLEDGED_CALL: "a late duplicate runs after its answer was discarded",
+      UNKNOWN_MEANS_NO_EFFECT: "a proposal with an unknown outcome is reported as without effect",
+    },
+  },
+];
