@@ -7,7 +7,7 @@ const MAX_CODE_LENGTH = 70;
 
 type Mutant = Pick<MutantResult, "location" | "replacement">;
 
-/** Returns a different description for each of the mutants of one file, in the order of the file. */
+/** Returns a different description for each mutant of one file, in the order of the file. */
 export function describeAll<M extends Mutant>(
   mutants: readonly M[],
   source: string,

@@ -3,11 +3,14 @@
 import { globSync, mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { LogLevel, MutantResult } from "@stryker-mutator/api/core";
+import type { MutantResult } from "@stryker-mutator/api/core";
 import { Stryker } from "@stryker-mutator/core";
 import { root } from "../../checks/src/workspace.ts";
 import type { LoadedOptions } from "./runner/plugin.ts";
 import type { Target } from "./targets.ts";
+
+/** Stryker declares its levels as a const enum, which this file cannot import. */
+const QUIET: Record<string, unknown> = { logLevel: "error" };
 
 /** Returns the result of each mutant in `files`. The working directory must be the root. */
 export async function mutate(
@@ -25,9 +28,6 @@ export async function mutate(
     disableTypeChecks: false,
     plugins: [join(import.meta.dirname, "runner/plugin.ts")],
     testRunner: "loaded",
-    // LogLevel is a const enum, so it has no value that this file could import.
-    // oxlint-disable-next-line typescript/no-unsafe-enum-assignment
-    logLevel: "error" as LogLevel,
     loaded: { files: testFiles.toSorted(), omittedTitles } satisfies LoadedOptions,
     testRunnerNodeArgs: [
       "--conditions=quorate-source",
@@ -44,6 +44,7 @@ export async function mutate(
     dryRunTimeoutMinutes: 30,
     concurrency,
     reporters: [],
+    ...QUIET,
   });
   return await stryker.runMutationTest();
 }

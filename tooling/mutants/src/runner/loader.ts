@@ -1,8 +1,8 @@
 // Loads test files from the workspace, together with the sources that Stryker has instrumented.
 //
 // The loader makes any number of copies of all modules, whose URLs end in "?copy=N". Instrumented
-// code is slow, so a copy for running mutants has only one instrumented file. A mutant of a constant
-// acts only while its module loads, so it needs a copy of its own.
+// code is slow, so a copy for running mutants has only one instrumented file. A mutant of a
+// constant acts only while its module loads, so it needs a copy of its own.
 
 import { existsSync, readFileSync } from "node:fs";
 import { registerHooks, stripTypeScriptTypes } from "node:module";

@@ -1,5 +1,5 @@
-// A test runner for Stryker that keeps the tests loaded. Stryker's runner for vitest starts a worker
-// for each mutant, which takes far longer than most tests of this project.
+// A test runner for Stryker that keeps the tests loaded. Stryker's runner for vitest starts a
+// worker for each mutant, which takes far longer than most tests of this project.
 
 import { INSTRUMENTER_CONSTANTS, type InstrumenterContext } from "@stryker-mutator/api/core";
 import { commonTokens, declareClassPlugin, PluginKind, tokens } from "@stryker-mutator/api/plugin";
