@@ -1,6 +1,7 @@
 // Adaptive timing of one server. Its random election timeout is always 225 ms.
 import { describe, expect, test } from "vitest";
 import { bytes, logOf, LoneServer } from "./support/lone-server.ts";
+import { timeoutOf } from "./support/lone-timer.ts";
 
 type Options = ConstructorParameters<typeof LoneServer>[0];
 
@@ -31,8 +32,6 @@ function follower(gapsMs: readonly number[], options: Options = {}): LoneServer 
   }
   return server;
 }
-
-const timeoutOf = (server: LoneServer) => server.raft.nextDeadline() - server.now;
 
 /** Runs a leader whose `peers` respond at once. Returns what each heartbeat to n2 announces. */
 function lead(

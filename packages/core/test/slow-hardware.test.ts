@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { Message } from "../src/index.ts";
 import { bytes, LoneServer } from "./support/lone-server.ts";
+import { timeoutOf } from "./support/lone-timer.ts";
 
 const protection = { preVote: false };
 const request = {
@@ -10,7 +11,6 @@ const request = {
   lastLogTerm: 0,
   isTransfer: false,
 } as const;
-const timeoutOf = (server: LoneServer) => server.raft.nextDeadline() - server.now;
 
 /** Lets time pass while no write completes. Returns the messages of that time. */
 function waitForDisk(server: LoneServer, ms: number): readonly Message[] {

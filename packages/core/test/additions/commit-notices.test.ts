@@ -1,0 +1,19 @@
+// Which commits form a stream, so that the leader holds their notice back.
+import { expect, test } from "vitest";
+import { bareServer } from "../support/bare-server.ts";
+
+test.each([
+  { gapMs: 4, sizeBytes: 1, isDue: false },
+  { gapMs: 5, sizeBytes: 1, isDue: true },
+  { gapMs: 50, sizeBytes: 16_383, isDue: true },
+  { gapMs: 50, sizeBytes: 16_384, isDue: false },
+])(
+  "the notice of $sizeBytes bytes, $gapMs ms after the last commit, is due at once: $isDue",
+  ({ gapMs, sizeBytes, isDue }) => {
+    const server = bareServer();
+    server.commitNotices.onCommit(server, 1);
+    server.now = gapMs;
+    server.commitNotices.onCommit(server, sizeBytes);
+    expect(server.commitNotices.isDue(server.now)).toBe(isDue);
+  },
+);

@@ -1,0 +1,99 @@
+// The stores that the first entry records, and the changes that would allow a second cluster.
+import { describe, expect, test } from "vitest";
+import type { Configuration, MembershipChange } from "../../src/index.ts";
+import { logOf, LoneServer } from "../support/lone-server.ts";
+import { expire } from "../support/lone-timer.ts";
+
+const vote = { type: "voteResponse", from: "n2", term: 1, granted: true } as const;
+const options = { incarnation: "n1 a", protection: { preVote: false } };
+const recordsOf = (server: LoneServer) => server.raft.status().configuration.records;
+const recordFor = (id: string) => ({ id, incarnation: `${id} a` });
+
+function campaign(server: LoneServer): LoneServer {
+  expire(server);
+  server.messages();
+  return server;
+}
+
+test("a majority elects a server whose log records no stores", () => {
+  const server = campaign(new LoneServer({ ...options, log: logOf(1), term: 1 }));
+  server.tell({ ...vote, term: 2 }, "n2 a");
+  expect(server.raft.isLeader).toBe(true);
+});
+
+describe("the first entry", () => {
+  test("records no store from an earlier election", () => {
+    const server = campaign(new LoneServer(options));
+    server.tell(vote, "n2 a");
+    campaign(server);
+    server.tell({ ...vote, term: 2 });
+    server.tell({ ...vote, from: "n3", term: 2 }, "n3 a");
+    expect(recordsOf(server)).toEqual(["n1", "n3"].map(recordFor));
+  });
+
+  test("records a voter's store even if a copy of its vote names none", () => {
+    const server = campaign(new LoneServer(options));
+    server.tell(vote, "n2 a");
+    server.tell(vote);
+    server.tell({ ...vote, from: "n3" }, "n3 a");
+    expect(recordsOf(server)).toEqual(["n1", "n2", "n3"].map(recordFor));
+  });
+});
+
+describe("a leader", () => {
+  const three = { voters: ["n1", "n2", "n3"], learners: [] };
+  const five = { voters: ["n1", "n2", "n3", "n4", "n5"], learners: [] };
+  const readmit = (id: string) => ({ type: "readmit", id, incarnation: `${id} b` }) as const;
+  const promised = (id: string) => ({ id, promotes: true });
+
+  /** Returns "accepted", or the reason why n1 refuses the changes if it lists these founders. */
+  function verdict(
+    configuration: Configuration,
+    founders: readonly string[],
+    ...changes: readonly MembershipChange[]
+  ): string {
+    const server = new LoneServer({ configuration });
+    server.elect();
+    for (const from of configuration.voters.slice(1)) {
+      server.tell({ type: "appendResponse", from, term: 1, accepted: true, matchIndex: 1 });
+    }
+    server.raft.reportFounders(new Map([["n1", founders]]));
+    const result = server.raft.proposeConfiguration({ changes, force: true });
+    return result.accepted ? "accepted" : result.reason;
+  }
+
+  test("readmits founders only while the other voters stay short of a majority", () => {
+    expect(verdict(five, three.voters, readmit("n2"))).toBe("accepted");
+    expect(verdict(five, three.voters, readmit("n2"), readmit("n3"))).toBe("listsTooFew");
+  });
+
+  test("readmits a voter although a list was too short before", () => {
+    expect(verdict(five, ["n1"], readmit("n2"))).toBe("accepted");
+  });
+
+  test("makes no other change of voters together with such a readmission", () => {
+    expect(verdict(five, ["n1"], readmit("n2"), { type: "demote", id: "n3" })).toBe("listsTooFew");
+  });
+
+  test("checks the lists if one voter replaces another", () => {
+    const swap = [
+      { type: "demote", id: "n3" },
+      { type: "promote", id: "n4" },
+    ] as const;
+    expect(verdict({ ...three, learners: ["n4"] }, ["n1", "n3"], ...swap)).toBe("listsTooFew");
+  });
+
+  test("counts a listed learner only if it waits for its promotion", () => {
+    const configuration = { voters: ["n1", "n3", "n4"], learners: ["n2", "n5"] };
+    const waiting = { ...configuration, records: [promised("n2")] };
+    const promotion = { type: "promote", id: "n5" } as const;
+    expect(verdict(waiting, three.voters, promotion)).toBe("accepted");
+    expect(verdict(configuration, three.voters, promotion)).toBe("listsTooFew");
+  });
+
+  test("never lets unlisted voters become a majority, however many listed learners wait", () => {
+    const records = ["n2", "n3"].map(promised);
+    const configuration = { voters: ["n1", "n4"], learners: ["n2", "n3", "n5"], records };
+    expect(verdict(configuration, three.voters, { type: "promote", id: "n5" })).toBe("listsTooFew");
+  });
+});

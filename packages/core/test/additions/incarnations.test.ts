@@ -1,0 +1,145 @@
+// What a leader does with the responses of another store, and what a store reports about itself.
+import { describe, expect, test } from "vitest";
+import { logOf, LoneServer } from "../support/lone-server.ts";
+
+const voters = ["n1", "n2", "n3"];
+const records = voters.map((id) => ({ id, incarnation: `${id} a` }));
+const configuration = { voters, learners: ["n4"], records };
+const stored = { type: "appendResponse", term: 1, accepted: true, matchIndex: 1 } as const;
+const echo = (from: string, round = 1) =>
+  ({ type: "heartbeatResponse", from, to: "n1", term: 1, round }) as const;
+const peerOf = (server: LoneServer, peer: string) =>
+  server.raft.status().peers.find(({ id }) => id === peer);
+
+/** The leader n1, whose first entry is on the recorded stores of n2 and n3. n4 is a learner. */
+function leader(): LoneServer {
+  const protection = { checkQuorum: false };
+  const server = new LoneServer({ incarnation: "n1 a", configuration, protection });
+  server.elect(new Map(records.map(({ id, incarnation }) => [id, incarnation])));
+  for (const from of ["n2", "n3"]) server.tell({ ...stored, from }, `${from} a`);
+  return server;
+}
+
+test.each([
+  ["n1 a", { handled: false, reason: "lostEntries" }],
+  ["n1 b", { handled: true }],
+  [undefined, { handled: true }],
+])("only the recorded store can have lost committed entries: %s", (incarnation, result) => {
+  const { raft } = new LoneServer(incarnation === undefined ? {} : { incarnation, configuration });
+  const header = { from: "n2", to: "n1", term: 1 };
+  const heartbeat = { type: "heartbeatRequest", ...header, commitIndex: 1, round: 1 } as const;
+  expect(raft.step(heartbeat, 0)).toEqual(result);
+});
+
+describe("a response from another store of a voter", () => {
+  test("is ignored each time, and reported once", () => {
+    const { raft, now } = leader();
+    const respond = () => raft.step({ ...echo("n2"), incarnation: "n2 b" }, now);
+    const ignored = { handled: false, reason: "incarnationMismatch" };
+    expect([respond(), respond()]).toEqual([ignored, ignored]);
+    expect(raft.ready().events.filter(({ type }) => type === "incarnationChanged")).toEqual([
+      { type: "incarnationChanged", peer: "n2", incarnation: "n2 b", expected: "n2 a" },
+    ]);
+  });
+
+  test("stays in the status, but replaces nothing, if the recorded store responds too", () => {
+    const server = leader();
+    server.now += 1;
+    server.tell(echo("n2"), "n2 b");
+    expect(server.raft.explain()).toContain("n2 restarted with another store");
+    server.tell(echo("n2"), "n2 a");
+    expect(server.raft.explain()).not.toContain("another store");
+    expect(peerOf(server, "n2")?.mismatchedIncarnation).toBe("n2 b");
+  });
+
+  test("replaces nothing if it names no store", () => {
+    const server = leader();
+    server.now += 1;
+    server.tell(echo("n2"));
+    expect(server.raft.explain()).not.toContain("another store");
+  });
+
+  test("does not make an unrelated change forget the voter's progress", () => {
+    const server = leader();
+    server.tell(echo("n2"), "n2 b");
+    server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n5" }] });
+    expect(server.raft.status().configurationIndex).toBe(2);
+    expect(peerOf(server, "n2")).toMatchObject({ matchIndex: 1, mismatchedIncarnation: "n2 b" });
+  });
+
+  test.each([
+    { silentMs: 299, pauseMs: 0, isVoter: true },
+    { silentMs: 300, pauseMs: 0, isVoter: false },
+    { silentMs: 399, pauseMs: 100, isVoter: true },
+    { silentMs: 400, pauseMs: 100, isVoter: false },
+  ])(
+    "after a silence of $silentMs ms and a pause of $pauseMs ms leaves a voter: $isVoter",
+    ({ silentMs, pauseMs, isVoter }) => {
+      const server = leader();
+      server.raft.expectPause(pauseMs, server.now);
+      server.now += silentMs;
+      server.tell(echo("n3"), "n3 a");
+      server.tell(echo("n2"), "n2 b");
+      expect(server.raft.status().configuration.voters.includes("n2")).toBe(isVoter);
+    },
+  );
+});
+
+describe("a learner without a recorded store", () => {
+  const stale = { handled: false, reason: "staleResponse" };
+
+  /** A leader in round 2. The store "n4 a" has confirmed round 1, and has the first entry. */
+  function leaderOfLearner(): LoneServer {
+    const server = leader();
+    server.tell(echo("n4"), "n4 a");
+    server.tell({ ...stored, from: "n4" }, "n4 a");
+    server.wait(50);
+    return server;
+  }
+
+  test("keeps its place in the log when it first names its store", () => {
+    const server = leader();
+    const probe = { type: "appendRequest", to: "n4", prevLogIndex: 0 };
+    expect(server.tell(echo("n4"), "n4 a")).toMatchObject([probe]);
+  });
+
+  test("starts again if another store responds to a new round", () => {
+    const server = leaderOfLearner();
+    expect(peerOf(server, "n4")?.matchIndex).toBe(1);
+    server.tell(echo("n4", 2), "n4 b");
+    expect(peerOf(server, "n4")?.matchIndex).toBe(0);
+  });
+
+  test.each([
+    ["is confirmed already", 1],
+    ["has not begun", 3],
+  ])("keeps its progress if another store responds to a round that %s", (_, round) => {
+    const server = leaderOfLearner();
+    const response = { ...echo("n4", round), incarnation: "n4 b" };
+    expect(server.raft.step(response, server.now)).toEqual(stale);
+    expect(peerOf(server, "n4")?.matchIndex).toBe(1);
+  });
+
+  test("cannot respond to a round from before it was added", () => {
+    const { raft, now } = leader();
+    raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n5" }] });
+    expect(raft.step({ ...echo("n5"), incarnation: "n5 a" }, now)).toEqual(stale);
+  });
+});
+
+test("a demoted leader that promotes itself before it steps down records its own store", () => {
+  const server = new LoneServer({ incarnation: "n1 a", log: logOf(1), term: 1 });
+  const { raft } = server;
+  const store = (matchIndex: number) => {
+    for (const from of ["n2", "n3"]) {
+      raft.step({ ...stored, from, to: "n1", term: 2, matchIndex }, server.now);
+    }
+  };
+  server.elect();
+  store(2);
+  raft.proposeConfiguration({ changes: [{ type: "demote", id: "n1" }] });
+  server.messages();
+  store(3);
+  raft.proposeConfiguration({ changes: [{ type: "promote", id: "n1" }] });
+  expect(raft.status().configuration.records).toEqual([{ id: "n1", incarnation: "n1 a" }]);
+});

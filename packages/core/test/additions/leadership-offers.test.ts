@@ -1,0 +1,129 @@
+// When a leader offers its role to n2. Ten maximum election timeouts are 3000 ms.
+import { describe, expect, test } from "vitest";
+import { LeadershipOffers } from "../../src/additions/preferred-leader.ts";
+import { Progress } from "../../src/state/progress.ts";
+import { bareServer, performWrites } from "../support/bare-server.ts";
+
+/** The leader n1 since the time 0, and its peer n2 with this priority and an equal log. */
+function leader(priority: number) {
+  const records = [{ id: "n2", priority }];
+  const server = bareServer({ configuration: { voters: ["n1", "n2"], learners: [], records } });
+  const offers = new LeadershipOffers(0);
+  const peer = new Progress({ nextIndex: 1, now: 0, sinceRound: 0 });
+  peer.onAccepted(0);
+  return {
+    server,
+    peer,
+    /** Returns true if the leader makes an offer at `now`, `silentMs` after n2 has responded. */
+    offersAt: (now: number, silentMs = 0) => {
+      server.now = now;
+      peer.onContact(now - silentMs);
+      return offers.takeTarget(server, new Map([["n2", peer]])) === "n2";
+    },
+  };
+}
+
+function reportWrites(peer: Progress, slowWriteMs: number): void {
+  const header = { from: "n2", to: "n1", term: 1 };
+  peer.onHeartbeatResponse({ type: "heartbeatResponse", ...header, round: 1, slowWriteMs }, 0);
+}
+
+describe("a voter of higher priority", () => {
+  test("receives an offer ten timeouts after the election", () => {
+    const { offersAt } = leader(1);
+    expect([offersAt(2999), offersAt(3000)]).toEqual([false, true]);
+  });
+
+  test("receives it as soon as it has been silent for less than the minimum timeout", () => {
+    const { offersAt } = leader(1);
+    expect([offersAt(3000, 150), offersAt(3001, 149)]).toEqual([false, true]);
+  });
+
+  test("receives none while it lacks a committed entry", () => {
+    const { server, offersAt } = leader(1);
+    server.commitIndex = 1;
+    expect(offersAt(3000)).toBe(false);
+  });
+
+  test("receives none while it waits for a snapshot", () => {
+    const { peer, offersAt } = leader(1);
+    peer.awaitSnapshot();
+    expect(offersAt(3000)).toBe(false);
+  });
+
+  test.each([
+    [0, 50, false],
+    [100, 200, true],
+    [100, 201, false],
+  ])(
+    "may be half as fast: with writes of %i and %i ms, an offer is %s",
+    (ownMs, peerMs, isMade) => {
+      const { server, peer, offersAt } = leader(1);
+      performWrites(server, [ownMs, ownMs, ownMs]);
+      reportWrites(peer, peerMs);
+      expect(offersAt(3000)).toBe(isMade);
+    },
+  );
+});
+
+describe("after a failed offer", () => {
+  test("the wait doubles, at most six times", () => {
+    const { offersAt } = leader(1);
+    let now = 0;
+    for (const factor of [1, 2, 4, 8, 16, 32, 64, 64]) {
+      now += factor * 3000;
+      expect([offersAt(now - 1), offersAt(now)], `${factor} times`).toEqual([false, true]);
+    }
+  });
+
+  test.each([
+    [299, false],
+    [300, true],
+  ])("an outage of %i ms ends the longer wait: %s", (silentMs, isEnded) => {
+    const { offersAt } = leader(1);
+    offersAt(3000);
+    offersAt(6000, silentMs);
+    expect(offersAt(6001)).toBe(isEnded);
+  });
+});
+
+describe("a leader whose followers commit before its own disk", () => {
+  /** A leader whose writes take 100 ms from the time `slowSince` on. */
+  function heldUp(slowSince: number) {
+    const held = leader(0);
+    held.server.now = slowSince;
+    performWrites(held.server, [100, 100, 100]);
+    held.server.commitIndex = 1;
+    held.peer.onAccepted(1);
+    return held;
+  }
+
+  test("makes an offer once it has been behind for a heartbeat interval", () => {
+    const { offersAt } = heldUp(0);
+    expect([offersAt(3000), offersAt(3049), offersAt(3050)]).toEqual([false, false, true]);
+  });
+
+  test("measures that interval again after its disk has caught up", () => {
+    const { server, offersAt } = heldUp(0);
+    offersAt(3000);
+    server.commitIndex = 0;
+    expect(offersAt(3050)).toBe(false);
+    server.commitIndex = 1;
+    expect([offersAt(3100), offersAt(3150)]).toEqual([false, true]);
+  });
+
+  test("tolerates slow writes for five timeouts", () => {
+    const { offersAt } = heldUp(3000);
+    expect([offersAt(4000), offersAt(4499), offersAt(4500)]).toEqual([false, false, true]);
+  });
+
+  test.each([
+    [49, true],
+    [50, false],
+  ])("needs a voter that is more than twice as fast: %i ms is %s", (peerMs, isMade) => {
+    const { peer, offersAt } = heldUp(0);
+    reportWrites(peer, peerMs);
+    offersAt(3000);
+    expect(offersAt(3050)).toBe(isMade);
+  });
+});

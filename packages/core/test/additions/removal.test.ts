@@ -1,0 +1,14 @@
+// What a server believes about its own removal.
+import { expect, test } from "vitest";
+import { encodeConfiguration } from "../../src/index.ts";
+import { entryOf, LoneServer } from "../support/lone-server.ts";
+
+test("a committed removal stays in force when a new leader contacts the server", () => {
+  const data = encodeConfiguration({ voters: ["n2", "n3"], learners: [] });
+  const log = [entryOf(1, 1), { index: 2, term: 1, kind: "configuration", data } as const];
+  const server = new LoneServer({ log, term: 1 });
+  const heartbeat = { type: "heartbeatRequest", commitIndex: 2, round: 1 } as const;
+  server.tell({ ...heartbeat, from: "n2", term: 1 });
+  server.tell({ ...heartbeat, from: "n3", term: 2 });
+  expect(server.raft.status()).toMatchObject({ leaderId: "n3", isRemoved: true });
+});
