@@ -113,7 +113,7 @@ export class LeaderPace {
 
   /** True if every peer has responded to the round that announced the slower heartbeats. */
   #isResting(server: ServerView, leader: LeaderView): boolean {
-    if (!this.#isIdle(server) || this.#idleAt < this.#activeAt) return false;
+    if (!this.#isIdle(server) || this.#idleAt <= this.#activeAt) return false;
     const { lastRound } = leader.reads;
     return [...leader.peers.values()].every(({ confirmedRound }) => confirmedRound === lastRound);
   }

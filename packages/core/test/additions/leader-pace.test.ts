@@ -41,7 +41,7 @@ describe("an idle leader", () => {
     expect(continueAt(500 + passedMs)).toBe(nextWithinMs);
   });
 
-  test.each([501])("that had work at %i rests again only after a new round", (wokenAt) => {
+  test.each([500, 501])("that had work at %i rests again only after a new round", (wokenAt) => {
     const { server, pace, leader, continueAt } = resting();
     server.now = wokenAt;
     pace.wake(server, leader);
