@@ -160,15 +160,18 @@ export class PeerStore {
     return this.#mismatchSeenAt;
   }
 
-  /** Returns true if the configuration now records the unexpected store for the peer `id`. */
-  isReadmitted(configuration: Configuration, id: NodeId): boolean {
-    return this.#mismatched !== undefined && incarnationOf(configuration, id) === this.#mismatched;
+  /**
+   * Returns true if a change records another store for the peer `id` than the one whose responses
+   * have counted. The new store may not have responded yet.
+   */
+  isReadmitted(previous: Configuration, next: Configuration, id: NodeId): boolean {
+    const recorded = incarnationOf(next, id);
+    return recorded !== incarnationOf(previous, id) && recorded !== this.#current;
   }
 
   /** Records a response that counts. */
   onResponse({ incarnation }: FollowerResponse): void {
     this.#current = incarnation;
-    if (this.#mismatched === incarnation) this.#mismatched = undefined;
   }
 
   /**

@@ -139,23 +139,24 @@ export function maintainMembership(server: Server, leader: Leader): void {
 /** Appends a configuration, uses it at once, and returns its index. Thesis 4.1. */
 function appendConfiguration(server: Server, leader: Leader, configuration: Configuration): number {
   const index = server.log.lastIndex + 1;
+  const previous = server.configuration;
   const data = encodeConfiguration(configuration);
   server.append([{ index, term: server.term, kind: "configuration", data }]);
   leader.lease.restart();
-  updatePeers(server, leader);
+  updatePeers(server, leader, previous);
   // The new majority may have stored more than the old majority.
   advanceCommit(server, leader);
   return index;
 }
 
 /** Updates the leader's peers to the configuration. Remaining members keep their progress. */
-function updatePeers(server: Server, leader: Leader): void {
+function updatePeers(server: Server, leader: Leader, previous: Configuration): void {
   const members = server.peers;
   for (const [peer, progress] of leader.peers) {
     if (!members.includes(peer)) {
       leader.peers.delete(peer);
       leader.leaving.set(peer, progress);
-    } else if (progress.store.isReadmitted(server.configuration, peer)) {
+    } else if (progress.store.isReadmitted(previous, server.configuration, peer)) {
       leader.peers.delete(peer);
     }
   }

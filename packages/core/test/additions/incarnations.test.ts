@@ -85,6 +85,16 @@ describe("a response from another store of a voter", () => {
   );
 });
 
+test("a store that is readmitted before its first response starts without entries", () => {
+  const server = leader();
+  const readmission = { type: "readmit", id: "n2", incarnation: "n2 b" } as const;
+  server.raft.proposeConfiguration({ changes: [readmission] });
+  server.messages();
+  server.tell({ ...stored, from: "n3", matchIndex: 2 }, "n3 a");
+  expect(server.raft.status().configuration.voters).toEqual(["n1", "n3"]);
+  expect(peerOf(server, "n2")).toMatchObject({ mode: "probe", matchIndex: 0 });
+});
+
 describe("a learner without a recorded store", () => {
   const stale = { handled: false, reason: "staleResponse" };
 
@@ -101,6 +111,19 @@ describe("a learner without a recorded store", () => {
     const server = leader();
     const probe = { type: "appendRequest", to: "n4", prevLogIndex: 0 };
     expect(server.tell(echo("n4"), "n4 a")).toMatchObject([probe]);
+  });
+
+  test("keeps its progress when its promotion records its store", () => {
+    const server = leaderOfLearner();
+    server.raft.proposeConfiguration({ changes: [{ type: "promote", id: "n4" }] });
+    expect(server.raft.status().configuration.voters).toContain("n4");
+    expect(peerOf(server, "n4")?.matchIndex).toBe(1);
+  });
+
+  test("stays as silent as it was when another member is added", () => {
+    const server = leaderOfLearner();
+    server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n5" }] });
+    expect(peerOf(server, "n4")?.lastContactMs).toBe(50);
   });
 
   test("starts again if another store responds to a new round", () => {
