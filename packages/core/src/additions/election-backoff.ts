@@ -54,7 +54,7 @@ export class ElectionBackoff {
   /** Ends the backoff, because a leader has committed an entry of its term. */
   reset(): void {
     this.#ms = 0;
-    if (this.#campaigns.length > 0) this.#campaigns = [];
+    this.#campaigns = [];
   }
 
   onRoleChanged(): void {
