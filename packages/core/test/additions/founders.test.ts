@@ -5,38 +5,33 @@ import { logOf, LoneServer } from "../support/lone-server.ts";
 import { expire } from "../support/lone-timer.ts";
 
 const vote = { type: "voteResponse", from: "n2", term: 1, granted: true } as const;
-const options = { incarnation: "n1 a", protection: { preVote: false } };
-const recordsOf = (server: LoneServer) => server.raft.status().configuration.records;
+const preVote = { ...vote, type: "preVoteResponse", term: 0, campaignTerm: 1 } as const;
 const recordFor = (id: string) => ({ id, incarnation: `${id} a` });
 
-function campaign(server: LoneServer): LoneServer {
-  expire(server);
-  server.messages();
-  return server;
-}
-
 test("a majority elects a server whose log records no stores", () => {
-  const server = campaign(new LoneServer({ ...options, log: logOf(1), term: 1 }));
+  const server = new LoneServer({ incarnation: "n1 a", log: logOf(1), term: 1 });
+  expire(server);
+  server.tell({ ...preVote, term: 1, campaignTerm: 2 }, "n2 a");
   server.tell({ ...vote, term: 2 }, "n2 a");
   expect(server.raft.isLeader).toBe(true);
 });
 
 describe("the first entry", () => {
-  test("records no store from an earlier election", () => {
-    const server = campaign(new LoneServer(options));
-    server.tell(vote, "n2 a");
-    campaign(server);
-    server.tell({ ...vote, term: 2 });
-    server.tell({ ...vote, from: "n3", term: 2 }, "n3 a");
-    expect(recordsOf(server)).toEqual(["n1", "n3"].map(recordFor));
+  test("records no store of a server that is no longer a founder", () => {
+    const server = new LoneServer({ incarnation: "n1 a" });
+    expire(server);
+    server.tell({ ...preVote, from: "n3" }, "n3 a");
+    server.raft.setFounders({ voters: ["n1", "n2"], learners: [] });
+    server.elect(new Map([["n2", "n2 a"]]));
+    expect(server.raft.status().configuration.records).toEqual(["n1", "n2"].map(recordFor));
   });
 
-  test("records a voter's store even if a copy of its vote names none", () => {
-    const server = campaign(new LoneServer(options));
-    server.tell(vote, "n2 a");
-    server.tell(vote);
-    server.tell({ ...vote, from: "n3" }, "n3 a");
-    expect(recordsOf(server)).toEqual(["n1", "n2", "n3"].map(recordFor));
+  test("keeps the record of a founder that names no store", () => {
+    const record = { id: "n2", address: "host:2" };
+    const configuration = { voters: ["n1", "n2"], learners: [], records: [record] };
+    const server = new LoneServer({ incarnation: "n1 a", configuration });
+    server.elect();
+    expect(server.raft.status().configuration.records).toEqual([record, recordFor("n1")]);
   });
 });
 

@@ -1,3 +1,5 @@
-- reason: Only the first entry reads the map, and a server without an incarnation writes none.
+- reason: >-
+    The incarnation is read only after a vote for the sender of a request in the current term, and
+    that vote has overwritten it.
   mutants:
-    - 'if (⟦options.incarnation !== undefined → true⟧) this.#voterIncarnations.set(id, options.incarnation);'
+    - 'onTermChanged(): void ⟦{ this.#votedForIncarnation = undefined; } → {}⟧'
