@@ -83,6 +83,7 @@ export function onSnapshotInstalled(server: Server, position: SnapshotPosition):
   // A campaign counts votes by the replaced configuration. This server may no longer be a voter.
   server.endCampaign();
   server.emit({ type: "snapshotInstalled", index: position.index, term: position.term });
+  server.removal.onConfigurationCommitted(server);
   const { leaderId } = server;
   if (leaderId !== undefined) acknowledge(server, leaderId, position.index);
   return true;
