@@ -104,6 +104,13 @@ describe("the check of a state throws if the server", () => {
     );
   });
 
+  test("uses a configuration whose entry is a command", () => {
+    const broken = server();
+    broken.log.append([entryOf(4, 2)]);
+    broken.configurations.rebase({ index: 4, configuration }, { keepsTail: false });
+    expect(() => checkState(broken)).toThrow(/index 4 is in use, the last one in the log is older/);
+  });
+
   test("leads and has not committed what a majority has stored", () => {
     const broken = leader();
     if (broken.role.name === "leader") {
@@ -168,12 +175,28 @@ describe("the check of a transition throws if the server", () => {
     expect(() => checkStep(before, before, log)).toThrow(/committed entry 2 changed its term to 2/);
   });
 
+  test("replaces the last committed entry with a snapshot of another term", () => {
+    const { log } = server();
+    log.rebase({ index: 2, term: 2 });
+    expect(() => checkStep(before, before, log)).toThrow(/committed entry 2 changed its term to 2/);
+  });
+
   test("removes entries from a leader's log", () => {
     const leading = { ...before, role: "leader" } as const;
     expect(() => checkStep(leading, { ...leading, lastIndex: 2 }, server().log)).toThrow(
       /leader removed entries from 3/,
     );
   });
+});
+
+test.each([
+  ["follower", "leader", 2],
+  ["leader", "follower", 2],
+  ["leader", "leader", 3],
+] as const)("a %s of term 2 may have a shorter log as a %s of term %i", (from, role, term) => {
+  const before = { ...observe(server()), role: from };
+  const after = { ...before, role, term, lastIndex: 2 };
+  expect(() => checkStep(before, after, server().log)).not.toThrow();
 });
 
 describe("the log throws instead of", () => {

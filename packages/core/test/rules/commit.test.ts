@@ -1,0 +1,37 @@
+// Commits, one input at a time: what they end, and what they say about proposals.
+import { expect, test } from "vitest";
+import { completeOptions } from "../../src/data/options.ts";
+import { commitUpTo } from "../../src/rules/commit.ts";
+import { Server } from "../../src/state/server.ts";
+import { logOf, LoneServer, restoredFrom } from "../support/lone-server.ts";
+import { append, following, heartbeat, threeVoters } from "./situations.ts";
+
+test("the backoff of an election ends only with the commit of an entry of the new term", () => {
+  const server = new LoneServer();
+  const emptyLog = { lastLogIndex: 0, lastLogTerm: 0 };
+  server.tell({
+    type: "voteRequest",
+    from: "n2",
+    term: 2,
+    ...emptyLog,
+    isTransfer: false,
+    backoffMs: 500,
+  });
+  server.tell({ ...append, term: 2, entries: logOf(1, 2), leaderCommit: 1 });
+  expect(server.raft.status().electionBackoffMs).toBe(500);
+  server.tell({ ...heartbeat, term: 2, commitIndex: 2 });
+  expect(server.raft.status().electionBackoffMs).toBe(0);
+});
+
+test("a proposal whose index was compacted is not reported as lost", () => {
+  const server = following();
+  server.tell({ ...append, entries: logOf(1, 1), leaderCommit: 2 });
+  server.raft.compact(2);
+  expect(server.raft.outcomeOf({ index: 1, term: 1 })).toBe("indeterminate");
+});
+
+test("a commit beyond the end of the log violates an invariant", () => {
+  const options = completeOptions({ id: "n1", configuration: threeVoters, random: () => 0.5 });
+  const server = new Server(options, restoredFrom(logOf(1), 1));
+  expect(() => commitUpTo(server, 2)).toThrow("commit of 2, but the log ends at 1");
+});

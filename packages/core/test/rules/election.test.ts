@@ -1,0 +1,254 @@
+// Elections, one input at a time: timers, reasons of refusals, and events.
+import { describe, expect, test } from "vitest";
+import { logOf, LoneServer } from "../support/lone-server.ts";
+import {
+  append,
+  following,
+  heartbeat,
+  leading,
+  step,
+  takeEvents,
+  tickAfter,
+} from "./situations.ts";
+
+const emptyLog = { lastLogIndex: 0, lastLogTerm: 0 };
+const voteRequest = {
+  type: "voteRequest",
+  from: "n3",
+  term: 2,
+  ...emptyLog,
+  isTransfer: false,
+} as const;
+const preVoteRequest = {
+  type: "preVoteRequest",
+  from: "n3",
+  term: 1,
+  campaignTerm: 2,
+  ...emptyLog,
+} as const;
+const timeoutNow = { type: "timeoutNow", from: "n3", term: 1 } as const;
+
+describe("after an election timeout", () => {
+  test("a server without a vote waits for another timeout", () => {
+    const server = new LoneServer({ members: ["n2", "n3"] });
+    tickAfter(server, 225);
+    expect(server.raft.nextDeadline()).toBe(450);
+  });
+
+  test("a server that still stores its vote waits for another timeout", () => {
+    const server = new LoneServer();
+    step(server, voteRequest);
+    server.ready();
+    tickAfter(server, 225);
+    expect(server.raft.status().role).toBe("follower");
+    expect(server.raft.nextDeadline()).toBe(450);
+  });
+
+  test.each([true, false])("the event names the wait, with preVote %s", (preVote) => {
+    const server = new LoneServer({ protection: { preVote } });
+    server.now = 100;
+    server.tell(heartbeat);
+    tickAfter(server, 225);
+    expect(takeEvents(server, "electionStarted")).toEqual([
+      { type: "electionStarted", term: 2, preVote, waitedMs: 225 },
+    ]);
+  });
+
+  test("the event says if the connection to the leader has closed", () => {
+    const server = following({ timing: { adaptive: true } });
+    server.raft.reportDisconnect("n2", 0);
+    tickAfter(server, 160);
+    expect(takeEvents(server, "electionStarted")).toEqual([
+      { type: "electionStarted", term: 2, preVote: true, waitedMs: 160, isDisconnected: true },
+    ]);
+  });
+});
+
+test.each([
+  [149, "follower"],
+  [150, "preCandidate"],
+])("a server that is told to campaign %i ms after a heartbeat is a %s", (now, role) => {
+  const { raft } = following();
+  raft.campaign(now);
+  expect(raft.status().role).toBe(role);
+});
+
+describe("a voter", () => {
+  test("that hears its leader reports only a request of a later term as ignored", () => {
+    const server = following();
+    expect(step(server, voteRequest)).toEqual({ handled: false, reason: "hearsLeader" });
+    expect(step(server, { ...voteRequest, term: 1 })).toEqual({ handled: true });
+  });
+
+  test("ignores a request of an older term, and its backoff", () => {
+    const server = new LoneServer({ term: 3 });
+    const result = step(server, { ...voteRequest, backoffMs: 500 });
+    expect(result).toEqual({ handled: false, reason: "olderTerm" });
+    expect(server.raft.status().electionBackoffMs).toBe(0);
+  });
+
+  test("repeats its vote without another write", () => {
+    const server = new LoneServer({ term: 2, votedFor: "n3" });
+    step(server, voteRequest);
+    expect(server.ready()).toMatchObject({ write: undefined, messages: [{ granted: true }] });
+  });
+
+  test("of the first election has already voted if the candidate returns with another store", () => {
+    const server = new LoneServer({ incarnation: "own" });
+    server.tell(voteRequest, "first");
+    expect(server.tell(voteRequest, "second")).toMatchObject([
+      { granted: false, reason: "alreadyVoted" },
+    ]);
+  });
+
+  test.each([
+    { campaignTerm: 1, votedFor: "n3", reason: "olderTerm" },
+    { campaignTerm: 2, votedFor: "n2", reason: "alreadyVoted" },
+    { campaignTerm: 2, votedFor: "n3", reason: undefined },
+    { campaignTerm: 3, votedFor: "n2", reason: undefined },
+  ])(
+    "of term 2 answers a pre-vote of n3 as it would answer the vote: %j",
+    ({ campaignTerm, votedFor, reason }) => {
+      const server = new LoneServer({ term: 2, votedFor });
+      const [response] = server.tell({ ...preVoteRequest, term: campaignTerm - 1, campaignTerm });
+      const header = { type: "preVoteResponse", from: "n1", to: "n3", term: 2 };
+      expect(response).toEqual({ ...header, campaignTerm, granted: reason === undefined, reason });
+    },
+  );
+
+  test.each([
+    ["drops", "a vote for a shorter log", voteRequest, 600],
+    ["drops", "a pre-vote for a shorter log", preVoteRequest, 600],
+    ["keeps", "a vote in an older term", { ...voteRequest, term: 0 }, 1_175],
+    [
+      "keeps",
+      "a pre-vote for an equal log",
+      { ...preVoteRequest, lastLogIndex: 1, lastLogTerm: 1 },
+      1_175,
+    ],
+  ])("%s its extended timeout when asked for %s", (_, __, request, deadline) => {
+    const server = following({ timing: { adaptive: true }, log: logOf(1), term: 1 });
+    for (const lateAt of [150, 300]) {
+      server.now = lateAt;
+      server.tell(heartbeat);
+    }
+    server.now = 460;
+    server.tell(request);
+    expect(server.raft.nextDeadline()).toBe(deadline);
+  });
+});
+
+test.each([
+  { pauseMs: 0, silentMs: 149, granted: false },
+  { pauseMs: 0, silentMs: 150, granted: true },
+  { pauseMs: 100, silentMs: 249, granted: false },
+  { pauseMs: 100, silentMs: 250, granted: true },
+])("a leader refuses pre-votes while it hears a majority: %j", ({ pauseMs, silentMs, granted }) => {
+  const server = leading();
+  server.raft.expectPause(pauseMs, server.now);
+  server.now += silentMs;
+  expect(server.tell({ ...preVoteRequest, lastLogIndex: 1, lastLogTerm: 1 })).toMatchObject([
+    { granted },
+  ]);
+});
+
+describe("the event of a refusal", () => {
+  const refused = { type: "voteRefused", to: "n3", term: 2, preVote: true };
+
+  test("names the leader that a follower hears, and when it last did", () => {
+    const server = new LoneServer();
+    server.now = 100;
+    server.tell(heartbeat);
+    server.now = 130;
+    step(server, preVoteRequest);
+    expect(takeEvents(server, "voteRefused")).toEqual([
+      { ...refused, reason: "hearsLeader", leaderId: "n2", heardMsAgo: 30 },
+    ]);
+  });
+
+  test("at a leader omits when it heard its predecessor", () => {
+    const server = following();
+    server.elect();
+    step(server, preVoteRequest);
+    expect(takeEvents(server, "voteRefused")).toEqual([
+      { ...refused, reason: "hearsLeader", leaderId: "n1" },
+    ]);
+  });
+
+  test("for another reason names no leader", () => {
+    const server = following({ log: logOf(1), term: 1 });
+    server.now = 150;
+    step(server, preVoteRequest);
+    expect(takeEvents(server, "voteRefused")).toEqual([{ ...refused, reason: "logBehind" }]);
+  });
+});
+
+describe("a candidate", () => {
+  test("does not count its own vote when only an earlier write is durable", () => {
+    const server = following();
+    step(server, { ...append, entries: logOf(1) });
+    const earlier = server.ready().write?.sequence ?? 0;
+    step(server, timeoutNow);
+    server.ready();
+    server.raft.persisted(earlier);
+    expect(server.raft.explain()).toContain("Granted: none.");
+    server.completeWrites();
+    expect(server.raft.explain()).toContain("Granted: n1.");
+  });
+
+  test("backs off after a slow write of its own vote, and measures that write once", () => {
+    const server = new LoneServer();
+    step(server, timeoutNow);
+    const sequence = server.ready().write?.sequence ?? 0;
+    server.raft.persisted(sequence, 200);
+    expect(server.raft.status().electionBackoffMs).toBe(150);
+    server.raft.persisted(sequence + 1, 280);
+    expect(server.raft.status().electionBackoffMs).toBe(150);
+  });
+
+  test("with a backoff yields to a rival of its own term only", () => {
+    const server = new LoneServer({ id: "n2" });
+    server.tell({ ...timeoutNow, backoffMs: 100 });
+    const deadline = server.raft.nextDeadline();
+    server.tell({ ...voteRequest, from: "n1", term: 1 });
+    expect(server.raft.nextDeadline()).toBe(deadline);
+    server.tell({ ...voteRequest, from: "n1", term: 2 });
+    expect(server.raft.nextDeadline()).toBe(deadline + 300);
+  });
+
+  test("reports a refusal of an older term only if the voter hears a leader", () => {
+    const server = new LoneServer();
+    server.tell(timeoutNow);
+    const refusal = { from: "n2", term: 1, granted: false, reason: "hearsLeader" } as const;
+    const result = step(server, { type: "voteResponse", ...refusal });
+    step(server, { type: "voteResponse", ...refusal, reason: "logBehind" });
+    expect(result).toEqual({ handled: false, reason: "staleResponse" });
+    expect(takeEvents(server, "voteReceived")).toEqual([
+      { type: "voteReceived", ...refusal, preVote: false },
+    ]);
+  });
+
+  test("that wins names only the servers that voted for it", () => {
+    const server = new LoneServer();
+    server.tell(timeoutNow);
+    server.tell({ type: "voteResponse", from: "n2", term: 2, granted: false });
+    step(server, { type: "voteResponse", from: "n3", term: 2, granted: true });
+    expect(takeEvents(server, "electionWon")).toEqual([
+      { type: "electionWon", term: 2, votes: ["n1", "n3"] },
+    ]);
+  });
+});
+
+test("a pre-vote for an earlier campaign does not count", () => {
+  const server = new LoneServer({ term: 2 });
+  tickAfter(server, 225);
+  const result = step(server, {
+    type: "preVoteResponse",
+    from: "n2",
+    term: 1,
+    campaignTerm: 2,
+    granted: true,
+  });
+  expect(result).toEqual({ handled: false, reason: "staleResponse" });
+  expect(server.raft.status().role).toBe("preCandidate");
+});

@@ -1,0 +1,94 @@
+// Heartbeats, one input at a time: what they carry, and what a leader concludes from them.
+import { describe, expect, test } from "vitest";
+import { bytes, logOf } from "../support/lone-server.ts";
+import {
+  acknowledgement,
+  append,
+  elected,
+  following,
+  heartbeat,
+  leading,
+  step,
+  takeEvents,
+  tickAfter,
+} from "./situations.ts";
+
+const response = { type: "heartbeatResponse", from: "n2", term: 1, round: 1 } as const;
+
+test("a response names the duration of writes only if the disk is slow", () => {
+  const server = following();
+  const plain = { ...response, from: "n1", to: "n2" };
+  expect(server.tell(heartbeat)).toStrictEqual([plain]);
+  for (const entries of [logOf(1), logOf(1, 1), logOf(1, 1, 1)]) {
+    step(server, { ...append, entries });
+    const sequence = server.ready().write?.sequence ?? 0;
+    server.now += 60;
+    server.raft.persisted(sequence, server.now);
+  }
+  expect(server.tell(heartbeat).at(-1)).toStrictEqual({ ...plain, slowWriteMs: 60 });
+});
+
+describe("a leader", () => {
+  test("ignores a response to a round that it has not started", () => {
+    const result = step(leading(), { ...response, round: 2 });
+    expect(result).toEqual({ handled: false, reason: "malformed" });
+  });
+
+  test("ignores the closed connection of a stranger", () => {
+    const { raft, now } = leading();
+    const before = raft.status();
+    raft.reportDisconnect("n9", now);
+    expect(raft.status()).toEqual(before);
+  });
+
+  test("that is idle wakes when a peer that lacks entries responds", () => {
+    const server = elected({ timing: { adaptive: true } });
+    server.tell(acknowledgement(server, "n2"));
+    tickAfter(server, 600);
+    server.tell({ ...response, from: "n3", round: 2 });
+    expect(server.raft.nextDeadline()).toBe(server.now);
+  });
+
+  test("that is idle and the only voter sleeps beyond its election timeout", () => {
+    const timing = { adaptive: true, electionTimeoutMs: [150, 160] } as const;
+    const server = leading({ members: ["n1"], timing });
+    for (let beat = 0; beat < 11; beat++) tickAfter(server, 50);
+    expect(server.raft.nextDeadline()).toBe(server.now + 250);
+  });
+
+  test("extends its timeouts after late responses, but not after repeated responses", () => {
+    const members = ["n1", "n2", "n3", "n4", "n5"];
+    const server = elected({ members, timing: { adaptive: true } });
+    server.now += 40;
+    for (const from of members.slice(1)) server.tell({ ...response, from });
+    tickAfter(server, 10);
+    server.tell({ ...response, round: 2 });
+    server.now += 40;
+    server.tell({ ...response, round: 2 });
+    expect(server.raft.status().contactTimeoutMs).toBe(300);
+    server.tell({ ...response, from: "n3", round: 2 });
+    expect(server.raft.status().contactTimeoutMs).toBe(470);
+  });
+
+  test("that steps down says for how long the majority was silent", () => {
+    const server = leading();
+    server.now += 20;
+    server.tell(response);
+    tickAfter(server, 310);
+    const detail = "no contact with a majority for 310 ms";
+    expect(takeEvents(server, "steppedDown")).toEqual([
+      { type: "steppedDown", term: 1, reason: "quorumLost", detail },
+    ]);
+  });
+
+  test("that steps down says for how long its disk has stalled", () => {
+    const server = leading({ protection: { checkQuorum: false } });
+    server.raft.propose(bytes("x"));
+    server.ready();
+    tickAfter(server, 1_000);
+    const detail = "no write completed for 1000 ms";
+    expect(takeEvents(server, "steppedDown")).toEqual([
+      { type: "steppedDown", term: 1, reason: "diskStalled", detail },
+    ]);
+  });
+});

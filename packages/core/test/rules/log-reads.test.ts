@@ -1,0 +1,113 @@
+// Which entries stay in memory, and what happens while others are read from storage.
+import { describe, expect, test } from "vitest";
+import { entryOf, logOf, LoneServer } from "../support/lone-server.ts";
+import {
+  acknowledgement,
+  append,
+  elected,
+  following,
+  heartbeat,
+  rejection,
+  step,
+  tickAfter,
+} from "./situations.ts";
+
+const tinyCache = { limits: { maxCachedBytes: 1 } };
+
+describe("no read from storage is needed for", () => {
+  test("a few applied entries that a peer of the next leader lacks", () => {
+    const server = following();
+    server.tell({ ...append, entries: logOf(1, 1), leaderCommit: 2 });
+    server.elect();
+    step(server, rejection(server, "n3"));
+    expect(server.ready()).toMatchObject({ logReads: [], messages: [{ prevLogIndex: 0 }] });
+  });
+
+  test("committed entries that the state machine can take at once", () => {
+    const server = following(tinyCache);
+    step(server, { ...append, entries: logOf(1, 1), leaderCommit: 2 });
+    server.raft.persisted(server.raft.ready().write?.sequence ?? 0);
+    expect(server.raft.ready()).toMatchObject({ logReads: [], committed: logOf(1, 1) });
+  });
+
+  test("entries that were not committed yet while the state machine was busy", () => {
+    const server = following(tinyCache);
+    const { raft } = server;
+    for (const entries of [logOf(1), logOf(1, 1)]) {
+      step(server, { ...append, entries, leaderCommit: 1 });
+      raft.persisted(raft.ready().write?.sequence ?? 0);
+      raft.ready();
+    }
+    raft.applied(1);
+    step(server, { ...heartbeat, commitIndex: 2 });
+    expect(raft.ready()).toMatchObject({ logReads: [], committed: [entryOf(2, 1)] });
+  });
+});
+
+describe("entries to apply", () => {
+  /** A restarted follower that has just learned that its two entries are committed. */
+  function restarted(): LoneServer {
+    const server = new LoneServer({ log: logOf(1, 1), term: 1 });
+    step(server, { ...heartbeat, commitIndex: 2 });
+    return server;
+  }
+
+  test("are requested once while the read is pending", () => {
+    const { raft } = restarted();
+    expect(raft.ready().logReads).toMatchObject([{ logReadId: 1, firstIndex: 1, lastIndex: 2 }]);
+    expect(raft.ready().logReads).toEqual([]);
+  });
+
+  test("are requested again if the storage skips the first", () => {
+    const { raft } = restarted();
+    raft.ready();
+    raft.logRead(1, [entryOf(2, 1)]);
+    expect(raft.ready()).toMatchObject({
+      committed: [],
+      logReads: [{ logReadId: 2, firstIndex: 1 }],
+    });
+  });
+
+  test("do not wait for a read for a peer", () => {
+    const server = readingForPeer();
+    step(server, acknowledgement(server, "n2"));
+    expect(server.raft.ready().logReads).toMatchObject([{ firstIndex: 1, lastIndex: 3 }]);
+  });
+});
+
+describe("entries that were read for a peer are not sent", () => {
+  test("after the leader has stepped down", () => {
+    const server = readingForPeer();
+    tickAfter(server, 300);
+    server.raft.logRead(1, logOf(1, 1));
+    expect(server.messages()).toEqual([]);
+  });
+
+  test("in a later term, which has a read of its own", () => {
+    const server = readingForPeer();
+    tickAfter(server, 300);
+    server.elect();
+    step(server, rejection(server, "n3"));
+    server.raft.ready();
+    server.raft.logRead(1, logOf(1, 1));
+    expect(server.messages()).toEqual([]);
+    server.raft.logRead(2, logOf(1, 1));
+    expect(server.messages()).toMatchObject([{ to: "n3", entries: logOf(1, 1) }]);
+  });
+
+  test("after the first of them was compacted", () => {
+    const server = readingForPeer();
+    server.tell(acknowledgement(server, "n2"));
+    server.raft.compact(1);
+    server.raft.logRead(1, logOf(1, 1));
+    expect(server.ready()).toMatchObject({ messages: [], snapshotNeeded: ["n3"], logReads: [] });
+  });
+});
+
+/** A restarted leader whose read number 1, of the whole log for n3, is pending. */
+function readingForPeer(): LoneServer {
+  const server = elected({ log: logOf(1, 1), term: 1 });
+  step(server, rejection(server, "n3"));
+  server.raft.ready();
+  return server;
+}

@@ -1,0 +1,151 @@
+// Membership changes, one input at a time: conditions, joint steps, and removed members.
+import { describe, expect, test } from "vitest";
+import type { ChangeRequest } from "../../src/index.ts";
+import { bytes, LoneServer } from "../support/lone-server.ts";
+import {
+  acknowledgement,
+  append,
+  appendsTo,
+  configurationEntry,
+  elected,
+  following,
+  leading,
+  step,
+  takeEvents,
+  threeVoters,
+} from "./situations.ts";
+
+const removeN3 = { changes: [{ type: "remove", id: "n3" }] } as const;
+
+function addVoters(...ids: readonly string[]): ChangeRequest {
+  return {
+    changes: ids.flatMap((id) => [
+      { type: "addLearner", id },
+      { type: "promote", id },
+    ]),
+  };
+}
+
+describe("a change", () => {
+  const refused = { accepted: false, leaderId: "n1" };
+
+  test("with an expected index is accepted only for the configuration in use", () => {
+    const { raft } = leading();
+    expect(raft.proposeConfiguration({ ...removeN3, expectedIndex: 1 })).toStrictEqual({
+      ...refused,
+      reason: "configurationChanged",
+    });
+    expect(raft.proposeConfiguration({ ...removeN3, expectedIndex: 0 }).accepted).toBe(true);
+  });
+
+  test("that adds a voter directly counts the whole log as its lag", () => {
+    const server = leading({ limits: { maxPromotionLag: 1 } });
+    server.raft.propose(bytes("x"));
+    expect(server.raft.proposeConfiguration(addVoters("n4"))).toEqual({
+      ...refused,
+      reason: "notCaughtUp",
+      id: "n4",
+    });
+  });
+
+  test("does not count on voters that it adds", () => {
+    const result = leading().raft.proposeConfiguration(addVoters("n4", "n5", "n6"));
+    expect(result).toEqual({ ...refused, reason: "wouldLoseQuorum" });
+  });
+
+  test("does not count on a voter that has just responded from another store", () => {
+    const records = [{ id: "n2", incarnation: "old" }];
+    const server = new LoneServer({ configuration: { ...threeVoters, records } });
+    server.elect();
+    server.tell(acknowledgement(server, "n2"), "old");
+    server.now += 1;
+    server.tell(acknowledgement(server, "n2"), "new");
+    expect(server.raft.proposeConfiguration(removeN3)).toEqual({
+      ...refused,
+      reason: "wouldLoseQuorum",
+    });
+  });
+
+  test("commits at once what the new majority has stored", () => {
+    const server = leading({ members: ["n1", "n3"] });
+    server.raft.propose(bytes("x"));
+    server.messages();
+    server.raft.proposeConfiguration(removeN3);
+    expect(server.raft.status().commitIndex).toBe(2);
+  });
+});
+
+describe("a joint configuration", () => {
+  test("has one record of a demoted voter, and one of a removed voter", () => {
+    const records = [
+      { id: "n2", address: "two" },
+      { id: "n3", address: "three" },
+    ];
+    const { raft } = leading({ configuration: { ...threeVoters, records } });
+    raft.proposeConfiguration({ changes: [{ type: "demote", id: "n2" }, ...removeN3.changes] });
+    expect(raft.status().configuration).toEqual({
+      voters: ["n1"],
+      learners: ["n2"],
+      outgoing: threeVoters.voters,
+      records,
+    });
+  });
+
+  test("is left by a new leader only after a commit in its own term", () => {
+    const joint = { voters: ["n1", "n2", "n4"], learners: [], outgoing: threeVoters.voters };
+    const server = following();
+    server.tell({ ...append, entries: [configurationEntry(1, joint)], leaderCommit: 1 });
+    server.elect();
+    expect(server.raft.status()).toMatchObject({ role: "leader", configurationIndex: 1 });
+    server.tell(acknowledgement(server, "n2"));
+    expect(server.raft.status().configurationIndex).toBe(3);
+  });
+});
+
+describe("a removed member is not sent its removal", () => {
+  test("if it has never accepted entries", () => {
+    const server = elected();
+    server.tell(acknowledgement(server, "n2"));
+    server.raft.proposeConfiguration(removeN3);
+    server.messages();
+    expect(appendsTo("n3", server.tell(acknowledgement(server, "n2")))).toEqual([]);
+  });
+
+  test("if the entries that it lacks have left the memory", () => {
+    const server = leading({ limits: { maxCachedBytes: 1 } });
+    server.raft.propose(bytes("x"));
+    server.raft.proposeConfiguration(removeN3);
+    server.messages();
+    server.tell(acknowledgement(server, "n2", 2));
+    expect(appendsTo("n3", server.tell(acknowledgement(server, "n2", 3)))).toEqual([]);
+  });
+
+  test("if it was added again meanwhile", () => {
+    const server = leading();
+    server.raft.proposeConfiguration(removeN3);
+    server.messages();
+    step(server, acknowledgement(server, "n2"));
+    server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n3" }] });
+    server.messages();
+    expect(appendsTo("n3", server.tell(acknowledgement(server, "n2")))).toEqual([]);
+  });
+});
+
+test("a learner that has caught up stays a learner unless its promotion was requested", () => {
+  const records = [{ id: "n4", address: "four" }];
+  const { raft } = leading({ configuration: { ...threeVoters, learners: ["n4"], records } });
+  expect(raft.status().configuration.learners).toEqual(["n4"]);
+});
+
+test("a leader that readmits itself as a learner steps down after the commit, and says why", () => {
+  const server = leading();
+  server.raft.proposeConfiguration({
+    changes: [{ type: "readmit", id: "n1", incarnation: "new" }],
+  });
+  server.messages();
+  for (const peer of ["n2", "n3"]) step(server, acknowledgement(server, peer));
+  const detail = "n1 is not a voter of the configuration at index 2";
+  expect(takeEvents(server, "steppedDown")).toEqual([
+    { type: "steppedDown", term: 1, reason: "removed", detail },
+  ]);
+});
