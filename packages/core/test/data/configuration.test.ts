@@ -1,0 +1,143 @@
+// Configurations as values: their members, their records, their form and their encoding.
+import { describe, expect, test } from "vitest";
+import {
+  addressOf,
+  incarnationOf,
+  isConfiguration,
+  isFormed,
+  isJoint,
+  isRecord,
+  membersOf,
+  priorityOf,
+  votersOf,
+  withoutStaleRecords,
+  withRecord,
+} from "../../src/data/configuration.ts";
+import { decodeConfiguration, encodeConfiguration } from "../../src/index.ts";
+
+const plain = { voters: ["a", "b"], learners: ["c"] };
+const joint = { ...plain, outgoing: ["b", "d"] };
+const recordOfA = { id: "a", address: "a:1" };
+const recordOfB = { id: "b", incarnation: "b1", address: "b:1", priority: 7 };
+const recorded = { ...plain, records: [recordOfA, recordOfB] };
+
+test("the members are the voters and the learners", () => {
+  expect(isJoint(plain)).toBe(false);
+  expect(votersOf(plain)).toEqual(["a", "b"]);
+  expect(membersOf(plain)).toEqual(["a", "b", "c"]);
+});
+
+test("a joint configuration also has its outgoing voters, and lists each server once", () => {
+  expect(isJoint(joint)).toBe(true);
+  expect(votersOf(joint)).toEqual(["a", "b", "d"]);
+  expect(membersOf(joint)).toEqual(["a", "b", "d", "c"]);
+});
+
+describe("records", () => {
+  test("a member without a record has no incarnation, no address and the priority 0", () => {
+    const factsOf = (id: string) =>
+      [incarnationOf, addressOf, priorityOf].map((factOf) => factOf(recorded, id));
+    expect(factsOf("b")).toEqual(["b1", "b:1", 7]);
+    expect(factsOf("c")).toEqual([undefined, undefined, 0]);
+  });
+
+  test("a cluster is formed once any record has an incarnation", () => {
+    expect(isFormed(plain)).toBe(false);
+    expect(isFormed({ ...plain, records: [recordOfA] })).toBe(false);
+    expect(isFormed(recorded)).toBe(true);
+  });
+
+  test("the first fact about a member creates its record", () => {
+    expect(withRecord(plain, recordOfA)).toStrictEqual({ ...plain, records: [recordOfA] });
+  });
+
+  test("an update replaces or removes the given facts, and keeps all others", () => {
+    expect(withRecord(recorded, { id: "b", address: "b:2", priority: undefined })).toStrictEqual({
+      ...plain,
+      records: [recordOfA, { id: "b", incarnation: "b1", address: "b:2" }],
+    });
+  });
+
+  test("a record without facts is removed, and so is an empty list of records", () => {
+    const removal = { id: "a", address: undefined };
+    expect(withRecord(recorded, removal)).toStrictEqual({ ...plain, records: [recordOfB] });
+    expect(withRecord({ ...plain, records: [recordOfA] }, removal)).toStrictEqual(plain);
+  });
+
+  test("a record is stale once its server is not even an outgoing voter", () => {
+    const records = [{ id: "d", priority: 1 }];
+    expect(withoutStaleRecords({ ...joint, records })).toStrictEqual({ ...joint, records });
+    expect(withoutStaleRecords({ ...plain, records })).toStrictEqual(plain);
+  });
+
+  test.each<[string, unknown[], unknown[]]>([
+    ["id", ["a"], [undefined, "", 1]],
+    ["incarnation", [undefined, "x".repeat(256)], ["x".repeat(257), ["x"]]],
+    ["address", [undefined, "x".repeat(1024)], ["x".repeat(1025), ["x"]]],
+    ["promotes", [undefined, true, false], [1, null]],
+    ["priority", [undefined, 0, 100], [-1, 101, 0.5, "1"]],
+  ])("the %s of a record has a type and bounds", (field, valid, invalid) => {
+    const isValid = (value: unknown) => isRecord({ id: "a", [field]: value });
+    expect(valid.filter(isValid)).toEqual(valid);
+    expect(invalid.filter(isValid)).toEqual([]);
+  });
+});
+
+describe("the form of a configuration", () => {
+  test("voters, learners and outgoing voters may each have a record", () => {
+    expect(isConfiguration(plain)).toBe(true);
+    expect(isConfiguration({ ...joint, records: [{ id: "a" }, { id: "c" }, { id: "d" }] })).toBe(
+      true,
+    );
+  });
+
+  test.each<[string, unknown]>([
+    ["undefined", undefined],
+    ["null", null],
+    ["no voters", { ...joint, voters: [] }],
+    ["no outgoing voters", { ...joint, outgoing: [] }],
+    ["an invalid voter", { ...joint, voters: ["a", ""] }],
+    ["an invalid learner", { ...joint, learners: ["c", ""] }],
+    ["an invalid outgoing voter", { ...joint, outgoing: ["d", ""] }],
+    ["records that are no list", { ...plain, records: recordOfA }],
+    ["an invalid record", { ...plain, records: [recordOfA, { id: "b", priority: -1 }] }],
+    ["a record of another server", { ...plain, records: [recordOfA, { id: "d" }] }],
+    ["two records of one member", { ...plain, records: [recordOfA, recordOfA] }],
+  ])("rejects %s", (_, value) => {
+    expect(isConfiguration(value)).toBe(false);
+  });
+});
+
+describe("the encoding", () => {
+  test("is JSON in printable ASCII", () => {
+    const data = encodeConfiguration({ voters: [" ~\x7fé😀"], learners: [] });
+    expect(new TextDecoder().decode(data)).toBe(
+      String.raw`{"voters":[" ~\u007f\u00e9\ud83d\ude00"],"learners":[]}`,
+    );
+  });
+
+  test("preserves a configuration of many kilobytes", () => {
+    const voters = "abcdefghi".split("");
+    const records = voters.map((id) => ({ id, address: id.repeat(1024) }));
+    const large = { voters, learners: [], records };
+    expect(decodeConfiguration({ data: encodeConfiguration(large) })).toEqual(large);
+  });
+
+  test.each([undefined, {}, { voters: "a" }])("refuses to encode %j", (value) => {
+    expect(() => encodeConfiguration(value as never)).toThrow(
+      expect.objectContaining({
+        message: "the argument is not a configuration",
+        hint: 'pass { voters: ["n1"], learners: [] }',
+      }),
+    );
+  });
+
+  test.each([undefined, {}, { data: "{}" }])("refuses to decode %j", (value) => {
+    expect(() => decodeConfiguration(value as never)).toThrow(
+      expect.objectContaining({
+        message: "the argument is not an entry",
+        hint: "pass { data: Uint8Array }",
+      }),
+    );
+  });
+});

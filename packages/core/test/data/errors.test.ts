@@ -1,0 +1,36 @@
+// The errors that the core throws, and the functions that throw them.
+import { expect, test } from "vitest";
+import { assert, invalid, required } from "../../src/data/errors.ts";
+import { InvariantViolation, RaftOptionsError } from "../../src/index.ts";
+
+test("an invalid argument has a code and a hint, and had no effect", () => {
+  const error = invalid("size is 0", "use 1 or more");
+  expect(error).toBeInstanceOf(RaftOptionsError);
+  expect(error).toMatchObject({
+    name: "RaftOptionsError",
+    code: "QUORATE_OPTIONS_INVALID",
+    message: "size is 0",
+    hint: "use 1 or more",
+    outcome: "none",
+  });
+});
+
+test("a violated invariant has its own name and code", () => {
+  expect(new InvariantViolation("two leaders")).toMatchObject({
+    name: "InvariantViolation",
+    code: "QUORATE_INVARIANT_VIOLATED",
+    message: "two leaders",
+  });
+});
+
+test("an assertion throws its facts only if its condition is false", () => {
+  expect(() => assert(true, () => "two leaders")).not.toThrow();
+  expect(() => assert(false, () => "two leaders")).toThrow(new InvariantViolation("two leaders"));
+});
+
+test("a required value may be anything but undefined", () => {
+  expect(required(0, "the term")).toBe(0);
+  expect(() => required(undefined, "the term")).toThrow(
+    new InvariantViolation("the term is missing"),
+  );
+});

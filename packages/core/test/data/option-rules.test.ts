@@ -1,0 +1,190 @@
+// The default and the bounds of each option, and the exact error for each invalid value.
+import { describe, expect, test } from "vitest";
+import { checkConfiguration, completeOptions } from "../../src/data/options.ts";
+import { defaultLimits, optionRules } from "../../src/internal.ts";
+
+const required = { id: "n1", configuration: { voters: ["n1"], learners: [] }, random: () => 0 };
+const defaults = {
+  timing: { electionTimeoutMs: [150, 300], heartbeatMs: 50, diskStallMs: 1_000, adaptive: false },
+  protection: { preVote: true, leaderLease: true, checkQuorum: true },
+  reads: { lease: false, maxClockDrift: 0.1 },
+  membership: { readmission: "automatic" },
+  limits: {
+    maxCommandBytes: 1_114_112,
+    maxUncommittedBytes: 67_108_864,
+    maxPendingReads: 10_000,
+    maxPromotionLag: 1_000,
+    maxAppendBytes: 524_288,
+    maxInflightMessages: 64,
+    maxInflightBytes: 8_388_608,
+    maxApplyBytes: 1_048_576,
+    maxCachedBytes: 16_777_216,
+  },
+};
+
+/** Completes options as a program without types could pass them. */
+function complete(options: object) {
+  return completeOptions({ ...required, ...options });
+}
+
+function refusal(message: string, hint: string, code = "QUORATE_OPTIONS_INVALID") {
+  return expect.objectContaining({ code, message, hint });
+}
+
+test("every option has the documented default", () => {
+  expect(complete({})).toEqual({ ...required, ...defaults, checkInvariants: false });
+  expect(defaultLimits).toEqual(defaults.limits);
+});
+
+test("other packages can read the rules of every group", () => {
+  expect(Object.keys(optionRules)).toEqual(Object.keys(defaults));
+});
+
+test("given options replace only their own defaults, and unknown ones are ignored", () => {
+  const given = { incarnation: "i1", checkInvariants: true };
+  expect(complete({ ...given, protection: { preVote: false, postVote: true } })).toEqual({
+    ...required,
+    ...defaults,
+    ...given,
+    protection: { ...defaults.protection, preVote: false },
+  });
+});
+
+describe.each<{ group: string; name: string; valid: unknown[]; wrong: unknown[]; hint: string }>([
+  {
+    group: "timing",
+    name: "electionTimeoutMs",
+    valid: [[150, 151]],
+    wrong: [150, [150], [150, 300, 450], [150, 150], [0, 150], ["150", 300], [150, Infinity]],
+    hint:
+      "use [minimum, maximum] with 0 < minimum < maximum, for example [150, 300]: " +
+      "equal bounds would split every vote",
+  },
+  {
+    group: "timing",
+    name: "heartbeatMs",
+    valid: [0.5],
+    wrong: [0, Infinity, "5"],
+    hint: "use a positive number of milliseconds, for example 50",
+  },
+  {
+    group: "timing",
+    name: "diskStallMs",
+    valid: [0.5, Infinity],
+    wrong: [0, Number.NaN, "5"],
+    hint: "use a positive number of milliseconds",
+  },
+  {
+    group: "reads",
+    name: "lease",
+    valid: [true, false],
+    wrong: [1, null],
+    hint: "use true or false",
+  },
+  {
+    group: "reads",
+    name: "maxClockDrift",
+    valid: [0, 0.99],
+    wrong: [-0.01, 1, "0.1"],
+    hint: "use a fraction of elapsed time from 0 to below 1, such as 0.1",
+  },
+  {
+    group: "membership",
+    name: "readmission",
+    valid: ["automatic", "manual"],
+    wrong: ["auto", ""],
+    hint: 'use "automatic" or "manual"',
+  },
+  {
+    group: "limits",
+    name: "maxAppendBytes",
+    valid: [1, 2 ** 53 - 1],
+    wrong: [0, 1.5, 2 ** 53],
+    hint: "limits are positive integers",
+  },
+])("$name", ({ group, name, valid, wrong, hint }) => {
+  test("accepts values within its bounds", () => {
+    for (const value of valid) {
+      const options = { [group]: { [name]: value } };
+      expect(complete(options)).toMatchObject(options);
+    }
+  });
+
+  test("refuses other values with a hint", () => {
+    for (const value of wrong) {
+      const shown = Array.isArray(value) ? `[${value.join(", ")}]` : String(value);
+      expect(() => complete({ [group]: { [name]: value } })).toThrow(
+        refusal(`${name} is ${shown}`, hint),
+      );
+    }
+  });
+});
+
+test("the bounds of the election timeout must be a plain array", () => {
+  const timing = { electionTimeoutMs: Float64Array.of(150, 300) };
+  expect(() => complete({ timing })).toThrow("electionTimeoutMs is 150,300");
+});
+
+test("the minimum election timeout is at least three heartbeats", () => {
+  expect(() => complete({ timing: { electionTimeoutMs: [150, 300] } })).not.toThrow();
+  expect(() => complete({ timing: { electionTimeoutMs: [149, 300] } })).toThrow(
+    refusal(
+      "minimum election timeout 149 ms is less than 3 heartbeats of 50 ms: " +
+        "one lost heartbeat could cause an election",
+      "use heartbeatMs 49 or less, or electionTimeoutMs [150, 300] or more",
+      "QUORATE_TIMEOUTS_UNSAFE",
+    ),
+  );
+});
+
+test("only lease reads require the leader lease", () => {
+  const protection = { leaderLease: false };
+  expect(() => complete({ protection })).not.toThrow();
+  expect(() => complete({ protection, reads: { lease: true } })).toThrow(
+    refusal(
+      "lease reads are on, but the leader lease is off: " +
+        "voters could elect another leader at any time",
+      "switch leaderLease on for every server, or switch lease reads off",
+    ),
+  );
+});
+
+const example = 'use { voters: ["n1"], learners: [] }';
+
+test.each<[object, string, string]>([
+  [{ id: "", incarnation: "i1" }, "the id or incarnation is invalid", "use 1 to 256 characters"],
+  [{ incarnation: "" }, "the id or incarnation is invalid", "use 1 to 256 characters"],
+  [{ random: 0.5 }, "random is not a function", "pass Math.random"],
+  [{ configuration: undefined }, "the configuration is missing", example],
+])("%j is refused: %s", (options, message, hint) => {
+  expect(() => complete(options)).toThrow(refusal(message, hint));
+});
+
+test.each<[object | undefined, string, string]>([
+  [undefined, "the configuration has no lists of voters and learners", example],
+  [{ voters: ["n1"] }, "the configuration has no lists of voters and learners", example],
+  [{ learners: [] }, "the configuration has no lists of voters and learners", example],
+  [
+    { voters: ["n1"], learners: [], outgoing: ["n2"] },
+    "the configuration is a joint one",
+    "form a cluster with voters and learners",
+  ],
+  [{ voters: [], learners: ["n1"] }, "the configuration has no voters", "name at least one voter"],
+  [
+    { voters: ["n1", "n2"], learners: ["n2"] },
+    '"n2" is named twice in the configuration',
+    "name each server once",
+  ],
+  [
+    { voters: ["n1"], learners: [""] },
+    "the configuration has a server with an empty id",
+    "give each server a name",
+  ],
+  [
+    { voters: ["n1"], learners: [], records: [{ id: "n2" }] },
+    "the configuration has an invalid id or record, or an address of more than 1024 characters",
+    "use ids of at most 256 characters, and at most one record for each member",
+  ],
+])("a cluster cannot start with %j: %s", (configuration, message, hint) => {
+  expect(() => checkConfiguration(configuration as never)).toThrow(refusal(message, hint));
+});

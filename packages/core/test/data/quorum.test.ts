@@ -1,0 +1,19 @@
+// Examples of majorities. properties/quorum.test.ts compares them with their definitions.
+import { expect, test } from "vitest";
+import { majorityOf, type Tally, tallyOfAll } from "../../src/data/quorum.ts";
+
+test("a majority is the smallest number above half of the voters", () => {
+  const majorities = ["a", "ab", "abc", "abcd", "abcde"].map((ids) => majorityOf(ids.split("")));
+  expect(majorities).toEqual([1, 2, 2, 3, 3]);
+});
+
+test.each<[Record<string, boolean>, Tally]>([
+  [{ a: true, b: true, c: true }, "won"],
+  [{ a: true, b: true }, "open"],
+  [{ a: true, b: true, learner: true }, "open"],
+  [{ a: true, b: true, learner: false }, "open"],
+  [{ a: true, b: true, c: false }, "lost"],
+])("a cluster forms only with the votes of all voters: %j is %s", (votes, tally) => {
+  const configuration = { voters: ["a", "b", "c"], learners: ["learner"] };
+  expect(tallyOfAll(configuration, new Map(Object.entries(votes)))).toBe(tally);
+});
