@@ -1,0 +1,75 @@
+// Idempotency keys are kept for their window, and leave all members at the same batch.
+import { expect, test } from "vitest";
+import { type CachedKey, KeyCache } from "../../../src/calls/committed/key-cache.ts";
+import { answerOf } from "../../support/batch-parts.ts";
+
+const MAX_EXPIRIES = 10_000;
+const answer = answerOf(5);
+
+function kept(key: string, keptUntilMs: number, windowMs = 10): CachedKey {
+  return { key, answer, windowMs, keptUntilMs, isReplaced: false };
+}
+
+function cacheOf(...keys: readonly CachedKey[]): KeyCache {
+  const cache = new KeyCache();
+  for (const key of keys) cache.add(key);
+  return cache;
+}
+
+function keysOf(cache: KeyCache): readonly string[] {
+  return cache.view().map(({ key }) => key);
+}
+
+test("a key has its answer up to the last millisecond of its window", () => {
+  const cache = cacheOf(kept("a", 10));
+  expect(cache.get("a", 10)).toBe(answer);
+  expect(cache.get("a", 11)).toBeUndefined();
+  expect(cache.get("b", 10)).toBeUndefined();
+});
+
+test("a key counts two bytes for each character, and its answer", () => {
+  expect(cacheOf(kept("abc", 10))).toMatchObject({ size: 1, sizeBytes: 411 });
+});
+
+test.each([
+  [10, ["a", "b", "c"], 11],
+  [11, ["b", "c"], 12],
+  [12, ["c"], 13],
+  [13, [], Infinity],
+])("at %i ms the keys %j remain, and the next expires at %d", (elapsedMs, keys, nextExpiryMs) => {
+  const cache = cacheOf(kept("a", 10), kept("b", 11), kept("c", 12));
+  cache.expire(elapsedMs);
+  expect(keysOf(cache)).toEqual(keys);
+  expect(cache).toMatchObject({ size: keys.length, sizeBytes: 407 * keys.length, nextExpiryMs });
+});
+
+test("a key with a long window does not delay later keys with a short window", () => {
+  const cache = cacheOf(kept("long", 100, 100), kept("short", 11));
+  expect(cache.nextExpiryMs).toBe(12);
+  cache.expire(12);
+  expect(keysOf(cache)).toEqual(["long"]);
+  expect(cache.nextExpiryMs).toBe(101);
+});
+
+test("keys are listed by the length of their window, and then by age", () => {
+  const cache = cacheOf(kept("c", 20, 20), kept("d", 30, 30), kept("a", 10), kept("b", 11));
+  expect(keysOf(cache)).toEqual(["a", "b", "c", "d"]);
+});
+
+test("a key that is used again counts once, and outlives its old record", () => {
+  const cache = cacheOf(kept("a", 10), kept("a", 21));
+  expect(cache.view()).toEqual([kept("a", 21)]);
+  expect(cache).toMatchObject({ size: 1, sizeBytes: 407 });
+  cache.expire(11);
+  expect(cache.get("a", 11)).toBe(answer);
+  expect(cache).toMatchObject({ size: 1, sizeBytes: 407 });
+});
+
+test("one batch deletes a limited number of keys, and replaced keys do not count", () => {
+  const cache = cacheOf(kept("0", 5));
+  for (let number = 0; number <= MAX_EXPIRIES; number += 1) cache.add(kept(String(number), 10));
+  cache.expire(11);
+  expect(cache.size).toBe(1);
+  cache.expire(11);
+  expect(cache.size).toBe(0);
+});

@@ -1,0 +1,70 @@
+// The bytes of a batch, and of its changes to the sessions and the cached answers.
+import { DataReader } from "@quorate/state/internal";
+import { expect, test } from "vitest";
+import { decodeBatch, encodeBatch } from "../../../src/calls/format/batch.ts";
+import { CacheChanges, readAnswer, sizeOf } from "../../../src/calls/format/cache-changes.ts";
+import { encodeEntry } from "../../../src/calls/format/entries.ts";
+import { answerOf, batchOf, encoded, fragmentOf, sessionOf } from "../../support/batch-parts.ts";
+
+const startedRetry = answerOf(0, { outcome: undefined, survivals: 2 });
+
+function everyChange(): CacheChanges {
+  const changes = new CacheChanges(100);
+  changes.opened.push(sessionOf(8));
+  changes.use(8, 3).answers.set(3, answerOf(1)).set(4, startedRetry);
+  changes.use(6, 5);
+  changes.ended.add(9);
+  changes.keys.set("a", answerOf(2)).set("b", answerOf(3));
+  changes.repetitions.push({ session: 8, sequence: 3, key: "c" });
+  return changes;
+}
+
+test.each([true, false])("a batch with endsRestore %s has a fixed format", (endsRestore) => {
+  const batch = batchOf({
+    predecessor: { term: 10, counter: 11 },
+    elapsedMs: 12,
+    revision: 13,
+    endsRestore,
+    answers: everyChange(),
+    sections: [new Uint8Array(0), Uint8Array.of(14, 15)],
+  });
+  const position = [10, 11, 12, 13, endsRestore];
+  const opened = [1, 8, "s", 4, 90];
+  const used = [2, 8, 3, 2, 3, 7, new Uint8Array(1), 4, 7, undefined, 2, 6, 5, 0];
+  const ended = [1, 9];
+  const keys = [2, "a", 7, new Uint8Array(2), "b", 7, new Uint8Array(3)];
+  const repetitions = [1, 8, 3, "c"];
+  const sections = [2, 0, 2, 14, 15];
+  const changes = [100, ...opened, ...used, ...ended, ...keys, ...repetitions];
+  const bytes = encoded(...position, ...changes, ...sections);
+  expect(encodeBatch(batch, 1000)).toEqual([encodeEntry(fragmentOf(0, { isLast: true, bytes }))]);
+  expect(decodeBatch(batch.name, bytes)).toEqual(batch);
+});
+
+test("a batch contains no bytes of the batch before it", () => {
+  const before = encodeBatch(batchOf(), 1000);
+  expect(encodeBatch(batchOf(), 1000)).toEqual(before);
+});
+
+test("an outcome that is not bytes is malformed", () => {
+  expect(() => readAnswer(new DataReader(encoded(7, null)))).toThrow(
+    expect.objectContaining({
+      code: "QUORATE_BYTES_MALFORMED",
+      message: "byte 2 of 2: an outcome expected",
+    }),
+  );
+});
+
+test("the size of an answer is its outcome and a fixed overhead", () => {
+  expect([sizeOf(answerOf(5)), sizeOf(startedRetry)]).toEqual([405, 400]);
+});
+
+test.each([
+  [3, 5],
+  [5, 3],
+])("requests that acknowledge below %i and then %i acknowledge below 5", (earlier, later) => {
+  const changes = new CacheChanges(100);
+  changes.use(1, earlier).answers.set(6, answerOf(1));
+  const answers = new Map([[6, answerOf(1)]]);
+  expect(changes.use(1, later)).toEqual({ acknowledgedBelow: 5, answers });
+});

@@ -1,0 +1,79 @@
+// The frames of a snapshot restore its pieces from chunks of any size.
+import { expect, test } from "vitest";
+import { framed, FrameReader } from "../../../src/calls/format/frames.ts";
+import { streamOf } from "../../support/batch-parts.ts";
+
+const MAX_PIECE_BYTES = 256 * 1024 * 1024;
+const twoSections = [3, 0, 0, 0, 2, 10, 11, 3, 0, 0, 0, 0, 4, 0, 0, 0, 1, 12];
+
+function readerOf(...chunks: readonly (readonly number[])[]): FrameReader {
+  return new FrameReader(streamOf(chunks.map((chunk) => Uint8Array.from(chunk))));
+}
+
+function headerOf(length: number): readonly number[] {
+  const header = Uint8Array.of(3, 0, 0, 0, 0);
+  new DataView(header.buffer).setUint32(1, length);
+  return [...header];
+}
+
+async function piecesOf(reader: FrameReader, section: number): Promise<number[][]> {
+  const pieces: number[][] = [];
+  for await (const piece of reader.pieces(section)) pieces.push([...piece]);
+  return pieces;
+}
+
+test("each piece follows its section and its length", () => {
+  const chunks = [
+    ...framed(3, [Uint8Array.of(10, 11), new Uint8Array(0)]),
+    ...framed(4, [Uint8Array.of(12)]),
+  ];
+  expect(chunks.flatMap((chunk) => [...chunk])).toEqual(twoSections);
+});
+
+test.each([
+  ["one chunk", [twoSections]],
+  ["single bytes", twoSections.map((byte) => [byte])],
+  ["chunks that end within a piece", [twoSections.slice(0, 6), twoSections.slice(6)]],
+  ["empty chunks too", [[], [], twoSections, [], []]],
+])("the pieces are read section by section from %s", async (_, chunks) => {
+  const reader = readerOf(...chunks);
+  expect(await piecesOf(reader, 2)).toEqual([]);
+  expect(await piecesOf(reader, 3)).toEqual([[10, 11], []]);
+  expect(await reader.nextSection()).toBe(4);
+  expect(await piecesOf(reader, 4)).toEqual([[12]]);
+  expect(await reader.nextSection()).toBeUndefined();
+});
+
+test.each([
+  ["a short header", [3, 0, 0, 0], "it ends within a piece"],
+  ["a short piece", [...headerOf(2), 10], "it ends within a piece"],
+  ["a length at the limit and no piece", headerOf(MAX_PIECE_BYTES), "it ends within a piece"],
+  ["a length above the limit", headerOf(MAX_PIECE_BYTES + 1), "a piece has 268435457 bytes"],
+])("a snapshot with %s is corrupt", async (_, bytes, problem) => {
+  await expect(piecesOf(readerOf(bytes), 3)).rejects.toMatchObject({
+    code: "QUORATE_SNAPSHOT_CORRUPT",
+    message: `the snapshot of the state cannot be read: ${problem}`,
+    hint: "remove the data directory and let the other servers bring this one up to date",
+  });
+});
+
+test.each([
+  ["ABCDE", true],
+  ["CDEAB", false],
+  ["", false],
+])("the bytes %j start with AB: %s", async (text, expected) => {
+  const reader = readerOf([...new TextEncoder().encode(text)]);
+  expect(await reader.startsWith("AB")).toBe(expected);
+});
+
+test("closing the reader ends its source", async () => {
+  const source = streamOf([Uint8Array.of(1)]);
+  await new FrameReader(source).close();
+  expect(await source.next()).toEqual({ done: true, value: undefined });
+});
+
+test("a source needs no method to end it", async () => {
+  const source = streamOf([]);
+  const reader = new FrameReader({ [Symbol.asyncIterator]: () => ({ next: () => source.next() }) });
+  await expect(reader.close()).resolves.toBeUndefined();
+});

@@ -1,0 +1,220 @@
+// The snapshot of the committed state: its bytes, its pieces, and what damaged bytes cause.
+import { describe, expect, test } from "vitest";
+import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
+import type { CachedAnswer } from "../../../src/calls/format/cache-changes.ts";
+import { encodeEntry } from "../../../src/calls/format/entries.ts";
+import { framed } from "../../../src/calls/format/frames.ts";
+import { loadSnapshot, takeSnapshot } from "../../../src/calls/format/snapshot.ts";
+import { answerOf, encoded, fragmentOf, sessionOf, streamOf } from "../../support/batch-parts.ts";
+import { Tape } from "../../support/tape.ts";
+
+const PIECE_BYTES = 16 * 1024;
+const emptySnapshot = frame(0, encoded("quorate-calls-1", 0, 0, 0, 0, 0, undefined));
+
+function frame(section: number, piece: Uint8Array): Uint8Array[] {
+  return [...framed(section, [piece])];
+}
+
+function placed(outcomeBytes: number): CachedAnswer {
+  return answerOf(outcomeBytes, { index: 20, term: 2 });
+}
+
+function addKey({ answers }: CommittedState, key: string, answer: CachedAnswer): void {
+  answers.keys.add({ key, answer, windowMs: 100, keptUntilMs: 105, isReplaced: false });
+}
+
+function tapeOf(...committed: number[]): Tape {
+  return Object.assign(new Tape(), { committed });
+}
+
+function fullState(): CommittedState {
+  const state = new CommittedState([tapeOf(30, 31), tapeOf(32)]);
+  state.lastBatch = { term: 2, counter: 3 };
+  state.revision = 4;
+  state.elapsedMs = 5;
+  state.restoredAt = 6;
+  state.assembler.add(fragmentOf(0));
+  state.assembler.add(fragmentOf(1));
+  const session = state.answers.open(sessionOf(8), 1);
+  session.acknowledgedBelow = 14;
+  for (const sequence of [16, 15, 17]) state.answers.save(session, sequence, placed(1));
+  state.answers.lastSession = 9;
+  addKey(state, "k", placed(2));
+  return state;
+}
+
+function fullSnapshot(): Uint8Array[] {
+  const session = [0, 8, "s", 4, 90, 1, 14];
+  const numbered = [15, 16, 17].flatMap((number) => [1, 8, number, 7, new Uint8Array(1), 20, 2]);
+  const keyed = [2, "k", 100, 105, 7, new Uint8Array(2), 20, 2];
+  return [
+    ...frame(0, encoded("quorate-calls-1", 2, 3, 4, 5, 9, 6)),
+    ...frame(1, encodeEntry(fragmentOf(0))),
+    ...frame(1, encodeEntry(fragmentOf(1))),
+    ...frame(2, encoded(...session, ...numbered, ...keyed)),
+    ...frame(16, Uint8Array.of(30)),
+    ...frame(16, Uint8Array.of(31)),
+    ...frame(17, Uint8Array.of(32)),
+  ];
+}
+
+describe("taking a snapshot", () => {
+  test("an empty state has only its position", () => {
+    expect([...takeSnapshot(new CommittedState([]))]).toEqual(emptySnapshot);
+  });
+
+  test("the sections have a fixed format, with answers in the order of their numbers", () => {
+    expect([...takeSnapshot(fullState())]).toEqual(fullSnapshot());
+  });
+
+  test("later changes of the state do not affect it", () => {
+    const state = fullState();
+    const snapshot = takeSnapshot(state);
+    state.restore(50);
+    state.answers.keys.expire(1000);
+    expect([...snapshot]).toEqual(fullSnapshot());
+  });
+});
+
+describe.each([
+  ["stays open one byte below 16 KiB", PIECE_BYTES - 1, 1],
+  ["ends at 16 KiB", PIECE_BYTES, 2],
+])("a piece of answers %s", (_, sizeBytes, pieceCount) => {
+  function countAnswerPieces(state: CommittedState): number {
+    const chunks = [...takeSnapshot(state)];
+    return (chunks.length - emptySnapshot.length) / 2;
+  }
+
+  test("after a session", () => {
+    const state = new CommittedState([]);
+    const otherBytes = 9;
+    state.answers.open(sessionOf(1, "s".repeat(sizeBytes - otherBytes)), 0);
+    state.answers.open(sessionOf(2), 0);
+    expect(countAnswerPieces(state)).toBe(pieceCount);
+  });
+
+  test("after a numbered answer", () => {
+    const state = new CommittedState([]);
+    const otherBytes = 19;
+    const session = state.answers.open(sessionOf(1), 0);
+    state.answers.save(session, 1, placed(sizeBytes - otherBytes));
+    state.answers.save(session, 2, placed(1));
+    expect(countAnswerPieces(state)).toBe(pieceCount);
+  });
+
+  test("after a key", () => {
+    const state = new CommittedState([]);
+    const otherBytes = 13;
+    addKey(state, "a", placed(sizeBytes - otherBytes));
+    addKey(state, "b", placed(1));
+    expect(countAnswerPieces(state)).toBe(pieceCount);
+  });
+});
+
+describe("the snapshots of the engines", () => {
+  function* endless(): Generator<Uint8Array> {
+    for (;;) yield Uint8Array.of(1);
+  }
+
+  function engineWith(pieces: Iterable<Uint8Array>): Tape {
+    return Object.assign(new Tape(), { snapshot: () => pieces });
+  }
+
+  test("are released if the snapshot is abandoned before its first piece", () => {
+    const pieces = endless();
+    const snapshot = takeSnapshot(new CommittedState([tapeOf(1), engineWith(pieces)]));
+    expect(snapshot.return?.()).toEqual({ done: true, value: undefined });
+    expect([pieces.next().done, snapshot.next().done]).toEqual([true, true]);
+  });
+
+  test("are released if an earlier engine fails", () => {
+    const next = (): never => {
+      throw new Error("a page is damaged");
+    };
+    const failing = engineWith({ [Symbol.iterator]: () => ({ next }) });
+    const pieces = endless();
+    const snapshot = takeSnapshot(new CommittedState([failing, engineWith(pieces)]));
+    expect(() => [...snapshot]).toThrow("a page is damaged");
+    expect(pieces.next().done).toBe(true);
+  });
+});
+
+describe("loading a snapshot", () => {
+  function load(chunks: readonly Uint8Array[]): Promise<void> {
+    return loadSnapshot(new CommittedState([]), streamOf(chunks));
+  }
+
+  function withSection(section: number, piece: Uint8Array): Uint8Array[] {
+    return [...emptySnapshot, ...frame(section, piece)];
+  }
+
+  test("restores every part of the state", async () => {
+    const state = new CommittedState([new Tape(), new Tape()]);
+    await loadSnapshot(state, streamOf(fullSnapshot()));
+    expect([...takeSnapshot(state)]).toEqual(fullSnapshot());
+    expect(state.answers.size).toEqual(fullState().answers.size);
+  });
+
+  test("leaves nothing of the previous state", async () => {
+    const state = fullState();
+    await loadSnapshot(state, streamOf(emptySnapshot));
+    expect([...takeSnapshot(state)]).toEqual(emptySnapshot);
+  });
+
+  test("takes only a number as the time of a restore", async () => {
+    const state = fullState();
+    const position = encoded("quorate-calls-1", 0, 0, 0, 0, 0, null);
+    await loadSnapshot(state, streamOf(frame(0, position)));
+    expect(state.restoredAt).toBeUndefined();
+  });
+
+  const foreign = "it was not written for a replicated state with tables";
+  const damagedFragment = "a fragment of a batch is damaged";
+
+  test.each([
+    ["no bytes", [], foreign],
+    ["no position", frame(2, encoded()), foreign],
+    ["a barrier as a fragment", withSection(1, encoded(0x31, 1, 1)), damagedFragment],
+    ["a short fragment", withSection(1, encoded(0x30, 1)), damagedFragment],
+  ])("fails for %s", async (_, chunks, problem) => {
+    await expect(load(chunks)).rejects.toMatchObject({
+      code: "QUORATE_SNAPSHOT_CORRUPT",
+      message: `the snapshot of the state cannot be read: ${problem}`,
+    });
+  });
+
+  test.each([
+    [encoded(1, 8), "byte 2 of 2: an answer without its session"],
+    [encoded(3), "byte 1 of 1: unknown kind of record 3"],
+  ])("fails for the malformed answers %j, and names the cause", async (piece, problem) => {
+    await expect(load(withSection(2, piece))).rejects.toMatchObject({
+      code: "QUORATE_SNAPSHOT_CORRUPT",
+      message: `the snapshot of the state cannot be read: ${problem}`,
+      cause: { code: "QUORATE_BYTES_MALFORMED" },
+    });
+  });
+
+  test.each([
+    ['a snapshot in the format "quorate-calls-2"', frame(0, encoded("quorate-calls-2"))],
+    ["a snapshot with the section 3", withSection(3, encoded())],
+    ["a snapshot with the section 16", withSection(16, encoded())],
+  ])("asks for a later version for %s", async (found, chunks) => {
+    await expect(load(chunks)).rejects.toMatchObject({
+      code: "QUORATE_VERSION_UNKNOWN",
+      message: `the data of the cluster has ${found}, which this version of Quorate cannot read`,
+    });
+  });
+
+  test("recognises the pages of a database", async () => {
+    await expect(load([new TextEncoder().encode("QSQL1")])).rejects.toMatchObject({
+      code: "QUORATE_DATABASE_FOUND",
+      message: "the snapshot contains a SQLite database, but this node was started without it",
+    });
+  });
+
+  test("ends the source after a failure", async () => {
+    const source = streamOf(frame(2, encoded(1)));
+    await expect(loadSnapshot(new CommittedState([]), source)).rejects.toThrow(foreign);
+    expect(await source.next()).toEqual({ done: true, value: undefined });
+  });
+});
