@@ -11,6 +11,7 @@ import {
   withoutStaleRecords,
   withRecord,
 } from "./configuration.ts";
+import { isId } from "./message-fields.ts";
 import type { InvalidChangeReason } from "./ready.ts";
 import type { Configuration, NodeId } from "./types.ts";
 
@@ -84,6 +85,8 @@ export function applyChanges(
   changes: readonly MembershipChange[],
   lastIncarnation: (id: NodeId) => string | undefined = () => undefined,
 ): Configuration | InvalidChange {
+  const unknown = changes.find(({ type }) => !steps.includes(type));
+  if (unknown !== undefined) return { invalid: "malformed", id: unknown.id };
   const sorted = changes.toSorted(
     (a, b) => steps.indexOf(a.type) - steps.indexOf(b.type) || (a.id < b.id ? -1 : 1),
   );
@@ -115,6 +118,8 @@ function whyUnreadable(change: MembershipChange): InvalidChangeReason | undefine
   const address = "address" in change ? change.address : undefined;
   if (typeof address === "string" && address.length > MAX_ADDRESS_LENGTH) return "addressTooLong";
   if (change.type === "prioritize" && !isPriority(change.priority)) return "notAPriority";
+  // A record may lack an incarnation, but it then accepts any store.
+  if (change.type === "readmit" && !isId(change.incarnation)) return "malformed";
   return isRecord(change) ? undefined : "malformed";
 }
 

@@ -97,6 +97,9 @@ test.each<[InvalidChangeReason, MembershipChange]>([
   ["unknownServer", { type: "prioritize", id: "d", priority: 1 }],
   ["notAPriority", { type: "prioritize", id: "a", priority: 101 }],
   ["malformed", { type: "addLearner", id: "" }],
+  ["malformed", { type: "addVoter" as never, id: "d" }],
+  ["malformed", { type: "readmit", id: "a", incarnation: "" }],
+  ["malformed", { type: "readmit", id: "a", incarnation: undefined as never }],
 ])("the reason is %s for %j", (invalid, change) => {
   const before = recording({ id: "a", incarnation: "a1" });
   expect(applyChanges(before, [change])).toEqual({ invalid, id: change.id });

@@ -197,7 +197,7 @@ const changeRefusals: Readonly<Record<Refusal<ChangeResult>, ChangeRefusal>> = {
   notAPriority: { problem: "was to get a priority that is not a whole number from 0 to 100" },
   addressTooLong: { problem: "would have an address of more than 1024 characters" },
   malformed: {
-    problem: "would have an invalid id or address, or an incarnation of more than 256 characters",
+    problem: "would have an invalid id or address, or an incarnation that is empty or too long",
   },
   readmitAlone: {
     problem: "comes back with another store, and several voters would change at once",
