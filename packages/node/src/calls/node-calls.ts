@@ -30,7 +30,7 @@ type NodeCallsDependencies = {
     "propose" | "activeMs" | "expectPause" | "fail" | "limits" | "currentStatus" | "peerCalls"
   >;
   readonly clock: Clock;
-  readonly monitor: NodeMonitor;
+  readonly monitor: Pick<NodeMonitor, "measurements">;
   /** Aborted when the node is closed or has failed. After a failure, its reason is the error. */
   readonly ending: AbortSignal;
 };
@@ -40,6 +40,7 @@ const untilDecided: CallOptions = { timeoutMs: Infinity };
 
 /** A small `maxUncommittedBytes` may slow a burst of calls down, but must not make them fail. */
 const MIN_OWN_CALLS_BYTES = 8 * 1024 * 1024;
+const MAX_OWN_CALLS = 100_000;
 
 export class NodeCalls {
   readonly #dependencies: NodeCallsDependencies;
@@ -58,7 +59,8 @@ export class NodeCalls {
     this.#dependencies = dependencies;
     this.#writes = operation;
     const maxBytes = Math.max(MIN_OWN_CALLS_BYTES, 4 * raft.limits.maxUncommittedBytes);
-    this.#memberCalls = new MemberCalls({ layer, forwarder, clock, operation, maxBytes });
+    const ownLimits = { maxBytes, maxCalls: MAX_OWN_CALLS };
+    this.#memberCalls = new MemberCalls({ layer, forwarder, clock, operation, ...ownLimits });
     this.#clientRequests = new ClientRequests(layer, clock, operation);
     layer.connect({
       propose: (entry) => raft.propose(entry, untilDecided),

@@ -12,12 +12,12 @@ import { callsIn, type EncodedResult, type Submission } from "../submission.ts";
 import { SharedTimer, type Wakeable } from "./shared-timer.ts";
 
 export class ClientRequests {
-  readonly #layer: CallLayer;
+  readonly #layer: Pick<CallLayer, "submit">;
   readonly #clock: Clock;
   readonly #operation: Operation;
   readonly #waiting: SharedTimer<ClientRequest>;
 
-  constructor(layer: CallLayer, clock: Clock, operation: Operation) {
+  constructor(layer: Pick<CallLayer, "submit">, clock: Clock, operation: Operation) {
     this.#layer = layer;
     this.#clock = clock;
     this.#operation = operation;

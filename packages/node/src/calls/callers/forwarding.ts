@@ -36,7 +36,7 @@ type ForwarderDependencies = {
 };
 
 type ForwardingLeader = {
-  readonly layer: CallLayer;
+  readonly layer: Pick<CallLayer, "leadingTerm" | "submit">;
   readonly limits: MessageLimits;
   readonly notLeading: () => QuorateError;
 };

@@ -29,16 +29,16 @@ import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
 type MemberCallsDependencies = {
-  readonly layer: CallLayer;
-  readonly forwarder: Forwarder;
+  readonly layer: Pick<CallLayer, "leadingTerm" | "submit" | "committedResult">;
+  readonly forwarder: Pick<Forwarder, "submit">;
   readonly clock: Clock;
   readonly operation: Operation;
   /** New calls are refused while the bodies of all unanswered calls have this size. */
   readonly maxBytes: number;
+  /** Limits the calls that wait for a session to open. An open session has a limit of its own. */
+  readonly maxCalls: number;
 };
 
-/** Limits the calls that wait for a session to open. An open session has a limit of its own. */
-const MAX_CALLS = 100_000;
 /**
  * Each call acknowledges the earlier answers, which frees them in the cache of every member. An
  * idle member sends a separate acknowledgement once its answers have this size.
@@ -70,7 +70,8 @@ export class MemberCalls implements CallOwner {
   submit(task: Task, { timeoutMs = DEFAULT_TIMEOUT_MS, signal }: CallOptions): Promise<CallResult> {
     if (this.#errorOfClose !== undefined) throw this.#errorOfClose("none");
     if (signal?.aborted === true) throw aborted(signal.reason, "none");
-    const isFull = this.#calls.size >= MAX_CALLS || this.#sizeBytes >= this.#dependencies.maxBytes;
+    const { maxCalls, maxBytes } = this.#dependencies;
+    const isFull = this.#calls.size >= maxCalls || this.#sizeBytes >= maxBytes;
     if (isFull && !holdsLock(task)) throw busy("calls of this member");
     const startMs = this.#dependencies.clock.now();
     // Replace a session that was idle for half of its timeout. If it expired while this call is in
@@ -94,6 +95,7 @@ export class MemberCalls implements CallOwner {
   close(errorOfClose: (outcome: Outcome) => QuorateError): void {
     this.#errorOfClose ??= errorOfClose;
     for (const call of this.#calls.all()) call.reject(errorOfClose(call.outcome));
+    // Cancel the timers last, because the end of the last call may plan an acknowledgement.
     this.#calls.stop();
     this.#cancelAcknowledgement?.();
   }
@@ -240,8 +242,7 @@ export class MemberCalls implements CallOwner {
   }
 
   #onSessionLost(call: OutgoingCall, error: QuorateError): void {
-    const lost = call.session ?? this.#session;
-    if (lost === this.#session) this.#session = undefined;
+    if (call.session === this.#session) this.#session = undefined;
     // An earlier attempt may have taken effect, and its answer was deleted with the session. An
     // attempt in a new session could take effect a second time.
     if (call.outcome === "unknown") {
@@ -279,7 +280,7 @@ export class MemberCalls implements CallOwner {
     // not fail: sending it opens another session.
     const hasFailed = result instanceof QuorateError && result.code !== "QUORATE_ABORTED";
     for (const call of this.#calls.all()) {
-      if (call.session !== undefined || call.task.type === "openSession") continue;
+      if (call.session !== undefined) continue;
       if (hasFailed) call.reject(result);
       else this.send(call);
     }
@@ -294,9 +295,7 @@ export class MemberCalls implements CallOwner {
   }
 
   #acknowledgeLater(): void {
-    if (this.#unacknowledgedBytes < UNACKNOWLEDGED_BYTES || this.#errorOfClose !== undefined) {
-      return;
-    }
+    if (this.#unacknowledgedBytes < UNACKNOWLEDGED_BYTES) return;
     const { clock } = this.#dependencies;
     this.#cancelAcknowledgement ??= clock.schedule(clock.now() + ACKNOWLEDGE_AFTER_MS, () => {
       this.#cancelAcknowledgement = undefined;
