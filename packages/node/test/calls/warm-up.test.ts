@@ -1,5 +1,6 @@
 // The calls with which a follower prepares to lead.
-import { expect, test, vi } from "vitest";
+import { systemClock } from "@quorate/contracts";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { TimeLimit } from "../../src/calls/leader/time-limit.ts";
 import { warmUp } from "../../src/calls/warm-up.ts";
 
@@ -12,4 +13,17 @@ test("runs calls and retries on a state of its own each time", async () => {
   expect(await warmUp(timeLimit)).toEqual({ count: 32 });
   expect(await warmUp(timeLimit)).toEqual({ count: 32 });
   expect(onRetry).toHaveBeenCalledTimes(32);
+});
+
+test("leaves no timer behind", async () => {
+  const timers = new Set<() => void>();
+  const schedule = vi.spyOn(systemClock, "schedule").mockImplementation((_atMs, callback) => {
+    timers.add(callback);
+    return () => void timers.delete(callback);
+  });
+  onTestFinished(() => schedule.mockRestore());
+  await warmUp((run) => run());
+  await new Promise<void>((resolve) => systemClock.defer(resolve));
+  expect(schedule).toHaveBeenCalled();
+  expect(timers.size).toBe(0);
 });

@@ -1,6 +1,6 @@
 // A cluster of counters in virtual time: members that can be started, stopped and updated.
 
-import { type Message, systemClock, type Transport } from "@quorate/contracts";
+import { type Clock, type Message, systemClock, type Transport } from "@quorate/contracts";
 import {
   type MemoryDisk,
   memoryDisk,
@@ -38,10 +38,10 @@ export const members = ["a", "b", "c"];
 export const hit = { name: "hits", by: 1 };
 
 /** Returns a state without a node. */
-export function newState(state: State): ReplicatedState {
+export function newState(state: State, clock: Clock = systemClock): ReplicatedState {
   return new ReplicatedState(state, {
     limits: resolveLimits(),
-    clock: systemClock,
+    clock,
     wallClock: Date.now,
     random: Math.random,
     timeLimit: (run) => run(),

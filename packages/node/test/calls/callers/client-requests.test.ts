@@ -1,0 +1,88 @@
+// The requests of clients: each is tried once, and reports whether it may have taken effect.
+import { VirtualClock } from "@quorate/memory";
+import type { Request } from "@quorate/state/internal";
+import { expect, test, vi } from "vitest";
+import type { CallOptions } from "../../../src/api.ts";
+import { ClientRequests } from "../../../src/calls/callers/client-requests.ts";
+import type { Submission } from "../../../src/calls/submission.ts";
+import { stopped } from "../../../src/errors.ts";
+import { Operation } from "../../../src/monitor/measurements.ts";
+import { committed, done, endOf, noLeader, task } from "../../support/scripted-caller.ts";
+
+function started() {
+  const clock = new VirtualClock();
+  const operation = new Operation(clock);
+  const submissions: Submission[] = [];
+  const layer = { submit: (submission: Submission) => void submissions.push(submission) };
+  const requests = new ClientRequests(layer, clock, operation);
+  function submit(options?: CallOptions, request: Request = task) {
+    const end = endOf(requests.submit(request, options));
+    const submission = submissions.pop();
+    if (submission === undefined) throw new Error("nothing was submitted");
+    return { end, submission };
+  }
+  return { clock, operation, requests, submit };
+}
+
+test.each([
+  {
+    hasRun: false,
+    error: { code: "QUORATE_BUSY", message: "too many calls are waiting", outcome: "none" },
+  },
+  {
+    hasRun: true,
+    error: {
+      code: "QUORATE_PROPOSAL_TIMEOUT",
+      message: "the call was not committed within 100 ms; the outcome is unknown",
+      outcome: "unknown",
+    },
+  },
+])("at its deadline, a request is abandoned with $error.code", async ({ hasRun, error }) => {
+  const { clock, submit } = started();
+  const { end, submission } = submit({ timeoutMs: 100 });
+  if (hasRun) submission.onRun();
+  await clock.run(99);
+  expect(submission.isAbandoned).toBe(false);
+  await clock.run(1);
+  expect(submission.isAbandoned).toBe(true);
+  expect(end).toMatchObject({ error });
+  expect(clock.dueTimesMs).toEqual([]);
+});
+
+test("an aborted request has an unknown outcome", async () => {
+  const { clock, submit } = started();
+  const controller = new AbortController();
+  const { end } = submit({ signal: controller.signal });
+  controller.abort();
+  await clock.run(0);
+  expect(end.error).toMatchObject({ code: "QUORATE_ABORTED", outcome: "unknown" });
+});
+
+test("closing rejects only the requests in flight, and leaves no timer", async () => {
+  const { clock, requests, submit } = started();
+  const [answered, failed, running, queued] = [submit(), submit(), submit(), submit()];
+  answered.submission.onResult(committed(done));
+  failed.submission.onFailure(noLeader);
+  running.submission.onRun();
+  const errorOf = vi.fn<Parameters<ClientRequests["close"]>[0]>((outcome) => stopped("a", outcome));
+  requests.close(errorOf);
+  await clock.run(0);
+  expect([answered.end, failed.end, running.end, queued.end]).toEqual([
+    { result: { index: 7, term: 2, result: { ...done, index: 7, term: 2, replayed: false } } },
+    { error: noLeader },
+    { error: stopped("a", "unknown") },
+    { error: stopped("a", "none") },
+  ]);
+  expect(errorOf).toHaveBeenCalledTimes(2);
+  expect(clock.dueTimesMs).toEqual([]);
+});
+
+test.each([
+  { name: "a call", request: task, writes: 1 },
+  { name: "a bundle of three", request: { ...task, isBundle: true }, writes: 3 },
+  { name: "a request for a session", request: { type: "openSession" } as const, writes: 1 },
+])("$name counts as $writes in the metrics", ({ request, writes }) => {
+  const { operation, submit } = started();
+  submit(undefined, request).submission.onFailure(noLeader);
+  expect([...operation.errors]).toEqual([["QUORATE_NO_LEADER", writes]]);
+});

@@ -1,0 +1,226 @@
+// The messages in which a follower forwards requests, and the responses of its leader.
+import { errorCatalogue, QuorateError } from "@quorate/contracts";
+import { VirtualClock } from "@quorate/memory";
+import { bytesOf, encodeResult, type Request } from "@quorate/state/internal";
+import { expect, test, vi } from "vitest";
+import {
+  answerForwarded,
+  type ForwardedSubmission,
+  Forwarder,
+  type MessageLimits,
+  messageLimits,
+} from "../../../src/calls/callers/forwarding.ts";
+import type { EncodedResult, Submission } from "../../../src/calls/submission.ts";
+import { callTypes } from "../../../src/raft/peer-calls.ts";
+import { committed, done, noLeader, silence, task } from "../../support/scripted-caller.ts";
+
+/** A follower and its leader `b`, whose submissions wait until the test ends them. */
+class Link {
+  readonly clock = new VirtualClock();
+  readonly messages: { to: string; timeoutMs: number | undefined; submissions: Submission[] }[] =
+    [];
+  readonly findLeader = vi.fn<() => { id: string; term: number } | QuorateError>(() => ({
+    id: "b",
+    term: 2,
+  }));
+  leadingTerm = 2;
+  /** Replaces the response of the leader. */
+  respond: (() => Promise<Uint8Array>) | undefined;
+  readonly #forwarder: Forwarder;
+
+  constructor(limits: MessageLimits = { payloadBytes: 1000, requests: 10 }) {
+    const call = (to: string, data: Uint8Array, { timeoutMs }: { timeoutMs?: number }) => {
+      const submissions: Submission[] = [];
+      this.messages.push({ to, timeoutMs, submissions });
+      const submit = (submission: Submission) => void submissions.push(submission);
+      const layer = { leadingTerm: this.leadingTerm, submit };
+      return (
+        this.respond?.() ?? answerForwarded(data, { layer, limits, notLeading: () => noLeader })
+      );
+    };
+    const { clock, findLeader } = this;
+    this.#forwarder = new Forwarder({ peers: { call }, clock, limits, findLeader });
+  }
+
+  /** Submits a request on the follower, and returns the list of everything that happens to it. */
+  submit(request: Request = task, fields: Partial<ForwardedSubmission> = {}): unknown[] {
+    const events: unknown[] = [];
+    this.#forwarder.submit({
+      request,
+      isAbandoned: false,
+      timeoutMs: 500,
+      onRun: () => void events.push("run"),
+      onResult: (result) => void events.push({ ...result, outcome: [...result.outcome] }),
+      onFailure: (failure) => void events.push({ failure }),
+      onUnanswered: (unanswered) => void events.push({ unanswered }),
+      ...fields,
+    });
+    return events;
+  }
+
+  /** Forwards one call for each reply, and lets the leader reply from last to first. */
+  async exchange(replies: readonly (EncodedResult | QuorateError)[]): Promise<unknown[]> {
+    const events = replies.map(() => this.submit());
+    await this.clock.run(0);
+    for (const reply of replies.toReversed()) {
+      const submission = this.messages[0]?.submissions.pop();
+      if (reply instanceof QuorateError) submission?.onFailure(reply);
+      else submission?.onResult(reply);
+      await this.clock.run(0);
+    }
+    return events.map((each) => each.at(-1));
+  }
+}
+
+function callOf(sizeBytes: number): Request {
+  return { ...task, body: new Uint8Array(sizeBytes) };
+}
+
+test.each([
+  { maxCommandBytes: 100, limits: { payloadBytes: 50, requests: 1 } },
+  { maxCommandBytes: 4096, limits: { payloadBytes: 2048, requests: 4 } },
+  { maxCommandBytes: 1_048_576, limits: { payloadBytes: 32_768, requests: 128 } },
+])("commands of $maxCommandBytes bytes allow $limits", ({ maxCommandBytes, limits }) => {
+  expect(messageLimits(maxCommandBytes)).toEqual(limits);
+});
+
+test("a turn's requests share a message, which waits as long as the most patient", async () => {
+  const link = new Link();
+  const events = link.submit({ ...task, key: "first" });
+  link.submit(task, { isAbandoned: true, timeoutMs: 4000 });
+  link.submit({ type: "openSession" }, { timeoutMs: 2000 });
+  await link.clock.run(0);
+  const ofMember = { isOfMember: true, isAbandoned: false };
+  expect(link.messages).toMatchObject([
+    {
+      to: "b",
+      timeoutMs: 2000,
+      submissions: [
+        { ...ofMember, request: { key: "first" } },
+        { ...ofMember, request: { type: "openSession" } },
+      ],
+    },
+  ]);
+  expect(events).toEqual(["run"]);
+  expect(link.findLeader).toHaveBeenCalledTimes(1);
+});
+
+const alone = { ...task, travelsAlone: true };
+const opening = { type: "openSession" } as const;
+
+test.each([
+  { name: "bodies that just fit", requests: [callOf(6), opening, callOf(4)], counts: [3] },
+  { name: "one byte more", requests: [6, 5, 5, 1].map(callOf), counts: [1, 2, 1] },
+  { name: "bodies that are too large", requests: [11, 11].map(callOf), counts: [1, 1] },
+  { name: "a full body and a session", requests: [callOf(10), opening, task], counts: [2, 1] },
+  { name: "too many requests", requests: [task, task, task, task], counts: [3, 1] },
+  { name: "two engines", requests: [task, { ...task, engine: 1 }, task], counts: [2, 1] },
+  { name: "calls that travel alone", requests: [alone, task, alone, task], counts: [1, 2, 1] },
+])("the messages for $name have $counts requests", async ({ requests, counts }) => {
+  const link = new Link({ payloadBytes: 10, requests: 3 });
+  for (const request of requests) link.submit(request);
+  await link.clock.run(0);
+  expect(link.messages.map(({ submissions }) => submissions.length)).toEqual(counts);
+});
+
+test("without a leader, requests fail before they may have an effect", async () => {
+  const link = new Link();
+  link.findLeader.mockReturnValue(noLeader);
+  const events = [link.submit(), link.submit()];
+  await link.clock.run(0);
+  expect(events).toEqual([[{ failure: noLeader }], [{ failure: noLeader }]]);
+  expect(link.messages).toEqual([]);
+});
+
+test("a leader refuses the requests that were meant for another term", async () => {
+  const link = new Link();
+  link.leadingTerm = 3;
+  const events = link.submit();
+  await link.clock.run(0);
+  expect(events).toEqual(["run", { failure: noLeader }]);
+  expect(link.messages).toMatchObject([{ submissions: [] }]);
+});
+
+test("a message without requests has an empty response", async () => {
+  const layer = { leadingTerm: 2, submit: () => {} };
+  const leader = { layer, limits: messageLimits(4096), notLeading: () => noLeader };
+  const message = bytesOf((writer) => writer.values(callTypes.requests, 2));
+  expect(await answerForwarded(message, leader)).toHaveLength(0);
+});
+
+test("each request gets its own reply, in whichever order the leader ends them", async () => {
+  const first = committed(done);
+  const repeated = { ...first, index: 5, term: 1, replayed: true };
+  const outcome = [...first.outcome];
+  expect(await new Link().exchange([first, silence, repeated])).toEqual([
+    { ...first, outcome },
+    { failure: silence },
+    { ...repeated, outcome },
+  ]);
+});
+
+const sent = { term: 2 };
+const omitted = {
+  failure: {
+    code: "QUORATE_PROPOSAL_TIMEOUT",
+    message: "this member has not received the answer; the outcome is unknown",
+  },
+};
+
+test.each([
+  { payloadBytes: 300, index: 7, sizes: [300], replies: [sent] },
+  { payloadBytes: 300, index: 7, sizes: [301, 1], replies: [omitted, sent] },
+  { payloadBytes: 300, index: 7, sizes: [100, 257], replies: [sent, omitted] },
+  { payloadBytes: 300, index: 7, sizes: [100, 256], replies: [sent, sent] },
+  { payloadBytes: 300, index: 0, sizes: [301], replies: [sent] },
+])("a response omits only long outcomes that are logged and do not fit: %j", async (row) => {
+  const { payloadBytes, index, sizes, replies } = row;
+  const link = new Link({ payloadBytes, requests: 10 });
+  const results = sizes.map((size) => ({
+    ...committed(done),
+    index,
+    outcome: new Uint8Array(size),
+  }));
+  expect(await link.exchange(results)).toMatchObject(replies);
+});
+
+const unreadable = {
+  code: "QUORATE_PROPOSAL_TIMEOUT",
+  message: "b has sent no readable response; the outcome is unknown",
+};
+
+test.each([
+  { name: "a timeout", respond: () => Promise.reject(silence), error: { message: "silence" } },
+  { name: "another error", respond: () => Promise.reject(new Error("oops")), error: unreadable },
+  { name: "an empty response", respond: async () => new Uint8Array(0), error: unreadable },
+])("$name leaves all requests of a message unanswered", async ({ respond, error }) => {
+  const link = new Link();
+  link.respond = respond;
+  const events = [link.submit(), link.submit()];
+  await link.clock.run(0);
+  const expected = ["run", { unanswered: error }];
+  expect(events).toMatchObject([expected, expected]);
+});
+
+test.each([
+  {
+    name: "a result",
+    bytes: encodeResult({ ...done, index: 1, term: 1, replayed: false }),
+    failure: { message: "the leader has sent no readable response; the outcome is unknown" },
+  },
+  {
+    name: "no facts",
+    bytes: bytesOf((writer) => writer.values(4, undefined)),
+    failure: { code: "QUORATE_CALL_FAILED", hint: errorCatalogue["QUORATE_CALL_FAILED"]?.hint },
+  },
+])("a reply that has $name in place of its error fails the request", async ({ bytes, failure }) => {
+  const link = new Link();
+  link.respond = async () =>
+    bytesOf((writer) => {
+      writer.byte(1);
+      writer.block(bytes);
+    });
+  const events = link.submit();
+  await link.clock.run(0);
+  expect(events).toMatchObject(["run", { failure }]);
+});

@@ -1,0 +1,181 @@
+// The connection between the call layer and a Raft node, with the test in the role of that node.
+import { QuorateError } from "@quorate/contracts";
+import { VirtualClock } from "@quorate/memory";
+import { expect, test, vi } from "vitest";
+import type { Log } from "../../src/calls/log.ts";
+import { NodeCalls } from "../../src/calls/node-calls.ts";
+import { stopped } from "../../src/errors.ts";
+import { Measurements } from "../../src/monitor/measurements.ts";
+import { endOf, task } from "../support/scripted-caller.ts";
+import { bank } from "../support/scripted-log.ts";
+import { newState } from "../support/state-cluster.ts";
+
+type Raft = ConstructorParameters<typeof NodeCalls>[0]["raft"];
+
+const MIB = 1024 * 1024;
+const never = new Promise<never>(() => {});
+const opening = { type: "openSession" } as const;
+
+/** Returns the calls of the member `a`. Neither its log nor its peers ever respond. */
+function started({ maxUncommittedBytes = MIB, ending = new AbortController() } = {}) {
+  const clock = new VirtualClock();
+  const { layer } = newState({ bank }, clock);
+  const status: { id: string; term: number; leaderId?: string } = { id: "a", term: 2 };
+  const raft = {
+    propose: vi.fn<Raft["propose"]>(() => never),
+    activeMs: () => 123,
+    expectPause: vi.fn<Raft["expectPause"]>(),
+    fail: vi.fn<Raft["fail"]>(),
+    limits: { maxCommandBytes: MIB, maxUncommittedBytes },
+    currentStatus: () => status,
+    peerCalls: { call: vi.fn<Raft["peerCalls"]["call"]>(() => never) },
+  };
+  const connect = vi.spyOn(layer, "connect");
+  const measurements = new Measurements(clock);
+  const calls = new NodeCalls({
+    id: "a",
+    layer,
+    // The limits and the status have only the fields that calls use.
+    raft: raft as unknown as Raft,
+    clock,
+    monitor: { measurements },
+    ending: ending.signal,
+  });
+  const log = connect.mock.lastCall?.[0] as Log;
+  const { errors } = measurements.operations.write;
+  return { clock, layer, status, raft, calls, log, errors, ending };
+}
+
+test("the layer reaches the node through its log, whose proposals have no timeout", () => {
+  const { log, raft } = started();
+  void log.propose(task.body);
+  log.expectPause(50);
+  log.fail(new Error("oops"));
+  expect(raft.propose.mock.calls).toEqual([[task.body, { timeoutMs: Infinity }]]);
+  expect(raft.expectPause.mock.calls).toEqual([[50]]);
+  expect(raft.fail.mock.calls).toMatchObject([
+    [{ code: "QUORATE_INVARIANT_VIOLATED", message: "oops" }],
+  ]);
+  expect(log.activeMs()).toBe(123);
+});
+
+test("a layer takes no request before it has a log, but remembers its role", () => {
+  const { log, clock } = started();
+  const { layer } = newState({ bank }, clock);
+  const callbacks = { onRun() {}, onResult() {}, onFailure() {} };
+  layer.setRole(2);
+  expect(() => layer.submit({ request: task, isAbandoned: false, ...callbacks })).toThrow(
+    "the layer for calls is not connected to a log",
+  );
+  expect(layer.leadingTerm).toBeUndefined();
+  layer.connect(log);
+  expect(layer.leadingTerm).toBe(2);
+});
+
+test.each([
+  { leaderId: "b", error: { code: "QUORATE_NOT_LEADER", details: { leaderId: "b", term: 2 } } },
+  { leaderId: "a", error: { code: "QUORATE_NO_LEADER", message: "a knows no leader in term 2" } },
+])("a member that cannot run a request names only another leader: $leaderId", async (row) => {
+  const { calls, status } = started();
+  status.leaderId = row.leaderId;
+  await expect(calls.runHere(task, undefined)).rejects.toMatchObject(row.error);
+});
+
+test.each([undefined, "a"])("nothing is forwarded while the leader is %s", async (leaderId) => {
+  const { clock, calls, status, raft } = started();
+  Object.assign(status, { leaderId });
+  const end = endOf(calls.keepSession({ timeoutMs: 5 }));
+  await clock.run(5);
+  expect(end.error).toMatchObject({ message: "a knows no leader in term 2" });
+  expect(raft.peerCalls.call).not.toHaveBeenCalled();
+});
+
+test("a new leader gets the waiting calls without a pause", async () => {
+  const { clock, calls, status, raft } = started();
+  endOf(calls.call(task, {}));
+  await clock.run(0);
+  status.leaderId = "b";
+  calls.onNewLeader();
+  await clock.run(0);
+  expect(raft.peerCalls.call.mock.calls.map(([to]) => to)).toEqual(["b"]);
+});
+
+test("a member that leads runs its calls itself", async () => {
+  const { clock, calls, layer } = started();
+  const submit = vi.spyOn(layer, "submit");
+  layer.setRole(2);
+  endOf(calls.call(task, {}));
+  await clock.run(0);
+  expect(submit.mock.calls).toMatchObject([[{ request: opening }]]);
+});
+
+test.each([
+  { isBundle: false, counted: [["QUORATE_TOO_LARGE", 1]] },
+  { isBundle: true, counted: [] },
+])("a call that is too large fails at once, and counts unless it is a bundle", async (row) => {
+  const { calls, errors } = started();
+  const call = { ...task, body: new Uint8Array(MIB + 1), isBundle: row.isBundle };
+  await expect(calls.call(call, {})).rejects.toMatchObject({
+    details: { sizeBytes: MIB + 1, limitBytes: MIB },
+  });
+  expect([...errors]).toEqual(row.counted);
+});
+
+test.each([
+  { maxUncommittedBytes: MIB, waitingMib: 8 },
+  { maxUncommittedBytes: 3 * MIB, waitingMib: 12 },
+])("own calls may take four times maxUncommittedBytes, and at least 8 MiB: %o", async (row) => {
+  const { clock, calls } = started(row);
+  const call = { ...task, body: new Uint8Array(MIB) };
+  const ends = Array.from({ length: 13 }, () => endOf(calls.call(call, {})));
+  await clock.run(0);
+  expect(ends.findIndex(({ error }) => error !== undefined)).toBe(row.waitingMib);
+});
+
+test.each([
+  {
+    request: task,
+    options: { signal: AbortSignal.abort("enough") },
+    error: { code: "QUORATE_ABORTED", outcome: "none", cause: "enough" },
+  },
+  {
+    request: { ...task, engine: 1 },
+    options: {},
+    error: {
+      code: "QUORATE_BYTES_MALFORMED",
+      message: "clients can call only tables, but the request is for the engine 1",
+    },
+  },
+])("the refusal $error.code of a client's request is counted", ({ request, options, error }) => {
+  const { calls, errors } = started();
+  expect(() => calls.runHere(request, options)).toThrow(expect.objectContaining(error));
+  expect([...errors]).toEqual([[error.code, 1]]);
+});
+
+test("a malformed message gets an empty response", async () => {
+  expect(await started().calls.answer(Uint8Array.of(1))).toEqual(new Uint8Array(0));
+});
+
+test("a failed node stops leading, and rejects its calls with the cause", async () => {
+  const { clock, calls, layer, log, ending } = started();
+  layer.setRole(2);
+  const ends = [endOf(calls.call(task, {})), endOf(calls.runHere(opening, undefined))];
+  const cause = new QuorateError({ code: "QUORATE_STORAGE_FAILED", message: "no disk" });
+  ending.abort(cause);
+  await clock.run(0);
+  const error = stopped("a", "none", cause);
+  expect(ends).toEqual([{ error }, { error }]);
+  expect(() => calls.runHere(task, undefined)).toThrow(error);
+  expect(layer.leadingTerm).toBeUndefined();
+  expect(clock.dueTimesMs).toEqual([]);
+  expect(log.notLeading(), "other members may try again").toEqual(stopped("a", "none"));
+});
+
+test("a node that has ended during its start takes no call", async () => {
+  const ending = new AbortController();
+  ending.abort();
+  const { clock, calls } = started({ ending });
+  const end = endOf(calls.call(task, {}));
+  await clock.run(0);
+  expect(end).toEqual({ error: stopped("a", "none") });
+});

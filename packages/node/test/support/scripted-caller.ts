@@ -1,0 +1,117 @@
+// The calls of one member, with the test in the role of its leader: each attempt waits until the
+// test answers it.
+
+import { QuorateError } from "@quorate/contracts";
+import { VirtualClock } from "@quorate/memory";
+import {
+  type CallOutcome,
+  type CallRequest,
+  type CallResult,
+  encodeOutcome,
+  type OpenedSession,
+  rejection,
+  TABLES,
+} from "@quorate/state/internal";
+import type { CallOptions } from "../../src/api.ts";
+import type { ForwardedSubmission } from "../../src/calls/callers/forwarding.ts";
+import { MemberCalls } from "../../src/calls/callers/member-calls.ts";
+import type { EncodedResult } from "../../src/calls/submission.ts";
+import { Operation } from "../../src/monitor/measurements.ts";
+
+export const task = { type: "call", engine: TABLES, body: Uint8Array.of(3) } as const;
+export const done: CallOutcome = { type: "answered", answer: "done" };
+export const noLeader = new QuorateError({ code: "QUORATE_NO_LEADER", message: "no leader" });
+export const silence = new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: "silence" });
+
+/** The value or the error of a promise. It is empty while the promise is pending. */
+export type End<Value = CallResult> = { result?: Value; error?: unknown };
+
+export function endOf<Value>(promise: Promise<Value>): End<Value> {
+  const end: End<Value> = {};
+  promise.then(
+    (result) => Object.assign(end, { result }),
+    (error: unknown) => Object.assign(end, { error }),
+  );
+  return end;
+}
+
+export function committed(outcome: CallOutcome): EncodedResult {
+  return { index: 7, term: 2, replayed: false, outcome: encodeOutcome(outcome) };
+}
+
+/** Returns a refusal by Quorate itself. */
+export function refused(code: string): CallOutcome {
+  return rejection(code, "refused by the test");
+}
+
+export class ScriptedCaller {
+  readonly clock = new VirtualClock();
+  readonly operation = new Operation(this.clock);
+  /** The attempts that the test has not taken yet, oldest first. */
+  readonly attempts: ForwardedSubmission[] = [];
+  /** The answers that have reached the member through the log, by sequence number. */
+  readonly logged = new Map<number | undefined, EncodedResult>();
+  readonly calls: MemberCalls;
+  #sessions = 0;
+
+  constructor({ maxBytes = Infinity, maxCalls = Infinity } = {}) {
+    this.calls = new MemberCalls({
+      layer: {
+        leadingTerm: undefined,
+        submit() {
+          throw new Error("a follower must forward its calls");
+        },
+        committedResult: ({ numbered }) => this.logged.get(numbered?.sequence),
+      },
+      forwarder: { submit: (attempt) => void this.attempts.push(attempt) },
+      clock: this.clock,
+      operation: this.operation,
+      maxBytes,
+      maxCalls,
+    });
+  }
+
+  call(fields: Partial<CallRequest> = {}, options: CallOptions = {}): End {
+    return endOf(this.calls.submit({ ...task, ...fields }, options));
+  }
+
+  /** Makes a call for which the member must open a session, and opens that session. */
+  async firstCall(options: CallOptions = {}, session: Partial<OpenedSession> = {}): Promise<End> {
+    const end = this.call({}, options);
+    await this.open(session);
+    return end;
+  }
+
+  /** Answers the oldest attempt, which must ask for a session. */
+  async open(fields: Partial<OpenedSession> = {}): Promise<void> {
+    const attempt = this.take();
+    if (attempt.request.type !== "openSession") throw new Error("no session was requested");
+    this.#sessions += 1;
+    const session = { session: this.#sessions, secret: "s", maxInFlight: 8, timeoutMs: 60_000 };
+    await this.answer({ type: "answered", answer: { ...session, ...fields } }, attempt);
+  }
+
+  /** Removes the oldest attempt, so that the test can decide on it later. */
+  take(): ForwardedSubmission {
+    const attempt = this.attempts.shift();
+    if (attempt === undefined) throw new Error("nothing was sent");
+    return attempt;
+  }
+
+  /** Like `take`, and reports that the attempt has run. */
+  run(): ForwardedSubmission {
+    const attempt = this.take();
+    attempt.onRun();
+    return attempt;
+  }
+
+  async answer(outcome: CallOutcome = done, attempt = this.run()): Promise<void> {
+    attempt.onResult(committed(outcome));
+    await this.clock.run(0);
+  }
+
+  /** The requests of the attempts that the test has not taken yet. */
+  get requests(): readonly ForwardedSubmission["request"][] {
+    return this.attempts.map(({ request }) => request);
+  }
+}
