@@ -63,7 +63,7 @@ describe("the extension", () => {
   });
 
   test("uses the longer of two delays that overlap", () => {
-    expect(extensionAt(2010, [...twoDelays, delay(50, 2010)])).toBe(650);
+    expect(extensionAt(2010, [delay(200, 1000), delay(100, 2000), delay(50, 2010)])).toBe(650);
   });
 
   test("is not prolonged by a delay that the usual timeout covers", () => {

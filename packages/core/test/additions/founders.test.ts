@@ -16,6 +16,18 @@ test("a majority elects a server whose log records no stores", () => {
   expect(server.raft.isLeader).toBe(true);
 });
 
+test("a pre-vote from before the forming began vouches for no store", () => {
+  const founders = { voters: ["n1", "n2"], learners: [] };
+  const configuration = { ...founders, records: [recordFor("n1")] };
+  const server = new LoneServer({ incarnation: "n1 a", configuration });
+  expire(server);
+  server.tell({ ...preVote, granted: false, reason: "hearsLeader" }, "n2 a");
+  server.raft.setFounders(founders);
+  server.tell({ type: "timeoutNow", from: "n2", term: 1 }, "n2 a");
+  server.tell({ ...vote, term: 2 }, "n2 a");
+  expect(server.raft.isLeader).toBe(false);
+});
+
 describe("the first entry", () => {
   test("records no store of a server that is no longer a founder", () => {
     const server = new LoneServer({ incarnation: "n1 a" });

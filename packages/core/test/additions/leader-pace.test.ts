@@ -1,4 +1,4 @@
-// When a leader rests, and what it announces. Heartbeats are 50 ms apart, or 250 ms when it is idle.
+// When a leader rests, and what it announces. Heartbeats are 50 ms apart, or 250 ms if idle.
 import { describe, expect, test } from "vitest";
 import { LeaderPace } from "../../src/additions/leader-pace.ts";
 import { bareServer, delayedServer } from "../support/bare-server.ts";
