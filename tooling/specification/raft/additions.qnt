@@ -11,6 +11,9 @@ module additions {
 
   pure def isReplaced(s: Server): bool = not(s.log.configuration().counts(s.id, s.incarnation))
 
+  pure def isFromCountedDisk(s: Server, m: Message): bool =
+    s.log.configuration().counts(m.sender, m.incarnation)
+
   /// The new disk returns as a learner. If it took over the vote in one step, a majority with the
   /// old disk and a majority with the new disk could be disjoint.
   pure def readmitted(c: Configuration, id: Id, incarnation: int): Configuration = {
@@ -24,8 +27,18 @@ module additions {
   // An empty log records no incarnations, so its server cannot tell a new disk from a lost disk.
 
   pure def isElectedBy(s: Server, ids: Set[Id]): bool =
-    if (s.log == []) s.mayForm and FOUNDERS.subseteq(ids)
-    else s.log.configuration().isQuorum(ids)
+    if (s.log == []) FOUNDERS.subseteq(ids) else s.log.configuration().isQuorum(ids)
+
+  pure def lacksPermission(s: Server): bool = s.log == [] and not(s.mayForm)
+
+  pure def permit(s: Server, mayForm: bool): Server = {
+    val t = { ...s, mayForm: mayForm }
+    if (t.lacksPermission()) t.becomeFollower() else t
+  }
+
+  /// A first leader that lost its disk must not win its term again, with another first entry.
+  pure def hasVotedForOtherDisk(s: Server, m: Message): bool =
+    s.log == [] and s.votedFor != NOBODY and s.votedForDisk != m.incarnation
 
   /// The first entry of a cluster records the disks that voted. Later terms begin with an empty
   /// entry (thesis 6.4).
@@ -38,7 +51,18 @@ module additions {
 
   /// Also called at each start, because the server may have promised just before it crashed.
   pure def promise(s: Server, now: int): Server =
-    { ...s, promisedUntil: now + TIMEOUT.get(s.id), timerAt: now + TIMEOUT.get(s.id) }
+    { ...s, promisedUntil: now + TIMEOUT.get(s.id) }
+
+  /// A leader relies on no promise for longer than its own timeout.
+  pure def endOfPromise(s: Server, round: int, promised: int): int =
+    if (round <= s.leaseAfterRound) 0 else s.rounds[round - 1] + min(promised, TIMEOUT.get(s.id))
+
+  /// Another majority decides after a change of configuration, so the lease begins again.
+  pure def restartLease(s: Server): Server = {
+    ...s,
+    leaseAfterRound: s.rounds.length(),
+    peers: IDS.mapBy(id => { ...s.peers.get(id), promisedUntil: 0 }),
+  }
 
   /// Thesis 4.2.3.
   pure def hearsLeader(s: Server, now: int): bool = s.role == Leader or now < s.promisedUntil
@@ -50,16 +74,25 @@ module additions {
     s.hasCommittedInTerm(),
     // The target of a transfer wins in spite of all promises, and TimeoutNow may arrive late.
     not(s.hasHandedOver),
-    val bound = s.peers.keys().filter(id => now < s.peers.get(id).promisedUntil)
-    s.log.configuration().isQuorum(bound.union(Set(s.id))),
+    val own = s.endOfPromise(s.rounds.length(), TIMEOUT.get(s.id))
+    val bound = IDS.filter(id => now < (if (id == s.id) own else s.peers.get(id).promisedUntil))
+    s.log.configuration().isQuorum(bound),
   }
 
   // ADAPTIVE TIMING keeps `promisesAreKept`.
   // Advice moves the election timer, but never to a time before the end of the promise.
 
-  /// The leader has announced a pause. The timer waits longer, but the promise does not grow.
-  pure def expectPause(s: Server, pause: int): Server = { ...s, timerAt: s.timerAt + pause }
+  /// If the leader has announced a pause, the timer waits longer, but the promise does not grow.
+  pure def restartTimer(s: Server): Server = { ...s, timerAt: s.promisedUntil + s.pause }
 
   /// The connection to the leader has closed. The leader may still run, and rely on its lease.
   pure def onDisconnect(s: Server): Server = { ...s, timerAt: s.promisedUntil }
+
+  // THE OTHER ADDITIONS only choose a time, a peer or a status, so they need no rule here.
+  // - Backoff, measured delays and slow disks move timers. Here a timer fires at any allowed time.
+  // - The leader's pace and commit notices choose heartbeats. Here a leader sends at any time.
+  // - A preferred or faster leader is chosen by a transfer. Here a leader hands over at any time.
+  // - The report of a removal changes only the status.
+  // The comparison checks the timers and the requests of the code against these bounds. Its runs
+  // contain no idle leader, no priorities, no automatic transfer and no report of a removal.
 }

@@ -9,15 +9,17 @@ module disk {
   pure def start(id: Id, incarnation: int, stored: Stored, mayForm: bool, now: int): Server = {
     id: id, incarnation: incarnation, mayForm: mayForm,
     term: stored.term, votedFor: stored.votedFor, log: stored.log, disk: stored, writes: [],
-    role: Follower, commitIndex: 0, votes: Map(), peers: Map(), hasHandedOver: false,
-    promisedUntil: 0, timerAt: 0, outbox: Set(),
-  }.promise(now)
+    role: Follower, commitIndex: 0, votedForDisk: 0, votes: Map(),
+    peers: Map(), rounds: [], leaseAfterRound: 0, hasHandedOver: false,
+    promisedUntil: 0, pause: 0, timerAt: 0, outbox: Set(),
+  }.promise(now).restartTimer()
 
   /// These messages report state that a crash must not undo.
   pure def waitsForDisk(m: Message): bool = match m.body {
     | VoteRequest(_) => true
     | VoteResponse(_) => true
     | AppendAccepted(_) => true
+    | AppendRejected(_) => true
     | _ => false
   }
 

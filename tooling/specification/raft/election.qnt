@@ -7,30 +7,35 @@ module election {
   /// Thesis 4.2.2: a removed server may be needed until its removal is committed.
   pure def mayCampaign(s: Server): bool = and {
     s.role != Leader,
-    s.log.configuration().allVoters().union(s.committedConfiguration().allVoters()).contains(s.id),
-    s.log != [] or s.mayForm,
+    s.configurationsInUse().exists(c => c.allVoters().contains(s.id)),
+    not(s.lacksPermission()),
     not(s.isReplaced()),
   }
 
-  pure def askVoters(s: Server, request: Body): Server = {
-    val others = s.log.configuration().allVoters().exclude(Set(s.id))
-    others.fold({ ...s, votes: Map(s.id -> s.incarnation) }, (t, id) => t.send(id, request))
-  }
+  pure def askVoters(s: Server, request: Body): Server =
+    { ...s, votes: Map(s.id -> s.incarnation) }
+      .sendToAll(s.log.configuration().allVoters(), request)
 
   /// Thesis 9.6: a server first asks whether it could win, and changes no term.
-  pure def onElectionTimeout(s: Server): Server =
-    { ...s, role: PreCandidate }.askVoters(PreVoteRequest(s.log.lastId()))
+  pure def campaign(s: Server): Server =
+    if (s.mayCampaign()) { ...s, role: PreCandidate }.askVoters(PreVoteRequest(s.log.lastId()))
+    else s
 
   pure def startElection(s: Server, isTransfer: bool): Server =
-    { ...s, role: Candidate, term: s.term + 1, votedFor: s.id }
+    { ...s, role: Candidate, term: s.term + 1, votedFor: s.id, votedForDisk: s.incarnation }
       .askVoters(VoteRequest({ last: s.log.lastId(), isTransfer: isTransfer }))
 
   /// Thesis 3.6.1: the election restriction.
   pure def isUpToDate(candidate: EntryId, voter: EntryId): bool =
     candidate.term > voter.term or (candidate.term == voter.term and candidate.index >= voter.index)
 
+  pure def canVoteFor(s: Server, candidate: Id, term: int, last: EntryId): bool = and {
+    term > s.term or (term == s.term and Set(NOBODY, candidate).contains(s.votedFor)),
+    last.isUpToDate(s.log.lastId()),
+  }
+
   pure def onPreVoteRequest(s: Server, m: Message, last: EntryId, now: int): Server = {
-    val granted = m.term >= s.term and not(s.hearsLeader(now)) and last.isUpToDate(s.log.lastId())
+    val granted = not(s.hearsLeader(now)) and s.canVoteFor(m.sender, m.term + 1, last)
     s.send(m.sender, PreVoteResponse({ campaignTerm: m.term + 1, granted: granted }))
   }
 
@@ -39,32 +44,37 @@ module election {
     if (s.hearsLeader(now) and not(isTransfer)) s.send(m.sender, VoteResponse(false))
     else {
       val voter = s.adoptTerm(m.term)
-      val granted = and {
-        m.term == voter.term,
-        voter.votedFor == NOBODY or voter.votedFor == m.sender,
-        last.isUpToDate(voter.log.lastId()),
-      }
-      val voted = if (granted) { ...voter, votedFor: m.sender } else voter
+      val granted = voter.canVoteFor(m.sender, m.term, last) and not(voter.hasVotedForOtherDisk(m))
+      val voted =
+        if (granted) { ...voter, votedFor: m.sender, votedForDisk: m.incarnation } else voter
       voted.send(m.sender, VoteResponse(granted))
     }
 
-  pure def countVote(s: Server, m: Message): Server =
-    { ...s, votes: s.votes.put(m.sender, m.incarnation) }
+  /// The latest response of each voter counts.
+  pure def countVote(s: Server, m: Message, granted: bool): Server =
+    if (not(s.isFromCountedDisk(m))) s
+    else if (granted) { ...s, votes: s.votes.put(m.sender, m.incarnation) }
+    else { ...s, votes: s.votes.keys().exclude(Set(m.sender)).mapBy(id => s.votes.get(id)) }
 
   pure def onPreVoteResponse(s: Server, m: Message, campaignTerm: int, granted: bool): Server =
-    if (granted and s.role == PreCandidate and campaignTerm == s.term + 1) s.countVote(m) else s
+    if (not(granted) and m.term > s.term) s.adoptTerm(m.term)
+    else if (s.role == PreCandidate and campaignTerm == s.term + 1) s.countVote(m, granted)
+    else s
 
   pure def onVoteResponse(s: Server, m: Message, granted: bool): Server =
-    if (granted and s.role == Candidate and m.term == s.term) s.countVote(m) else s
+    if (s.role == Candidate and m.term == s.term) s.countVote(m, granted) else s
 
-  pure def becomeLeader(s: Server): Server =
-    { ...s.appendEntry(s.firstEntryOfTerm()), role: Leader, peers: IDS.mapBy(_ => NO_PROGRESS) }
+  /// The first round of heartbeats begins at once. Here its messages are always lost.
+  pure def becomeLeader(s: Server, now: int): Server = {
+    ...s.appendEntry(s.firstEntryOfTerm()),
+    role: Leader, peers: IDS.mapBy(_ => NO_PROGRESS), rounds: [now],
+  }
 
   /// A candidate's own vote counts only when it is durable (thesis 3.8).
-  pure def tally(s: Server): Server =
+  pure def tally(s: Server, now: int): Server =
     if (s.role == PreCandidate and s.isElectedBy(s.votes.keys())) s.startElection(false)
     else if (s.role == Candidate and s.disk.term == s.term and s.isElectedBy(s.votes.keys()))
-      s.becomeLeader()
+      s.becomeLeader(now)
     else s
 
   /// Thesis 3.10: the target of a transfer has the whole log.

@@ -10,17 +10,20 @@ module membership {
     | Readmit({ id: Id, incarnation: int })
 
   /// Thesis 4.1: one change at a time, and none before the leader has committed in its term.
-  pure def mayChange(s: Server, change: Change): bool = {
+  pure def mayChange(s: Server): bool =
+    s.hasCommittedInTerm() and not(s.isChanging()) and not(s.hasHandedOver)
+
+  pure def isValid(s: Server, change: Change): bool = {
     val c = s.log.configuration()
-    s.hasCommittedInTerm() and not(s.isChanging()) and match change {
+    match change {
       | AddLearner(id) => not(c.members().contains(id))
       | SetVoters(voters) => and {
           voters != c.voters and voters != Set(),
           // Thesis 4.2.1: a new voter has caught up as a learner.
           voters.exclude(c.voters).forall(id =>
-            c.learners.contains(id) and s.peers.get(id).matchIndex >= s.commitIndex),
+            c.learners.contains(id) and s.peers.get(id).matchIndex >= max(1, s.commitIndex)),
         }
-      | Readmit(disk) => disk.id != s.id and not(c.counts(disk.id, disk.incarnation))
+      | Readmit(disk) => c.voters != Set(disk.id) and not(c.counts(disk.id, disk.incarnation))
     }
   }
 
@@ -43,28 +46,30 @@ module membership {
     })
   }
 
-  pure def forget(s: Server, id: Id): Server = { ...s, peers: s.peers.set(id, NO_PROGRESS) }
+  /// Responses to earlier rounds belong to an earlier membership of this server.
+  pure def forget(s: Server, id: Id): Server =
+    { ...s, peers: s.peers.set(id, { ...NO_PROGRESS, round: s.rounds.length() }) }
+
+  pure def use(s: Server, c: Configuration): Server = s.appendEntry(Members(c)).restartLease()
 
   pure def changeMembers(s: Server, change: Change): Server = {
     val c = s.log.configuration()
-    match change {
-      | AddLearner(id) =>
-          s.forget(id).appendEntry(Members({ ...c, learners: c.learners.union(Set(id)) }))
-      | SetVoters(voters) => s.appendEntry(Members(s.withVoters(voters)))
-      | Readmit(disk) =>
-          s.forget(disk.id).appendEntry(Members(c.readmitted(disk.id, disk.incarnation)))
+    if (not(s.mayChange())) s
+    else match change {
+      | AddLearner(id) => s.forget(id).use({ ...c, learners: c.learners.union(Set(id)) })
+      | SetVoters(voters) => s.use(s.withVoters(voters))
+      | Readmit(disk) => s.forget(disk.id).use(c.readmitted(disk.id, disk.incarnation))
     }
   }
 
-  /// Once its configuration is committed, a leader leaves a joint configuration (4.3), or steps
-  /// down if it has no vote (4.2.2).
+  /// Once its configuration is committed, a leader leaves a joint configuration (4.3). If it has
+  /// no vote, it steps down (4.2.2), and may tell any voter to campaign.
   pure def completeChange(s: Server): Server =
     if (s.role != Leader or s.isChanging() or not(s.hasCommittedInTerm())) s
     else {
       val c = s.log.configuration()
-      val incoming = withoutFormerMembers({ ...c, outgoing: Set() })
-      if (c.outgoing != Set()) s.appendEntry(Members(incoming))
-      else if (not(c.voters.contains(s.id))) s.becomeFollower()
+      if (c.outgoing != Set()) s.use(withoutFormerMembers({ ...c, outgoing: Set() }))
+      else if (not(c.voters.contains(s.id))) s.becomeFollower().sendToAll(c.voters, TimeoutNow)
       else s
     }
 }

@@ -1,8 +1,9 @@
 // Blind random events almost never elect a leader, so runs follow plans.
-// A plan only chooses among the events that cluster.qnt allows, and skips the others.
+// A plan only chooses among the events that cluster.qnt allows, and skips the others. So it can
+// attempt an attack that succeeds only if a rule is wrong.
 module plans {
   import state.* from "./state"
-  import membership.* from "./membership"
+  import additions.* from "./additions"
   import cluster.* from "./cluster"
 
   type Cue =
@@ -10,13 +11,38 @@ module plans {
     | Talk(Set[Id])     // these servers write and exchange messages until nothing is left
     | Deliver((Id, Id)) // all messages from the first server reach the second
     | Feed((Id, Id))    // the first server sends the entries that the second lacks
-    | Expire(Id)        // time passes until the timer of this server may fire
+    | Expire(Set[Id])   // time passes until the timers of these servers may fire
 
   pure def sharedLength(x: List[Entry], y: List[Entry]): int =
     range(1, x.length() + 1).select(index => y.holds(x.idAt(index))).length()
 
+  /// Where the rules allow a vote or a campaign, the code may still decline: after an announced
+  /// pause, or while it stores a vote. And a leader without a lease may step down and vote. Runs
+  /// avoid these moments, because the code would have two correct results.
+  pure def hasOneResult(w: Cluster, id: Id, event: Event): bool = {
+    val s = w.servers.get(id)
+    val isVoteStored = s.disk.term == s.term and s.disk.votedFor == s.votedFor
+    val isLeaseClear =
+      if (s.role == Leader) s.hasLease(w.now) else w.now < s.promisedUntil or w.now >= s.timerAt
+    def canReceive(m: Message): bool = match m.body {
+      | PreVoteRequest(_) => isLeaseClear and isVoteStored
+      | VoteRequest(request) => isLeaseClear or request.isTransfer
+      | _ => true
+    }
+    match event {
+      | Receive(m) => canReceive(m)
+      | ReceiveCopy(m) => canReceive(m)
+      | Timeout => isVoteStored
+      | Campaign => isVoteStored
+      | _ => true
+    }
+  }
+
+  pure def usable(w: Cluster, events: Set[(Id, Event)]): Set[(Id, Event)] =
+    events.filter(e => w.isPossible(e._1, e._2) and w.hasOneResult(e._1, e._2))
+
   /// The events that carry out a cue.
-  pure def eventsOf(w: Cluster, cue: Cue): Set[(Id, Event)] = match cue {
+  pure def eventsOf(w: Cluster, cue: Cue): Set[(Id, Event)] = w.usable(match cue {
     | At(event) => Set(event)
     | Talk(ids) =>
         w.network.filter(m => ids.contains(m.sender) and ids.contains(m.receiver))
@@ -29,11 +55,11 @@ module plans {
         val prevIndex = sharedLength(log, w.servers.get(link._2).log)
         Set((link._1, Replicate({ peer: link._2, prevIndex: prevIndex, lastIndex: log.length() })))
       }
-    | Expire(id) => {
-        val ticks = w.servers.get(id).timerAt - w.now
-        if (ticks > 0) Set((id, Wait(ticks))) else Set()
+    | Expire(ids) => {
+        val ticks = ids.fold(0, (most, id) => max(most, w.servers.get(id).timerAt - w.now))
+        if (ticks > 0) Set(("a", Wait(ticks))) else Set()
       }
-  }
+  })
 
   pure def repeats(cue: Cue): bool = match cue {
     | Talk(_) => true
@@ -44,21 +70,19 @@ module plans {
   /// Drops the first cues of a plan while they have no possible event.
   pure def upcoming(w: Cluster, plan: List[Cue]): List[Cue] =
     plan.foldl([], (rest, cue) =>
-      if (rest != [] or w.eventsOf(cue).exists(e => w.isPossible(e._1, e._2))) rest.append(cue)
-      else rest)
+      if (rest != [] or w.eventsOf(cue) != Set()) rest.append(cue) else rest)
 
+  pure def at(id: Id, event: Event): Cue = At((id, event))
   pure def inOrder(ids: Set[Id]): List[Id] = ["a", "b", "c", "d"].select(id => ids.contains(id))
   pure def inTurn(plans: List[List[Cue]]): List[Cue] = plans.foldl([], (x, y) => x.concat(y))
 
-  pure def elect(id: Id, ids: Set[Id]): List[Cue] =
-    ids.inOrder().foldl([], (cues, voter) => cues.append(Expire(voter)))
-      .concat([At((id, Timeout)), Talk(ids)])
+  pure def elect(id: Id, ids: Set[Id]): List[Cue] = [Expire(ids), at(id, Timeout), Talk(ids)]
 
   pure def spread(id: Id, ids: Set[Id]): List[Cue] =
     ids.inOrder().foldl([], (cues, peer) => cues.append(Feed((id, peer)))).append(Talk(ids))
 
   pure def lead(id: Id, ids: Set[Id]): List[Cue] = elect(id, ids).concat(spread(id, ids))
-  pure def beat(id: Id, ids: Set[Id]): List[Cue] = [At((id, Heartbeat(0))), Talk(ids)]
+  pure def beat(id: Id, ids: Set[Id]): List[Cue] = [at(id, Heartbeat(0)), Talk(ids)]
   pure def act(id: Id, event: Event, ids: Set[Id]): List[Cue] =
-    [At((id, event))].concat(spread(id, ids))
+    [at(id, event)].concat(spread(id, ids))
 }

@@ -13,6 +13,11 @@ module properties {
   }
   pure val NO_HISTORY: History = { leaders: Set(), commits: Set() }
 
+  var world: Cluster
+  var history: History
+
+  val servers = IDS.map(id => world.servers.get(id))
+
   pure def committed(s: Server): List[Entry] = s.log.slice(0, s.commitIndex)
 
   pure def startsWith(log: List[Entry], prefix: List[Entry]): bool =
@@ -29,87 +34,51 @@ module properties {
       else h.commits.filter(c => c.term != s.term).union(Set({ term: s.term, log: s.committed() })),
   }
 
-  pure def isComplete(log: List[Entry], h: History): bool =
-    h.commits.forall(c => log.startsWith(c.log))
+  def isComplete(log: List[Entry]): bool = history.commits.forall(c => log.startsWith(c.log))
 
-  // Raft (thesis, figure 3.2). Each property is stated for the server `s` that has just changed.
+  // Raft (thesis, figure 3.2).
 
-  pure def electionSafety(h: History): bool =
-    h.leaders.map(leader => leader.term).size() == h.leaders.size()
+  val electionSafety = history.leaders.map(leader => leader.term).size() == history.leaders.size()
 
-  pure def logMatching(w: Cluster, s: Server): bool =
-    IDS.forall(id => {
-      val other = w.servers.get(id).log
-      1.to(s.log.length()).forall(index =>
-        other.holds(s.log.idAt(index)) implies other.slice(0, index) == s.log.slice(0, index))
-    })
+  val logMatching = {
+    val logs = servers.map(s => s.log)
+    logs.forall(x => logs.forall(y => x == y or 1.to(x.length()).forall(index =>
+      y.holds(x.idAt(index)) implies y.slice(0, index) == x.slice(0, index))))
+  }
 
-  pure def leaderCompleteness(w: Cluster, h: History): bool =
-    IDS.forall(id => {
-      val s = w.servers.get(id)
-      s.role == Leader implies h.commits.forall(c => c.term > s.term or s.log.startsWith(c.log))
-    })
+  val leaderCompleteness = servers.forall(s => s.role == Leader implies
+    history.commits.forall(c => c.term > s.term or s.log.startsWith(c.log)))
 
-  pure def stateMachineSafety(h: History, s: Server): bool = and {
-    s.commitIndex == 0 or h.commits.exists(c => c.log.startsWith(s.committed())),
-    h.commits.forall(c => c.log.startsWith(s.committed()) or s.committed().startsWith(c.log)),
+  /// Every server commits a part of one log, which a leader has committed.
+  val stateMachineSafety = {
+    val longest = history.commits.fold([], (log, c) => if (c.log.startsWith(log)) c.log else log)
+    longest.isComplete() and servers.forall(s => longest.startsWith(s.committed()))
   }
 
   // The additions.
 
   /// True if the server would win an election after all servers have crashed and restarted.
-  pure def couldWin(w: Cluster, s: Server): bool = {
+  def couldWin(s: Server): bool = {
     val log = s.disk.log
     val c = log.configuration()
-    { ...s, log: log }.isElectedBy(IDS.filter(id => {
-      val voter = w.servers.get(id)
-      c.counts(id, voter.incarnation) and log.lastId().isUpToDate(voter.disk.log.lastId())
-    }))
+    val voters = servers.filter(voter =>
+      c.counts(voter.id, voter.incarnation) and log.lastId().isUpToDate(voter.disk.log.lastId()))
+    { ...s, log: log }.isElectedBy(voters.map(voter => voter.id))
   }
 
   /// Whichever disks are lost, a server that could win has every committed entry.
-  pure def lostDisksLoseNoCommit(w: Cluster, h: History): bool =
-    IDS.forall(id => {
-      val s = w.servers.get(id)
-      s.disk.log == [] or s.disk.log.isComplete(h) or not(w.couldWin(s))
-    })
+  val lostDisksLoseNoCommit =
+    servers.forall(s => s.disk.log == [] or s.disk.log.isComplete() or not(s.couldWin()))
 
-  /// Once an entry is committed, no server with an empty log could win.
-  pure def oneCluster(w: Cluster, h: History): bool =
-    h.commits == Set() or FOUNDERS.forall(id => {
-      val s = w.servers.get(id)
-      s.disk.log != [] or not(w.couldWin(s))
-    })
+  /// Once an entry is committed, no founder with an empty log could form another cluster.
+  val oneCluster = history.commits == Set() or servers.forall(s =>
+    s.disk.log != [] or not(FOUNDERS.contains(s.id) and s.mayForm and s.couldWin()))
 
   /// While a server has a lease, no later leader exists, and the server knows every commit.
-  pure def leaseReadsAreFresh(w: Cluster, h: History): bool =
-    IDS.forall(id => {
-      val s = w.servers.get(id)
-      s.hasLease(w.now) implies
-        (h.leaders.forall(leader => leader.term <= s.term) and s.committed().isComplete(h))
-    })
+  val leaseReadsAreFresh = servers.forall(s => s.hasLease(world.now) implies
+    (history.leaders.forall(leader => leader.term <= s.term) and s.committed().isComplete()))
 
-  /// While a leader relies on a promise, that server can neither time out nor vote.
-  pure def promisesAreKept(w: Cluster): bool =
-    IDS.forall(leader => {
-      val peers = w.servers.get(leader).peers
-      peers.keys().forall(id => {
-        val s = w.servers.get(id)
-        peers.get(id).promisedUntil <= min(s.timerAt, s.promisedUntil)
-      })
-    })
-
-  pure def namesOf(facts: List[(str, bool)]): Set[str] =
-    facts.foldl(Set(), (names, fact) => if (fact._2) names.union(Set(fact._1)) else names)
-
-  pure def violations(w: Cluster, h: History, s: Server): Set[str] = namesOf([
-    ("electionSafety", not(electionSafety(h))),
-    ("logMatching", not(logMatching(w, s))),
-    ("leaderCompleteness", not(leaderCompleteness(w, h))),
-    ("stateMachineSafety", not(stateMachineSafety(h, s))),
-    ("lostDisksLoseNoCommit", not(lostDisksLoseNoCommit(w, h))),
-    ("oneCluster", not(oneCluster(w, h))),
-    ("leaseReadsAreFresh", not(leaseReadsAreFresh(w, h))),
-    ("promisesAreKept", not(promisesAreKept(w))),
-  ])
+  /// While a leader relies on the promise of a server, that server can neither time out nor vote.
+  val promisesAreKept = servers.forall(leader => leader.role == Leader implies servers.forall(s =>
+    leader.peers.get(s.id).promisedUntil <= min(s.timerAt, s.promisedUntil)))
 }

@@ -12,14 +12,17 @@ module quorum {
       | _ => latest
     })
 
-  pure def committedConfiguration(s: Server): Configuration =
-    s.log.slice(0, s.commitIndex).configuration()
-
-  pure def isChanging(s: Server): bool =
-    s.log.slice(s.commitIndex, s.log.length()).foldl(false, (found, entry) => match entry.content {
-      | Members(_) => true
+  pure def uncommittedConfigurations(s: Server): Set[Configuration] =
+    s.log.slice(s.commitIndex, s.log.length()).foldl(Set(), (found, entry) => match entry.content {
+      | Members(c) => found.union(Set(c))
       | _ => found
     })
+
+  pure def isChanging(s: Server): bool = s.uncommittedConfigurations() != Set()
+
+  /// The latest committed configuration and all later ones. Other servers may use any of them.
+  pure def configurationsInUse(s: Server): Set[Configuration] =
+    s.uncommittedConfigurations().union(Set(s.log.slice(0, s.commitIndex).configuration()))
 
   pure def allVoters(c: Configuration): Set[Id] = c.voters.union(c.outgoing)
   pure def members(c: Configuration): Set[Id] = c.allVoters().union(c.learners)

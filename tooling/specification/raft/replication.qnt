@@ -16,12 +16,13 @@ module replication {
 
   /// A heartbeat compares no logs, so it commits only entries that are known to match.
   pure def sendHeartbeats(s: Server, pause: int, now: int): Server =
-    s.followers().fold(s, (t, peer) => {
+    s.followers().fold({ ...s, rounds: s.rounds.append(now) }, (t, peer) => {
+      val round = t.rounds.length()
       val commitIndex = min(s.commitIndex, s.peers.get(peer).matchIndex)
-      t.send(peer, HeartbeatRequest({ sentAt: now, commitIndex: commitIndex, pause: pause }))
+      t.send(peer, HeartbeatRequest({ round: round, commitIndex: commitIndex, pause: pause }))
     })
 
-  pure def follow(s: Server, now: int): Server = s.becomeFollower().promise(now)
+  pure def follow(s: Server, now: int): Server = s.becomeFollower().promise(now).restartTimer()
 
   pure def commitTo(s: Server, index: int): Server =
     { ...s, commitIndex: max(s.commitIndex, index) }
@@ -29,8 +30,8 @@ module replication {
   pure def onAppendRequest(
     s: Server, m: Message, prev: EntryId, entries: List[Entry], commitIndex: int, now: int
   ): Server =
-    if (m.term < s.term) s.send(m.sender, AppendRejected)
-    else if (not(s.log.holds(prev))) s.follow(now).send(m.sender, AppendRejected)
+    if (m.term < s.term) s.send(m.sender, AppendRejected(prev.index))
+    else if (not(s.log.holds(prev))) s.follow(now).send(m.sender, AppendRejected(prev.index))
     else {
       val sent = s.log.slice(0, prev.index).concat(entries)
       // Only a conflict truncates the log. A delayed request must not delete later entries.
@@ -41,31 +42,46 @@ module replication {
     }
 
   pure def onHeartbeatRequest(
-    s: Server, m: Message, sentAt: int, commitIndex: int, pause: int, now: int
-  ): Server =
-    if (m.term < s.term) s.send(m.sender, AppendRejected)
+    s: Server, m: Message, round: int, commitIndex: int, pause: int, now: int
+  ): Server = {
+    val promised = TIMEOUT.get(s.id)
+    // The leader may rely on entries that an earlier disk of this server has acknowledged. Only an
+    // entry of the leader's term shows that this log is a part of the leader's log.
+    val isVerified = s.log.lastId().term == m.term
+    if (m.term < s.term) s.send(m.sender, HeartbeatResponse({ round: 0, promise: promised }))
+    else { ...s, pause: pause }.follow(now)
+      .commitTo(if (isVerified) min(commitIndex, s.log.length()) else 0)
+      .send(m.sender, HeartbeatResponse({ round: round, promise: promised }))
+  }
+
+  pure def awaits(s: Server, m: Message): bool =
+    s.role == Leader and m.term == s.term and s.followers().contains(m.sender)
+      and s.isFromCountedDisk(m)
+
+  /// A learner may have no recorded disk. The leader then expects the disk that responded last.
+  pure def isFromExpectedDisk(s: Server, m: Message): bool =
+    s.log.configuration().incarnations.keys().contains(m.sender)
+      or s.peers.get(m.sender).incarnation == m.incarnation
+
+  pure def withProgress(s: Server, m: Message, progress: Progress): Server =
+    { ...s, peers: s.peers.set(m.sender, { ...progress, incarnation: m.incarnation }) }
+
+  /// Responses may arrive out of order, so matchIndex never decreases.
+  pure def onAppendAccepted(s: Server, m: Message, matchIndex: int): Server =
+    if (not(s.awaits(m) and s.isFromExpectedDisk(m))) s
     else {
-      // The leader may still rely on entries that an earlier disk of this server acknowledged.
-      val matched = if (s.isReplaced() or commitIndex > s.log.length()) 0 else commitIndex
-      s.follow(now)
-        .expectPause(pause)
-        .commitTo(matched)
-        .send(m.sender, HeartbeatResponse({ sentAt: sentAt, promise: TIMEOUT.get(s.id) }))
+      val known = s.peers.get(m.sender)
+      s.withProgress(m, { ...known, matchIndex: max(known.matchIndex, matchIndex) })
     }
 
-  /// Responses may arrive out of order, so the progress of one disk never decreases.
-  pure def recordProgress(s: Server, m: Message, matchIndex: int, promisedUntil: int): Server =
-    if (s.role != Leader or m.term != s.term or not(s.followers().contains(m.sender))) s
-    else {
-      val last = s.peers.get(m.sender)
-      val known = if (last.incarnation == m.incarnation) last else NO_PROGRESS
-      val progress = {
-        incarnation: m.incarnation,
-        matchIndex: max(known.matchIndex, matchIndex),
-        promisedUntil: max(known.promisedUntil, promisedUntil),
-      }
-      { ...s, peers: s.peers.set(m.sender, progress) }
-    }
+  /// Only the response to a new round shows that a learner has another disk now.
+  pure def onHeartbeatResponse(s: Server, m: Message, round: int, promised: int): Server =
+    if (not(s.awaits(m)) or round <= s.peers.get(m.sender).round) s
+    else s.withProgress(m, {
+      ...(if (s.isFromExpectedDisk(m)) s.peers.get(m.sender) else NO_PROGRESS),
+      round: round,
+      promisedUntil: s.endOfPromise(round, promised),
+    })
 
   /// Thesis 10.2.1: a leader writes in parallel with its followers, and counts only its disk.
   pure def hasStored(s: Server, id: Id, index: int): bool =

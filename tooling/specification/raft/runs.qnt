@@ -1,90 +1,113 @@
-// The state machine that Quint runs: plans, mixed with random events.
+// The state machine that Quint runs. `initStories` and `stepStories` tell all stories in one run.
+// `init` and `step` begin with any story, disturb it with accidents, and go on with random plans.
 module runs {
   import state.* from "./state"
   import quorum.* from "./quorum"
+  import additions.* from "./additions"
   import membership.* from "./membership"
   import cluster.* from "./cluster"
   import properties.* from "./properties"
   import plans.* from "./plans"
+  import stories.* from "./stories"
+  import goals.* from "./goals"
 
-  var world: Cluster
-  var history: History
-  var last: (Id, Event)
+  var story: int
   var plan: List[Cue]
-  var violated: Set[str]
+  /// The last step, for the comparison with the code.
+  var report: { event: (Id, Event), leaseHolders: Set[Id], goals: Set[str] }
 
-  val safe = violated == Set()
-
-  action init = all {
+  action begin(index: int): bool = all {
     world' = NEW_CLUSTER,
     history' = NO_HISTORY,
-    last' = ("a", Wait(0)),
-    plan' = lead("a", FOUNDERS),
-    violated' = Set(),
+    story' = index,
+    plan' = STORIES[index]._2,
+    report' = { event: ("a", Wait(0)), leaseHolders: Set(), goals: Set() },
   }
 
   action happen(id: Id, event: Event, rest: List[Cue]): bool = {
     val w = world.after(id, event)
+    val was = world.servers.get(id)
     val s = w.servers.get(id)
-    val facts = history.record(world.servers.get(id), s)
     all {
       world' = w,
-      history' = facts,
-      last' = (id, event),
+      history' = history.record(was, s),
+      story' = story,
       plan' = w.upcoming(rest),
-      violated' = violations(w, facts, s),
+      report' = {
+        event: (id, event),
+        leaseHolders: IDS.filter(other => w.servers.get(other).hasLease(w.now)),
+        goals: goalsOf(w, was, event, s),
+      },
     }
   }
 
-  action follows(cues: List[Cue]): bool = {
-    val rest = if (cues.head().repeats()) cues else cues.tail()
-    nondet e = world.eventsOf(cues.head()).filter(x => world.isPossible(x._1, x._2)).oneOf()
-    happen(e._1, e._2, rest)
+  action perform(cues: List[Cue]): bool = {
+    nondet e = world.eventsOf(cues.head()).oneOf()
+    happen(e._1, e._2, if (cues.head().repeats()) cues else cues.tail())
   }
 
+  action initStory(name: str): bool = {
+    nondet index = STORIES.indices().filter(i => STORIES[i]._1 == name).oneOf()
+    begin(index)
+  }
+
+  action initStories = begin(0)
+
+  action stepStories =
+    if (plan != []) perform(plan) else all { story + 1 < STORIES.length(), begin(story + 1) }
+
   pure def randomPlans(w: Cluster, leader: Id, id: Id, ids: Set[Id]): List[List[Cue]] = {
-    val both = ids.union(Set(leader))
+    val group = ids.union(Set(leader))
     val voters = w.servers.get(leader).log.configuration().voters
+    val last = w.servers.get(leader).log.length()
     val disk = { id: id, incarnation: w.servers.get(id).incarnation }
     [
       elect(id, ids.union(Set(id))),
       lead(id, ids.union(Set(id))),
       lead(id, IDS),
-      spread(leader, both),
-      act(leader, Propose(w.now), both),
-      beat(leader, both),
-      [At((leader, Heartbeat(2))), Talk(both), At((id, Disconnect)), At((id, Wait(1)))],
-      act(leader, Reconfigure(AddLearner(id)), IDS),
-      act(leader, Reconfigure(SetVoters(ids)), both),
-      act(leader, Reconfigure(SetVoters(voters.union(Set(id)))), both),
-      act(leader, Reconfigure(Readmit(disk)), both),
-      [At((leader, HandOver(id))), Talk(both)],
-      [At((id, Wipe))],
-      [At((id, Restart))],
+      spread(leader, group),
+      [at(leader, part(id, max(0, last - ids.size()), max(0, last - 1))), Talk(group)],
+      act(leader, Propose(w.now), group),
+      beat(leader, group),
+      [at(leader, Heartbeat(2)), Talk(group), at(id, Disconnect)],
+      act(leader, Reconfigure(AddLearner(id)), IDS).concat(beat(leader, IDS)),
+      act(leader, setVoters(ids), group),
+      act(leader, setVoters(voters.union(Set(id))), group),
+      act(leader, Reconfigure(Readmit(disk)), group),
+      [at(leader, HandOver(id)), Talk(group)],
+      [at(id, Wipe)],
+      IDS.inOrder().foldl([], (cues, other) => cues.append(at(other, Permit(ids.size() == 4)))),
       [Talk(ids)],
     ]
   }
 
-  pure def accidents(w: Cluster, id: Id): Set[(Id, Event)] =
-    Set(Restart, Timeout, Wait(1), Disconnect, Propose(w.now), Heartbeat(0), Persist)
-      .map(event => (id, event))
-      .union(w.network.filter(m => m.receiver == id).map(m => (id, ReceiveCopy(m))))
-      .filter(e => w.isPossible(e._1, e._2))
+  pure def accidents(w: Cluster, id: Id): Set[(Id, Event)] = {
+    val copies = w.network.filter(m => m.receiver == id).map(m => ReceiveCopy(m))
+    val others = Set(Restart, Campaign, Wait(1), Disconnect, Propose(w.now), Heartbeat(0), Persist)
+    w.usable(copies.union(others).map(event => (id, event)))
+  }
+
+  action init = {
+    nondet index = STORIES.indices().oneOf()
+    begin(index)
+  }
 
   action step = {
-    nondet dice = 1.to(10).oneOf()
+    nondet dice = 1.to(12).oneOf()
     nondet id = IDS.oneOf()
-    if (dice == 1) {
+    // An accident during the first election would leave most stories without a cluster.
+    if (dice == 1 and history.leaders != Set()) {
       nondet e = world.accidents(id).oneOf()
       happen(e._1, e._2, plan)
-    } else if (plan != []) follows(plan)
+    } else if (plan != []) perform(plan)
     else {
-      val leaders = IDS.filter(x => world.servers.get(x).role == Leader)
+      val leaders = IDS.filter(other => world.servers.get(other).role == Leader)
       nondet leader = (if (leaders == Set()) Set(id) else leaders).oneOf()
-      nondet ids = IDS.powerset().filter(x => x.size() >= 2).oneOf()
+      nondet ids = IDS.powerset().filter(subset => subset.size() >= 2).oneOf()
       val choices = world.randomPlans(leader, id, ids)
       nondet choice = choices.indices().oneOf()
-      follows(world.upcoming(choices[choice].append(At((id, Wait(1))))))
+      val cues = world.upcoming(choices[choice])
+      perform(if (cues == []) [at(leader, Wait(1))] else cues)
     }
   }
 }

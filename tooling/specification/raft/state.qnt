@@ -26,16 +26,16 @@ module state {
     | VoteResponse(bool)
     | AppendRequest({ prev: EntryId, entries: List[Entry], commitIndex: int })
     | AppendAccepted(int)
-    | AppendRejected
-    | HeartbeatRequest({ sentAt: int, commitIndex: int, pause: int })
-    | HeartbeatResponse({ sentAt: int, promise: int })
+    | AppendRejected(int)
+    | HeartbeatRequest({ round: int, commitIndex: int, pause: int })
+    | HeartbeatResponse({ round: int, promise: int })
     | TimeoutNow
   type Message = { sender: Id, receiver: Id, term: int, incarnation: int, body: Body }
 
   type Role = Follower | PreCandidate | Candidate | Leader
   type Stored = { term: int, votedFor: Id, log: List[Entry] }
   type Write = { stored: Stored, waiting: Set[Message] }
-  type Progress = { matchIndex: int, incarnation: int, promisedUntil: int }
+  type Progress = { matchIndex: int, incarnation: int, round: int, promisedUntil: int }
 
   type Server = {
     id: Id,
@@ -48,15 +48,19 @@ module state {
     writes: List[Write],      // in progress, the oldest first
     role: Role,
     commitIndex: int,
+    votedForDisk: int,        // the incarnation of votedFor, or 0 after a restart
     votes: Id -> int,         // of a candidate: the incarnation of each server that voted for it
     peers: Id -> Progress,    // of a leader
+    rounds: List[int],        // of a leader: when it sent each round of heartbeats
+    leaseAfterRound: int,     // of a leader: its last round before the latest configuration
     hasHandedOver: bool,      // of a leader: it has sent TimeoutNow in this term
     promisedUntil: int,       // the server refuses votes before this time
+    pause: int,               // the pause that the last heartbeat has announced
     timerAt: int,             // the election timer may fire at this time, or at any later time
     outbox: Set[Message],
   }
 
-  pure val NO_PROGRESS = { matchIndex: 0, incarnation: 0, promisedUntil: 0 }
+  pure val NO_PROGRESS = { matchIndex: 0, incarnation: 0, round: 0, promisedUntil: 0 }
 
   pure def min(x: int, y: int): int = if (x < y) x else y
   pure def max(x: int, y: int): int = if (x > y) x else y
@@ -79,8 +83,14 @@ module state {
     { ...s, outbox: s.outbox.union(Set(message)) }
   }
 
-  pure def becomeFollower(s: Server): Server =
-    { ...s, role: Follower, votes: Map(), peers: Map(), hasHandedOver: false }
+  pure def sendToAll(s: Server, ids: Set[Id], body: Body): Server =
+    ids.exclude(Set(s.id)).fold(s, (t, id) => t.send(id, body))
+
+  pure def becomeFollower(s: Server): Server = {
+    ...s,
+    role: Follower, votes: Map(),
+    peers: Map(), rounds: [], leaseAfterRound: 0, hasHandedOver: false,
+  }
 
   /// Thesis 3.3: a server that sees a later term adopts it.
   pure def adoptTerm(s: Server, term: int): Server =

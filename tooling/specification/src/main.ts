@@ -12,6 +12,7 @@ import {
 } from "./comparison.ts";
 import { effects } from "./effects/comparison.ts";
 import { simulate } from "./quint.ts";
+import { raft } from "./raft/comparison.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -19,7 +20,10 @@ const { values, positionals } = parseArgs({
 });
 
 /** Each default number of seeds takes about three minutes. */
-const longForms = new Map([["effects", () => runSeeds("effects", effects, 10)]]);
+const longForms = new Map([
+  ["raft", () => runSeeds("raft", raft, 12)],
+  ["effects", () => runSeeds("effects", effects, 10)],
+]);
 
 for (const name of positionals.length > 0 ? positionals : longForms.keys()) {
   const run = longForms.get(name);

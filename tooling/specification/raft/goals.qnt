@@ -1,0 +1,74 @@
+// Rare situations that the runs must reach. A property says little about a rule that never ran.
+module goals {
+  import state.* from "./state"
+  import quorum.* from "./quorum"
+  import additions.* from "./additions"
+  import replication.* from "./replication"
+  import cluster.* from "./cluster"
+
+  pure def isVote(m: Message): bool = match m.body {
+    | VoteResponse(granted) => granted
+    | PreVoteResponse(r) => r.granted
+    | _ => false
+  }
+
+  pure def isRequestForVote(m: Message): bool = match m.body {
+    | VoteRequest(_) => true
+    | PreVoteRequest(_) => true
+    | _ => false
+  }
+
+  pure def commitIndexIn(m: Message): int = match m.body {
+    | HeartbeatRequest(r) => r.commitIndex
+    | _ => 0
+  }
+
+  /// Returns the goals that an event has reached by changing the server `was` into `s`.
+  pure def goalsOf(w: Cluster, was: Server, event: Event, s: Server): Set[str] = {
+    val c = s.log.configuration()
+    val received = match event { | Receive(m) => Set(m) | ReceiveCopy(m) => Set(m) | _ => Set() }
+    val leads = s.role == Leader
+    val hasWon = leads and was.role != Leader
+    val hasCommitted = leads and s.commitIndex > was.commitIndex
+    val holders = IDS.filter(id =>
+      leads and s.commitIndex < s.log.length() and s.hasStored(id, s.commitIndex + 1))
+    val isPromised = w.now < s.promisedUntil
+    val goals = Map(
+      "an entry of an old term is on a majority, but not committed" -> c.isQuorum(holders),
+      "a follower replaces entries" ->
+        (received != Set() and not(s.log.holds(was.log.lastId()))),
+      "a crash loses a vote" ->
+        (event == Restart and was.votedFor != NOBODY and s.votedFor != was.votedFor),
+      "a crash loses entries of a leader" ->
+        (event == Restart and was.role == Leader and s.log != was.log),
+      "a leader is elected in a joint configuration" -> (hasWon and c.outgoing != Set()),
+      "a leader is elected after its removal" -> (hasWon and not(c.allVoters().contains(s.id))),
+      "a removed leader steps down" ->
+        (was.role == Leader and not(leads) and s.term == was.term and s.commitIndex > 0),
+      "a single voter commits" -> (hasCommitted and c.allVoters().size() == 1),
+      "the vote of a new disk does not count" ->
+        (s.votes != Map() and received.exists(m => m.isVote() and not(s.isFromCountedDisk(m)))),
+      "a readmitted server is elected" -> (hasWon and s.incarnation > 1 and s.log.length() > 1),
+      "a learner changes its disk" -> (leads and not(hasWon) and received.exists(m =>
+        was.peers.get(m.sender).matchIndex > s.peers.get(m.sender).matchIndex)),
+      "a heartbeat would commit an entry of an old leader" -> received.exists(m =>
+        m.commitIndexIn() > 0 and m.commitIndexIn() <= s.log.length()
+          and not(w.servers.get(m.sender).log.holds(s.log.idAt(m.commitIndexIn())))),
+      "a majority does not suffice to form a cluster" ->
+        (s.log == [] and w.lostDisks() > 0 and s.votes.keys().size() == 2),
+      "an empty server lacks the permission to form" -> (event == Timeout and s.lacksPermission()),
+      "a first leader asks for its term again with a new disk" -> received.exists(m =>
+        m.isRequestForVote() and m.term == s.term and m.sender == s.votedFor
+          and s.votedForDisk > 0 and s.hasVotedForOtherDisk(m)),
+      "a lease ends before the leader's own timeout" ->
+        (leads and s.hasLease(w.now - 1) and not(s.hasLease(w.now))
+          and w.now < s.endOfPromise(s.rounds.length(), TIMEOUT.get(s.id))),
+      "a transfer ends a lease" -> (s.hasHandedOver and was.hasLease(w.now)),
+      "a restarted server keeps a promise" ->
+        (isPromised and s.term > 0 and s.commitIndex == 0 and received.exists(isRequestForVote)),
+      "a connection closes during a promise" -> (event == Disconnect and isPromised),
+      "a server is asked to campaign during a promise" -> (event == Campaign and isPromised),
+    )
+    goals.keys().filter(goal => goals.get(goal))
+  }
+}

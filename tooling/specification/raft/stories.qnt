@@ -1,0 +1,107 @@
+// Plans that lead to rare states. Each begins with a new cluster.
+module stories {
+  import state.* from "./state"
+  import membership.* from "./membership"
+  import cluster.* from "./cluster"
+  import plans.* from "./plans"
+
+  pure val AB = Set("a", "b")
+  pure val AC = Set("a", "c")
+  pure val BC = Set("b", "c")
+  pure val FORMED = lead("a", FOUNDERS)
+
+  pure def deliver(sender: Id, receiver: Id): Cue = Deliver((sender, receiver))
+  pure def feed(sender: Id, receiver: Id): Cue = Feed((sender, receiver))
+  pure def part(peer: Id, prevIndex: int, lastIndex: int): Event =
+    Replicate({ peer: peer, prevIndex: prevIndex, lastIndex: lastIndex })
+  pure def readmit(id: Id): Event = Reconfigure(Readmit({ id: id, incarnation: 2 }))
+  pure def setVoters(ids: Set[Id]): Event = Reconfigure(SetVoters(ids))
+
+  pure val WITH_LEARNER = inTurn([
+    FORMED, act("a", Reconfigure(AddLearner("d")), IDS), beat("a", IDS), spread("a", Set("a", "d")),
+  ])
+
+  pure val STORIES: List[(str, List[Cue])] = [
+    ("figure 3.7", inTurn([
+      FORMED, act("a", Propose(1), Set("a")), [at("a", Restart)],
+      elect("b", BC), [at("b", Restart)],
+      elect("a", AC), elect("a", AC), [at("a", part("c", 1, 2)), Talk(AC), at("a", Restart)],
+      elect("b", BC), elect("b", BC), [at("b", part("c", 2, 3)), at("b", part("c", 1, 1))],
+      [Talk(BC)], spread("b", BC), [at("b", part("a", 1, 1)), Talk(AB)], spread("b", AB),
+    ])),
+    ("a crash loses a vote", inTurn([
+      FORMED, [at("a", Restart), Expire(IDS), at("a", Timeout), at("b", Timeout)],
+      [deliver("a", "c"), deliver("b", "c"), deliver("c", "a"), deliver("c", "b")],
+      [at("a", Persist), at("b", Persist), deliver("b", "c"), at("c", Restart), deliver("c", "b")],
+      [Expire(IDS), Talk(AC), Talk(FOUNDERS)],
+    ])),
+    ("a crash loses the leader's entry", inTurn([
+      FORMED, [at("a", Propose(1)), feed("a", "b"), deliver("a", "b"), at("b", Persist)],
+      [deliver("b", "a"), at("a", Restart)], lead("c", AC), spread("c", FOUNDERS),
+      [at("c", part("a", 0, 1)), Talk(AC)],
+    ])),
+    ("a joint configuration", inTurn([
+      WITH_LEARNER, act("a", setVoters(Set("b", "d")), AB), [at("a", setVoters(AB))],
+      [at("a", Restart)], elect("b", FOUNDERS), [deliver("b", "d"), Talk(IDS)],
+      [at("b", setVoters(Set("b")))], spread("b", IDS), spread("b", IDS),
+      act("b", setVoters(Set("d")), IDS), [Talk(IDS), at("d", Propose(1)), at("d", Persist)],
+    ])),
+    ("a removed server campaigns", inTurn([
+      WITH_LEARNER, act("a", setVoters(IDS), IDS), [at("a", HandOver("d")), Talk(IDS)],
+      [at("d", setVoters(FOUNDERS))], spread("d", IDS), act("d", setVoters(FOUNDERS), Set("d")),
+      [at("d", Restart)], lead("d", IDS),
+    ])),
+    ("a voter loses its disk", inTurn([
+      FORMED, act("a", Propose(1), AB), [at("b", Wipe)], elect("c", BC),
+      [at("a", part("b", 0, 1)), Talk(AB)], elect("b", BC),
+      act("a", readmit("b"), AB), spread("a", AC), beat("a", FOUNDERS),
+      act("a", setVoters(FOUNDERS), AB), [at("a", Restart)], lead("b", BC),
+    ])),
+    ("a readmission precedes the first response", inTurn([
+      FORMED, [at("b", Wipe)], act("a", readmit("b"), AC), spread("a", AB),
+    ])),
+    ("an old leader fills a new disk", inTurn([
+      elect("a", FOUNDERS), spread("a", AB), act("a", Propose(1), Set("a")),
+      lead("b", BC), [at("c", Wipe)], spread("a", AC), beat("b", BC), spread("b", BC),
+      spread("a", AC), beat("a", AC),
+    ])),
+    ("a learner loses its disk", inTurn([
+      WITH_LEARNER, [at("a", Propose(1)), feed("a", "d"), deliver("a", "d"), at("d", Persist)],
+      [at("d", Wipe), at("a", Heartbeat(0)), deliver("a", "d"), Talk(IDS)], spread("a", IDS),
+      act("a", setVoters(IDS), IDS),
+    ])),
+    ("a founder loses its disk", inTurn([
+      elect("a", FOUNDERS), spread("a", AB), [at("b", Wipe)], lead("c", BC),
+      IDS.inOrder().foldl([], (cues, id) => cues.append(at(id, Permit(false)))),
+      [at("a", Wipe)], lead("c", FOUNDERS),
+    ])),
+    ("a founder withdraws its pre-vote", [
+      Expire(IDS), at("a", Timeout), deliver("a", "b"), at("a", Timeout), deliver("b", "a"),
+      at("b", Restart), Talk(AB), Talk(AC), at("a", Permit(false)),
+    ]),
+    ("the first leader loses its disk", inTurn([
+      elect("a", FOUNDERS), [at("a", Wipe)], elect("a", FOUNDERS), lead("a", FOUNDERS),
+    ])),
+    ("leases with unequal timeouts", inTurn([
+      lead("c", FOUNDERS), beat("c", BC), [at("a", Wait(1)), at("a", Wait(1))], lead("a", AB),
+      beat("a", AC), spread("a", AC), beat("a", AC), [at("a", Wait(3))],
+      [at("a", Heartbeat(0)), deliver("a", "b"), at("a", Wait(1)), deliver("b", "a")],
+      [at("a", Wait(1))], beat("a", AB), act("a", Reconfigure(AddLearner("d")), AB),
+    ])),
+    ("a restart during a lease", inTurn([
+      FORMED, [Expire(IDS)], beat("a", AB), [at("b", Restart), at("c", Timeout), Talk(BC)],
+      [Talk(AC)],
+    ])),
+    ("a transfer during a lease", inTurn([
+      FORMED, beat("a", FOUNDERS), [at("a", HandOver("b")), at("a", Propose(1))],
+      [deliver("a", "b"), Talk(BC), at("b", Reconfigure(AddLearner("d")))],
+      [feed("b", "c"), deliver("b", "c"), feed("a", "c")],
+      [deliver("a", "c")], spread("b", BC), beat("a", AC),
+    ])),
+    ("advice during a lease", inTurn([
+      FORMED, [Expire(IDS), at("a", Heartbeat(2)), Talk(AC), at("c", Disconnect)],
+      [at("c", Campaign), at("a", Wait(2)), at("c", Timeout), Talk(BC), at("a", Wait(2))],
+      [at("c", Timeout), Talk(BC)],
+    ])),
+  ]
+}

@@ -1,0 +1,42 @@
+// The specification lets a leader send at any time, so it does not say which requests the core
+// sends. It says which requests the core may send.
+
+import { isDeepStrictEqual } from "node:util";
+import type { AppendRequest, HeartbeatRequest, Message } from "@quorate/core";
+import type * as Spec from "./trace.ts";
+import { describeEntry, toEntries } from "./translate.ts";
+
+export function isLeaderRequest({ type }: Message): boolean {
+  return type === "appendRequest" || type === "heartbeatRequest" || type === "timeoutNow";
+}
+
+/** True for a leader's request that no rule could have sent in the step that led to `state`. */
+export function isForbidden(request: Message, { world }: Spec.State): boolean {
+  if (!isLeaderRequest(request)) return false;
+  const leader = world.servers.get(request.from);
+  if (leader?.term !== request.term) return true;
+  const handOvers = world.sent.filter(({ body }) => body.tag === "TimeoutNow");
+  // A leader that commits its own removal still sends requests in that step.
+  if (leader.role.tag !== "Leader" && handOvers.length === 0) return true;
+  if (request.type === "appendRequest") return !isAllowedAppend(request, leader);
+  if (request.type === "heartbeatRequest") return !isAllowedHeartbeat(request, leader);
+  return !handOvers.some(({ receiver }) => receiver === request.to);
+}
+
+/** Follows `sendAppend` of replication.qnt. */
+function isAllowedAppend(request: AppendRequest, leader: Spec.Server): boolean {
+  const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
+  const own = toEntries(leader.log).slice(prevLogIndex, prevLogIndex + entries.length);
+  return (
+    prevLogTerm === (leader.log[prevLogIndex - 1]?.term ?? 0) &&
+    isDeepStrictEqual(entries.map(describeEntry), own.map(describeEntry)) &&
+    leaderCommit <= leader.commitIndex
+  );
+}
+
+/** Follows `sendHeartbeats` of replication.qnt. Round 0 only announces a commit. */
+function isAllowedHeartbeat(request: HeartbeatRequest, leader: Spec.Server): boolean {
+  const matchIndex = leader.peers.get(request.to)?.matchIndex ?? 0;
+  const isLatestRound = request.round === 0 || request.round === leader.rounds.length;
+  return isLatestRound && request.commitIndex <= Math.min(leader.commitIndex, matchIndex);
+}

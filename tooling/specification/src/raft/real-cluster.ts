@@ -1,0 +1,66 @@
+// Repeats the steps of the specification in real cores.
+
+import type { Message } from "@quorate/core";
+import type { System } from "../comparison.ts";
+import { isForbidden } from "./leader-requests.ts";
+import { type Core, RealServer } from "./real-server.ts";
+import type * as Spec from "./trace.ts";
+import { describeConfiguration, describeMessage, TICK_MS, toMessage } from "./translate.ts";
+import { type ServerView, viewOfMessages, viewOfStored } from "./view.ts";
+
+export class RealCluster implements System<Spec.State> {
+  readonly #servers: readonly RealServer[];
+  /** The messages that the cores have sent. They carry advice that the specification omits. */
+  readonly #sent = new Map<string, Message>();
+  readonly #view: Record<string, ServerView> = {};
+
+  constructor(core: Core, { world }: Spec.State) {
+    this.#servers = [...world.servers.values()].map((server) => new RealServer(core, server));
+  }
+
+  perform(state: Spec.State): void {
+    const [id, event] = state.report.event;
+    const now = state.world.now * TICK_MS;
+    for (const server of this.#servers) {
+      if (server.id === id) this.#pass(event, server, now);
+      // Every server ends a turn in every step, and so learns the time.
+      const messages = server.endTurn(now);
+      for (const message of messages) this.#sent.set(describeMessage(message), message);
+      this.#view[server.id] = viewOf(server, messages, state);
+    }
+  }
+
+  view(): Record<string, ServerView> {
+    return this.#view;
+  }
+
+  #pass(event: Spec.Event, server: RealServer, now: number): void {
+    if (event.tag === "Receive" || event.tag === "ReceiveCopy") {
+      const message = toMessage(event.value);
+      server.raft.step(this.#sent.get(describeMessage(message)) ?? message, now);
+    } else {
+      server.perform(event, now);
+    }
+  }
+}
+
+function viewOf(server: RealServer, messages: readonly Message[], state: Spec.State): ServerView {
+  const { raft } = server;
+  const status = raft.status();
+  const promisedUntil = state.world.servers.get(server.id)?.promisedUntil ?? 0;
+  const forbidden = messages.filter((message) => isForbidden(message, state));
+  return {
+    ...viewOfStored({ ...status, log: server.log }),
+    role: status.role.toLowerCase(),
+    lastIndex: status.lastIndex,
+    commitIndex: status.commitIndex,
+    configuration: describeConfiguration(status.configuration),
+    disk: viewOfStored(server.disk),
+    writesInProgress: server.writes.length,
+    matchIndexes: Object.fromEntries(status.peers.map(({ id, matchIndex }) => [id, matchIndex])),
+    leaseReadIndex: raft.leaseReadIndex(state.world.now * TICK_MS),
+    messages: viewOfMessages(messages),
+    forbiddenRequests: forbidden.map(describeMessage),
+    timerBreaksPromise: !raft.isLeader && raft.nextDeadline() < promisedUntil * TICK_MS,
+  };
+}

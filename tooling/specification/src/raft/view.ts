@@ -1,0 +1,72 @@
+// The facts about each server that are compared after every step.
+
+import { decodeConfiguration, type Entry, type Message } from "@quorate/core";
+import { isLeaderRequest } from "./leader-requests.ts";
+import type * as Spec from "./trace.ts";
+import {
+  describeConfiguration,
+  describeEntry,
+  describeMessage,
+  FOUNDING,
+  toEntries,
+  toMessage,
+} from "./translate.ts";
+
+type StoredView = { readonly term: number; readonly votedFor: string; readonly log: string[] };
+
+export type ServerView = StoredView & {
+  readonly role: string;
+  readonly lastIndex: number;
+  readonly commitIndex: number;
+  readonly configuration: string;
+  readonly disk: StoredView;
+  readonly writesInProgress: number;
+  readonly matchIndexes: Readonly<Record<string, number | undefined>>;
+  readonly leaseReadIndex: number | undefined;
+  /** The votes, requests for votes and responses that have left in this step. */
+  readonly messages: ReadonlySet<string>;
+  /** The core chooses the requests of a leader, but only among those that the rules allow. */
+  readonly forbiddenRequests: readonly string[];
+  /** The core chooses the time of its election timer, but none before the end of its promise. */
+  readonly timerBreaksPromise: boolean;
+};
+
+export function expectedView(state: Spec.State): Record<string, ServerView> {
+  const servers = [...state.world.servers.values()];
+  return Object.fromEntries(servers.map((server) => [server.id, viewOf(server, state)]));
+}
+
+function viewOf(server: Spec.Server, { world, report }: Spec.State): ServerView {
+  const { id, commitIndex, disk } = server;
+  const log = toEntries(server.log);
+  const latest = log.findLast(({ kind }) => kind === "configuration");
+  const configuration = (latest && decodeConfiguration(latest)) ?? FOUNDING;
+  const members = [configuration.voters, configuration.outgoing, configuration.learners].flat();
+  const peers = [...server.peers].filter(([peer]) => peer !== id && members.includes(peer));
+  return {
+    ...viewOfStored({ ...server, log }),
+    role: server.role.tag.toLowerCase(),
+    lastIndex: log.length,
+    commitIndex,
+    configuration: describeConfiguration(configuration),
+    disk: viewOfStored({ ...disk, log: toEntries(disk.log) }),
+    writesInProgress: server.writes.length,
+    matchIndexes: Object.fromEntries(peers.map(([peer, { matchIndex }]) => [peer, matchIndex])),
+    leaseReadIndex: report.leaseHolders.includes(id) ? commitIndex : undefined,
+    messages: viewOfMessages(world.sent.filter(({ sender }) => sender === id).map(toMessage)),
+    forbiddenRequests: [],
+    timerBreaksPromise: false,
+  };
+}
+
+export function viewOfStored(stored: {
+  readonly term: number;
+  readonly votedFor: string | undefined;
+  readonly log: readonly Entry[];
+}): StoredView {
+  return { term: stored.term, votedFor: stored.votedFor ?? "", log: stored.log.map(describeEntry) };
+}
+
+export function viewOfMessages(messages: readonly Message[]): ReadonlySet<string> {
+  return new Set(messages.filter((message) => !isLeaderRequest(message)).map(describeMessage));
+}
