@@ -30,8 +30,9 @@ export function toEntries(entries: readonly Spec.Entry[], prevIndex = 0): readon
   return entries.map(({ term, content }, offset): Entry => {
     const id = { index: prevIndex + offset + 1, term };
     if (content.tag === "Empty") return { ...id, kind: "empty", data: new Uint8Array() };
-    if (content.tag === "Command")
+    if (content.tag === "Command") {
       return { ...id, kind: "command", data: toCommand(content.value) };
+    }
     const data = encodeConfiguration(toConfiguration(content.value));
     return { ...id, kind: "configuration", data };
   });
@@ -122,6 +123,6 @@ export function describeConfiguration(configuration: Configuration): string {
   const disks = records.flatMap(({ id, incarnation }) =>
     incarnation === undefined ? [] : [`${id}: ${incarnation}`],
   );
-  const lists = Object.entries({ voters, outgoing, learners, disks });
+  const lists = Object.entries<readonly string[]>({ voters, outgoing, learners, disks });
   return lists.map(([name, items]) => `${name} [${items.toSorted().join(", ")}]`).join(" ");
 }
