@@ -11,6 +11,10 @@ module additions {
 
   pure def isReplaced(s: Server): bool = not(s.log.configuration().counts(s.id, s.incarnation))
 
+  /// A readmitted learner must not campaign in place of its old disk, which may have won the term.
+  pure def isVotingDisk(s: Server, c: Configuration): bool =
+    c.allVoters().contains(s.id) and c.counts(s.id, s.incarnation)
+
   pure def isFromCountedDisk(s: Server, m: Message): bool =
     s.log.configuration().counts(m.sender, m.incarnation)
 

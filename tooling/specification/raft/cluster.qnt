@@ -51,7 +51,7 @@ module cluster {
       | PreVoteRequest(last) => s.onPreVoteRequest(m, last, now)
       | PreVoteResponse(r) => s.onPreVoteResponse(m, r.campaignTerm, r.granted)
       | VoteRequest(r) => s.onVoteRequest(m, r.last, r.isTransfer, now)
-      | VoteResponse(granted) => t.onVoteResponse(m, granted)
+      | VoteResponse(r) => t.onVoteResponse(m, r.granted, r.candidateDisk)
       | TimeoutNow => t.onTimeoutNow(m)
       | AppendRequest(r) => t.onAppendRequest(m, r.prev, r.entries, r.commitIndex, now)
       | AppendAccepted(matchIndex) => t.onAppendAccepted(m, matchIndex)
@@ -103,23 +103,12 @@ module cluster {
     | Wait(_) => s
   }
 
-  pure def concernsCandidate(m: Message, id: Id): bool = match m.body {
-    | VoteRequest(_) => m.sender == id
-    | VoteResponse(_) => m.receiver == id
-    | _ => false
-  }
-
   pure def after(w: Cluster, id: Id, event: Event): Cluster = {
     val before = w.servers.get(id)
     val s = before.handle(event, w.now)
       .tally(w.now).advanceCommit().completeChange().advanceCommit().startWrite().holdMessages()
     val sent = if (event == Persist) s.outbox.union(before.writes.head().waiting) else s.outbox
-    val network = match event {
-      | Receive(m) => w.network.exclude(Set(m))
-      // An assumption: a vote for one disk of a candidate does not reach its next disk.
-      | Wipe => w.network.filter(m => not(m.concernsCandidate(id)))
-      | _ => w.network
-    }
+    val network = match event { | Receive(m) => w.network.exclude(Set(m)) | _ => w.network }
     {
       servers: w.servers.set(id, { ...s, outbox: Set() }),
       network: network.union(sent),

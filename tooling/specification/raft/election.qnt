@@ -7,7 +7,7 @@ module election {
   /// Thesis 4.2.2: a removed server may be needed until its removal is committed.
   pure def mayCampaign(s: Server): bool = and {
     s.role != Leader,
-    s.configurationsInUse().exists(c => c.allVoters().contains(s.id)),
+    s.configurationsInUse().exists(c => s.isVotingDisk(c)),
     not(s.lacksPermission()),
     not(s.isReplaced()),
   }
@@ -39,16 +39,20 @@ module election {
     s.send(m.sender, PreVoteResponse({ campaignTerm: m.term + 1, granted: granted }))
   }
 
-  pure def onVoteRequest(s: Server, m: Message, last: EntryId, isTransfer: bool, now: int): Server =
+  pure def onVoteRequest(
+    s: Server, m: Message, last: EntryId, isTransfer: bool, now: int
+  ): Server = {
+    pure def response(granted) = VoteResponse({ granted: granted, candidateDisk: m.incarnation })
     // Thesis 4.2.3: a server that hears a leader neither adopts the term nor votes.
-    if (s.hearsLeader(now) and not(isTransfer)) s.send(m.sender, VoteResponse(false))
+    if (s.hearsLeader(now) and not(isTransfer)) s.send(m.sender, response(false))
     else {
       val voter = s.adoptTerm(m.term)
       val granted = voter.canVoteFor(m.sender, m.term, last) and not(voter.hasVotedForOtherDisk(m))
       val voted =
         if (granted) { ...voter, votedFor: m.sender, votedForDisk: m.incarnation } else voter
-      voted.send(m.sender, VoteResponse(granted))
+      voted.send(m.sender, response(granted))
     }
+  }
 
   /// The latest response of each voter counts.
   pure def countVote(s: Server, m: Message, granted: bool): Server =
@@ -61,8 +65,11 @@ module election {
     else if (s.role == PreCandidate and campaignTerm == s.term + 1) s.countVote(m, granted)
     else s
 
-  pure def onVoteResponse(s: Server, m: Message, granted: bool): Server =
-    if (s.role == Candidate and m.term == s.term) s.countVote(m, granted) else s
+  /// An earlier disk of this server may have won the term with a copy of the same vote.
+  pure def onVoteResponse(s: Server, m: Message, granted: bool, candidateDisk: int): Server =
+    if (s.role == Candidate and m.term == s.term and candidateDisk == s.incarnation)
+      s.countVote(m, granted)
+    else s
 
   /// The first round of heartbeats begins at once. Here its messages are always lost.
   pure def becomeLeader(s: Server, now: int): Server = {

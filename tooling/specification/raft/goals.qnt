@@ -7,7 +7,7 @@ module goals {
   import cluster.* from "./cluster"
 
   pure def isVote(m: Message): bool = match m.body {
-    | VoteResponse(granted) => granted
+    | VoteResponse(r) => r.granted
     | PreVoteResponse(r) => r.granted
     | _ => false
   }
@@ -49,6 +49,8 @@ module goals {
       "the vote of a new disk does not count" ->
         (s.votes != Map() and received.exists(m => m.isVote() and not(s.isFromCountedDisk(m)))),
       "a readmitted server is elected" -> (hasWon and s.incarnation > 1 and s.log.length() > 1),
+      "a readmitted learner times out without a commit index" -> (event == Timeout
+        and c.learners.contains(s.id) and s.incarnation > 1 and s.commitIndex == 0),
       "a learner changes its disk" -> (leads and not(hasWon) and received.exists(m =>
         was.peers.get(m.sender).matchIndex > s.peers.get(m.sender).matchIndex)),
       "a heartbeat would commit an entry of an old leader" -> received.exists(m =>

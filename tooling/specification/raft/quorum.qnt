@@ -21,8 +21,11 @@ module quorum {
   pure def isChanging(s: Server): bool = s.uncommittedConfigurations() != Set()
 
   /// The latest committed configuration and all later ones. Other servers may use any of them.
-  pure def configurationsInUse(s: Server): Set[Configuration] =
-    s.uncommittedConfigurations().union(Set(s.log.slice(0, s.commitIndex).configuration()))
+  /// The first entry replaces `FOUNDING` at once, because `FOUNDING` lets every disk count.
+  pure def configurationsInUse(s: Server): Set[Configuration] = {
+    val settled = s.log.slice(0, min(max(s.commitIndex, 1), s.log.length()))
+    s.uncommittedConfigurations().union(Set(settled.configuration()))
+  }
 
   pure def allVoters(c: Configuration): Set[Id] = c.voters.union(c.outgoing)
   pure def members(c: Configuration): Set[Id] = c.allVoters().union(c.learners)

@@ -23,7 +23,7 @@ module state {
     | PreVoteRequest(EntryId)
     | PreVoteResponse({ campaignTerm: int, granted: bool })
     | VoteRequest({ last: EntryId, isTransfer: bool })
-    | VoteResponse(bool)
+    | VoteResponse({ granted: bool, candidateDisk: int })
     | AppendRequest({ prev: EntryId, entries: List[Entry], commitIndex: int })
     | AppendAccepted(int)
     | AppendRejected(int)

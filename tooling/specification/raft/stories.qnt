@@ -12,6 +12,11 @@ module stories {
 
   pure def deliver(sender: Id, receiver: Id): Cue = Deliver((sender, receiver))
   pure def feed(sender: Id, receiver: Id): Cue = Feed((sender, receiver))
+  pure def preVote(sender: Id, receiver: Id): Cue = {
+    val body = PreVoteResponse({ campaignTerm: 1, granted: true })
+    val m = { sender: sender, receiver: receiver, term: 1, incarnation: 1, body: body }
+    at(receiver, Receive(m))
+  }
   pure def part(peer: Id, prevIndex: int, lastIndex: int): Event =
     Replicate({ peer: peer, prevIndex: prevIndex, lastIndex: lastIndex })
   pure def readmit(id: Id): Event = Reconfigure(Readmit({ id: id, incarnation: 2 }))
@@ -65,6 +70,10 @@ module stories {
       lead("b", BC), [at("c", Wipe)], spread("a", AC), beat("b", BC), spread("b", BC),
       spread("a", AC), beat("a", AC),
     ])),
+    ("an old leader readmits the new leader", inTurn([
+      FORMED, elect("c", BC), [at("c", Wipe)], act("a", readmit("c"), AC),
+      [at("a", Restart), at("c", Restart), Talk(AC)], elect("c", FOUNDERS),
+    ])),
     ("a learner loses its disk", inTurn([
       WITH_LEARNER, [at("a", Propose(1)), feed("a", "d"), deliver("a", "d"), at("d", Persist)],
       [at("d", Wipe), at("a", Heartbeat(0)), deliver("a", "d"), Talk(IDS)], spread("a", IDS),
@@ -82,6 +91,12 @@ module stories {
     ("the first leader loses its disk", inTurn([
       elect("a", FOUNDERS), [at("a", Wipe)], elect("a", FOUNDERS), lead("a", FOUNDERS),
     ])),
+    ("votes for a lost disk arrive late", [
+      Expire(IDS), at("a", Timeout), deliver("a", "b"), deliver("a", "c"), deliver("b", "a"),
+      deliver("c", "a"), at("a", Persist), deliver("a", "b"), deliver("a", "c"), Talk(BC),
+      at("a", Wipe), Expire(IDS), at("a", Timeout), deliver("a", "b"), deliver("a", "c"),
+      preVote("b", "a"), preVote("c", "a"), at("a", Persist), deliver("b", "a"), deliver("c", "a"),
+    ]),
     ("leases with unequal timeouts", inTurn([
       lead("c", FOUNDERS), beat("c", BC), [at("a", Wait(1)), at("a", Wait(1))], lead("a", AB),
       beat("a", AC), spread("a", AC), beat("a", AC), [at("a", Wait(3))],

@@ -28,7 +28,7 @@ export type Message = {
     | Variant<"PreVoteRequest", EntryId>
     | Variant<"PreVoteResponse", { campaignTerm: number; granted: boolean }>
     | Variant<"VoteRequest", { last: EntryId; isTransfer: boolean }>
-    | Variant<"VoteResponse", boolean>
+    | Variant<"VoteResponse", { granted: boolean; candidateDisk: number }>
     | Variant<"AppendRequest", { prev: EntryId; entries: Entry[]; commitIndex: number }>
     | Variant<"AppendAccepted", number>
     | Variant<"AppendRejected", number>

@@ -69,8 +69,10 @@ export function toMessage({ sender, receiver, term, incarnation, body }: Spec.Me
       const last = { lastLogIndex: body.value.last.index, lastLogTerm: body.value.last.term };
       return { type: "voteRequest", ...header, ...last, isTransfer: body.value.isTransfer };
     }
-    case "VoteResponse":
-      return { type: "voteResponse", ...header, granted: body.value };
+    case "VoteResponse": {
+      const candidateIncarnation = toIncarnation(body.value.candidateDisk);
+      return { type: "voteResponse", ...header, granted: body.value.granted, candidateIncarnation };
+    }
     case "AppendRequest": {
       const { prev, entries, commitIndex: leaderCommit } = body.value;
       const position = { prevLogIndex: prev.index, prevLogTerm: prev.term, leaderCommit };

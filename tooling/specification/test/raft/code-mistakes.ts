@@ -68,8 +68,8 @@ export const codeMistakes: readonly CodeMistake[] = [
   },
   {
     name: "a heartbeat commits the entries of an old leader on a new disk",
-    file: `${CORE}/additions/incarnations.ts`,
-    correct: "log.lastTerm !== term",
+    file: `${CORE}/rules/heartbeats.ts`,
+    correct: "server.log.lastTerm !== message.term",
     wrong: "false",
     differs: "commitIndex",
   },
@@ -87,7 +87,21 @@ export const codeMistakes: readonly CodeMistake[] = [
     wrong: '? "counts" : "counts"',
     differs: "matchIndexes",
   },
+  {
+    name: "a readmitted learner campaigns in place of its old disk",
+    file: `${CORE}/additions/incarnations.ts`,
+    correct: " && isRecorded(configuration, id, options.incarnation)",
+    wrong: "",
+    differs: "role",
+  },
   // Forming.
+  {
+    name: "a vote for a lost disk elects the next disk",
+    file: `${CORE}/additions/incarnations.ts`,
+    correct: "candidateIncarnation !== options.incarnation",
+    wrong: "false",
+    differs: "role",
+  },
   {
     name: "a majority forms a cluster",
     file: `${CORE}/rules/election.ts`,
