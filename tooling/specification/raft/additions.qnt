@@ -40,6 +40,12 @@ module additions {
     if (t.lacksPermission()) t.becomeFollower() else t
   }
 
+  /// The disks that gave the pre-votes were all empty when the election began. A later disk may
+  /// replace one that has committed entries since.
+  pure def isFromLaterDisk(s: Server, m: Message): bool =
+    s.log == [] and not(s.preVotes.keys().exists(id =>
+      id == m.sender and s.preVotes.get(id) == m.incarnation))
+
   /// A first leader that lost its disk must not win its term again, with another first entry.
   pure def hasVotedForOtherDisk(s: Server, m: Message): bool =
     s.log == [] and s.votedFor != NOBODY and s.votedForDisk != m.incarnation

@@ -9,7 +9,7 @@ module disk {
   pure def start(id: Id, incarnation: int, stored: Stored, mayForm: bool, now: int): Server = {
     id: id, incarnation: incarnation, mayForm: mayForm,
     term: stored.term, votedFor: stored.votedFor, log: stored.log, disk: stored, writes: [],
-    role: Follower, commitIndex: 0, votedForDisk: 0, votes: Map(),
+    role: Follower, commitIndex: 0, votedForDisk: 0, votes: Map(), preVotes: Map(),
     peers: Map(), rounds: [], leaseAfterRound: 0, hasHandedOver: false,
     promisedUntil: 0, pause: 0, timerAt: 0, outbox: Set(),
   }.promise(now).restartTimer()

@@ -22,8 +22,11 @@ module election {
     else s
 
   pure def startElection(s: Server, isTransfer: bool): Server =
-    { ...s, role: Candidate, term: s.term + 1, votedFor: s.id, votedForDisk: s.incarnation }
-      .askVoters(VoteRequest({ last: s.log.lastId(), isTransfer: isTransfer }))
+    {
+      ...s,
+      role: Candidate, term: s.term + 1, preVotes: s.votes,
+      votedFor: s.id, votedForDisk: s.incarnation,
+    }.askVoters(VoteRequest({ last: s.log.lastId(), isTransfer: isTransfer }))
 
   /// Thesis 3.6.1: the election restriction.
   pure def isUpToDate(candidate: EntryId, voter: EntryId): bool =
@@ -67,9 +70,9 @@ module election {
 
   /// An earlier disk of this server may have won the term with a copy of the same vote.
   pure def onVoteResponse(s: Server, m: Message, granted: bool, candidateDisk: int): Server =
-    if (s.role == Candidate and m.term == s.term and candidateDisk == s.incarnation)
-      s.countVote(m, granted)
-    else s
+    if (s.role != Candidate or m.term != s.term) s
+    else if (candidateDisk != s.incarnation or s.isFromLaterDisk(m)) s
+    else s.countVote(m, granted)
 
   /// The first round of heartbeats begins at once. Here its messages are always lost.
   pure def becomeLeader(s: Server, now: int): Server = {

@@ -58,6 +58,8 @@ module goals {
           and not(w.servers.get(m.sender).log.holds(s.log.idAt(m.commitIndexIn())))),
       "a majority does not suffice to form a cluster" ->
         (s.log == [] and w.lostDisks() > 0 and s.votes.keys().size() == 2),
+      "a first election gets the vote of a later disk" ->
+        (s.role == Candidate and received.exists(m => m.isVote() and s.isFromLaterDisk(m))),
       "an empty server lacks the permission to form" -> (event == Timeout and s.lacksPermission()),
       "a first leader asks for its term again with a new disk" -> received.exists(m =>
         m.isRequestForVote() and m.term == s.term and m.sender == s.votedFor

@@ -50,6 +50,7 @@ module state {
     commitIndex: int,
     votedForDisk: int,        // the incarnation of votedFor, or 0 after a restart
     votes: Id -> int,         // of a candidate: the incarnation of each server that voted for it
+    preVotes: Id -> int,      // of a candidate: the same for its pre-votes
     peers: Id -> Progress,    // of a leader
     rounds: List[int],        // of a leader: when it sent each round of heartbeats
     leaseAfterRound: int,     // of a leader: its last round before the latest configuration
@@ -88,7 +89,7 @@ module state {
 
   pure def becomeFollower(s: Server): Server = {
     ...s,
-    role: Follower, votes: Map(),
+    role: Follower, votes: Map(), preVotes: Map(),
     peers: Map(), rounds: [], leaseAfterRound: 0, hasHandedOver: false,
   }
 

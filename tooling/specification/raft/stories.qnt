@@ -12,11 +12,13 @@ module stories {
 
   pure def deliver(sender: Id, receiver: Id): Cue = Deliver((sender, receiver))
   pure def feed(sender: Id, receiver: Id): Cue = Feed((sender, receiver))
-  pure def preVote(sender: Id, receiver: Id): Cue = {
-    val body = PreVoteResponse({ campaignTerm: 1, granted: true })
-    val m = { sender: sender, receiver: receiver, term: 1, incarnation: 1, body: body }
+  /// Delivers one message ahead of the others on its link.
+  pure def arrive(sender: Id, disk: int, receiver: Id, term: int, body: Body): Cue = {
+    val m = { sender: sender, receiver: receiver, term: term, incarnation: disk, body: body }
     at(receiver, Receive(m))
   }
+  pure val PRE_VOTE = PreVoteResponse({ campaignTerm: 1, granted: true })
+  pure val VOTE = VoteResponse({ granted: true, candidateDisk: 1 })
   pure def part(peer: Id, prevIndex: int, lastIndex: int): Event =
     Replicate({ peer: peer, prevIndex: prevIndex, lastIndex: lastIndex })
   pure def readmit(id: Id): Event = Reconfigure(Readmit({ id: id, incarnation: 2 }))
@@ -25,6 +27,12 @@ module stories {
   pure val WITH_LEARNER = inTurn([
     FORMED, act("a", Reconfigure(AddLearner("d")), IDS), beat("a", IDS), spread("a", Set("a", "d")),
   ])
+
+  /// All founders have voted for "a", but their votes are still in the network.
+  pure val FIRST_VOTES = [
+    Expire(IDS), at("a", Timeout), deliver("a", "b"), deliver("a", "c"), deliver("b", "a"),
+    deliver("c", "a"), at("a", Persist), deliver("a", "b"), deliver("a", "c"), Talk(BC),
+  ]
 
   pure val STORIES: List[(str, List[Cue])] = [
     ("figure 3.7", inTurn([
@@ -91,12 +99,17 @@ module stories {
     ("the first leader loses its disk", inTurn([
       elect("a", FOUNDERS), [at("a", Wipe)], elect("a", FOUNDERS), lead("a", FOUNDERS),
     ])),
-    ("votes for a lost disk arrive late", [
-      Expire(IDS), at("a", Timeout), deliver("a", "b"), deliver("a", "c"), deliver("b", "a"),
-      deliver("c", "a"), at("a", Persist), deliver("a", "b"), deliver("a", "c"), Talk(BC),
+    ("votes for a lost disk arrive late", FIRST_VOTES.concat([
       at("a", Wipe), Expire(IDS), at("a", Timeout), deliver("a", "b"), deliver("a", "c"),
-      preVote("b", "a"), preVote("c", "a"), at("a", Persist), deliver("b", "a"), deliver("c", "a"),
-    ]),
+      arrive("b", 1, "a", 1, PRE_VOTE), arrive("c", 1, "a", 1, PRE_VOTE),
+      at("a", Persist), deliver("b", "a"), deliver("c", "a"),
+    ])),
+    ("a first election outlasts a commit", inTurn([
+      FIRST_VOTES, [at("b", Timeout), deliver("b", "a"), deliver("a", "b"), Talk(BC), Talk(AC)],
+      [at("a", Restart)], elect("a", AC), lead("a", AC),
+      [at("a", Wipe), Expire(IDS), deliver("b", "a"), at("a", Persist)],
+      [arrive("a", 2, "b", 2, VOTE), Talk(AB)],
+    ])),
     ("leases with unequal timeouts", inTurn([
       lead("c", FOUNDERS), beat("c", BC), [at("a", Wait(1)), at("a", Wait(1))], lead("a", AB),
       beat("a", AC), spread("a", AC), beat("a", AC), [at("a", Wait(3))],

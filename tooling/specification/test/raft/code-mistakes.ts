@@ -76,8 +76,8 @@ export const codeMistakes: readonly CodeMistake[] = [
   {
     name: "a readmission keeps the progress of the old disk",
     file: `${CORE}/additions/incarnations.ts`,
-    correct: " || recorded !== (this.#current ?? recorded)",
-    wrong: "",
+    correct: "recorded !== this.#current",
+    wrong: "recorded === this.#mismatched",
     differs: "matchIndexes",
   },
   {
@@ -122,6 +122,13 @@ export const codeMistakes: readonly CodeMistake[] = [
     correct: "this.#votedForIncarnation !== request.incarnation",
     wrong: "false",
     differs: "messages",
+  },
+  {
+    name: "the vote of a later disk completes a first election",
+    file: `${CORE}/additions/forming.ts`,
+    correct: "this.#founderIncarnations.get(from) !== incarnation",
+    wrong: "false",
+    differs: "role",
   },
   // Promised leases.
   {
