@@ -53,7 +53,6 @@ export class KeyCache {
   }
 
   expire(elapsedMs: number): void {
-    if (this.#queues.length === 0) return;
     for (const queue of this.#queues) this.#expireIn(queue, elapsedMs);
     this.#queues = this.#queues.filter(({ keys }) => keys.length > 0);
   }

@@ -20,8 +20,6 @@ export function split(name: BatchName, bytes: Uint8Array, fragmentBytes: number)
 }
 
 export function join(fragments: readonly Fragment[]): Uint8Array {
-  const [first, second] = fragments;
-  if (first !== undefined && second === undefined) return first.bytes;
   return snapshotBytes(fragments.map(({ bytes }) => bytes));
 }
 

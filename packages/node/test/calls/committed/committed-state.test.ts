@@ -7,13 +7,9 @@ import { Tape } from "../../support/tape.ts";
 const place = { index: 20, term: 1 };
 const noEffects = new Uint8Array(0);
 
-/** Returns an engine that records its effects at once. */
+/** Returns an engine that records its effects at once, and returns a value that is no promise. */
 function synchronous(applied: number[]): Tape {
-  return Object.assign(new Tape(), {
-    apply: (effects: Uint8Array) => {
-      applied.push(...effects);
-    },
-  });
+  return Object.assign(new Tape(), { apply: (effects: Uint8Array) => applied.push(...effects) });
 }
 
 test.each([

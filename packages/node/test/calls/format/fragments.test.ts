@@ -25,6 +25,10 @@ test.each([
   expect(join(fragments)).toEqual(batch);
 });
 
+test("joining does not copy a single fragment", () => {
+  expect(join([first])).toBe(first.bytes);
+});
+
 test("a batch is complete with its last fragment, and is then forgotten", () => {
   const assembler = new FragmentAssembler();
   expect(assembler.fragments).toEqual([]);
