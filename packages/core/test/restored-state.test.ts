@@ -45,6 +45,8 @@ test.each([
   ["hardState.term is undefined", { hardState: undefined }],
   ["hardState.votedFor is not an id", { hardState: { term: 3, votedFor: null } }],
   ["log.base.index is undefined", { log: undefined }],
+  ["log.base.index is undefined", { log: { ...log, base: undefined } }],
+  ["log.base.term is undefined", { log: { ...log, base: { index: 4 } } }],
   ["log.lastIndex is -1", { log: { ...log, lastIndex: -1 } }],
   ["log.termRuns is not a list", { log: { ...log, termRuns: undefined } }],
   ["log.termRuns[0].term is undefined", { log: { ...log, termRuns: [{ firstIndex: 5 }] } }],
@@ -53,7 +55,7 @@ test.each([
   ["ends at index 3, before its base 4", { log: { ...log, lastIndex: 3, termRuns: [] } }],
   ["the term of entry 5 is missing", { log: { ...log, termRuns: [] } }],
   ["the term of entry 5 is missing", { log: { ...log, termRuns: [run(6, 2)] } }],
-  ["term 2 begins at index 4", { log: { ...log, termRuns: [run(4, 2)] } }],
+  ["term 2 begins at index 4, outside of 5 to 8", { log: { ...log, termRuns: [run(4, 2)] } }],
   ["term 3 begins at index 5", { log: { ...log, termRuns: [run(5, 2), run(5, 3)] } }],
   ["term 3 begins at index 9", { log: { ...log, termRuns: [run(5, 2), run(9, 3)] } }],
   ["entry 5 has term 1, after term 2", { log: { ...log, termRuns: [run(5, 1)] } }],
@@ -64,10 +66,12 @@ test.each([
   ["applied is undefined", { applied: undefined }],
   ["configuration is not valid", { configuration: { voters: [], learners: [] } }],
   ["configurations is not a list", { configurations: undefined }],
+  ["configurations[0].index is NaN", { configurations: [entry(Number.NaN, 2)] }],
   ["entry 9 of term 3 is not in the log", { configurations: [entry(9, 3)] }],
   ["entry 4 of term 2 is not in the log", { configurations: [entry(4, 2)] }],
   ["entry 6 of term 3 is not in the log", { configurations: [entry(6, 3)] }],
   ["entry 5 follows entry 8", { configurations: [entry(8, 3), entry(5, 2)] }],
+  ["entry 5 follows entry 5", { configurations: [entry(5, 2), entry(5, 2)] }],
   ["entry 5 is of kind command", { configurations: [{ ...entry(5, 2), kind: "command" }] }],
   ["does not contain one", { configurations: [{ ...entry(5, 2), data: new Uint8Array(1) }] }],
 ])("an impossible state is refused: %s", (reason, changes) => {
@@ -75,6 +79,9 @@ test.each([
     expect.objectContaining({
       code: "QUORATE_LOG_CORRUPT",
       message: expect.stringContaining(reason),
+      hint:
+        "pass the state exactly as it was stored; if the store is damaged, start with an empty " +
+        "store and a new incarnation",
     }),
   );
 });

@@ -1,0 +1,192 @@
+// The inputs that come from the driver, also at the wrong time or with invalid arguments.
+import { describe, expect, test } from "vitest";
+import { InvariantViolation, Raft } from "../src/index.ts";
+import {
+  append,
+  elected,
+  following,
+  heartbeat,
+  leading,
+  step,
+  takeEvents,
+  threeVoters,
+  tickAfter,
+} from "./rules/situations.ts";
+import { bytes, entryOf, logOf, LoneServer } from "./support/lone-server.ts";
+
+const adaptive = { timing: { adaptive: true } };
+const twoVoters = { voters: ["n1", "n2"], learners: [] };
+
+test.each<[string, string, (raft: Raft) => unknown]>([
+  // @ts-expect-error -- A caller in JavaScript can pass anything.
+  ["a command is string", "encode it as a Uint8Array", (raft) => raft.propose("x")],
+  ["now is NaN", "pass monotonic milliseconds", (raft) => raft.tick(Number.NaN)],
+  [
+    "the expected pause is -1",
+    "pass a number of milliseconds, 0 or more",
+    (raft) => raft.expectPause(-1, 0),
+  ],
+  [
+    "the configuration has no voters",
+    "name at least one voter",
+    (raft) => raft.setFounders({ voters: [], learners: [] }),
+  ],
+  [
+    "the log is not empty",
+    "change the members with proposeConfiguration",
+    (raft) => raft.setFounders(twoVoters),
+  ],
+])("an invalid call names cause and remedy: %s", (message, hint, call) => {
+  expect(() => call(leading().raft)).toThrow(
+    expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message, hint }),
+  );
+});
+
+test("a server promises its minimum election timeout, but only with lease reads", () => {
+  const options = { id: "n1", configuration: threeVoters, random: () => 0.5 };
+  expect(Raft.promiseMs({ ...options, reads: { lease: true } })).toBe(150);
+  expect(Raft.promiseMs(options)).toBe(0);
+});
+
+test.each<[string, () => LoneServer, (raft: Raft) => void]>([
+  ["hurryCommit on a follower", following, (raft) => raft.hurryCommit("n2")],
+  ["hurryCommit for a stranger", leading, (raft) => raft.hurryCommit("n9")],
+  ["expectPause on a follower", following, (raft) => raft.expectPause(500, 0)],
+  ["checkPeers on a follower", following, (raft) => raft.checkPeers(0)],
+  ["campaign on a leader", leading, (raft) => raft.campaign()],
+  ["campaign without a vote", () => following({ members: ["n2"] }), (raft) => raft.campaign()],
+])("%s does nothing", (_, start, call) => {
+  const { raft } = start();
+  const observe = () => [raft.status(), raft.nextDeadline(), raft.ready()];
+  const before = observe();
+  call(raft);
+  expect(observe()).toEqual(before);
+});
+
+test.each([
+  [1, 1],
+  [3, 2],
+])("of two entries that were handed over, applied(%i) counts up to %i", (index, lastApplied) => {
+  const server = following();
+  const { raft } = server;
+  step(server, { ...append, entries: logOf(1, 1, 1), leaderCommit: 2 });
+  raft.persisted(raft.ready().write?.sequence ?? 0);
+  raft.ready();
+  raft.applied(index);
+  expect(raft.status().lastApplied).toBe(lastApplied);
+});
+
+test("entries from a read that was never requested are not applied", () => {
+  const server = new LoneServer({ log: logOf(1, 1), term: 1 });
+  step(server, { ...heartbeat, commitIndex: 1 });
+  server.raft.logRead(7, logOf(1, 1));
+  server.messages();
+  expect(server.applied).toEqual([entryOf(1, 1)]);
+});
+
+test("a read that returned nothing is requested again", () => {
+  const server = new LoneServer({ log: logOf(1), term: 1 });
+  step(server, { ...heartbeat, commitIndex: 1 });
+  server.raft.ready();
+  server.raft.logRead(1, []);
+  expect(server.raft.ready().logReads).toMatchObject([{ logReadId: 2, firstIndex: 1 }]);
+});
+
+test("checkPeers makes an idle leader request responses at once, and at its usual pace", () => {
+  const server = leading(adaptive);
+  for (const end = server.now + 600; server.now < end; ) {
+    tickAfter(server, server.raft.nextDeadline() - server.now);
+    for (const message of server.messages()) {
+      if (message.type !== "heartbeatRequest" || message.round === 0) continue;
+      server.tell({ type: "heartbeatResponse", from: message.to, term: 1, round: message.round });
+    }
+  }
+  server.raft.checkPeers(server.now);
+  tickAfter(server, 0);
+  expect(server.messages()).toMatchObject([
+    { to: "n2", nextWithinMs: 50 },
+    { to: "n3", nextWithinMs: 50 },
+  ]);
+});
+
+describe("an election timer that fires", () => {
+  test("on time starts an election", () => {
+    const server = following(adaptive);
+    tickAfter(server, 225);
+    expect(server.raft.status().role).toBe("preCandidate");
+  });
+
+  test("after a pause of the process starts again", () => {
+    const server = following(adaptive);
+    tickAfter(server, 1_000);
+    expect(server.raft.status().leaderId).toBe("n2");
+    expect(server.raft.nextDeadline()).toBe(1_225);
+  });
+});
+
+describe("persisted", () => {
+  test("begins the election timeout when the vote is on disk, not at an earlier write", () => {
+    const server = new LoneServer();
+    const { raft } = server;
+    step(server, heartbeat);
+    raft.ready();
+    const emptyLog = { lastLogIndex: 0, lastLogTerm: 0 };
+    step(server, { type: "voteRequest", from: "n3", term: 2, ...emptyLog, isTransfer: true });
+    raft.ready();
+    raft.persisted(1, 10);
+    expect(raft.nextDeadline()).toBe(225);
+    raft.persisted(2, 30);
+    expect(raft.nextDeadline()).toBe(255);
+  });
+
+  test("does not take a repeated report for a slow write", () => {
+    const server = following();
+    step(server, { ...append, entries: logOf(1) });
+    server.raft.ready();
+    for (const now of [60, 70, 80]) server.raft.persisted(1, now);
+    expect(server.raft.status().slowWriteMs).toBeUndefined();
+  });
+});
+
+describe("before the first election", () => {
+  function candidate(): LoneServer {
+    const server = new LoneServer({ protection: { preVote: false } });
+    server.raft.campaign();
+    return server;
+  }
+
+  test.each([
+    [true, "candidate"],
+    [false, "follower"],
+  ])("allowForming(%s) leaves a candidate as a %s", (isAllowed, role) => {
+    const { raft } = candidate();
+    raft.allowForming(isAllowed);
+    expect(raft.status().role).toBe(role);
+  });
+
+  test("new founders are used and reported at once", () => {
+    const server = candidate();
+    server.raft.setFounders(twoVoters);
+    const placed = { index: 0, configuration: twoVoters };
+    expect(server.raft.latestConfiguration).toEqual(placed);
+    expect(takeEvents(server, "configurationChanged")).toEqual([
+      { type: "configurationChanged", ...placed },
+    ]);
+  });
+});
+
+describe("a snapshot that replaces the log of a leader", () => {
+  function install(checkInvariants: boolean): boolean {
+    const { raft } = elected({ log: logOf(1), term: 1, checkInvariants });
+    raft.propose(bytes("a"));
+    return raft.snapshotInstalled({ index: 1, term: 2, configuration: threeVoters });
+  }
+
+  test("is noticed with checkInvariants", () => {
+    expect(() => install(true)).toThrow(new InvariantViolation("leader removed entries from 2"));
+  });
+
+  test("is not looked for without that option", () => {
+    expect(install(false)).toBe(true);
+  });
+});

@@ -1,0 +1,60 @@
+// The entries that a log keeps in memory, and the slices that it hands out.
+import { describe, expect, test } from "vitest";
+import { RaftLog, sizeOf } from "../../src/state/log.ts";
+import { emptyState } from "../../src/state/restored-state.ts";
+import { entryOf, logOf } from "../support/lone-server.ts";
+
+const ENTRY_BYTES = sizeOf(entryOf(1, 1));
+
+function logOfSix(): RaftLog {
+  const log = new RaftLog(emptyState.log);
+  log.append(logOf(1, 1, 1, 1, 1, 1));
+  return log;
+}
+
+function indexesInMemory(log: RaftLog): readonly number[] {
+  return log.cached.map(({ index }) => index);
+}
+
+describe("eviction", () => {
+  test.each([
+    ["waits until more than twice the limit is in memory", 6, 3, [1, 2, 3, 4, 5, 6]],
+    ["stops at the limit", 6, 2, [5, 6]],
+    ["stops after the given index", 3, 0, [4, 5, 6]],
+    ["may remove only the oldest entry", 1, 0, [2, 3, 4, 5, 6]],
+  ])("%s", (_, upTo, keptEntries, expected) => {
+    const log = logOfSix();
+    log.evict(upTo, keptEntries * ENTRY_BYTES);
+    expect(indexesInMemory(log)).toEqual(expected);
+  });
+
+  test("does not count truncated entries", () => {
+    const log = logOfSix();
+    log.truncateFrom(5);
+    expect(indexesInMemory(log)).toEqual([1, 2, 3, 4]);
+    log.evict(4, ENTRY_BYTES);
+    expect(indexesInMemory(log)).toEqual([4]);
+  });
+
+  test("does not count compacted entries", () => {
+    const log = logOfSix();
+    log.rebase({ index: 2, term: 1 });
+    log.evict(6, ENTRY_BYTES);
+    expect(indexesInMemory(log)).toEqual([6]);
+  });
+});
+
+test("a slice ends with the log", () => {
+  expect(logOfSix().slice(6, 9, Infinity)).toEqual([entryOf(6, 1)]);
+});
+
+test("equal slices are one array, so that it is encoded once for all peers", () => {
+  const log = logOfSix();
+  expect(log.slice(2, 4, Infinity)).toBe(log.slice(2, 4, Infinity));
+});
+
+test("the last position that may match is never before the base", () => {
+  const log = logOfSix();
+  log.rebase({ index: 3, term: 1 });
+  expect(log.lastPositionAtMost({ index: 2, term: 1 })).toEqual({ index: 3, term: 1 });
+});

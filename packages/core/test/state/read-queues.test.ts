@@ -1,0 +1,30 @@
+// Which reads count towards the limit, and when they need a heartbeat round.
+import { expect, test } from "vitest";
+import { ForwardedReads, ReadQueue } from "../../src/state/read-queues.ts";
+
+/** Returns a queue in which round 1 covers one read, and another read waits. */
+function duringRound(): ReadQueue {
+  const queue = new ReadQueue();
+  queue.add({ readId: 1 });
+  queue.startRound(5);
+  queue.add({ readId: 2 });
+  return queue;
+}
+
+test("a leader counts the reads of a pending round and those that wait", () => {
+  expect(duringRound().size).toBe(2);
+});
+
+test("reads that arrive during a round need the next one only after it", () => {
+  const queue = duringRound();
+  expect(queue.needsRound).toBe(false);
+  queue.confirmUpTo(1);
+  expect(queue.needsRound).toBe(true);
+});
+
+test("a follower counts the reads of its pending request and those that wait", () => {
+  const reads = new ForwardedReads();
+  reads.request = { requestId: 1, readIds: [1, 2], askedAt: 0, sentAt: 0 };
+  reads.waiting.push(3);
+  expect(reads.size).toBe(3);
+});
