@@ -228,6 +228,15 @@ describe("a candidate", () => {
     ]);
   });
 
+  test("of the first election ignores a vote from another store than the pre-vote", () => {
+    const server = new LoneServer({ members: ["n1", "n2"], incarnation: "own" });
+    const grant = { from: "n2", granted: true };
+    tickAfter(server, 225);
+    server.tell({ type: "preVoteResponse", ...grant, term: 0, campaignTerm: 1 }, "first");
+    const result = step(server, { type: "voteResponse", ...grant, term: 1, incarnation: "second" });
+    expect(result).toEqual({ handled: false, reason: "incarnationMismatch" });
+  });
+
   test("that wins names only the servers that voted for it", () => {
     const server = new LoneServer();
     server.tell(timeoutNow);
