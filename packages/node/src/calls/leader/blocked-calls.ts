@@ -77,7 +77,6 @@ function identityOf(submission: Submission): unknown {
 function inPlaceOf({ request }: Submission, latest: Submission): Submission {
   return {
     request,
-    isOfMember: latest.isOfMember === true,
     get isAbandoned() {
       return latest.isAbandoned;
     },

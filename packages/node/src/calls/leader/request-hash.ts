@@ -9,12 +9,6 @@ type Runtime = { readonly process?: { getBuiltinModule?(name: string): unknown }
 /** The most hexadecimal digits that fit a safe integer. */
 const DIGITS = 13;
 
-// An import would break the bundles for browsers. A member in a browser has no untrusted callers,
-// so the fast hash is enough there.
-const crypto = (globalThis as Runtime).process?.getBuiltinModule?.("node:crypto") as
-  | Crypto
-  | undefined;
-
 /**
  * Returns the hash of a request as a safe integer.
  *
@@ -23,10 +17,19 @@ const crypto = (globalThis as Runtime).process?.getBuiltinModule?.("node:crypto"
  * the hash of an administrator's later call. That call would be answered, but never run.
  */
 export function hashOfRequest({ engine, body, key }: CallRequest): number {
-  if (key !== undefined && crypto?.hash !== undefined) {
+  const crypto = key === undefined ? undefined : findCrypto();
+  if (crypto?.hash !== undefined) {
     const digest = crypto.hash("sha256", body, "hex");
     return Number.parseInt(digest.slice(0, DIGITS), 16) + engine;
   }
   const [low, high] = recordChecksum("", String(engine), body, undefined);
   return (high >>> 11) * 2 ** 32 + (low >>> 0);
+}
+
+/**
+ * An import would break the bundles for browsers. A member in a browser has no untrusted callers,
+ * so the fast hash is enough there.
+ */
+function findCrypto(): Crypto | undefined {
+  return (globalThis as Runtime).process?.getBuiltinModule?.("node:crypto") as Crypto | undefined;
 }
