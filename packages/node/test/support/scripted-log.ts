@@ -57,7 +57,7 @@ export type Proposal = {
   readonly data: Uint8Array;
   readonly term: number;
   readonly resolve: (value: unknown) => void;
-  readonly reject: (error: QuorateError) => void;
+  readonly reject: (error: Error) => void;
 };
 
 type MemberOptions = {

@@ -1,0 +1,35 @@
+// The calls that wait on a leader for an engine.
+import { expect, test } from "vitest";
+import { BlockedCalls } from "../../../src/calls/leader/blocked-calls.ts";
+import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader-parts.ts";
+
+const engines = [new RecordedEngine(), new RecordedEngine()];
+const numbered = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
+
+test("a call counts until it is taken", () => {
+  const blocked = new BlockedCalls(engines);
+  blocked.add(new RecordedSubmission());
+  blocked.add(new RecordedSubmission());
+  expect([blocked.size, blocked.sizeBytes]).toEqual([2, 1026]);
+  blocked.take();
+  expect([blocked.size, blocked.sizeBytes]).toEqual([1, 513]);
+});
+
+test("a later attempt takes over the waiting request, and the earlier attempt ends", () => {
+  const blocked = new BlockedCalls(engines);
+  const earlier = new RecordedSubmission(callOf(1, { numbered }));
+  const later = new RecordedSubmission(callOf(1, { numbered, isRetry: true }));
+  blocked.add(earlier);
+  blocked.add(later);
+
+  later.isAbandoned = true;
+  const taken = blocked.take();
+  taken?.onRun();
+
+  expect(taken?.request).toBe(earlier.request);
+  expect(taken?.isAbandoned).toBe(true);
+  expect([earlier.hasRun, later.hasRun]).toEqual([false, true]);
+  expect(earlier.errors.map(({ message }) => message)).toEqual([
+    "a later attempt of the call waits in its place; the outcome is unknown",
+  ]);
+});

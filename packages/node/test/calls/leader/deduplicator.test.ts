@@ -1,0 +1,243 @@
+// How a leader tells new calls from duplicates, and when it opens and ends sessions.
+import type { StateLimits } from "@quorate/state";
+import { type NumberedCall, rejection, resolveLimits } from "@quorate/state/internal";
+import { describe, expect, test } from "vitest";
+import { AnswerCache } from "../../../src/calls/committed/answer-cache.ts";
+import { Deduplicator } from "../../../src/calls/leader/deduplicator.ts";
+import { answerOf, sessionOf } from "../../support/batch-parts.ts";
+import { callOf } from "../../support/leader-parts.ts";
+import { seededRandom } from "../../support/seeded-random.ts";
+
+const name = { session: 1, secret: "s" };
+const isNew = { type: "new", started: undefined };
+const done = { type: "answered", answer: undefined };
+const unknown = rejection(
+  "QUORATE_SESSION_UNKNOWN",
+  "session 1 was closed, or was not used for too long",
+  { session: 1 },
+);
+
+function numberOf(sequence: number, acknowledgedBelow = 1): NumberedCall {
+  return { ...name, sequence, acknowledgedBelow };
+}
+
+/** Returns an answer that takes this much memory in the cache. */
+function answerOfSize(sizeBytes: number) {
+  return answerOf(sizeBytes - 400);
+}
+
+/** Session 1 is open. It has a window of 4 calls, and expires at 5000 ms. */
+function started(limits: Partial<StateLimits> = {}) {
+  const cache = new AnswerCache();
+  cache.open({ ...sessionOf(1), timeoutMs: 5000 }, 0);
+  const deduplicator = new Deduplicator(cache, resolveLimits(limits));
+  return {
+    cache,
+    deduplicator,
+    lookUp: (numbered: NumberedCall, hash = 7) =>
+      deduplicator.lookUp(callOf(1, { numbered }), hash, 0),
+    open: (elapsedMs = 0) => deduplicator.openSession(seededRandom(1), elapsedMs, true),
+    commit: () => {
+      cache.commit(deduplicator.seal(), { index: 1, term: 1 }, 0);
+      deduplicator.confirm();
+    },
+  };
+}
+
+function refused(...reason: Parameters<typeof rejection>) {
+  return { type: "refused", outcome: rejection(...reason) };
+}
+
+describe("a numbered call", () => {
+  test("gets its first answer when it is repeated", () => {
+    const { deduplicator, lookUp } = started();
+    const answer = answerOf(1);
+    deduplicator.saveByNumber(numberOf(1), answer);
+    const { outcome } = answer;
+    expect(lookUp(numberOf(1))).toEqual({ type: "answered", answer, outcome, isByKey: false });
+  });
+
+  test("is refused if another request has its number", () => {
+    const { deduplicator, lookUp } = started();
+    deduplicator.saveByNumber(numberOf(1), answerOf(1));
+    expect(lookUp(numberOf(1), 8)).toEqual(
+      refused("QUORATE_KEY_REUSED", "the number in the session belongs to another request"),
+    );
+  });
+
+  test("is refused if its answer was acknowledged", () => {
+    const { deduplicator, lookUp } = started();
+    expect(deduplicator.keepSession(name, 3)).toEqual(done);
+    const message = "the answer to call 2 was acknowledged and is no longer kept";
+    expect(lookUp(numberOf(2))).toEqual(
+      refused("QUORATE_ANSWER_DISCARDED", message, { sequence: 2 }),
+    );
+  });
+
+  test("must be within the window of its session", () => {
+    const { lookUp } = started();
+    const message = "call 5 is 4 or more ahead of the oldest open call";
+    expect([lookUp(numberOf(4)), lookUp(numberOf(5))]).toEqual([
+      isNew,
+      refused("QUORATE_SESSION_WINDOW", message, { maxInFlight: 4 }),
+    ]);
+  });
+});
+
+describe("a call with a key", () => {
+  test("is refused if another request has its key", () => {
+    const { deduplicator } = started();
+    deduplicator.saveByKey("k", answerOf(1));
+    expect(deduplicator.lookUp(callOf(1, { key: "k" }), 8, 0)).toEqual({
+      type: "keyTaken",
+      outcome: rejection("QUORATE_KEY_REUSED", "the idempotency key belongs to another request"),
+      requestHash: 8,
+    });
+  });
+
+  test("is logged as a repetition only if its first answer is in an earlier batch", () => {
+    const { deduplicator } = started();
+    const first = answerOf(1);
+    deduplicator.saveByKey("k", first);
+    deduplicator.saveRepetition(numberOf(1), "k", first);
+    expect(deduplicator.seal().repetitions).toEqual([]);
+    deduplicator.saveRepetition(numberOf(2), "k", first);
+    expect(deduplicator.seal().repetitions).toEqual([{ session: 1, sequence: 2, key: "k" }]);
+  });
+});
+
+describe("a full cache", () => {
+  const limits = { maxAnswerBytes: 1000 };
+  const message = "the answers that are kept for repetitions fill 1000 bytes";
+  const isFull = refused("QUORATE_BUSY", message, limits);
+
+  test.each([
+    [999, isNew],
+    [1000, isFull],
+  ])("counts pending answers by number and by key: %i bytes", (sizeBytes, expected) => {
+    const { deduplicator, lookUp } = started(limits);
+    deduplicator.saveByNumber(numberOf(1), answerOfSize(500));
+    deduplicator.seal();
+    deduplicator.saveByKey("k", answerOfSize(sizeBytes - 500));
+    expect(lookUp(numberOf(2))).toEqual(expected);
+  });
+
+  test("still answers a duplicate", () => {
+    const { deduplicator, lookUp } = started(limits);
+    deduplicator.saveByNumber(numberOf(2), answerOfSize(1000));
+    expect(lookUp(numberOf(2)).type).toBe("answered");
+  });
+
+  test("takes only the oldest open call, which lets the caller acknowledge later answers", () => {
+    const { deduplicator, lookUp, commit } = started(limits);
+    deduplicator.saveByNumber(numberOf(3), answerOfSize(1000));
+    commit();
+    expect([lookUp(numberOf(1)), lookUp(numberOf(2))]).toEqual([isNew, isFull]);
+  });
+
+  test("refuses the oldest open call if no later answer waits for it", () => {
+    const { deduplicator, lookUp, commit } = started(limits);
+    deduplicator.saveByNumber(numberOf(1), answerOfSize(1000));
+    deduplicator.saveByNumber(numberOf(2), answerOf(0, { outcome: undefined }));
+    commit();
+    expect(lookUp(numberOf(2, 2))).toEqual(isFull);
+  });
+
+  test.each([
+    [999, isNew],
+    [1000, isFull],
+  ])("takes the oldest open call unless the keys alone fill it: %i bytes", (bytes, expected) => {
+    const { deduplicator, lookUp, commit } = started(limits);
+    deduplicator.saveByNumber(numberOf(2), answerOfSize(500));
+    // The key itself takes two bytes.
+    deduplicator.saveByKey("k", answerOfSize(bytes - 2));
+    commit();
+    expect(lookUp(numberOf(1))).toEqual(expected);
+  });
+
+  test.each([
+    [1999, isNew],
+    [2000, isFull],
+  ])("takes the oldest open call unless others fill it twice: %i bytes", (bytes, expected) => {
+    const { cache, deduplicator, lookUp, commit } = started(limits);
+    cache.save(cache.open(sessionOf(2), 0), 1, answerOfSize(bytes));
+    deduplicator.saveByNumber(numberOf(2), answerOfSize(500));
+    commit();
+    expect(lookUp(numberOf(1))).toEqual(expected);
+  });
+});
+
+describe("a session", () => {
+  test("counts towards the numbers and the limit before it is committed", () => {
+    const { deduplicator, open } = started({ maxSessions: 3 });
+    expect(open()).toMatchObject({ answer: { session: 2 } });
+    deduplicator.seal();
+    expect(open()).toMatchObject({ answer: { session: 3 } });
+    expect(open()).toEqual(rejection("QUORATE_BUSY", "3 sessions are open", { maxSessions: 3 }));
+  });
+
+  test("is unknown as soon as it is closed", () => {
+    const { deduplicator, lookUp } = started();
+    expect(deduplicator.closeSession(name)).toEqual(done);
+    expect([...deduplicator.seal().ended]).toEqual([1]);
+    expect(lookUp(numberOf(1))).toEqual({ type: "refused", outcome: unknown });
+    expect(deduplicator.keepSession(name, 1)).toEqual(unknown);
+    expect(deduplicator.closeSession(name)).toEqual(unknown);
+  });
+
+  test.each([
+    [4999, []],
+    [5000, [1]],
+  ])("expires exactly at its timeout: %i ms", (elapsedMs, ended) => {
+    const { deduplicator } = started();
+    expect(deduplicator.expireSessions(elapsedMs)).toBe(ended.length > 0);
+    expect([...deduplicator.seal().ended]).toEqual(ended);
+  });
+
+  test("does not expire while a pending batch uses it", () => {
+    const { deduplicator } = started();
+    deduplicator.keepSession(name, 1);
+    deduplicator.seal();
+    expect(deduplicator.expireSessions(5000)).toBe(false);
+    expect(deduplicator.nextExpiryMs).toBe(10_000);
+  });
+
+  test("does not expire again while a pending batch ends it", () => {
+    const { deduplicator } = started();
+    deduplicator.expireSessions(5000);
+    deduplicator.seal();
+    expect(deduplicator.expireSessions(6000)).toBe(false);
+  });
+});
+
+describe("the next search for expired sessions", () => {
+  test("is due at once if a new leader finds sessions", () => {
+    expect(started().deduplicator.nextExpiryMs).toBe(0);
+  });
+
+  test("is not due before the first session can expire", () => {
+    const limits = resolveLimits({ sessionTimeoutMs: 5000 });
+    const deduplicator = new Deduplicator(new AnswerCache(), limits);
+    expect(deduplicator.nextExpiryMs).toBe(Infinity);
+    deduplicator.openSession(seededRandom(1), 100, true);
+    expect(deduplicator.nextExpiryMs).toBe(5100);
+  });
+
+  test.each([
+    ["at the next expiry", 100, 5000],
+    ["no sooner than in a second", 4500, 5500],
+    ["never after the last session has ended", 5000, Infinity],
+  ])("is due %s", (_rule, elapsedMs, expectedMs) => {
+    const { deduplicator } = started();
+    deduplicator.expireSessions(elapsedMs);
+    expect(deduplicator.nextExpiryMs).toBe(expectedMs);
+  });
+
+  test("is due in a second if this search has missed a session that is not committed", () => {
+    const { deduplicator, open } = started();
+    open();
+    deduplicator.seal();
+    deduplicator.expireSessions(100);
+    expect(deduplicator.nextExpiryMs).toBe(1100);
+  });
+});

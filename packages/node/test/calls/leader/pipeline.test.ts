@@ -1,0 +1,259 @@
+// How a leader runs requests, and what its batches contain.
+import {
+  type CallRequest,
+  DataWriter,
+  decodeOutcome,
+  rejection,
+  resolveLimits,
+  TABLES,
+} from "@quorate/state/internal";
+import { describe, expect, test } from "vitest";
+import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
+import { Pipeline, type PipelineDependencies } from "../../../src/calls/leader/pipeline.ts";
+import { hashOfRequest } from "../../../src/calls/leader/request-hash.ts";
+import { sessionOf } from "../../support/batch-parts.ts";
+import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader-parts.ts";
+import { seededRandom } from "../../support/seeded-random.ts";
+
+const KiB = 1024;
+const numbered = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
+const retry = callOf(1, { key: "k", isRetry: true, wasLostTwice: true });
+/** Two calls of one byte each: 5 and 6. */
+const bundle = callOf(0, { isBundle: true, body: bundleOf(5, 6) });
+
+function bundleOf(...bytes: number[]): Uint8Array {
+  const writer = new DataWriter();
+  writer.value(bytes.length);
+  for (const byte of bytes) writer.block(Uint8Array.of(byte));
+  return writer.take();
+}
+
+/** Returns a pipeline of term 1 in which session 1 is open. */
+function started(fields: Partial<PipelineDependencies> = {}) {
+  const tables = new RecordedEngine();
+  const engine = new RecordedEngine();
+  const committed = new CommittedState([tables, engine]);
+  committed.answers.open(sessionOf(1), 0);
+  const dependencies: PipelineDependencies = {
+    committed,
+    limits: resolveLimits(),
+    random: seededRandom(1),
+    wallClock: () => 1000,
+    timeLimit: (execute) => execute(),
+    ...fields,
+  };
+  const pipeline = new Pipeline(dependencies, 1);
+  const run = (request: CallRequest) => pipeline.run(new RecordedSubmission(request), 0, false);
+  const seal = () => {
+    const sealed = pipeline.seal(1, 0);
+    if (sealed === undefined) throw new Error("an engine has rejected its writes");
+    return sealed;
+  };
+  const sealOutcomes = () => seal().callers.map(({ outcome }) => decodeOutcome(outcome));
+  /** Commits the start of `retry` in a term. */
+  const commitStart = (term: number) => {
+    pipeline.start(new RecordedSubmission(retry), 0);
+    committed.confirm(seal().batch, { index: 1, term });
+    pipeline.confirm();
+  };
+  return { tables, engine, pipeline, run, seal, sealOutcomes, commitStart };
+}
+
+describe("a call", () => {
+  test("is reported as run at once, but its caller waits for the batch", () => {
+    const { pipeline } = started();
+    const submission = new RecordedSubmission();
+    expect(pipeline.run(submission, 0, false)).toBe("held");
+    expect(submission).toMatchObject({ hasRun: true, results: [] });
+  });
+
+  test("is reported as run at once even if its effects need several batches", () => {
+    const { pipeline, engine, seal } = started();
+    const submission = new RecordedSubmission();
+    engine.hasBacklog = true;
+    expect(pipeline.run(submission, 0, false)).toBe("held");
+    expect([submission.hasRun, seal().callers]).toEqual([true, []]);
+  });
+
+  test("is answered at once if it is provisional", () => {
+    const { pipeline, engine } = started();
+    const submission = new RecordedSubmission();
+    const { outcome } = engine.result;
+    engine.result = { outcome, revisions: 0, isProvisional: true };
+    expect(pipeline.run(submission, 0, false)).toBe("answered");
+    expect(submission.results).toEqual([{ index: 0, term: 1, outcome, replayed: false }]);
+  });
+
+  test("runs once if its duplicate is in the same batch", () => {
+    const { engine, run } = started();
+    run(callOf(1, { numbered }));
+    run(callOf(1, { numbered }));
+    expect(engine.runs).toEqual([1]);
+  });
+
+  test("is refused if the leader lacks its engine", () => {
+    const { run, sealOutcomes } = started();
+    run(callOf(1, { engine: 2 }));
+    expect(sealOutcomes()).toEqual([
+      rejection("QUORATE_BYTES_MALFORMED", "the leader has no engine with the number 2"),
+    ]);
+  });
+
+  test("to tables runs despite a full cache if it has neither number nor key", () => {
+    const { tables, run } = started({ limits: resolveLimits({ maxAnswerBytes: 1 }) });
+    run(callOf(1, { engine: TABLES, key: "first" }));
+    run(callOf(2, { engine: TABLES, key: "second" }));
+    run(callOf(3, { engine: TABLES }));
+    expect(tables.runs).toEqual([1, 3]);
+  });
+
+  test.each([
+    [true, { isEphemeral: true }],
+    [false, {}],
+  ])("learns whether the cluster is ephemeral: %s", (isEphemeral, expected) => {
+    const { engine, run } = started({ isEphemeral });
+    run(callOf(1));
+    expect(engine.contexts).toStrictEqual([{ revision: 1, now: 1000, elapsedMs: 0, ...expected }]);
+  });
+});
+
+describe("the cache", () => {
+  test("does not keep the buffer that an outcome shares with others", () => {
+    const { engine, run, seal } = started();
+    engine.result = { outcome: new Uint8Array(100).subarray(0, 2), revisions: 0 };
+    run(callOf(1, { key: "k" }));
+    expect(seal().batch.answers.keys.get("k")?.outcome?.buffer.byteLength).toBe(2);
+  });
+
+  test("keeps the refusal of a taken key under the number of the call, in its own buffer", () => {
+    const { run, seal } = started();
+    const request = callOf(2, { key: "k", numbered });
+    run(callOf(1, { key: "k" }));
+    run(request);
+    const { batch, callers } = seal();
+    const refusal = batch.answers.used.get(1)?.answers.get(1);
+    const outcome = callers[1]?.outcome;
+    expect(refusal).toEqual({ requestHash: hashOfRequest(request), outcome, index: 0, term: 0 });
+    expect(refusal?.outcome?.buffer.byteLength).toBe(outcome?.length);
+  });
+});
+
+describe("a batch", () => {
+  test.each([
+    [256 * KiB - 1, true],
+    [256 * KiB, false],
+  ])("is full with 256 KiB of effects, outcomes and callers: %i bytes", (sizeBytes, hasRoom) => {
+    const { pipeline, engine, run } = started();
+    engine.result = { outcome: new Uint8Array(36), revisions: 0 };
+    run(callOf(1));
+    // The caller counts as 64 bytes.
+    engine.unsealedBytes = sizeBytes - 100;
+    expect(pipeline.hasRoom).toBe(hasRoom);
+  });
+
+  test.each([
+    [2048 * KiB, false],
+    [2048 * KiB + 1, true],
+  ])("is large if the effects of one engine exceed 2 MiB: %i bytes", (sizeBytes, isLarge) => {
+    const { pipeline, engine, seal } = started();
+    seal();
+    engine.section = new Uint8Array(sizeBytes);
+    seal();
+    expect(pipeline.hasLargeBatch).toBe(isLarge);
+  });
+
+  test("counts the revisions of the work that was due", () => {
+    const { pipeline, engine, seal } = started();
+    engine.nextDueMs = 5;
+    pipeline.runDue(5);
+    expect(seal().batch.revision).toBe(1);
+  });
+
+  test("ends a restore only if `onRestore` has run in it, and is then due even without calls", () => {
+    const { pipeline, seal } = started();
+    expect(seal().batch.endsRestore).toBe(false);
+    pipeline.runRestore(0, 0);
+    expect(pipeline.canSeal).toBe(true);
+    expect([seal().batch.endsRestore, seal().batch.endsRestore]).toEqual([true, false]);
+  });
+
+  test("is not found among the pending batches if there are none", () => {
+    expect(started().pipeline.oldestNamed({ term: 1, counter: 1 })).toBeUndefined();
+  });
+});
+
+describe("a bundle", () => {
+  test.each([
+    { effectBytes: 0, outcomeBytes: 512 * KiB - 1, runs: [5, 6] },
+    { effectBytes: 0, outcomeBytes: 512 * KiB, runs: [5] },
+    { effectBytes: 2048 * KiB - 3, outcomeBytes: 2, runs: [5, 6] },
+    { effectBytes: 2048 * KiB - 2, outcomeBytes: 2, runs: [5] },
+  ])(
+    "ends early at 512 KiB of outcomes, or 2 MiB in all: $effectBytes + $outcomeBytes bytes",
+    ({ effectBytes, outcomeBytes, runs }) => {
+      const { pipeline, engine, run } = started();
+      engine.result = { outcome: new Uint8Array(outcomeBytes), revisions: 0 };
+      expect(run(bundle)).toBe("held");
+      pipeline.continueBundle(0);
+      engine.unsealedBytes = effectBytes;
+      pipeline.continueBundle(0);
+      expect(engine.runs).toEqual(runs);
+    },
+  );
+
+  test("in progress is among the requests that run again after an undo", () => {
+    const { pipeline, run } = started();
+    run(bundle);
+    pipeline.continueBundle(0);
+    expect(pipeline.unsealed.map(({ request }) => request)).toEqual([bundle]);
+  });
+
+  test("is refused as a whole if it is malformed", () => {
+    const { engine, run, sealOutcomes } = started();
+    run({ ...bundle, body: bundle.body.subarray(0, -1) });
+    expect(sealOutcomes()).toMatchObject([{ type: "refused", code: "QUORATE_BYTES_MALFORMED" }]);
+    expect(engine.runs).toEqual([]);
+  });
+});
+
+describe("a retry", () => {
+  test("is answered instead of started if its first attempt has run meanwhile", () => {
+    const { pipeline, run, seal } = started();
+    const submission = new RecordedSubmission(retry);
+    run(callOf(1, { key: "k" }));
+    const first = seal().batch.answers.keys.get("k");
+    expect(pipeline.start(submission, 0)).toBe(false);
+    expect(seal().callers).toEqual([{ submission, outcome: first?.outcome, first }]);
+  });
+
+  test("is neither run nor abandoned while its start is not committed", () => {
+    const { pipeline, run } = started();
+    pipeline.start(new RecordedSubmission(retry), 0);
+    expect(run(retry)).toBe("needsStart");
+  });
+
+  test("with a number does not take its key before it has an answer", () => {
+    const { pipeline, seal } = started();
+    pipeline.start(new RecordedSubmission({ ...retry, numbered }), 0);
+    expect(seal().batch.answers.keys.size).toBe(0);
+  });
+
+  test("is abandoned after it has exceeded its time limit", () => {
+    const { pipeline, run, sealOutcomes, commitStart } = started({ timeLimit: () => undefined });
+    commitStart(1);
+    expect(run(retry)).toBe("timedOut");
+    pipeline.run(new RecordedSubmission(retry), 0, true);
+    const message =
+      "the call was repeated after its leader was lost, and did not end within 1000 ms";
+    expect(sealOutcomes()).toEqual([rejection("QUORATE_COMMAND_ABANDONED", message)]);
+  });
+
+  test("is abandoned if the leader that started it was lost too", () => {
+    const { run, sealOutcomes, commitStart } = started();
+    commitStart(0);
+    run(retry);
+    const message =
+      "the call was repeated after its leader was lost, and the next leader was lost with it too";
+    expect(sealOutcomes()).toEqual([rejection("QUORATE_COMMAND_ABANDONED", message)]);
+  });
+});

@@ -1,0 +1,9 @@
+- reason: >-
+    The check only saves work. If no call waits, the loop takes none, and `#starting` stays
+    undefined.
+  mutants:
+    - 'if (⟦this.#waiting.size === 0 → false⟧ || this.isStarting) return;'
+- reason: >-
+    Only calls become retries, and no other request has `survivals`.
+  mutants:
+    - 'const before = ⟦request.type === "call" → true⟧ ? request.survivals : undefined;'
