@@ -255,8 +255,7 @@ export class Pipeline {
     const { body } = request;
     // Without a number or a key, a duplicate cannot be recognised, so no answer is cached.
     // Only tables take this short way, because other engines may block a call or spread it.
-    const isAnonymous = request.numbered === undefined && request.key === undefined;
-    if (isAnonymous && !request.isBundle && request.engine === TABLES) {
+    if (isAnonymous(request) && !request.isBundle && request.engine === TABLES) {
       const { outcome } = this.#execute(engine, body, elapsedMs);
       return this.#hold(submission, outcome);
     }
@@ -311,7 +310,8 @@ export class Pipeline {
 
   /** True if this leader must commit the start of a retry before it runs the call. */
   #needsStart(request: CallRequest, started: CachedAnswer | undefined): boolean {
-    if (started === undefined) return request.isRetry === true;
+    // The start of an anonymous call could never be found again, so it would be started for ever.
+    if (started === undefined) return request.isRetry === true && !isAnonymous(request);
     // The start is recorded, but not committed yet.
     if (started.index === 0) return true;
     // The leader of this start has since responded with an error, so the call has not stopped it.
@@ -409,6 +409,10 @@ export class Pipeline {
     const context = { revision: this.#revision + 1, now: Math.floor(wallClock()), elapsedMs };
     return isEphemeral === true ? { ...context, isEphemeral } : context;
   }
+}
+
+function isAnonymous({ numbered, key }: CallRequest): boolean {
+  return numbered === undefined && key === undefined;
 }
 
 function abandoned(hasTimedOut: boolean): CallOutcome {

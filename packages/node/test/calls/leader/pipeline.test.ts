@@ -169,7 +169,7 @@ describe("a batch", () => {
     expect(seal().batch.revision).toBe(1);
   });
 
-  test("ends a restore only if `onRestore` has run in it, and is then due even without calls", () => {
+  test("ends a restore only if `onRestore` has run in it, and then needs no calls", () => {
     const { pipeline, seal } = started();
     expect(seal().batch.endsRestore).toBe(false);
     pipeline.runRestore(0, 0);
@@ -230,6 +230,12 @@ describe("a retry", () => {
     const { pipeline, run } = started();
     pipeline.start(new RecordedSubmission(retry), 0);
     expect(run(retry)).toBe("needsStart");
+  });
+
+  test("without a number or a key runs at once, because its start cannot be recorded", () => {
+    const { engine, run } = started();
+    expect(run(callOf(1, { isRetry: true }))).toBe("held");
+    expect(engine.runs).toEqual([1]);
   });
 
   test("with a number does not take its key before it has an answer", () => {
