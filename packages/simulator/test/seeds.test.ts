@@ -77,6 +77,11 @@ describe("every property holds, and the cluster recovers", () => {
       const faults = { membership: 240, isolate: 120, transfer: 60, slowFlush: 0.3 };
       everything.push(await simulate({ seed, nodes: 5, faults, clients: 1, ...registers() }));
     }
+    // A snapshot contradicts a log mainly at a leader that was cut off with entries of its own.
+    for (const seed of seedsOf(10, 12)) {
+      const options = { seed, nodes: 3, faults: { isolate: 60 }, thinkMs: 20 };
+      everything.push(await simulate({ ...options, ...registers() }));
+    }
     // Founders outlive their lists, or fail the check for short lists, only in a growing
     // cluster.
     for (const seed of seedsOf(1, 8)) {
