@@ -131,6 +131,16 @@ describe("several changes", () => {
     expect(applyChanges(plain, changes)).toEqual({ ...plain, voters: ["a", "b", "d"] });
   });
 
+  test("with two contradictions are refused for the change that applies first", () => {
+    const changes = [
+      { type: "promote", id: "c" },
+      { type: "demote", id: "c" },
+      { type: "move", id: "d", address: "d:1" },
+      { type: "addLearner", id: "d" },
+    ] as const;
+    expect(applyChanges(plain, changes)).toEqual({ invalid: "contradictory", id: "d" });
+  });
+
   const types = ["addLearner", "readmit", "promote", "demote", "move", "prioritize", "remove"];
 
   test.each([
