@@ -116,8 +116,10 @@ test("a leader continues from a batch that commits after it was given up", async
   await leader.send(add(1));
   const late = await log.reject("unknown");
   await log.commitAll();
+  // This batch lacks the write of the late one, so no further call may build on it.
+  await leader.send(add(10));
   await log.commit(late);
-  expect(await leader.call(add(10))).toMatchObject({ answer: 11 });
+  expect(await leader.call(add(100))).toMatchObject({ answer: 101 });
 });
 
 test("a leader drops the writes of its own batch if that batch is skipped", async () => {

@@ -1,11 +1,13 @@
 // The connection between the call layer and a Raft node, with the test in the role of that node.
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
+import { bytesOf, DataReader, decodeResult, encodeRequest } from "@quorate/state/internal";
 import { expect, test, vi } from "vitest";
 import type { Log } from "../../src/calls/log.ts";
 import { NodeCalls } from "../../src/calls/node-calls.ts";
 import { stopped } from "../../src/errors.ts";
 import { Measurements } from "../../src/monitor/measurements.ts";
+import { callTypes } from "../../src/raft/peer-calls.ts";
 import { endOf, task } from "../support/scripted-caller.ts";
 import { bank } from "../support/scripted-log.ts";
 import { newState } from "../support/state-cluster.ts";
@@ -150,6 +152,19 @@ test.each([
   const { calls, errors } = started();
   expect(() => calls.runHere(request, options)).toThrow(expect.objectContaining(error));
   expect([...errors]).toEqual([[error.code, 1]]);
+});
+
+test("a follower refuses a forwarded request, and names the leader", async () => {
+  const { calls, status } = started();
+  status.leaderId = "b";
+  const request = encodeRequest(opening);
+  const message = bytesOf((writer) => {
+    writer.values(callTypes.requests, status.term);
+    writer.block(request);
+  });
+  const response = new DataReader(await calls.answer(message));
+  response.byte(); // the kind of the reply
+  expect(() => decodeResult(response.block())).toThrow("a is not the leader of term 2; b is");
 });
 
 test("a malformed message gets an empty response", async () => {

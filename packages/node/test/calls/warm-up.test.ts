@@ -15,15 +15,17 @@ test("runs calls and retries on a state of its own each time", async () => {
   expect(onRetry).toHaveBeenCalledTimes(32);
 });
 
-test("leaves no timer behind", async () => {
+test("sets only timers that lie ahead, and leaves none behind", async () => {
   const timers = new Set<() => void>();
   const schedule = vi.spyOn(systemClock, "schedule").mockImplementation((_atMs, callback) => {
     timers.add(callback);
     return () => void timers.delete(callback);
   });
   onTestFinished(() => schedule.mockRestore());
+  const startMs = systemClock.now();
   await warmUp((run) => run());
   await new Promise<void>((resolve) => systemClock.defer(resolve));
   expect(schedule).toHaveBeenCalled();
+  for (const [atMs] of schedule.mock.calls) expect(atMs).toBeGreaterThan(startMs);
   expect(timers.size).toBe(0);
 });

@@ -290,8 +290,8 @@ test("the metrics count each call of a bundle, and no request about a session", 
   member.call({ isBundle: true, body: Uint8Array.of(3) });
   member.call({ isBundle: true, body: Uint8Array.of(5) });
   member.call();
-  await member.open();
   member.clock.skip(100);
+  await member.open();
   await member.answer();
   member.take().onFailure(fatal);
   await member.answer();
