@@ -45,6 +45,8 @@ module cluster {
     now: 0,
   }
 
+  /// Thesis 3.3: a server first adopts a later term. Pre-votes and requests for votes decide that
+  /// in their own rules.
   pure def receive(s: Server, m: Message, now: int): Server = {
     val t = s.adoptTerm(m.term)
     match m.body {
@@ -103,6 +105,7 @@ module cluster {
     | Wait(_) => s
   }
 
+  /// Returns the cluster after an event. The rules that need no event of their own follow at once.
   pure def after(w: Cluster, id: Id, event: Event): Cluster = {
     val before = w.servers.get(id)
     val s = before.handle(event, w.now)

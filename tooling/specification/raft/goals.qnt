@@ -33,6 +33,7 @@ module goals {
     val holders = IDS.filter(id =>
       leads and s.commitIndex < s.log.length() and s.hasStored(id, s.commitIndex + 1))
     val isPromised = w.now < s.promisedUntil
+    val hasRestarted = s.votedFor != NOBODY and s.votedForDisk == 0
     val goals = Map(
       "an entry of an old term is on a majority, but not committed" -> c.isQuorum(holders),
       "a follower replaces entries" ->
@@ -69,7 +70,7 @@ module goals {
           and w.now < s.endOfPromise(s.rounds.length(), TIMEOUT.get(s.id))),
       "a transfer ends a lease" -> (s.hasHandedOver and was.hasLease(w.now)),
       "a restarted server keeps a promise" ->
-        (isPromised and s.term > 0 and s.commitIndex == 0 and received.exists(isRequestForVote)),
+        (isPromised and hasRestarted and received.exists(isRequestForVote)),
       "a connection closes during a promise" -> (event == Disconnect and isPromised),
       "a server is asked to campaign during a promise" -> (event == Campaign and isPromised),
     )

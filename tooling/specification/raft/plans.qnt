@@ -76,13 +76,17 @@ module plans {
   pure def inOrder(ids: Set[Id]): List[Id] = ["a", "b", "c", "d"].select(id => ids.contains(id))
   pure def inTurn(plans: List[List[Cue]]): List[Cue] = plans.foldl([], (x, y) => x.concat(y))
 
+  /// The server campaigns, and reaches only `ids`.
   pure def elect(id: Id, ids: Set[Id]): List[Cue] = [Expire(ids), at(id, Timeout), Talk(ids)]
 
+  /// The leader replicates its log to `ids`.
   pure def spread(id: Id, ids: Set[Id]): List[Cue] =
     ids.inOrder().foldl([], (cues, peer) => cues.append(Feed((id, peer)))).append(Talk(ids))
 
   pure def lead(id: Id, ids: Set[Id]): List[Cue] = elect(id, ids).concat(spread(id, ids))
+
   pure def beat(id: Id, ids: Set[Id]): List[Cue] = [at(id, Heartbeat(0)), Talk(ids)]
+
   pure def act(id: Id, event: Event, ids: Set[Id]): List[Cue] =
     [at(id, event)].concat(spread(id, ids))
 }

@@ -1,4 +1,4 @@
-// Plans that lead to rare states. Each begins with a new cluster.
+// Plans that lead to rare states. Each begins with a new cluster, and uses the words of plans.qnt.
 module stories {
   import state.* from "./state"
   import membership.* from "./membership"
@@ -59,7 +59,10 @@ module stories {
       [at("b", setVoters(Set("b")))], spread("b", IDS), spread("b", IDS),
       act("b", setVoters(Set("d")), IDS), [Talk(IDS), at("d", Propose(1)), at("d", Persist)],
     ])),
-    ("a removed server campaigns", inTurn([
+    ("a removed founder campaigns", inTurn([
+      FORMED, act("a", setVoters(BC), Set("a")), [at("a", Restart)], lead("a", FOUNDERS),
+    ])),
+    ("a server campaigns between its promotion and its removal", inTurn([
       WITH_LEARNER, act("a", setVoters(IDS), IDS), [at("a", HandOver("d")), Talk(IDS)],
       [at("d", setVoters(FOUNDERS))], spread("d", IDS), act("d", setVoters(FOUNDERS), Set("d")),
       [at("d", Restart)], lead("d", IDS),
