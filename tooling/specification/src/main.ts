@@ -19,7 +19,7 @@ const { values, positionals } = parseArgs({
   options: { first: { type: "string", default: "1" }, seeds: { type: "string" } },
 });
 
-/** Each default number of seeds takes about three minutes. */
+/** Each default number of seeds takes three to four minutes. */
 const longForms = new Map([
   ["raft", () => runSeeds("raft", raft, 12)],
   ["effects", () => runSeeds("effects", effects, 10)],
