@@ -2,7 +2,7 @@
 // A difference is a defect of one of the two.
 
 import { inspect, isDeepStrictEqual } from "node:util";
-import type { Simulation } from "./quint.ts";
+import type { Simulated, Simulation } from "./quint.ts";
 
 /** The states of one run, beginning with the initial state. */
 export type Trace<State> = readonly State[];
@@ -21,6 +21,8 @@ export type Goals<State> = Readonly<Record<string, (before: State, after: State)
 export type Comparison<State> = {
   /** The simulation of the tests. The long form repeats it with other seeds. */
   readonly simulation: Simulation;
+  /** Returns planned runs for the goals that random runs rarely reach. */
+  readonly runStories?: () => Simulated<State>;
   readonly goals: Goals<State>;
   /** Starts the real code in the initial state of a run. */
   readonly start: (initial: State) => System<State> | Promise<System<State>>;

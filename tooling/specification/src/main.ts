@@ -11,7 +11,7 @@ import {
   missedGoals,
 } from "./comparison.ts";
 import { effects } from "./effects/comparison.ts";
-import { simulate } from "./quint.ts";
+import { type Simulated, simulate } from "./quint.ts";
 import { raft } from "./raft/comparison.ts";
 
 const { values, positionals } = parseArgs({
@@ -44,11 +44,10 @@ async function runSeeds<State>(
   const seeds = wholeNumber("--seeds", values.seeds ?? String(defaultSeeds));
   const total = { runs: 0, steps: 0, violations: 0, differences: 0 };
   const goals = new Map<string, number>();
-  for (let seed = first; seed < first + seeds; seed += 1) {
-    const { traces, violated } = simulate<State>({ ...comparison.simulation, seed });
+  for (const [label, { traces, violated }] of simulations(comparison, { first, seeds })) {
     const difference = await findDifference(comparison, traces);
-    if (violated.length > 0) console.log(`${name}, seed ${seed}: violates ${violated.join(", ")}`);
-    if (difference !== undefined) console.log(`${name}, seed ${seed}: ${difference}`);
+    if (violated.length > 0) console.log(`${name}, ${label}: violates ${violated.join(", ")}`);
+    if (difference !== undefined) console.log(`${name}, ${label}: ${difference}`);
     total.runs += traces.length;
     total.steps += traces.reduce((sum, trace) => sum + trace.length - 1, 0);
     total.violations += violated.length;
@@ -62,6 +61,16 @@ async function runSeeds<State>(
   console.log(`${name}: ${figures.join(", ")}, ${reached} of ${goals.size} goals reached`);
   console.log(describeGoals(goals));
   return total.violations === 0 && total.differences === 0 && reached === goals.size;
+}
+
+function* simulations<State>(
+  comparison: Comparison<State>,
+  { first, seeds }: { readonly first: number; readonly seeds: number },
+): Generator<readonly [label: string, Simulated<State>]> {
+  if (comparison.runStories !== undefined) yield ["stories", comparison.runStories()];
+  for (let seed = first; seed < first + seeds; seed += 1) {
+    yield [`seed ${seed}`, simulate<State>({ ...comparison.simulation, seed })];
+  }
 }
 
 function wholeNumber(option: string, text: string): number {

@@ -29,6 +29,7 @@ export const raft: Comparison<State> = {
     runs: 10,
     steps: 200,
   },
+  runStories,
   goals: readGoals(),
   start: (initial) => new RealCluster({ Raft }, initial),
   expected: expectedView,
