@@ -29,7 +29,7 @@ export class Forming {
   #isAllowed = true;
   /** The founders with which each member would form a cluster if it lost its disk. */
   #foundersByMember: ReadonlyMap<NodeId, readonly NodeId[]> = new Map();
-  /** The incarnation of the candidate that received this server's vote. It is not persisted. */
+  /** The incarnation of the candidate that received this server's latest vote. Not persisted. */
   #votedForIncarnation: string | undefined;
   /** The incarnation in the latest pre-vote of each founder. */
   readonly #founderIncarnations = new Map<NodeId, string | undefined>();
@@ -58,10 +58,6 @@ export class Forming {
   hasVotedForOtherStore(server: ServerView, request: VoteRequest): boolean {
     if (server.votedFor === undefined || !this.isInProgress(server)) return false;
     return this.#votedForIncarnation !== request.incarnation;
-  }
-
-  onTermChanged(): void {
-    this.#votedForIncarnation = undefined;
   }
 
   onVoteGranted(request: VoteRequest): void {

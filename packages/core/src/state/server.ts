@@ -156,7 +156,6 @@ export class Server {
     this.term = term;
     this.votedFor = undefined;
     this.durability.hardStateChanged({ term, votedFor: undefined });
-    this.forming.onTermChanged();
   }
 
   /** Casts the one vote of this term. */

@@ -4,12 +4,6 @@
   mutants:
     - 'return ⟦this.role.name === "follower" → true⟧ ? this.role.leaderId : undefined;'
 - reason: >-
-    The incarnation is compared only after a vote in the present term. A vote for another server has
-    overwritten it. After a vote for itself, the server refuses every candidate before that
-    comparison.
-  mutants:
-    - '⟦this.forming.onTermChanged(); → ;⟧'
-- reason: >-
     The role would be replaced by an equal one, without an event. Only a candidate yields, so the
     backoff has nothing to reset. A reported removal is accepted only at an election timeout, after
     which the server knows no leader, so there is none to clear. The check saves work at every
