@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { copyWithMistake } from "../../src/planted.ts";
 import { simulate } from "../../src/quint.ts";
-import { FOLDER } from "../../src/raft/comparison.ts";
+import { FOLDER, raft } from "../../src/raft/comparison.ts";
 
 const mistakes = [
   {
@@ -14,6 +14,14 @@ const mistakes = [
     file: "disk.qnt",
     correct: "VoteResponse(_) => true",
     wrong: "VoteResponse(_) => false",
+  },
+  {
+    property: "logMatching",
+    name: "a follower compares only the index of the previous entry",
+    story: "figure 3.7",
+    file: "replication.qnt",
+    correct: "not(s.log.holds(prev))",
+    wrong: "s.log.length() < prev.index",
   },
   {
     property: "leaderCompleteness",
@@ -64,6 +72,11 @@ const mistakes = [
     wrong: "timerAt: 0 }",
   },
 ];
+
+test("every property has a mistake", () => {
+  const properties = mistakes.map(({ property }) => property);
+  expect(new Set(properties)).toEqual(new Set(raft.simulation.invariants));
+});
 
 test.for(mistakes)("$property finds that $name", ({ property, story, ...mistake }) => {
   using copy = copyWithMistake(FOLDER, mistake);
