@@ -174,7 +174,7 @@ inline receiveEntries() {
   when(!isSubset(part, log[s]), log[s] = part; last[s] = choice)
 }
 
-// The leader keeps the progress of a readmitted peer, as it may after a manual readmission.
+// The leader keeps the progress of a readmitted peer. The core forgets it, and so commits less.
 #define countsAcknowledgement(id) (role[id] == leader && term[id] == other \
   && (recorded(last[id], s) == store[s] || planted(COUNTS_ENTRIES_OF_ANY_STORE)))
 
