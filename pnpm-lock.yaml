@@ -1489,6 +1489,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      commander:
+        specifier: 'catalog:'
+        version: 15.1.0
       fast-check:
         specifier: 'catalog:'
         version: 4.10.2
@@ -1585,6 +1588,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      commander:
+        specifier: 'catalog:'
+        version: 15.1.0
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
@@ -1597,6 +1603,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      commander:
+        specifier: 'catalog:'
+        version: 15.1.0
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))

@@ -5,27 +5,32 @@ import { execFileSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import type { MutantResult } from "@stryker-mutator/api/core";
+import { Command } from "commander";
 import { root } from "../../checks/src/workspace.ts";
 import { type Account, accountFor, readEquivalents } from "./account.ts";
 import { mutate } from "./stryker.ts";
 import { type Target, targets } from "./targets.ts";
 
-const USAGE = `Usage: pnpm mutants [--processes N] [PREFIX...]
-A PREFIX selects source files, as in "core", "effects/leader" or "core/rules/commit.ts".`;
-
-const { values, positionals: prefixes } = parseArgs({
-  options: { processes: { type: "string", default: String(availableParallelism()) } },
-  allowPositionals: true,
-});
-const concurrency = Number(values.processes);
+const command = new Command("pnpm mutants")
+  .description("Makes small changes to the sources, and checks that a test catches each.")
+  .argument("[prefix...]", 'selects sources: "core", "effects/leader", "core/rules/commit.ts"')
+  .option("--processes <count>", "the number of test processes", String(availableParallelism()))
+  .showHelpAfterError()
+  .parse();
+const prefixes = command.args;
+const concurrency = Number(command.opts<{ processes: string }>().processes);
+if (!Number.isInteger(concurrency) || concurrency < 1) {
+  command.error("error: --processes needs a whole number from 1.");
+}
 process.chdir(root);
 
 const sources = Object.entries(targets).flatMap(([name, target]) => sourcesOf(name, target));
 const unknown = prefixes.find((prefix) => !sources.some(({ name }) => name.startsWith(prefix)));
-if (unknown !== undefined) fail(`No source file begins with "${unknown}".`);
-if (!Number.isInteger(concurrency) || concurrency < 1) fail("--processes needs a number from 1.");
+if (unknown !== undefined) {
+  const aliases = Object.entries(targets).map(([name, { folder }]) => `"${name}" for ${folder}`);
+  command.error(`error: No source begins with "${unknown}". Write ${aliases.join(", and ")}.`);
+}
 
 const selected = sources.filter(
   ({ name }) => prefixes.length === 0 || prefixes.some((prefix) => name.startsWith(prefix)),
@@ -36,7 +41,8 @@ for (const [name, target] of Object.entries(targets)) {
   const files = selected.filter((source) => source.target === target);
   if (files.length === 0) continue;
   const paths = files.map(({ path }) => path);
-  const mutants = await mutate(paths, target, { concurrency });
+  console.error(`Mutating ${name}. The results follow when all its mutants have run.`);
+  const mutants = await mutate(paths, target, { concurrency }).catch(stop);
   const accounts = files.map((file) => report(file, mutants));
   console.log(`${files.length} files of ${name}: ${summary(accounts)}`);
 }
@@ -69,7 +75,9 @@ function summary(accounts: readonly Account[]): string {
   return `${caught} caught (${share}), ${equivalent} equivalent, ${open} open`;
 }
 
-function fail(message: string): never {
-  console.error(`${message}\n${USAGE}`);
-  process.exit(2);
+/** Stryker has logged the details, such as the tests that fail without any mutant. */
+function stop(error: unknown): never {
+  const reason = error instanceof Error ? error.message : String(error);
+  console.error(`Stryker has stopped: ${reason}\nAll tests must pass before it can run mutants.`);
+  process.exit(1);
 }

@@ -43,12 +43,16 @@ export async function findDifference<State>(
     for (const [at, state] of states.entries()) {
       const lines = await differencesAfterStep(system, state, comparison.expected(state));
       if (lines.length === 0) continue;
-      const steps = states.slice(0, at + 1).map(comparison.describeStep);
-      const numbered = steps.map((step, position) => `  ${position + 1}. ${step}`);
-      return [`Run ${run + 1} differs after these steps:`, ...numbered, ...lines].join("\n");
+      const steps = describeSteps(comparison, states.slice(0, at + 1));
+      return [`Run ${run + 1} differs after these steps:`, steps, ...lines].join("\n");
     }
   }
   return undefined;
+}
+
+/** Returns a numbered line for the step that has led to each of these states. */
+export function describeSteps<State>(comparison: Comparison<State>, states: Trace<State>): string {
+  return states.map((state, at) => `  ${at + 1}. ${comparison.describeStep(state)}`).join("\n");
 }
 
 /** Returns for each goal the number of steps that reach it. */

@@ -2,11 +2,12 @@
 // It repeats the simulation of the tests with other seeds, and fails at a violated invariant, a
 // difference, or a goal that no run has reached.
 
-import { parseArgs } from "node:util";
+import { Argument, Command, InvalidArgumentError } from "commander";
 import {
   type Comparison,
   countGoals,
   describeGoals,
+  describeSteps,
   findDifference,
   missedGoals,
 } from "./comparison.ts";
@@ -14,23 +15,23 @@ import { effects } from "./effects/comparison.ts";
 import { type Simulated, simulate } from "./quint.ts";
 import { raft } from "./raft/comparison.ts";
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: { first: { type: "string", default: "1" }, seeds: { type: "string" } },
-});
-
 /** Each default number of seeds takes three to four minutes. */
 const longForms = new Map([
   ["raft", () => runSeeds("raft", raft, 12)],
   ["effects", () => runSeeds("effects", effects, 10)],
 ]);
 
-for (const name of positionals.length > 0 ? positionals : longForms.keys()) {
-  const run = longForms.get(name);
-  if (run === undefined) {
-    const names = [...longForms.keys()].join(", ");
-    throw new Error(`There is no specification "${name}". Choose from: ${names}.`);
-  }
+const names = [...longForms.keys()];
+const command = new Command("pnpm specification")
+  .description("Samples runs of the specifications, and compares the code with each run.")
+  .addArgument(new Argument("[name...]", "the specifications to run, or all").choices(names))
+  .option("--first <seed>", "the first seed", wholeNumber, 1)
+  .option("--seeds <count>", "the number of seeds (default: enough for a few minutes)", wholeNumber)
+  .showHelpAfterError()
+  .parse();
+
+for (const [name, run] of longForms) {
+  if (command.args.length > 0 && !command.args.includes(name)) continue;
   const hasPassed = await run();
   if (!hasPassed) process.exitCode = 1;
 }
@@ -40,13 +41,16 @@ async function runSeeds<State>(
   comparison: Comparison<State>,
   defaultSeeds: number,
 ): Promise<boolean> {
-  const first = wholeNumber("--first", values.first);
-  const seeds = wholeNumber("--seeds", values.seeds ?? String(defaultSeeds));
+  const { first, seeds = defaultSeeds } = command.opts<{ first: number; seeds?: number }>();
   const total = { runs: 0, steps: 0, violations: 0, differences: 0 };
   const goals = new Map<string, number>();
   for (const [label, { traces, violated }] of simulations(comparison, { first, seeds })) {
+    console.error(`${name}, ${label}: comparing ${traces.length} runs`);
     const difference = await findDifference(comparison, traces);
-    if (violated.length > 0) console.log(`${name}, ${label}: violates ${violated.join(", ")}`);
+    if (violated.length > 0) {
+      const steps = describeSteps(comparison, traces[0]?.slice(1) ?? []);
+      console.log(`${name}, ${label}: these steps violate ${violated.join(", ")}:\n${steps}`);
+    }
     if (difference !== undefined) console.log(`${name}, ${label}: ${difference}`);
     total.runs += traces.length;
     total.steps += traces.reduce((sum, trace) => sum + trace.length - 1, 0);
@@ -59,7 +63,10 @@ async function runSeeds<State>(
   const reached = goals.size - missedGoals(goals).length;
   const figures = Object.entries(total).map(([noun, count]) => `${count} ${noun}`);
   console.log(`${name}: ${figures.join(", ")}, ${reached} of ${goals.size} goals reached`);
-  console.log(describeGoals(goals));
+  console.log(`  steps  goal\n${describeGoals(goals)}`);
+  if (reached < goals.size) {
+    console.log("A goal that no step has reached fails this check. Try more --seeds.");
+  }
   return total.violations === 0 && total.differences === 0 && reached === goals.size;
 }
 
@@ -73,7 +80,7 @@ function* simulations<State>(
   }
 }
 
-function wholeNumber(option: string, text: string): number {
+function wholeNumber(text: string): number {
   if (/^[1-9]\d*$/.test(text)) return Number(text);
-  throw new Error(`${option} is "${text}". Pass a whole number from 1.`);
+  throw new InvalidArgumentError("Pass a whole number from 1.");
 }

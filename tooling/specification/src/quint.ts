@@ -25,7 +25,7 @@ export type Simulation = {
 export type Simulated<State> = {
   /** The states of each run, beginning with the initial state. */
   readonly traces: readonly (readonly State[])[];
-  /** The invariants that a run has violated. The simulation ends with that run. */
+  /** The invariants that a run has violated. That run is the last one made, and the first trace. */
   readonly violated: readonly string[];
 };
 

@@ -1,18 +1,19 @@
 // The program behind `pnpm spin`. It searches every model at its long bounds, and prints a table.
-// An argument selects one model. The exit code is 1 if a property is violated, a witness is not
+// Arguments select models. The exit code is 1 if a property is violated, a witness is not
 // reached, or a search is not complete.
 import { run } from "@quorate/programs/src/processes.ts";
+import { Argument, Command } from "commander";
 import { type Model, models, type Settings } from "./models.ts";
 import { provideTools } from "./tools.ts";
 import { Verifier } from "./verifier.ts";
 
-const [name] = process.argv.slice(2);
-const chosen = models.filter((model) => name === undefined || model.name === name);
-if (chosen.length === 0) {
-  const names = models.map((model) => model.name).join(", ");
-  console.error(`There is no model "${name}". Name one of ${names}, or none for all.`);
-  process.exit(1);
-}
+const names = models.map(({ name }) => name);
+const { args } = new Command("pnpm spin")
+  .description("Searches every state of the models in tooling/spin, at their long bounds.")
+  .addArgument(new Argument("[model...]", "the models to search, or all").choices(names))
+  .showHelpAfterError()
+  .parse();
+const chosen = models.filter(({ name }) => args.length === 0 || args.includes(name));
 
 const tools = await provideTools();
 const commit = await run(["git", "describe", "--always", "--dirty", "--exclude=*"]).catch(

@@ -42,7 +42,9 @@ export function runStories(): { traces: Trace<State>[]; violated: readonly strin
   const oneRun = { init: "initStories", step: "stepStories", runs: 1, steps: 10_000 };
   const { traces, violated } = simulate<State>({ ...raft.simulation, ...oneRun });
   const byStory = Map.groupBy(traces.flat(), ({ story }) => story);
-  return { traces: [...byStory.values()], violated };
+  const stories = [...byStory.values()];
+  // A violation ends the last story, but `Simulated` has the violating trace first.
+  return { traces: violated.length > 0 ? stories.toReversed() : stories, violated };
 }
 
 /** Quint reports the goals that each step has reached. Their names are in goals.qnt. */
@@ -57,7 +59,10 @@ function readGoals(): Goals<State> {
 function describeStep({ report }: State): string {
   const [id, event] = report.event;
   if (event.tag === "Receive" || event.tag === "ReceiveCopy") {
-    return `${id}: ${describeMessage(toMessage(event.value))}`;
+    return `${id} receives ${describeMessage(toMessage(event.value))}`;
   }
-  return `${id}: ${event.tag} ${JSON.stringify(event.value)}`;
+  if (event.tag === "Wait") return `the clock advances by ${event.value}`;
+  // Quint gives an empty tuple to an event without an argument.
+  const argument = JSON.stringify(event.value);
+  return argument === "[]" ? `${id}: ${event.tag}` : `${id}: ${event.tag} ${argument}`;
 }
