@@ -20,13 +20,13 @@ module state {
   type EntryId = { index: int, term: int }
 
   type Body =
-    | PreVoteRequest(EntryId)
+    | PreVoteRequest(EntryId)  // the last entry of the sender
     | PreVoteResponse({ campaignTerm: int, granted: bool })
     | VoteRequest({ last: EntryId, isTransfer: bool })
     | VoteResponse({ granted: bool, candidateDisk: int })
     | AppendRequest({ prev: EntryId, entries: List[Entry], commitIndex: int })
-    | AppendAccepted(int)
-    | AppendRejected(int)
+    | AppendAccepted(int)      // the last index that matches the leader's log
+    | AppendRejected(int)      // the index of the request's `prev`
     | HeartbeatRequest({ round: int, commitIndex: int, pause: int })
     | HeartbeatResponse({ round: int, promise: int })
     | TimeoutNow
@@ -40,7 +40,7 @@ module state {
   type Server = {
     id: Id,
     incarnation: int,         // counts the disks of this server, from 1
-    mayForm: bool,
+    mayForm: bool,            // it may campaign with an empty log, to form a new cluster
     term: int,
     votedFor: Id,
     log: List[Entry],
