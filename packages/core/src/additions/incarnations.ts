@@ -46,11 +46,16 @@ export function hasLostStore({ configuration, id, options }: ServerView): boolea
 
 /**
  * Returns true if this store has lost entries that it had acknowledged. The commit index in a
- * heartbeat never exceeds what the recorded store has acknowledged.
+ * heartbeat never exceeds what the store in its `matchIncarnation` has acknowledged.
+ *
+ * That may be the previous store, although the log records this one: a deposed leader can readmit a
+ * store that the present leader has not seen yet. Such a store has lost nothing, and must not stop.
  */
 export function hasLostEntries(server: ServerView, heartbeat: HeartbeatRequest): boolean {
   const { incarnation } = server.options;
   if (incarnation === undefined || heartbeat.commitIndex <= server.log.lastIndex) return false;
+  const { matchIncarnation = incarnation } = heartbeat;
+  if (matchIncarnation !== incarnation) return false;
   return incarnationOf(server.configuration, server.id) === incarnation;
 }
 
@@ -149,6 +154,11 @@ export class PeerStore {
   /** The incarnation in the latest response that counted. */
   get current(): string | undefined {
     return this.#current;
+  }
+
+  /** The field with which a heartbeat names the store whose match it uses. */
+  get heartbeatFields(): Pick<HeartbeatRequest, "matchIncarnation"> {
+    return this.#current === undefined ? {} : { matchIncarnation: this.#current };
   }
 
   /** The latest unexpected incarnation, until it is readmitted. */

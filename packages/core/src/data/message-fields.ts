@@ -82,7 +82,12 @@ export const raftMessageFields: FieldsByType<Message> = {
       false: { prevLogIndex: "count", hintIndex: "count", hintTerm: "count" },
     },
   },
-  heartbeatRequest: { commitIndex: "count", round: "count", nextWithinMs: "count?" },
+  heartbeatRequest: {
+    commitIndex: "count",
+    round: "count",
+    nextWithinMs: "count?",
+    matchIncarnation: "name?",
+  },
   heartbeatResponse: { round: "count", promiseMs: "count?", slowWriteMs: "count?" },
   timeoutNow: { backoffMs: "count?" },
   snapshotRequest: {

@@ -130,6 +130,8 @@ export type HeartbeatRequest = Header & {
    * if that exceeds its own `heartbeatMs`. If absent, the previous announcement stays valid.
    */
   readonly nextWithinMs?: number;
+  /** The store of the receiver that has acknowledged the entries up to `commitIndex`. */
+  readonly matchIncarnation?: string;
 };
 
 /** The response to a heartbeat; echoes `round`. Round 0 rejects a heartbeat of an older term. */

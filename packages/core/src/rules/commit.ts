@@ -70,7 +70,8 @@ export function announceCommit(server: Server, leader: Leader): void {
     const lacksOnlyCommit = progress.sentCommit < commitIndex && progress.matchIndex >= commitIndex;
     if (!lacksOnlyCommit || isReplaced(progress)) continue;
     progress.sentCommit = commitIndex;
-    server.send({ type: "heartbeatRequest", from, to, term, commitIndex, round: 0 });
+    const notice = { commitIndex, round: 0, ...progress.store.heartbeatFields };
+    server.send({ type: "heartbeatRequest", from, to, term, ...notice });
   }
 }
 

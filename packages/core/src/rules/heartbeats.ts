@@ -41,6 +41,7 @@ export function sendHeartbeats(server: Server, leader: Leader): void {
       commitIndex,
       round,
       nextWithinMs,
+      ...progress.store.heartbeatFields,
     });
   }
   confirmReads(server, leader);

@@ -34,7 +34,7 @@ describe("binary formats", () => {
       "voteResponse granted:flag reason:refusal? candidateIncarnation:name?",
       "appendRequest prevLogIndex:count prevLogTerm:count leaderCommit:count entries:entries",
       "appendResponse accepted:flag matchIndex:count",
-      "heartbeatRequest commitIndex:count round:count nextWithinMs:count?",
+      "heartbeatRequest commitIndex:count round:count nextWithinMs:count? matchIncarnation:name?",
       "heartbeatResponse round:count promiseMs:count? slowWriteMs:count?",
       "timeoutNow backoffMs:count?",
       "snapshotRequest lastIncludedIndex:count lastIncludedTerm:count configuration:bytes " +

@@ -103,3 +103,36 @@ test("P86 a slow first election forms no second cluster with a store that was cr
 
   expect(n2.raft.status()).toMatchObject({ role: "candidate", term: 2 });
 });
+
+test("P55 a new store does not take the entries of its old store for entries that it has lost", () => {
+  const [n1, n2, oldN3] = clusterWithSilentLeader();
+  exchange([n2, oldN3], timeOut(n2));
+  n2.raft.propose(bytes("committed with the old store"));
+  const notices = exchange([n2, oldN3], n2.messages());
+  const n3 = readmittedBy(n1);
+
+  const heartbeats = [...notices, ...timeOut(n2)].filter(
+    (message) => message.type === "heartbeatRequest" && message.to === "n3",
+  );
+
+  expect(heartbeats).toMatchObject([
+    { round: 0, commitIndex: 3 },
+    { round: 2, commitIndex: 3 },
+  ]);
+  expect(n3.raft.status().lastIndex).toBe(2);
+  for (const heartbeat of heartbeats) {
+    expect(n3.raft.step({ ...heartbeat, incarnation: "n2 a" }, n3.now)).toEqual({ handled: true });
+  }
+});
+
+test("P55 an older copy of the store that acknowledged the entries finds that it has lost them", () => {
+  const [n1, , n3] = clusterWithSilentLeader();
+  const [, , olderCopy] = clusterWithSilentLeader();
+  n1.raft.propose(bytes("committed"));
+  exchange([n1, n3], n1.messages());
+
+  const heartbeats = timeOut(n1).filter(({ to }) => to === "n3");
+
+  const results = heartbeats.map((heartbeat) => olderCopy.raft.step(heartbeat, olderCopy.now));
+  expect(results).toEqual([{ handled: false, reason: "lostEntries" }]);
+});

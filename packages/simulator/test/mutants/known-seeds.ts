@@ -19,7 +19,8 @@ export async function huntKnownSeedFirst(mutant: Mutant, seeds: number): Promise
   if (firstSeed !== undefined && firstSeed <= seeds) {
     const finding = await hunt(mutant, { firstSeed, seeds: 1 });
     if (finding.found && finding.property !== "unexpected stop") return finding;
-    console.log(`The known seed misses "${mutant.name}". Run \`pnpm mutants\` to update it.`);
+    const remedy = "Run `pnpm -C packages/simulator mutants` to update it.";
+    console.log(`The known seed misses "${mutant.name}". ${remedy}`);
   }
   return hunt(mutant, { seeds });
 }
