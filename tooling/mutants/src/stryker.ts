@@ -12,11 +12,17 @@ import type { Target } from "./targets.ts";
 /** Stryker declares its levels as a const enum, which this file cannot import. */
 const QUIET: Record<string, unknown> = { logLevel: "error" };
 
+type Limits = {
+  readonly concurrency: number;
+  /** The time that the tests of a mutant may take beyond twice their normal time. */
+  readonly spareMs?: number;
+};
+
 /** Returns the result of each mutant in `files`. The working directory must be the root. */
 export async function mutate(
   files: readonly string[],
   { tests, omittedTests, omittedTitles }: Target,
-  { concurrency }: { readonly concurrency: number },
+  { concurrency, spareMs = 6000 }: Limits,
 ): Promise<readonly MutantResult[]> {
   using sandbox = mkdtempDisposableSync(join(tmpdir(), "quorate-mutants-"));
   const testFiles = globSync([...tests], { cwd: root, exclude: [...omittedTests] });
@@ -38,9 +44,8 @@ export async function mutate(
     ],
     // A module is never unloaded, so the copies for static mutants would fill the heap.
     maxTestRunnerReuse: 500,
-    // A timeout counts as caught, so a busy machine must not cause one.
     timeoutFactor: 2,
-    timeoutMS: 6000,
+    timeoutMS: spareMs,
     dryRunTimeoutMinutes: 30,
     concurrency,
     reporters: [],

@@ -14,7 +14,10 @@ test("mutants are caught, also in a constant or by a hang, and all others are re
     omittedTests: [],
     omittedTitles: [],
   };
-  const mutants = await mutate([`${folder}/sample.ts`], target, { concurrency: 1 });
+  const mutants = await mutate([`${folder}/sample.ts`], target, {
+    concurrency: 1,
+    spareMs: 600_000,
+  });
   const source = readFileSync(`${folder}/sample.ts`, "utf8");
 
   const unreached = [

@@ -6,5 +6,5 @@
 - reason: >-
     The log is empty, so no configuration follows index 0, and there is no tail to keep.
   mutants:
-    - 'server.configurations.rebase({ index: 0, configuration }, ⟦{ keepsTail: false } → {}⟧);'
-    - 'server.configurations.rebase({ index: 0, configuration }, { keepsTail: ⟦false → true⟧ });'
+    - "server.configurations.rebase({ index: 0, configuration }, ⟦{ keepsTail: false } → {}⟧);"
+    - "server.configurations.rebase({ index: 0, configuration }, { keepsTail: ⟦false → true⟧ });"

@@ -6,11 +6,11 @@
     The first message of a leader clears both flags. Before it, the server follows nobody and the
     announced time is 0, so neither flag changes a result.
   mutants:
-    - '#isDisconnected = ⟦false → true⟧;'
-    - '#hasResumed = ⟦false → true⟧;'
+    - "#isDisconnected = ⟦false → true⟧;"
+    - "#hasResumed = ⟦false → true⟧;"
 - reason: The term only decides whether `onDelay` is called, which does nothing with fixed timing.
   mutants:
-    - 'if (⟦adaptive → true⟧) this.#contactTerm = term;'
+    - "if (⟦adaptive → true⟧) this.#contactTerm = term;"
 - reason: A shortcut. With fewer than two delays there is no second one, and the result is 0 too.
   mutants:
-    - 'if (⟦this.#delays.length < 2 → false⟧) return 0;'
+    - "if (⟦this.#delays.length < 2 → false⟧) return 0;"

@@ -1,11 +1,11 @@
 - reason: >-
     Without the statement, the function also returns undefined.
   mutants:
-    - '} catch ⟦{ return undefined; } → {}⟧'
+    - "} catch ⟦{ return undefined; } → {}⟧"
 - reason: >-
     The additional round decodes an empty chunk, which adds nothing to the text.
   mutants:
-    - 'for (let from = 0; ⟦from < bytes.byteLength → from <= bytes.byteLength⟧; from += CHUNK_BYTES) {'
+    - "for (let from = 0; ⟦from < bytes.byteLength → from <= bytes.byteLength⟧; from += CHUNK_BYTES) {"
 - reason: >-
     A string has no `id` and no `incarnation`, so it matches no server and counts as no record.
   mutants:
@@ -15,4 +15,4 @@
 - reason: >-
     The members are strings, so `includes` rejects undefined too. The comparison narrows the type.
   mutants:
-    - '(id, position) => ⟦id !== undefined → true⟧ && members.includes(id) && ids.indexOf(id) === position,'
+    - "(id, position) => ⟦id !== undefined → true⟧ && members.includes(id) && ids.indexOf(id) === position,"

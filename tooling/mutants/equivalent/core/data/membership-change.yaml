@@ -14,9 +14,9 @@
     Two changes of the same type and id contradict each other. The refusal names only the id, so
     their order does not matter.
   mutants:
-    - '(a, b) => steps.indexOf(a.type) - steps.indexOf(b.type) || (⟦a.id < b.id → a.id <= b.id⟧ ? -1 : 1),'
+    - "(a, b) => steps.indexOf(a.type) - steps.indexOf(b.type) || (⟦a.id < b.id → a.id <= b.id⟧ ? -1 : 1),"
 - reason: >-
     Without a change the result is the given configuration, and every configuration in use has a
     voter. The comparison narrows the type.
   mutants:
-    - 'return result.voters.length === 0 && ⟦last !== undefined → true⟧'
+    - "return result.voters.length === 0 && ⟦last !== undefined → true⟧"

@@ -12,4 +12,4 @@
 - reason: >-
     `entryKinds` does not include undefined either. The comparison narrows the type.
   mutants:
-    - 'if (⟦kind === undefined → false⟧ || !entryKinds.includes(kind)) {'
+    - "if (⟦kind === undefined → false⟧ || !entryKinds.includes(kind)) {"

@@ -2,8 +2,8 @@
     `onConfigurationCommitted` derives its result from the newest committed configuration. It has
     already run for that configuration, so a further call changes nothing.
   mutants:
-    - 'if (⟦server.configurations.asOf(index).index > previous → true⟧) {'
-    - 'if (⟦server.configurations.asOf(index).index > previous → server.configurations.asOf(index).index >= previous⟧) {'
+    - "if (⟦server.configurations.asOf(index).index > previous → true⟧) {"
+    - "if (⟦server.configurations.asOf(index).index > previous → server.configurations.asOf(index).index >= previous⟧) {"
 - reason: >-
     The message is never shown. The range is not empty and lies in the log, so the slice has an
     entry, and fetched entries are used only if there are any.

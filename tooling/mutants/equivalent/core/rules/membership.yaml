@@ -7,7 +7,7 @@
     unexpected, so no change is due.
   mutants:
     - 'const { records = ⟦[] → ["Stryker was here"]⟧ } = server.configuration;'
-    - 'if (⟦records.length === 0 → false⟧) return;'
+    - "if (⟦records.length === 0 → false⟧) return;"
 - reason: >-
     The default is never used, because the only caller returns early without records.
   mutants:
@@ -20,8 +20,8 @@
 - reason: >-
     The early return only saves work. The loop over an empty map does nothing.
   mutants:
-    - 'if (⟦leader.leaving.size === 0 → false⟧) return;'
+    - "if (⟦leader.leaving.size === 0 → false⟧) return;"
 - reason: >-
     `isLive` is true only for a peer that has a progress.
   mutants:
-    - 'isLive(server, leader, peer) && ⟦leader.peers.get(peer)?.isDisconnected → leader.peers.get(peer).isDisconnected⟧ !== true;'
+    - "isLive(server, leader, peer) && ⟦leader.peers.get(peer)?.isDisconnected → leader.peers.get(peer).isDisconnected⟧ !== true;"

@@ -8,4 +8,4 @@
     Without promises a majority has reached 0, which the next condition ignores. The check saves
     that computation on servers without lease reads.
   mutants:
-    - 'if (this.#isForfeited || ⟦this.#promisedUntil.size === 0 → false⟧) return;'
+    - "if (this.#isForfeited || ⟦this.#promisedUntil.size === 0 → false⟧) return;"

@@ -13,7 +13,7 @@
     A call without a session and without an error is waiting for an opening: `#requestOf` has
     started one, and `#onOpened` sends or rejects all such calls when it clears `#opening`.
   mutants:
-    - 'const error = call.lastError ?? (call.session ? undefined : ⟦this.#opening?.lastError → this.#opening.lastError⟧);'
+    - "const error = call.lastError ?? (call.session ? undefined : ⟦this.#opening?.lastError → this.#opening.lastError⟧);"
 - reason: >-
     `reject` replaces the outcome by that of the call, which is `none` for an opening. Only
     `#onOpened` sees this error, and reads only its code.

@@ -9,18 +9,18 @@
     memory. Such an attempt reports nothing further, is not the last, and counts in neither
     `outcome`, `isRetry` nor `lostAttempts`.
   mutants:
-    - 'const relevant = ⟦this.#attempts.filter((each) => each.mayHaveEffect || !each.isAnswered… → this.#attempts⟧;'
-    - 'const relevant = this.#attempts.filter((each) => ⟦each.mayHaveEffect || !each.isAnswered → true⟧);'
-    - 'this.isAnswered = ⟦true → false⟧;'
+    - "const relevant = ⟦this.#attempts.filter((each) => each.mayHaveEffect || !each.isAnswered… → this.#attempts⟧;"
+    - "const relevant = this.#attempts.filter((each) => ⟦each.mayHaveEffect || !each.isAnswered → true⟧);"
+    - "this.isAnswered = ⟦true → false⟧;"
 - reason: >-
     For an empty `relevant`, both branches make a list with only the new attempt.
   mutants:
-    - 'this.#attempts = ⟦relevant.length === 0 → false⟧ ? [attempt] : [...relevant, attempt];'
+    - "this.#attempts = ⟦relevant.length === 0 → false⟧ ? [attempt] : [...relevant, attempt];"
 - reason: >-
     A call gets its number after its session, and loses both together.
   mutants:
-    - 'if (this.numbered !== undefined) ⟦this.session?.settle → this.session.settle⟧(this.numbered.sequence);'
+    - "if (this.numbered !== undefined) ⟦this.session?.settle → this.session.settle⟧(this.numbered.sequence);"
 - reason: >-
     Only the signal calls `handleEvent`, so there is a signal.
   mutants:
-    - 'this.reject(aborted(⟦this.#signal?.reason → this.#signal.reason⟧, this.outcome));'
+    - "this.reject(aborted(⟦this.#signal?.reason → this.#signal.reason⟧, this.outcome));"

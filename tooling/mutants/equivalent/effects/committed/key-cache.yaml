@@ -2,20 +2,20 @@
     Only the type checker needs it. A queue whose keys have all expired is compacted and removed by
     the same call of `expire`, so every queue has a key at `oldest`.
   mutants:
-    - 'const times = this.#queues.map(({ keys, oldest }) => ⟦keys[oldest]?.keptUntilMs → keys[oldest].keptUntilMs⟧ ?? Infinity);'
+    - "const times = this.#queues.map(({ keys, oldest }) => ⟦keys[oldest]?.keptUntilMs → keys[oldest].keptUntilMs⟧ ?? Infinity);"
 - reason: >-
     Removing an empty queue only frees memory. An empty queue adds nothing to the view, counts as
     Infinity for the next expiry, and takes later keys as a new queue would.
   mutants:
-    - 'this.#queues = ⟦this.#queues.filter(({ keys }) => keys.length > 0) → this.#queues⟧;'
-    - 'this.#queues = this.#queues.filter(({ keys }) => ⟦keys.length > 0 → true⟧);'
-    - 'this.#queues = this.#queues.filter(({ keys }) => ⟦keys.length > 0 → keys.length >= 0⟧);'
+    - "this.#queues = ⟦this.#queues.filter(({ keys }) => keys.length > 0) → this.#queues⟧;"
+    - "this.#queues = this.#queues.filter(({ keys }) => ⟦keys.length > 0 → true⟧);"
+    - "this.#queues = this.#queues.filter(({ keys }) => ⟦keys.length > 0 → keys.length >= 0⟧);"
 - reason: >-
     Compaction only frees memory. It removes the empty positions before `oldest`, which every reader
     of a queue skips.
   mutants:
-    - 'if (⟦2 * queue.oldest <= queue.keys.length → true⟧) return;'
-    - 'if (⟦2 * queue.oldest <= queue.keys.length → false⟧) return;'
-    - 'if (⟦2 * queue.oldest <= queue.keys.length → 2 * queue.oldest < queue.keys.length⟧) return;'
-    - 'if (⟦2 * queue.oldest <= queue.keys.length → 2 * queue.oldest > queue.keys.length⟧) return;'
-    - 'if (⟦2 * queue.oldest → 2 / queue.oldest⟧ <= queue.keys.length) return;'
+    - "if (⟦2 * queue.oldest <= queue.keys.length → true⟧) return;"
+    - "if (⟦2 * queue.oldest <= queue.keys.length → false⟧) return;"
+    - "if (⟦2 * queue.oldest <= queue.keys.length → 2 * queue.oldest < queue.keys.length⟧) return;"
+    - "if (⟦2 * queue.oldest <= queue.keys.length → 2 * queue.oldest > queue.keys.length⟧) return;"
+    - "if (⟦2 * queue.oldest → 2 / queue.oldest⟧ <= queue.keys.length) return;"

@@ -1,14 +1,14 @@
 - reason: >-
     All keys are strings, so a search for the key `undefined` finds nothing.
   mutants:
-    - 'const keyed = ⟦key === undefined → false⟧ ? undefined : this.#findKey(key, elapsedMs);'
+    - "const keyed = ⟦key === undefined → false⟧ ? undefined : this.#findKey(key, elapsedMs);"
 - reason: >-
     `lookUp` gets this far only if `#lookUpNumber` has just found the same session.
   mutants:
-    - 'const answers = ⟦this.#findSession(numbered)?.answers → this.#findSession(numbered).answers⟧.entries() ?? [];'
+    - "const answers = ⟦this.#findSession(numbered)?.answers → this.#findSession(numbered).answers⟧.entries() ?? [];"
     - 'const answers = this.#findSession(numbered)?.answers.entries() ?? ⟦[] → ["Stryker was here"]⟧;'
 - reason: >-
     Beyond the end of `known`, the further step adds a difference only if `given` is longer. Then
     the lengths already differ.
   mutants:
-    - 'for (let at = 0; ⟦at < known.length → at <= known.length⟧; at += 1) {'
+    - "for (let at = 0; ⟦at < known.length → at <= known.length⟧; at += 1) {"

@@ -17,9 +17,9 @@
     emptied the retries, so the last line cannot announce a new pause. It can only end a pause,
     which that next turn does anyway.
   mutants:
-    - 'if (⟦this.#phase !== phase → false⟧) return; (2)'
+    - "if (⟦this.#phase !== phase → false⟧) return; (2)"
 - reason: >-
     Only a running leader calls `#nextEmptyBatchMs`, and `onBarrier` sets `#origin` before the
     leader runs.
   mutants:
-    - 'termBeganMs: ⟦this.#origin?.elapsedMs → this.#origin.elapsedMs⟧ ?? elapsedMs,'
+    - "termBeganMs: ⟦this.#origin?.elapsedMs → this.#origin.elapsedMs⟧ ?? elapsedMs,"

@@ -2,7 +2,7 @@
     The check only saves work. If no call waits, the loop takes none, and `#starting` stays
     undefined.
   mutants:
-    - 'if (⟦this.#waiting.size === 0 → false⟧ || this.isStarting) return;'
+    - "if (⟦this.#waiting.size === 0 → false⟧ || this.isStarting) return;"
 - reason: >-
     Only calls become retries, and no other request has `survivals`.
   mutants:
