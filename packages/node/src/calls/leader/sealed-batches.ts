@@ -55,9 +55,7 @@ export class BatchProposer {
    */
   close(): void {
     this.#isClosed = true;
-    for (const { name, isLast } of this.#waiting.splice(0)) {
-      if (isLast) this.#callers.reject(name, dropped);
-    }
+    for (const { name } of this.#waiting.splice(0)) this.#callers.reject(name, dropped);
   }
 
   #proposeWaiting(): void {

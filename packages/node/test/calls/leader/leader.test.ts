@@ -1,7 +1,7 @@
 // The phases, the limits and the turns of a leader.
 import { type CallRequest, decodeOutcome, type Request } from "@quorate/state/internal";
 import { describe, expect, test } from "vitest";
-import { encodeEntry } from "../../../src/calls/format/entries.ts";
+import { decodeEntry, encodeEntry } from "../../../src/calls/format/entries.ts";
 import { encodeRestore } from "../../../src/restore/new-cluster.ts";
 import { decodeProposal } from "../../support/call-layer.ts";
 import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader-parts.ts";
@@ -217,6 +217,17 @@ describe("a retry that exceeds its time limit", () => {
     expect(slow).toMatchObject({ result: { code: "QUORATE_COMMAND_ABANDONED" } });
     expect(others).toMatchObject([{ result: { answer: 1 } }, { result: { answer: 2 } }]);
     expect(leader.read()).toBe(2);
+  });
+
+  test("is followed by a barrier, and not by the open batch that was undone", async () => {
+    const { log, leader } = await running(interrupting);
+    await leader.send(add(1000), retry);
+    const start = log.take();
+    await leader.send(add(1));
+    log.take();
+    await leader.send(add(1));
+    await log.commit(start);
+    expect(log.proposals.map(({ data }) => decodeEntry(data)?.type)).toEqual(["barrier"]);
   });
 
   test("does not run again, even if its caller has given up meanwhile", async () => {
