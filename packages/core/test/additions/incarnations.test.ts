@@ -166,3 +166,11 @@ test("a demoted leader that promotes itself before it steps down records its own
   raft.proposeConfiguration({ changes: [{ type: "promote", id: "n1" }] });
   expect(raft.status().configuration.records).toEqual([{ id: "n1", incarnation: "n1 a" }]);
 });
+
+test("a heartbeat names the store of its receiver only after that store has responded", () => {
+  const server = leader();
+  const heartbeats = server.wait(server.raft.nextDeadline() - server.now);
+  const named = heartbeats.filter((heartbeat) => "matchIncarnation" in heartbeat);
+  expect(heartbeats.map(({ to }) => to)).toEqual(["n2", "n3", "n4"]);
+  expect(named).toMatchObject([{ matchIncarnation: "n2 a" }, { matchIncarnation: "n3 a" }]);
+});
