@@ -28,7 +28,7 @@ type AppendEnvelope = Envelope & {
 const data = Uint8Array.of(1, 2, 3);
 
 const heartbeat: { readonly fields: readonly unknown[]; readonly envelope: Envelope } = {
-  fields: ["c", 0, "i", 6, "n1", "n2", 7, null, 40, 12, null],
+  fields: ["c", 0, "i", 6, "n1", "n2", 7, null, 40, 12, null, null],
   envelope: {
     clusterName: "c",
     groupId: 0,

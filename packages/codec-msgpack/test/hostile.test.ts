@@ -107,7 +107,7 @@ describe("shape", () => {
   });
 
   test("refuses a message without its last required field", () => {
-    expect(catchDecodeError(codec, envelopeBytes(fields.slice(0, -2))).message).toMatch(
+    expect(catchDecodeError(codec, envelopeBytes(fields.slice(0, -3))).message).toMatch(
       /round is missing/,
     );
   });
