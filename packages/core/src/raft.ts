@@ -317,7 +317,7 @@ export class Raft {
   /**
    * Reports that a peer's committed configuration, as of `index`, does not contain this server. If
    * no leader contacts this server, its status then says that it was removed. It still campaigns,
-   * because elections do not depend on such reports.
+   * because a report may be outdated, but always with pre-votes.
    */
   reportRemoval(index: number): void {
     this.#input(undefined, (server) => server.removal.report(index));

@@ -102,7 +102,7 @@ module additions {
   // - Backoff, measured delays and slow disks move timers. Here a timer fires at any allowed time.
   // - The leader's pace and commit notices choose heartbeats. Here a leader sends at any time.
   // - A preferred or faster leader is chosen by a transfer. Here a leader hands over at any time.
-  // - The report of a removal changes only the status.
+  // - The report of a removal changes the status, and turns pre-votes on. Here they are always on.
   // The comparison checks the timers and the requests of the code against these bounds. Its runs
   // contain no idle leader, no priorities, no automatic transfer and no report of a removal.
 }

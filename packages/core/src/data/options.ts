@@ -71,7 +71,8 @@ const timingRules: Rules<TimingOptions> = {
 export type ProtectionOptions = {
   /**
    * Start an election only after a majority has granted a pre-vote. Default true. Thesis 9.6. With
-   * an `incarnation`, the first election of a cluster always has pre-votes.
+   * an `incarnation`, the first election of a cluster always has pre-votes. So has the election of
+   * a server that knows of its removal.
    */
   readonly preVote: boolean;
   /**

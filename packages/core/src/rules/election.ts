@@ -36,7 +36,7 @@ export function onElectionTimeout(server: Server): void {
     server.restartElectionTimer();
   } else if (server.disk.delaysElection(server)) {
     server.restartElectionTimer();
-  } else if (server.options.protection.preVote || server.forming.isInProgress(server)) {
+  } else if (needsPreVote(server)) {
     startPreVote(server);
   } else {
     startElection(server, { isTransfer: false });
@@ -241,6 +241,16 @@ export function campaignEarly(server: Server): void {
 // S3 is cut off and increments its term at every timeout. When it returns, that term would depose a
 // healthy leader. So a server first asks whether a majority would vote for it, and increments its
 // term only then. A pre-vote changes neither term nor vote on any server.
+
+/**
+ * Two elections have pre-votes even without the option. The first election learns the stores of the
+ * founders from them. A removed server would take every vote of a member that has missed the
+ * removal, and the other members would not even see its terms.
+ */
+function needsPreVote(server: Server): boolean {
+  const { options, forming, removal } = server;
+  return options.protection.preVote || forming.isInProgress(server) || removal.isRemoved;
+}
 
 function startPreVote(server: Server): void {
   reportElection(server, { preVote: true });

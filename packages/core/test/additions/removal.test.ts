@@ -12,3 +12,16 @@ test("a committed removal stays in force when a new leader contacts the server",
   server.tell({ ...heartbeat, from: "n3", term: 2 });
   expect(server.raft.status()).toMatchObject({ leaderId: "n3", isRemoved: true });
 });
+
+test.each([
+  [0, "voteRequest", 2],
+  [2, "preVoteRequest", 1],
+])("a report of removal makes a server without pre-votes use them: %d", (index, type, term) => {
+  const server = new LoneServer({ log: [entryOf(1, 1)], term: 1, protection: { preVote: false } });
+  server.raft.reportRemoval(index);
+  const requests = server.wait(server.raft.nextDeadline() - server.now);
+  expect(requests).toMatchObject([
+    { type, term },
+    { type, term },
+  ]);
+});
