@@ -61,6 +61,12 @@ export default defineConfig({
     },
     oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
     // Astro builds a worker like a library, and would keep the comments for further bundlers.
-    worker: { format: "es", rolldownOptions: { output: { minify: true, comments: false } } },
+    worker: {
+      format: "es",
+      rolldownOptions: {
+        optimization: { inlineConst: { mode: "all" } },
+        output: { minify: true, comments: false },
+      },
+    },
   },
 });
