@@ -28,8 +28,8 @@ describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obs
     await recover(cluster, follower);
 
     const leader = await cluster.leader();
-    await untilShortOfSpace(cluster, leader);
-    await cluster.member(leader).reported(/QUORATE_STORAGE_FULL.*checkpoint/);
+    // Another write may fail first, and a deleted file would then leave room for the checkpoint.
+    await untilShortOfSpace(cluster, leader, /QUORATE_STORAGE_FULL.*checkpoint/);
     await recover(cluster, leader);
 
     expect(await cluster.problems(expectedCodes)).toEqual([]);
@@ -83,7 +83,11 @@ describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obs
 });
 
 /** Keeps a disk full, and changes many pages, until its member reports the lack of space. */
-async function untilShortOfSpace(cluster: DatabaseCluster, id: string): Promise<void> {
+async function untilShortOfSpace(
+  cluster: DatabaseCluster,
+  id: string,
+  report?: RegExp,
+): Promise<void> {
   const [other = ""] = allExcept(id);
   cluster.countFault();
   await cluster.until(`${id} to be short of space`, async () => {
@@ -91,7 +95,8 @@ async function untilShortOfSpace(cluster: DatabaseCluster, id: string): Promise<
     fill(cluster.dataOf(id));
     await cluster.member(other).ask("execute", "update archive set version = version + 1");
     const { isShortOfSpace } = await cluster.member(id).call("status");
-    return isShortOfSpace || undefined;
+    const hasReported = report === undefined || cluster.member(id).hasReported(report);
+    return (isShortOfSpace && hasReported) || undefined;
   });
 }
 
