@@ -53,6 +53,14 @@ export function outcomeUnknown(
   });
 }
 
+/**
+ * Returns the error for a forwarded request of a term that this process has not led last. It may be
+ * a duplicate of a request that has run before a restart, so it must not be refused.
+ */
+export function mayHaveRun(id: NodeId, term: number): QuorateError {
+  return outcomeUnknown(`${id} no longer knows the requests of term ${term}`);
+}
+
 export function busy(what: string): QuorateError {
   return new QuorateError({ code: "QUORATE_BUSY", message: `too many ${what} are waiting` });
 }

@@ -55,6 +55,7 @@ export class CallLayer {
   #log: Log | undefined;
   /** The term in which this member leads. It may be set before the log is connected. */
   #leadingTerm: number | undefined;
+  #lastLedTerm: number | undefined;
   #leader: Leader | undefined;
   /** The monotonic time at which the committed `elapsedMs` was last current. */
   #elapsedAtMs: number;
@@ -68,6 +69,11 @@ export class CallLayer {
 
   get leadingTerm(): number | undefined {
     return this.#leader?.term;
+  }
+
+  /** The latest term in which this process has led. */
+  get lastLedTerm(): number | undefined {
+    return this.#lastLedTerm;
   }
 
   /** The error with which this leader refuses all writes after `onRestore` has failed. */
@@ -101,6 +107,7 @@ export class CallLayer {
     const log = this.#log;
     const previous = this.#leader;
     this.#leadingTerm = leadingTerm;
+    this.#lastLedTerm = leadingTerm ?? this.#lastLedTerm;
     this.#leader = undefined;
     if (log === undefined) return;
     previous?.end(log.notLeading());

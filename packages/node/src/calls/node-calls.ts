@@ -8,7 +8,7 @@ import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { type CallRequest, type CallResult, type Request, TABLES } from "@quorate/state/internal";
 import type { CallOptions, Proposed } from "../api.ts";
-import { aborted, failureOf, notLeader, stopped, stoppedBy } from "../errors.ts";
+import { aborted, failureOf, mayHaveRun, notLeader, stopped, stoppedBy } from "../errors.ts";
 import type { Operation } from "../monitor/measurements.ts";
 import type { NodeMonitor } from "../monitor/monitor.ts";
 import type { StateRaft } from "../state/state-raft.ts";
@@ -106,11 +106,13 @@ export class NodeCalls {
 
   /** Answers the requests that another member has forwarded. */
   async answer(message: Uint8Array): Promise<Uint8Array> {
+    const { id, layer } = this.#dependencies;
     try {
       return await answerForwarded(message, {
-        layer: this.#dependencies.layer,
+        layer,
         limits: this.#messageLimits,
-        notLeading: () => this.#notLeading(),
+        notLeading: (term) =>
+          term === layer.lastLedTerm ? this.#notLeading() : mayHaveRun(id, term),
       });
     } catch {
       // The message is malformed. An empty response fails to decode, so the sender repeats its

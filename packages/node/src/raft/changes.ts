@@ -18,6 +18,8 @@ import { Waiting } from "./waiting.ts";
 
 /** The calls of `changeMembership` and `transferLeadership` that have not ended. */
 export class PendingChanges {
+  /** The latest term in which this process has led. */
+  lastLedTerm: number | undefined;
   readonly #loop: Loop;
   #transfer: Waiting<Transferred> | undefined;
   #change: Waiting<Changed> | undefined;
@@ -90,7 +92,9 @@ export class PendingChanges {
       this.#transfer?.reject(transferAborted(event));
     } else if (event.type === "leaderChanged") {
       const { leaderId, term } = event;
-      if (leaderId !== undefined && leaderId !== this.#loop.raft.options.id) {
+      if (leaderId === this.#loop.raft.options.id) {
+        this.lastLedTerm = term;
+      } else if (leaderId !== undefined) {
         this.#transfer?.resolve({ leaderId, term });
       }
     } else if (event.type === "steppedDown") {

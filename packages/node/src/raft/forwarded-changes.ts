@@ -5,7 +5,7 @@ import { QuorateError } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
 import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
-import { failureOf, notLeader, outcomeUnknown } from "../errors.ts";
+import { failureOf, mayHaveRun, notLeader, outcomeUnknown } from "../errors.ts";
 import { changesShape, configurationShape } from "./arguments.ts";
 import type { PendingChanges } from "./changes.ts";
 import { decodeJson, encodeJson } from "./json.ts";
@@ -88,6 +88,9 @@ export class ForwardedChanges {
 
   #run({ term, changes, to, ...options }: Request): Promise<Changed | Transferred> {
     const status = this.#raft.status();
+    if (term !== this.#local.lastLedTerm) {
+      throw mayHaveRun(status.id, term);
+    }
     // A delayed request must not take effect when this node leads again.
     if (status.term !== term) {
       throw notLeader({ ...status, leaderId: undefined });

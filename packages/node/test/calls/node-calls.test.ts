@@ -154,8 +154,10 @@ test.each([
   expect([...errors]).toEqual([[error.code, 1]]);
 });
 
-test("a follower refuses a forwarded request, and names the leader", async () => {
-  const { calls, status } = started();
+test("a former leader refuses a forwarded request, and names the leader", async () => {
+  const { calls, layer, status } = started();
+  layer.setRole(status.term);
+  layer.setRole(undefined);
   status.leaderId = "b";
   const request = encodeRequest(opening);
   const message = bytesOf((writer) => {

@@ -38,7 +38,8 @@ type ForwarderDependencies = {
 type ForwardingLeader = {
   readonly layer: Pick<CallLayer, "leadingTerm" | "submit">;
   readonly limits: MessageLimits;
-  readonly notLeading: () => QuorateError;
+  /** Returns the error for the requests of a term that this member does not lead now. */
+  readonly notLeading: (term: number) => QuorateError;
 };
 
 /** The limits of one message. A single request may exceed `payloadBytes`. */
@@ -143,7 +144,7 @@ export async function answerForwarded(
     // A refusal promises that the request has no effect. Suppose that this member refuses the
     // message, is elected again, and then receives a duplicate of it. Without this check of the
     // term, the duplicate would run.
-    if (layer.leadingTerm !== term) onReply(notLeading());
+    if (layer.leadingTerm !== term) onReply(notLeading(term));
     else layer.submit(submissionOf(request, onReply));
   }
   if (remaining > 0) await promise;

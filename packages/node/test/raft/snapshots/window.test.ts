@@ -138,6 +138,16 @@ test("the snapshot of another sender starts at its first byte", async () => {
   expect(link.chunks.filter(({ from }) => from === "n3")).toHaveLength(100);
 });
 
+test("a sender with a new disk and other bytes does not complete the draft of its old disk", async () => {
+  const link = await SnapshotLink.started();
+  await link.run(140);
+  link.content.reverse();
+  await link.startSender();
+  await link.run();
+  expect(link.isComplete).toBe(true);
+  expect(link.errors).toEqual([]);
+});
+
 test("a receiver that has restarted gets the snapshot from its first byte", async () => {
   const link = await SnapshotLink.started();
   await link.run(140);
