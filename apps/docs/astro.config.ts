@@ -4,6 +4,7 @@ import { defineConfig, passthroughImageService } from "astro/config";
 import { guidesSidebar, packagesSidebar, projectSidebar } from "./src/documents/sidebar.ts";
 import { learnSidebar } from "./src/learn/sidebar.ts";
 import { referenceSidebar } from "./src/reference/sidebar.ts";
+import { omitErrorTitles } from "./src/replay/omit-error-titles.ts";
 
 /** The public address of the site, with its base path, such as https://example.org/quorate. */
 const home = URL.parse(process.env["SITE_URL"] ?? "");
@@ -63,6 +64,7 @@ export default defineConfig({
     // Astro builds a worker like a library, and would keep the comments for further bundlers.
     worker: {
       format: "es",
+      plugins: () => [omitErrorTitles],
       rolldownOptions: {
         optimization: { inlineConst: { mode: "all" } },
         output: { minify: true, comments: false },
