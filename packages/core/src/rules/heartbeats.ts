@@ -64,6 +64,7 @@ export function onHeartbeatRequest(
   if (hasLostEntries(server, message)) return "lostEntries";
   // The known match may be that of a lost store, and a deposed leader may have filled the new store
   // with other entries. Only a log that ends in this term is certain to agree with the leader's.
+  // Comparing `matchIncarnation` is not enough, because an older copy of a store has the same name.
   if (server.log.lastTerm !== message.term) return undefined;
   // The leader limits the index to the known match, but this log may have lost its tail since.
   commitUpTo(server, Math.min(message.commitIndex, server.log.lastIndex));

@@ -136,3 +136,17 @@ test("P55 an older copy of the store that acknowledged the entries finds that it
   const results = heartbeats.map((heartbeat) => olderCopy.raft.step(heartbeat, olderCopy.now));
   expect(results).toEqual([{ handled: false, reason: "lostEntries" }]);
 });
+
+test("P55 an older copy of a store applies no entry of a deposed leader, although its name matches", () => {
+  const [n1, n2, n3] = clusterWithSilentLeader();
+  const [, , olderCopy] = clusterWithSilentLeader();
+  exchange([n2, n3], timeOut(n2));
+  n1.raft.propose(bytes("never committed"));
+  exchange([n1, olderCopy], n1.messages(), ({ to }) => to === "n3");
+  expect(olderCopy.raft.status().lastIndex).toBe(2);
+
+  const delivered = exchange([n2, olderCopy], timeOut(n2), ({ to }) => to === "n3");
+
+  expect(delivered).toMatchObject([{ commitIndex: 2, matchIncarnation: "n3 a" }]);
+  expect(olderCopy.applied.map(text)).not.toContain("never committed");
+});
