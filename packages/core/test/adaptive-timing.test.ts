@@ -1,19 +1,13 @@
 // Adaptive timing of one server. Its random election timeout is always 225 ms.
 import { describe, expect, test } from "vitest";
+import { heartbeat as plainHeartbeat } from "./rules/situations.ts";
 import { bytes, logOf, LoneServer } from "./support/lone-server.ts";
 import { timeoutOf } from "./support/lone-timer.ts";
 
 type Options = ConstructorParameters<typeof LoneServer>[0];
 
 const timing = { adaptive: true };
-const heartbeat = {
-  type: "heartbeatRequest",
-  from: "n2",
-  term: 1,
-  commitIndex: 0,
-  round: 1,
-  nextWithinMs: 50,
-} as const;
+const heartbeat = { ...plainHeartbeat, nextWithinMs: 50 };
 const preVote = {
   type: "preVoteRequest",
   from: "n3",

@@ -2,18 +2,12 @@
 import { describe, expect, test } from "vitest";
 import { PeerSilence } from "../../src/additions/adaptive-timeouts.ts";
 import { Raft } from "../../src/index.ts";
+import { heartbeat } from "../rules/situations.ts";
 import { bareServer } from "../support/bare-server.ts";
 import { electByHand, logOf, LoneServer, restoredFrom } from "../support/lone-server.ts";
 import { expire, timeoutOf } from "../support/lone-timer.ts";
 
 const timing = { adaptive: true };
-const heartbeat = {
-  type: "heartbeatRequest",
-  from: "n2",
-  term: 1,
-  commitIndex: 0,
-  round: 1,
-} as const;
 const emptyLog = { lastLogIndex: 0, lastLogTerm: 0 };
 const preVote = { type: "preVoteRequest", from: "n3", term: 1, campaignTerm: 2 } as const;
 
