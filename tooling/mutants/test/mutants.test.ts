@@ -20,20 +20,21 @@ test("mutants are caught, also in a constant or by a hang, and all others are re
   });
   const source = readFileSync(`${folder}/sample.ts`, "utf8");
 
-  const unreached = [
+  const open = [
     "line 16, not reached: export function untested(): boolean ⟦{ return true; } → {}⟧",
     "line 17, not reached: return ⟦true → false⟧;",
+    "line 20, survives: export const testedUnreliably = ⟦(): number => 1 → () => undefined⟧;",
   ];
   expect(accountFor(mutants, source, [])).toEqual({
     failedTest: 8,
     stoppedTest: 0,
     equivalent: 0,
-    problems: ["line 9, survives: return ⟦a > b → a >= b⟧ ? a : b;", ...unreached],
+    problems: ["line 9, survives: return ⟦a > b → a >= b⟧ ? a : b;", ...open],
   });
 
   const listed = ["return ⟦a > b → a >= b⟧ ? a : b;", "return ⟦a > b → true⟧ ? a : b;"];
   expect(accountFor(mutants, source, [{ reason: "A tie.", mutants: listed }])).toMatchObject({
     equivalent: 1,
-    problems: [...unreached, `listed as equivalent, but caught or gone: ${listed[1]}`],
+    problems: [...open, `listed as equivalent, but caught or gone: ${listed[1]}`],
   });
 });

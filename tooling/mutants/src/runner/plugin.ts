@@ -45,6 +45,8 @@ class LoadedTestRunner implements TestRunner {
   #shared = new Copy();
   /** The milliseconds that each test has spent since it last caught a mutant. */
   readonly #wastedMs = new Map<TestId, number>();
+  /** The number of dry runs and mutants that this process has begun. */
+  #runs = 0;
 
   constructor(options: Record<string, unknown>) {
     const { files, omittedTitles } = options["loaded"] as LoadedOptions;
@@ -57,6 +59,7 @@ class LoadedTestRunner implements TestRunner {
   }
 
   async dryRun(): Promise<DryRunResult> {
+    this.#runs += 1;
     const tests: TestResult[] = [];
     for (const { id, title, run } of await this.#allTests()) {
       const start = performance.now();
@@ -71,6 +74,7 @@ class LoadedTestRunner implements TestRunner {
   }
 
   async mutantRun(options: MutantRunOptions): Promise<MutantRunResult> {
+    this.#runs += 1;
     const { fileName } = options.activeMutant;
     if (this.#shared.mutatedFile !== fileName) this.#shared = new Copy(fileName);
     const copy = options.mutantActivation === "static" ? new Copy(fileName) : this.#shared;
@@ -80,7 +84,7 @@ class LoadedTestRunner implements TestRunner {
     for (const [count, id] of ordered.entries()) {
       const failureMessage = await this.#runWithMutant(copy, id, options);
       if (failureMessage === undefined) continue;
-      await this.#confirmPassWithoutMutant(id);
+      if (!(await this.#passesWithoutMutant(id))) continue;
       this.#wastedMs.set(id, -1);
       const nrOfTests = count + 1;
       return { status: MutantRunStatus.Killed, killedBy: [id], failureMessage, nrOfTests };
@@ -98,13 +102,15 @@ class LoadedTestRunner implements TestRunner {
     return failure;
   }
 
-  /**
-   * An earlier mutant may have damaged this process, so that the test fails with every mutant. If
-   * the process ends, Stryker tries the mutant again in a new one.
-   */
-  async #confirmPassWithoutMutant(id: TestId): Promise<void> {
-    const failure = await failureOf(() => runTest(this.#shared, id));
-    if (failure !== undefined) process.exit(1);
+  /** A test that also fails without the mutant has not caught it. */
+  async #passesWithoutMutant(id: TestId): Promise<boolean> {
+    const passes = async () => (await failureOf(() => runTest(this.#shared, id))) === undefined;
+    if (await passes()) return true;
+    // An earlier run may have damaged this process. Stryker tries the mutant again in a new one.
+    if (this.#runs > 1) process.exit(1);
+    // The mutant itself may have damaged the state of a module.
+    this.#shared = new Copy(this.#shared.mutatedFile);
+    return await passes();
   }
 
   #wasteOf(id: TestId): number {

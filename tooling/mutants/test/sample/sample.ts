@@ -16,3 +16,5 @@ export function signal(resolve: () => void): void {
 export function untested(): boolean {
   return true;
 }
+
+export const testedUnreliably = (): number => 1;
