@@ -23,6 +23,15 @@ export function mergeBase(cwd: string, ref?: string): string {
   );
 }
 
+/** Returns the first line of a recorded result, such as "2027-01-05, commit 1a2b3c4d-dirty". */
+export function dateAndCommit(cwd: string): string {
+  const args = ["describe", "--always", "--dirty", "--exclude=*"];
+  const { status, stdout } = spawnSync("git", args, { cwd, encoding: "utf8" });
+  const date = new Date().toISOString().slice(0, 10);
+  // A downloaded archive has no history.
+  return `${date}, commit ${status === 0 ? stdout.trim() : "unknown"}`;
+}
+
 /** Returns the files that differ from a commit: committed, staged, unstaged or untracked. */
 export function changesSince(cwd: string, commit: string): readonly Change[] {
   // A moved file affects the package that it left, too.

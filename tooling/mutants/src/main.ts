@@ -1,12 +1,12 @@
 // `pnpm mutants`: mutates the core and the layer of effects, and fails unless every mutant is
 // caught by a test or listed as equivalent.
 
-import { execFileSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import type { MutantResult } from "@stryker-mutator/api/core";
 import { Command } from "commander";
+import { dateAndCommit } from "../../checks/src/working-tree.ts";
 import { root } from "../../checks/src/workspace.ts";
 import { type Account, accountFor, readEquivalents } from "./account.ts";
 import { mutate } from "./stryker.ts";
@@ -35,8 +35,7 @@ if (unknown !== undefined) {
 const selected = sources.filter(
   ({ name }) => prefixes.length === 0 || prefixes.some((prefix) => name.startsWith(prefix)),
 );
-const commit = execFileSync("git", ["describe", "--always", "--dirty", "--exclude=*"]);
-console.log(`${new Date().toISOString().slice(0, 10)}, commit ${String(commit).trim()}`);
+console.log(dateAndCommit(root));
 for (const [name, target] of Object.entries(targets)) {
   const files = selected.filter((source) => source.target === target);
   if (files.length === 0) continue;
@@ -44,7 +43,7 @@ for (const [name, target] of Object.entries(targets)) {
   console.error(`Mutating ${name}. The results follow when all its mutants have run.`);
   const mutants = await mutate(paths, target, { concurrency }).catch(stop);
   const accounts = files.map((file) => report(file, mutants));
-  console.log(`${files.length} files of ${name}: ${summary(accounts)}`);
+  console.log(`In total for ${name}: ${summary(accounts)}`);
 }
 
 type Source = { readonly name: string; readonly path: string; readonly target: Target };

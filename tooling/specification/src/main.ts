@@ -3,6 +3,7 @@
 // difference, or a goal that no run has reached.
 
 import { Argument, Command, InvalidArgumentError } from "commander";
+import { dateAndCommit } from "../../checks/src/working-tree.ts";
 import {
   type Comparison,
   countGoals,
@@ -30,6 +31,7 @@ const command = new Command("pnpm specification")
   .showHelpAfterError()
   .parse();
 
+console.log(dateAndCommit(import.meta.dirname));
 for (const [name, run] of longForms) {
   if (command.args.length > 0 && !command.args.includes(name)) continue;
   const hasPassed = await run();
@@ -61,8 +63,8 @@ async function runSeeds<State>(
     }
   }
   const reached = goals.size - missedGoals(goals).length;
-  const figures = Object.entries(total).map(([noun, count]) => `${count} ${noun}`);
-  console.log(`${name}: ${figures.join(", ")}, ${reached} of ${goals.size} goals reached`);
+  const figures = Object.entries(total).map(([noun, count]) => `${noun} ${count}`);
+  console.log(`${name}: ${figures.join(", ")}, goals reached ${reached} of ${goals.size}`);
   console.log(`  steps  goal\n${describeGoals(goals)}`);
   if (reached < goals.size) {
     console.log("A goal that no step has reached fails this check. Try more --seeds.");

@@ -1,8 +1,8 @@
 // The program behind `pnpm spin`. It searches every model at its long bounds, and prints a table.
 // Arguments select models. The exit code is 1 if a property is violated, a witness is not
 // reached, or a search is not complete.
-import { run } from "@quorate/programs/src/processes.ts";
 import { Argument, Command } from "commander";
+import { dateAndCommit } from "../../checks/src/working-tree.ts";
 import { type Model, models, type Settings } from "./models.ts";
 import { provideTools } from "./tools.ts";
 import { Verifier } from "./verifier.ts";
@@ -16,10 +16,7 @@ const { args } = new Command("pnpm spin")
 const chosen = models.filter(({ name }) => args.length === 0 || args.includes(name));
 
 const tools = await provideTools();
-const commit = await run(["git", "describe", "--always", "--dirty", "--exclude=*"]).catch(
-  () => "unknown",
-);
-console.log(`${new Date().toISOString().slice(0, 10)}, commit ${commit.trim()}\n`);
+console.log(`${dateAndCommit(import.meta.dirname)}\n`);
 printRow("model", "bounds", "states", "result");
 printRow("---", "---", "---:", "---");
 for (const model of chosen) await searchAll(model);
