@@ -17,9 +17,14 @@ module replication {
   /// A heartbeat compares no logs, so it commits only entries that are known to match.
   pure def sendHeartbeats(s: Server, pause: int, now: int): Server =
     s.followers().fold({ ...s, rounds: s.rounds.append(now) }, (t, peer) => {
-      val round = t.rounds.length()
-      val commitIndex = min(s.commitIndex, s.peers.get(peer).matchIndex)
-      t.send(peer, HeartbeatRequest({ round: round, commitIndex: commitIndex, pause: pause }))
+      val progress = s.peers.get(peer)
+      t.send(peer, HeartbeatRequest({
+        round: t.rounds.length(),
+        commitIndex: min(s.commitIndex, progress.matchIndex),
+        pause: pause,
+        // No rule here reads it. The code needs it to tell a damaged disk from a new one.
+        matchIncarnation: progress.incarnation,
+      }))
     })
 
   pure def follow(s: Server, now: int): Server = s.becomeFollower().promise(now).restartTimer()

@@ -27,7 +27,7 @@ module state {
     | AppendRequest({ prev: EntryId, entries: List[Entry], commitIndex: int })
     | AppendAccepted(int)      // the last index that matches the leader's log
     | AppendRejected(int)      // the index of the request's `prev`
-    | HeartbeatRequest({ round: int, commitIndex: int, pause: int })
+    | HeartbeatRequest({ round: int, commitIndex: int, pause: int, matchIncarnation: int })
     | HeartbeatResponse({ round: int, promise: int })
     | TimeoutNow
   type Message = { sender: Id, receiver: Id, term: int, incarnation: int, body: Body }

@@ -81,6 +81,10 @@ module stories {
       lead("b", BC), [at("c", Wipe)], spread("a", AC), beat("b", BC), spread("b", BC),
       spread("a", AC), beat("a", AC),
     ])),
+    ("an old leader readmits a new disk", inTurn([
+      FORMED, lead("b", BC), act("b", Propose(1), BC), act("b", Propose(2), BC),
+      [at("c", Wipe)], act("a", readmit("c"), AC), beat("b", BC),
+    ])),
     ("an old leader readmits the new leader", inTurn([
       FORMED, elect("c", BC), [at("c", Wipe)], act("a", readmit("c"), AC),
       [at("a", Restart), at("c", Restart), Talk(AC)], elect("c", FOUNDERS),

@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { AppendRequest, HeartbeatRequest, Message } from "@quorate/core";
 import type * as Spec from "./trace.ts";
-import { describeEntry, toEntries } from "./translate.ts";
+import { describeEntry, toEntries, toIncarnation } from "./translate.ts";
 
 export function isLeaderRequest({ type }: Message): boolean {
   return type === "appendRequest" || type === "heartbeatRequest" || type === "timeoutNow";
@@ -36,7 +36,9 @@ function isAllowedAppend(request: AppendRequest, leader: Spec.Server): boolean {
 
 /** Follows `sendHeartbeats` of replication.qnt. Round 0 only announces a commit. */
 function isAllowedHeartbeat(request: HeartbeatRequest, leader: Spec.Server): boolean {
-  const matchIndex = leader.peers.get(request.to)?.matchIndex ?? 0;
+  const { matchIndex = 0, incarnation = 0 } = leader.peers.get(request.to) ?? {};
+  const namesDisk = request.matchIncarnation === toIncarnation(incarnation);
+  if (request.commitIndex > 0 && !namesDisk) return false;
   const isLatestRound = request.round === 0 || request.round === leader.rounds.length;
   return isLatestRound && request.commitIndex <= Math.min(leader.commitIndex, matchIndex);
 }

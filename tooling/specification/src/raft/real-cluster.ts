@@ -1,12 +1,15 @@
 // Repeats the steps of the specification in real cores.
 
-import type { Message } from "@quorate/core";
+import type { IgnoredReason, Message } from "@quorate/core";
 import type { System } from "../comparison.ts";
 import { isForbidden } from "./leader-requests.ts";
 import { type Core, RealServer } from "./real-server.ts";
 import type * as Spec from "./trace.ts";
 import { describeConfiguration, describeMessage, TICK_MS, toMessage } from "./translate.ts";
 import { type ServerView, viewOfMessages, viewOfStored } from "./view.ts";
+
+/** The reasons with which the core accuses its own disk, or the sender of a message. */
+const DAMAGE: readonly IgnoredReason[] = ["lostEntries", "contradictsCommitted", "malformed"];
 
 export class RealCluster implements System<Spec.State> {
   readonly #servers: readonly RealServer[];
@@ -22,11 +25,12 @@ export class RealCluster implements System<Spec.State> {
     const [id, event] = state.report.event;
     const now = state.world.now * TICK_MS;
     for (const server of this.#servers) {
-      if (server.id === id) this.#pass(event, server, now);
+      const ignored = server.id === id ? this.#pass(event, server, now) : undefined;
+      const reportsDamage = ignored !== undefined && DAMAGE.includes(ignored);
       // Every server ends a turn in every step, and so learns the time.
       const messages = server.endTurn(now);
       for (const message of messages) this.#sent.set(describeMessage(message), message);
-      this.#view[server.id] = viewOf(server, messages, state);
+      this.#view[server.id] = { ...viewOf(server, messages, state), reportsDamage };
     }
   }
 
@@ -34,17 +38,23 @@ export class RealCluster implements System<Spec.State> {
     return this.#view;
   }
 
-  #pass(event: Spec.Event, server: RealServer, now: number): void {
-    if (event.tag === "Receive" || event.tag === "ReceiveCopy") {
-      const message = toMessage(event.value);
-      server.raft.step(this.#sent.get(describeMessage(message)) ?? message, now);
-    } else {
+  /** Returns the reason if the event is a message that the core has ignored. */
+  #pass(event: Spec.Event, server: RealServer, now: number): IgnoredReason | undefined {
+    if (event.tag !== "Receive" && event.tag !== "ReceiveCopy") {
       server.perform(event, now);
+      return undefined;
     }
+    const message = toMessage(event.value);
+    const result = server.raft.step(this.#sent.get(describeMessage(message)) ?? message, now);
+    return result.handled ? undefined : result.reason;
   }
 }
 
-function viewOf(server: RealServer, messages: readonly Message[], state: Spec.State): ServerView {
+function viewOf(
+  server: RealServer,
+  messages: readonly Message[],
+  state: Spec.State,
+): Omit<ServerView, "reportsDamage"> {
   const { raft } = server;
   const status = raft.status();
   const promisedUntil = state.world.servers.get(server.id)?.promisedUntil ?? 0;

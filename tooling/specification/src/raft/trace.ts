@@ -32,7 +32,10 @@ export type Message = {
     | Variant<"AppendRequest", { prev: EntryId; entries: Entry[]; commitIndex: number }>
     | Variant<"AppendAccepted", number>
     | Variant<"AppendRejected", number>
-    | Variant<"HeartbeatRequest", { round: number; commitIndex: number; pause: number }>
+    | Variant<
+        "HeartbeatRequest",
+        { round: number; commitIndex: number; pause: number; matchIncarnation: number }
+      >
     | Variant<"HeartbeatResponse", { round: number; promise: number }>
     | Variant<"TimeoutNow">;
 };
@@ -49,7 +52,10 @@ export type Server = Stored & {
   readonly writes: readonly unknown[];
   readonly role: Variant<"Follower" | "PreCandidate" | "Candidate" | "Leader">;
   readonly commitIndex: number;
-  readonly peers: ReadonlyMap<string, { readonly matchIndex: number }>;
+  readonly peers: ReadonlyMap<
+    string,
+    { readonly matchIndex: number; readonly incarnation: number }
+  >;
   readonly rounds: readonly number[];
   readonly promisedUntil: number;
 };

@@ -86,9 +86,10 @@ export function toMessage({ sender, receiver, term, incarnation, body }: Spec.Me
       return { type: "appendResponse", ...header, accepted: false, ...position };
     }
     case "HeartbeatRequest": {
-      const { round, commitIndex, pause } = body.value;
+      const { round, commitIndex, pause, matchIncarnation } = body.value;
       const nextWithinMs = HEARTBEAT_MS + pause * TICK_MS;
-      return { type: "heartbeatRequest", ...header, round, commitIndex, nextWithinMs };
+      const disk = matchIncarnation > 0 && { matchIncarnation: toIncarnation(matchIncarnation) };
+      return { type: "heartbeatRequest", ...header, round, commitIndex, nextWithinMs, ...disk };
     }
     case "HeartbeatResponse": {
       const { round, promise } = body.value;

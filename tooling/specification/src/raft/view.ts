@@ -29,6 +29,8 @@ export type ServerView = StoredView & {
   readonly forbiddenRequests: readonly string[];
   /** The core chooses the time of its election timer, but none before the end of its promise. */
   readonly timerBreaksPromise: boolean;
+  /** A disk of the specification is lost as a whole or intact, so the core must see no damage. */
+  readonly reportsDamage: boolean;
 };
 
 export function expectedView(state: Spec.State): Record<string, ServerView> {
@@ -56,6 +58,7 @@ function viewOf(server: Spec.Server, { world, report }: Spec.State): ServerView 
     messages: viewOfMessages(world.sent.filter(({ sender }) => sender === id).map(toMessage)),
     forbiddenRequests: [],
     timerBreaksPromise: false,
+    reportsDamage: false,
   };
 }
 

@@ -74,6 +74,20 @@ export const codeMistakes: readonly CodeMistake[] = [
     differs: "commitIndex",
   },
   {
+    name: "a new disk takes the match of its predecessor for a loss of entries",
+    file: `${CORE}/additions/incarnations.ts`,
+    correct: "matchIncarnation !== incarnation",
+    wrong: "false",
+    differs: "reportsDamage",
+  },
+  {
+    name: "a heartbeat does not name the disk of its match",
+    file: `${CORE}/additions/incarnations.ts`,
+    correct: "{ matchIncarnation: this.#current }",
+    wrong: "{}",
+    differs: "forbiddenRequests",
+  },
+  {
     name: "a readmission keeps the progress of the old disk",
     file: `${CORE}/additions/incarnations.ts`,
     correct: "recorded !== this.#current",
