@@ -2,7 +2,7 @@
 // informed.
 //
 // The server finds its removal in a committed configuration of its own log, or a peer reports it.
-// The result appears only in the status and in an event. Elections do not depend on it.
+// The result appears in the status and in an event. The server still campaigns, but with pre-votes.
 
 import { membersOf } from "../data/configuration.ts";
 import type { ServerView } from "./server-view.ts";
@@ -46,9 +46,10 @@ export class Removal {
    */
   onElectionTimeout(server: ServerView): void {
     // The initial configuration of an empty server may name it although it was never added.
-    if (this.isRemoved || server.log.lastIndex === 0) return;
+    if (this.isRemoved || server.log.lastIndex === 0 || this.#reportedIndex === 0) return;
     const memberIndex = server.configurations.lastIndexWith(server.id);
-    if (memberIndex === undefined || this.#reportedIndex <= memberIndex) return;
+    // At an equal index, the peer has committed another configuration than the one in this log.
+    if (memberIndex === undefined || this.#reportedIndex < memberIndex) return;
     this.#source = "reported";
     server.emit({ type: "removed", index: this.#reportedIndex });
   }

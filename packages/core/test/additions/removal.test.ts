@@ -25,3 +25,13 @@ test.each([
     { type, term },
   ]);
 });
+
+test("a server accepts a removal that has replaced its own uncommitted configuration", () => {
+  const data = encodeConfiguration({ voters: ["n1", "n2", "n3"], learners: ["n4"] });
+  const log = [entryOf(1, 1), { index: 2, term: 1, kind: "configuration", data } as const];
+  const server = new LoneServer({ log, term: 1, protection: { preVote: false } });
+  server.raft.reportRemoval(2);
+  const requests = server.wait(server.raft.nextDeadline() - server.now);
+  expect(requests).toMatchObject([{ type: "preVoteRequest" }, { type: "preVoteRequest" }]);
+  expect(server.raft.status().isRemoved).toBe(true);
+});
