@@ -314,6 +314,22 @@ describe("close", () => {
     expect(await site.hitsAt(site.leader)).toBe(2);
   });
 
+  test("a late hello of a closing voter does not remove its successor on a new disk", async () => {
+    const [a, , c] = await form();
+    await site.settle(c.close(graceful));
+    const hellos = site.messages.filter(({ type, from }) => type === "hello" && from === "c");
+    await site.settle((await site.start("c", automatic)).ready());
+    await site.run(6000);
+    await join("d");
+    expect(members()).toBe("abc/d");
+    const changes = changesAt(a);
+
+    for (const hello of hellos.slice(-2)) site.repeat(hello);
+    await site.run(5000);
+
+    expect(changesAt(a)).toBe(changes);
+  });
+
   test("members that all close at once do not wait for each other", async () => {
     const all = [...(await form()), await join("d")];
     expect(await durationOf(Promise.all(all.map((each) => each.close(graceful))))).toBeLessThan(50);

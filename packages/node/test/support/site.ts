@@ -43,6 +43,7 @@ export class Site {
   /** Returns the message to deliver in place of each message, or undefined to drop it. */
   tamper: (message: Message) => Message | undefined = (message) => message;
   readonly #listeners = new Map<string, TransportReceiver>();
+  readonly #deliveries = new WeakMap<Message, () => void>();
   readonly processes: Process[] = [];
   readonly #random = seededRandom(1);
 
@@ -91,6 +92,11 @@ export class Site {
   async restart(process: Process, options: Options = {}): Promise<Process> {
     await process.close();
     return this.start(process.id, { disk: process.disk, ...options });
+  }
+
+  /** Delivers one of `messages` again, as a late duplicate. */
+  repeat(message: Message): void {
+    this.#deliveries.get(message)?.();
   }
 
   /** Makes the transport at this address report an event. */
@@ -156,7 +162,9 @@ export class Site {
         if (!isPluggedIn() || target?.identity.nodeId !== sent.to || message === undefined) return;
         const incarnation = own?.identity.incarnation ?? "";
         this.messages.push(message);
-        queueMicrotask(() => target.onMessage(message, incarnation));
+        const deliver = () => target.onMessage(message, incarnation);
+        this.#deliveries.set(message, deliver);
+        queueMicrotask(deliver);
       },
       close: async () => {
         if (isPluggedIn()) listeners.delete(address);

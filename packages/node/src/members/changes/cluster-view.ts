@@ -1,7 +1,7 @@
 // Combines a leader's status and the hellos of its peers into the input of policy.ts.
 
 import type { NodeId, PeerStatus, Raft } from "@quorate/core";
-import { membersOf } from "@quorate/core/internal";
+import { incarnationOf, membersOf } from "@quorate/core/internal";
 import type { Contact, Contacts } from "../hellos/contacts.ts";
 import type { Hello, Leaving } from "../hellos/hello.ts";
 import { isRecent } from "../hellos/hello-timer.ts";
@@ -67,9 +67,14 @@ export function clusterView(
   };
 }
 
-/** Returns the latest contact with this node id that belongs to this cluster. */
-export function contactOf({ contacts, clusterId }: LocalNode, id: NodeId): Contact | undefined {
-  return contacts.of(id).find(({ hello }) => hello.clusterId === clusterId());
+/**
+ * Returns the contact of this cluster that speaks for a node id: the store that the configuration
+ * records, or else the latest. A late farewell of an earlier store must not remove its successor.
+ */
+export function contactOf(node: LocalNode, id: NodeId): Contact | undefined {
+  const own = node.contacts.of(id).filter(({ hello }) => hello.clusterId === node.clusterId());
+  const recorded = incarnationOf(node.raft.latestConfiguration.configuration, id);
+  return own.find(({ incarnation }) => incarnation === recorded) ?? own[0];
 }
 
 /** Returns the latest hello of the leader that this node follows. */
