@@ -1,6 +1,9 @@
 // Copies a server, and serializes its whole state. Two servers with the same serialization behave
 // the same from then on.
 
+/** Any object can be read like this. `for...in` does so without the arrays of `Object.entries`. */
+type Fields = Record<string, unknown>;
+
 /** Fields that never change. Copies share them, and the serialization omits them. */
 const constants = new Set(["options"]);
 
@@ -20,11 +23,10 @@ function copy(value: unknown): unknown {
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value;
   if (Array.isArray(value)) return value.map(copy);
   if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, copy(item)]));
-  const twin: Record<string, unknown> = Object.create(
-    Object.getPrototypeOf(value) as object | null,
-  );
-  for (const [key, item] of Object.entries(value)) {
-    twin[key] = constants.has(key) ? item : copy(item);
+  const twin: Fields = Object.create(Object.getPrototypeOf(value) as object | null);
+  for (const key in value) {
+    const item = (value as Fields)[key];
+    twin[key] = typeof item !== "object" || constants.has(key) ? item : copy(item);
   }
   return twin;
 }
@@ -50,10 +52,14 @@ function textOfObject(value: object, durable: number): string {
   if (value instanceof Map) {
     return `[${[...value].map(([key, item]) => `${key}:${textOf(item, durable)}`).join()}]`;
   }
-  const parts = Object.entries(value)
-    .filter(([key]) => !withoutInfluence.has(key))
-    .map(([key, item]) => `${key}:${textOfField(key, item, durable)}`);
-  return `{${parts.join()}}`;
+  // `join` would copy the text of a field once more for each object that surrounds it.
+  let text = "";
+  for (const key in value) {
+    if (withoutInfluence.has(key)) continue;
+    if (text !== "") text += ",";
+    text += `${key}:${textOfField(key, (value as Fields)[key], durable)}`;
+  }
+  return `{${text}}`;
 }
 
 function textOfField(key: string, value: unknown, durable: number): string {

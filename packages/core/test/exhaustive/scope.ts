@@ -3,6 +3,9 @@
 
 import type * as core from "../../src/index.ts";
 
+/** The servers of every scope. The search refers to a server by its position in this list. */
+export const serverIds = ["n1", "n2", "n3"] as const;
+
 /** The core under search. */
 export type Core = typeof core;
 

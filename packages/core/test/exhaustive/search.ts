@@ -5,7 +5,8 @@
 import type { Message } from "../../src/index.ts";
 import { textOf } from "./copying.ts";
 import { checkInvariants, type View, viewOf } from "./cluster-invariants.ts";
-import type { Scope } from "./scope.ts";
+import { type Scope, serverIds } from "./scope.ts";
+import type { Mail } from "./sent-messages.ts";
 import { type Effects, ServerSides } from "./server-sides.ts";
 import { MessageNumbers } from "./server-states.ts";
 import { StateTable } from "./state-table.ts";
@@ -47,7 +48,8 @@ class Search {
   constructor(scope: Scope) {
     this.#scope = scope;
     const sidesOf = (id: string) => new ServerSides(id, scope, this.#messages);
-    this.#servers = [sidesOf("n1"), sidesOf("n2"), sidesOf("n3")];
+    const [n1, n2, n3] = serverIds;
+    this.#servers = [sidesOf(n1), sidesOf(n2), sidesOf(n3)];
   }
 
   run(maxStates: number): Findings {
@@ -63,13 +65,19 @@ class Search {
     return { states: this.#states.size, serverStates, views: this.#checked.size, violation };
   }
 
-  /** Adds every successor of a state. */
+  /** Adds every successor of a state: one server acts, or gets a message that was sent to it. */
   #visit(place: number): Findings["violation"] {
     const sides = this.#sidesAt(place);
     try {
       for (let who = 0; who < sides.length; who++) {
-        for (const next of this.#nextSides(who, sides)) {
-          this.#reach(replaced(sides, who, next), place);
+        for (const next of this.#server(who).afterActions(sides[who] ?? 0)) {
+          this.#reach(replaced(sides, who, next), sides, place);
+        }
+        for (let sender = 0; sender < sides.length; sender++) {
+          if (sender === who) continue;
+          for (const next of this.#effects(who, sender, sides).next) {
+            this.#reach(replaced(sides, who, next), sides, place);
+          }
         }
       }
     } catch (error) {
@@ -80,45 +88,36 @@ class Search {
   }
 
   /** Adds a state if it is new, and checks its invariants. */
-  #reach(reached: Sides, before: number): void {
-    const sides = this.#scope.isLiteral === true ? reached : this.#afterReplies(reached);
-    if (this.#states.add(...sides, before)) this.#check(sides);
+  #reach(reached: Sides, before: Sides, placeBefore: number): void {
+    const sides = this.#scope.isLiteral === true ? reached : this.#afterReplies(reached, before);
+    if (this.#states.add(sides[0], sides[1], sides[2], placeBefore)) this.#check(sides);
   }
 
   /**
    * Delivers at once every message that only causes a response. That hides no state: the response
    * need not arrive, so all that could happen without it can still happen.
+   *
+   * No such message was left in the state `before`, so only a new side or new mail can have one.
    */
-  #afterReplies(sides: Sides): Sides {
+  #afterReplies(sides: Sides, before: Sides): Sides {
     for (let who = 0; who < sides.length; who++) {
       for (let sender = 0; sender < sides.length; sender++) {
         if (sender === who) continue;
+        const isSameMail = this.#mail(who, sender, sides) === this.#mail(who, sender, before);
+        if (isSameMail && sides[who] === before[who]) continue;
         const { replied } = this.#effects(who, sender, sides);
-        if (replied !== undefined) return this.#afterReplies(replaced(sides, who, replied));
+        if (replied !== undefined) return this.#afterReplies(replaced(sides, who, replied), before);
       }
     }
     return sides;
   }
 
-  /**
-   * Returns the sides that one server reaches by an action, or by any message that was sent to it.
-   */
-  #nextSides(who: number, sides: Sides): readonly number[] {
-    const server = this.#server(who);
-    const side = sides[who] ?? 0;
-    const next = server.actions(side).map((action) => server.after(side, action));
-    for (let sender = 0; sender < sides.length; sender++) {
-      if (sender !== who) next.push(...this.#effects(who, sender, sides).next);
-    }
-    return next;
+  #effects(who: number, sender: number, sides: Sides): Effects {
+    return this.#server(who).effects(sides[who] ?? 0, this.#mail(who, sender, sides));
   }
 
-  #effects(who: number, sender: number, sides: Sides): Effects {
-    const server = this.#server(who);
-    return server.effects(
-      sides[who] ?? 0,
-      this.#server(sender).sentTo(sides[sender] ?? 0, server.id),
-    );
+  #mail(who: number, sender: number, sides: Sides): Mail {
+    return this.#server(sender).sentTo(sides[sender] ?? 0, who);
   }
 
   #check(sides: Sides): void {
@@ -181,15 +180,13 @@ class Search {
   #steps(sides: Sides): readonly { readonly step: string; readonly reached: () => Sides }[] {
     return this.#servers.flatMap((server, who) => {
       const side = sides[who] ?? 0;
-      const mails = this.#servers.map(
-        (sender, number) => sender.sentTo(sides[number] ?? 0, server.id).messages,
-      );
+      const mails = sides.map((_, sender) => this.#mail(who, sender, sides).messages);
       return [...server.actions(side), ...mails.flat()].map((input) => ({
         step:
           typeof input === "number"
             ? arrival(this.#messages.message(input))
             : `${server.id} ${input}`,
-        reached: () => this.#afterReplies(replaced(sides, who, server.after(side, input))),
+        reached: () => this.#afterReplies(replaced(sides, who, server.after(side, input)), sides),
       }));
     });
   }

@@ -2,6 +2,7 @@
 // never. So the state of the network is the set of all messages that were ever sent.
 
 import type { Message } from "../../src/index.ts";
+import { serverIds } from "./scope.ts";
 import type { MessageNumbers } from "./server-states.ts";
 
 /**
@@ -12,27 +13,27 @@ export type Mail = { readonly messages: readonly number[] };
 
 type SentSet = {
   readonly all: ReadonlySet<number>;
-  /** By the id of the receiver. */
-  readonly to: ReadonlyMap<string, Mail>;
+  /** In the order of `serverIds`. */
+  readonly mails: readonly Mail[];
 };
-
-const noMail: Mail = { messages: [] };
 
 /** The sets that one server can have sent. */
 export class SentMessages {
   readonly #messages: MessageNumbers;
-  readonly #sets: SentSet[] = [{ all: new Set(), to: new Map() }];
-  readonly #numbers = new Map<string, number>([["", 0]]);
+  readonly #sets: SentSet[] = [];
+  readonly #numbers = new Map<string, number>();
   readonly #mails = new Map<string, Mail>();
   readonly #sums = new Map<string, number>();
 
   constructor(messages: MessageNumbers) {
     this.#messages = messages;
+    // The empty set has the number 0.
+    this.#numberOf([]);
   }
 
-  /** Returns the messages of a set that are addressed to `receiver`. */
-  to(set: number, receiver: string): Mail {
-    return this.#sets[set]?.to.get(receiver) ?? noMail;
+  /** Returns the messages of a set for each receiver, in the order of `serverIds`. */
+  mails(set: number): readonly Mail[] {
+    return this.#sets[set]?.mails ?? [];
   }
 
   all(set: number): ReadonlySet<number> {
@@ -58,10 +59,8 @@ export class SentMessages {
     if (known !== undefined) return known;
     this.#oneVotePerTerm(all);
     const byReceiver = Map.groupBy(all, (number) => this.#messages.message(number).to);
-    const to = new Map(
-      [...byReceiver].map(([receiver, messages]) => [receiver, this.#mailOf(messages)]),
-    );
-    const number = this.#sets.push({ all: new Set(all), to }) - 1;
+    const mails = serverIds.map((receiver) => this.#mailOf(byReceiver.get(receiver) ?? []));
+    const number = this.#sets.push({ all: new Set(all), mails }) - 1;
     this.#numbers.set(key, number);
     return number;
   }

@@ -1,7 +1,7 @@
 // A side is one server's part in a state of the cluster: its own state, and all messages that it
 // has ever sent. Each side has a number, and its successor for each input is computed once.
 
-import type { Scope } from "./scope.ts";
+import { type Scope, serverIds } from "./scope.ts";
 import { type Mail, SentMessages } from "./sent-messages.ts";
 import {
   type Action,
@@ -33,10 +33,13 @@ export class ServerSides {
   /** For each side, the number of the server's state and the number of its set of sent messages. */
   readonly #stateOf: number[] = [];
   readonly #sentOf: number[] = [];
+  /** For each side, its mail to each server. The search reads one flat list fastest. */
+  readonly #mails: Mail[] = [];
   readonly #numbers = new Map<string, number>();
   /** By side and input: the next side. */
   readonly #steps: Map<Input, number>[] = [];
-
+  /** By side; undefined until it is needed. */
+  readonly #afterActions: (readonly number[] | undefined)[] = [];
   /** By side and mail. */
   readonly #effects: Map<Mail, Effects>[] = [];
 
@@ -73,9 +76,11 @@ export class ServerSides {
     return this.#servers.actions(this.stateNumber(side));
   }
 
-  /** The numbers of the messages that were sent to a server. */
-  sentTo(side: number, receiver: string): Mail {
-    return this.#sent.to(this.#sentOf[side] ?? 0, receiver);
+  /** The numbers of the messages that were sent to the server at a position of `serverIds`. */
+  sentTo(side: number, receiver: number): Mail {
+    const mail = this.#mails[side * serverIds.length + receiver];
+    if (mail === undefined) throw new Error(`no side ${side} of ${this.id}`);
+    return mail;
   }
 
   /** The side after an input. */
@@ -90,6 +95,12 @@ export class ServerSides {
     );
     this.#steps[side]?.set(input, next);
     return next;
+  }
+
+  /** The sides after each possible action. */
+  afterActions(side: number): readonly number[] {
+    this.#afterActions[side] ??= this.actions(side).map((action) => this.after(side, action));
+    return this.#afterActions[side];
   }
 
   effects(side: number, mail: Mail): Effects {
@@ -120,8 +131,10 @@ export class ServerSides {
     if (known !== undefined) return known;
     const number = this.#stateOf.push(state) - 1;
     this.#sentOf.push(sent);
+    this.#mails.push(...this.#sent.mails(sent));
     this.#numbers.set(key, number);
     this.#steps.push(new Map());
+    this.#afterActions.push(undefined);
     this.#effects.push(new Map());
     return number;
   }

@@ -59,6 +59,10 @@ export class ServerStates {
   readonly #numbers = new Map<string, number>();
   readonly #transitions: Map<number | Action, Transition>[] = [];
   readonly #actions: (readonly Action[])[] = [];
+  /** By state: the numbers of the messages that wait for the disk. */
+  readonly #held: (readonly number[])[] = [];
+  /** By state and repeated messages: the state without these messages. */
+  readonly #withoutRepeated = new Map<string, number>();
 
   constructor(id: string, scope: Scope, messages: MessageNumbers) {
     this.id = id;
@@ -114,13 +118,19 @@ export class ServerStates {
    */
   withoutRepetition(number: number, sent: ReadonlySet<number>): number {
     const state = this.states[number];
-    const isNew = ({ message }: Held) => !sent.has(this.#messages.numberOf(message));
-    if (state === undefined || this.#scope.isLiteral === true || heldBy(state.raft).every(isNew)) {
-      return number;
-    }
+    if (state === undefined || this.#scope.isLiteral === true) return number;
+    const numberOf = ({ message }: Held) => this.#messages.numberOf(message);
+    this.#held[number] ??= heldBy(state.raft).map(numberOf);
+    const repeated = this.#held[number].filter((message) => sent.has(message));
+    if (repeated.length === 0) return number;
+    const key = `${number}:${repeated.join()}`;
+    const known = this.#withoutRepeated.get(key);
+    if (known !== undefined) return known;
     const next = copyOf(state);
-    keepHeld(next.raft, isNew);
-    return this.#numberOf(next);
+    keepHeld(next.raft, (held) => !repeated.includes(numberOf(held)));
+    const nextNumber = this.#numberOf(next);
+    this.#withoutRepeated.set(key, nextNumber);
+    return nextNumber;
   }
 
   #act(state: ServerState, action: Action): void {
