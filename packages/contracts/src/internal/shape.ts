@@ -150,11 +150,9 @@ export function optional(shape: Shape): Shape {
 export function listOf(shape: Shape): Shape {
   return (value, path) => {
     if (!Array.isArray(value)) return { path, expected: "an array", value };
-    for (const [position, element] of value.entries()) {
-      const mismatch = shape(element, `${path}[${position}]`);
-      if (mismatch !== undefined) return mismatch;
-    }
-    return undefined;
+    // A path takes longer to build than most checks, so only an invalid element gets its own.
+    const position = value.findIndex((element) => shape(element, path) !== undefined);
+    return position === -1 ? undefined : shape(value[position], `${path}[${position}]`);
   };
 }
 

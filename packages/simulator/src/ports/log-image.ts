@@ -25,9 +25,12 @@ export type DiskOperation =
   | { readonly kind: "compact"; readonly base: EntryId }
   /** Replaces the snapshot atomically. */
   | { readonly kind: "snapshot"; readonly snapshot: SnapshotImage }
-  | { readonly kind: "notes"; readonly notes: string }
+  | NotesWrite
   /** Changes nothing. It completes when all earlier operations are durable. */
   | { readonly kind: "barrier" };
+
+/** Both images of a disk apply this operation. The first one parses the notes for both. */
+type NotesWrite = { readonly kind: "notes"; readonly notes: string; parsed?: StoreNotes };
 
 /** The notes of `@quorate/node`. A node begins a new generation at every start and every minute. */
 type StoreNotes = {
@@ -114,12 +117,13 @@ export class LogImage implements LogContent {
     if (operation.kind === "write") this.#write(operation.write);
     if (operation.kind === "compact") this.#compact(operation.base);
     if (operation.kind === "snapshot") this.snapshot = operation.snapshot;
-    if (operation.kind === "notes") this.#writeNotes(operation.notes);
+    if (operation.kind === "notes") this.#writeNotes(operation);
   }
 
-  #writeNotes(notes: string): void {
-    this.notes = notes;
-    this.parsedNotes = parseNotes(notes);
+  #writeNotes(write: NotesWrite): void {
+    write.parsed ??= parseNotes(write.notes);
+    this.notes = write.notes;
+    this.parsedNotes = write.parsed;
     this.clusterId = this.parsedNotes.clusterId ?? this.clusterId;
   }
 
