@@ -3,17 +3,21 @@
 import process from "node:process";
 import { afterAll, expect, test } from "vitest";
 import type { CliTotals } from "../src/cli/totals.ts";
-import { runProgram } from "./support/run-program.ts";
+import { runProgramWith } from "./support/run-program.ts";
 
 const isWhole = process.env["CI"] === "true";
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 
+/** In a large young generation, most objects are garbage before a collection copies them. */
+const nodeFlags = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
+
 /** The totals of all tests in this file. */
 const all = { seeds: 0, simulatedMs: 0 };
 
 async function run(...args: readonly string[]): Promise<CliTotals> {
-  const { code, stdout, stderr } = await runProgram("src/cli.ts", "-o", "json", ...args);
+  const allArgs = ["-o", "json", ...args];
+  const { code, stdout, stderr } = await runProgramWith({ nodeFlags }, "src/cli.ts", allArgs);
   // Show stderr on a failure, because it has the failed seeds.
   expect({ code, stderr: code === 0 ? "" : stderr }).toEqual({ code: 0, stderr: "" });
   const totals = JSON.parse(stdout) as CliTotals;

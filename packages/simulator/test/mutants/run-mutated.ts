@@ -10,5 +10,5 @@ export function runMutated(mutant: Mutant, path: string, args: readonly string[]
     QUORATE_MUTANT: JSON.stringify(mutant),
     NODE_OPTIONS: `--import=${plant.href}`,
   };
-  return runProgramWith(variables, path, args);
+  return runProgramWith({ variables }, path, args);
 }

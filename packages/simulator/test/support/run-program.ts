@@ -12,6 +12,11 @@ export type Ended = {
   readonly stderr: string;
 };
 
+type ProcessOptions = {
+  readonly variables?: Readonly<Record<string, string>>;
+  readonly nodeFlags?: readonly string[];
+};
+
 const env = { ...process.env, NODE_COMPILE_CACHE: join(tmpdir(), "quorate-compiled") };
 
 /**
@@ -21,9 +26,9 @@ export function runProgram(path: string, ...args: readonly string[]): Promise<En
   return runProgramWith({}, path, args);
 }
 
-/** Like {@link runProgram}, with further environment variables. */
+/** Like {@link runProgram}, with further environment variables or flags of Node. */
 export function runProgramWith(
-  variables: Readonly<Record<string, string>>,
+  { variables = {}, nodeFlags = [] }: ProcessOptions,
   path: string,
   args: readonly string[],
 ): Promise<Ended> {
@@ -32,7 +37,7 @@ export function runProgramWith(
   const options = { env: { ...env, ...variables }, maxBuffer: 2 ** 26 };
   execFile(
     process.execPath,
-    ["--conditions=quorate-source", program, ...args],
+    ["--conditions=quorate-source", ...nodeFlags, program, ...args],
     options,
     (error, stdout, stderr) =>
       resolve({ code: error === null ? 0 : (error.code ?? null), stdout, stderr }),
