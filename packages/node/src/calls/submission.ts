@@ -14,7 +14,7 @@ export type Submission = {
   readonly isOfMember?: boolean;
   /** True if the caller has given up. The leader then drops the request if it is still queued. */
   readonly isAbandoned: boolean;
-  /** Called when the request has run or was forwarded. From then on, it may take effect. */
+  /** Called before the request runs or is forwarded. From then on, it may take effect. */
   onRun(): void;
   onResult(result: EncodedResult): void;
   onFailure(error: QuorateError): void;

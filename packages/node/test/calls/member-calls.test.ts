@@ -17,6 +17,15 @@ const wordy = defineState({
 }) as unknown as typeof counters;
 const withoutAdd = defineState({ ...counters, commands: {} }) as unknown as typeof counters;
 
+/** Returns counters whose `add` begins with `action`. */
+function countersThatFirst(action: () => void): typeof counters {
+  const add: typeof counters.commands.add = (tables, input) => {
+    action();
+    return counters.commands.add(tables, input);
+  };
+  return defineState({ ...counters, commands: { add } });
+}
+
 async function started(definition = counters, options: Parameters<Cluster["start"]>[2] = {}) {
   cluster = new Cluster();
   for (const id of members) await cluster.start(id, definition, options);
@@ -213,26 +222,38 @@ test("the calls of a bundle with large answers all end, in several batches", asy
 test("a leader ends its turn between the slow calls of a bundle, and keeps their order", async () => {
   let callsInTurn = 0;
   let mostInTurn = 0;
-  const slow = defineState({
-    ...counters,
-    commands: {
-      add(tables, input: typeof hit) {
-        if (callsInTurn === 0) {
-          cluster.clock.defer(() => {
-            callsInTurn = 0;
-          });
-        }
-        callsInTurn += 1;
-        mostInTurn = Math.max(mostInTurn, callsInTurn);
-        cluster.clock.skip(12);
-        return counters.commands.add(tables, input);
-      },
-    },
+  const slow = countersThatFirst(() => {
+    if (callsInTurn === 0) {
+      cluster.clock.defer(() => {
+        callsInTurn = 0;
+      });
+    }
+    callsInTurn += 1;
+    mostInTurn = Math.max(mostInTurn, callsInTurn);
+    cluster.clock.skip(12);
   });
   const { leader } = await started(slow);
   const calls = Array.from({ length: 8 }, () => leader.call.counters.add(hit));
   expect(await cluster.settle(Promise.all(calls))).toEqual(calls.map((_, at) => at + 1));
   expect(mostInTurn).toBe(1);
+});
+
+test("a bundle that times out between two of its calls has the outcome unknown", async () => {
+  const { leader } = await started(countersThatFirst(() => cluster.clock.skip(12)));
+  // As in a real event loop, timers that are due fire between two turns.
+  cluster.clock.defer = (callback) => void cluster.clock.schedule(cluster.clock.now(), callback);
+  const add = () => leader.call.counters.add(hit, { timeoutMs: 30 });
+  const ends = await cluster.settle(Promise.allSettled(Array.from({ length: 8 }, add)));
+  expect(ends).toMatchObject(ends.map(() => ({ reason: { outcome: "unknown" } })));
+  expect(await cluster.settle(leader.call.counters.add(hit))).toBe(9);
+});
+
+test("a call that is aborted while its command runs has the outcome unknown", async () => {
+  const caller = new AbortController();
+  const { leader } = await started(countersThatFirst(() => caller.abort()));
+  const call = leader.call.counters.add(hit, { signal: caller.signal });
+  expect(await cluster.settle(rejectionOf(call))).toMatchObject({ outcome: "unknown" });
+  expect(await cluster.settle(leader.call.counters.add(hit))).toBe(2);
 });
 
 test("a member refuses calls while its unanswered calls exceed their memory limit", async () => {

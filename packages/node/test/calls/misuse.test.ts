@@ -26,14 +26,14 @@ test("a refusal whose code is not a string fails its call, and stops no member",
   expect(cluster.failures).toEqual([]);
 });
 
-test("a command that closes its node has no effect, as its caller is told", async () => {
+test("a command that closes its node is not committed, and its call ends", async () => {
   const leader = await leaderWith((tables, input) => {
     const value = counters.commands.add(tables, input);
     void leader.close();
     return value;
   });
   const calls = [leader.call.counters.add(hit), leader.call.counters.add(hit)];
-  const closed = { reason: { code: "QUORATE_CLOSED", outcome: "none" } };
+  const closed = { reason: { code: "QUORATE_CLOSED", outcome: "unknown" } };
   expect(await cluster.settle(Promise.allSettled(calls))).toMatchObject([closed, closed]);
   const other = cluster.node(members.find((id) => id !== leader.id) ?? "none");
   expect(await cluster.settle(other.read.counters.get("hits"))).toBeUndefined();

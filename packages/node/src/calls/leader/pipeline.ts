@@ -10,6 +10,7 @@ import {
   decodeBundle,
   encodeOutcome,
   rejection,
+  type Request,
   TABLES,
 } from "@quorate/state/internal";
 import type { CommittedState } from "../committed/committed-state.ts";
@@ -43,6 +44,18 @@ export type PipelineDependencies = {
 export type RunResult = "held" | "answered" | "blocked" | "needsStart" | "timedOut";
 
 type SealedBatch = { readonly batch: Batch; readonly callers: readonly WaitingCaller[] };
+
+type CallTime = { readonly elapsedMs: number; readonly hasTimedOut: boolean };
+
+/** A single call that is no duplicate. */
+type NewCall = {
+  readonly submission: Submission;
+  readonly request: CallRequest;
+  readonly requestHash: number;
+  readonly engine: Engine;
+  /** The committed record of its start, if the call is a retry. */
+  readonly started: CachedAnswer | undefined;
+};
 
 type CallEffect = {
   readonly requestHash: number;
@@ -138,22 +151,15 @@ export class Pipeline {
    */
   run(submission: Submission, elapsedMs: number, hasTimedOut: boolean): RunResult {
     const { request } = submission;
-    switch (request.type) {
-      case "call":
-        return this.#runCall(submission, request, { elapsedMs, hasTimedOut });
-      case "openSession": {
-        const { random } = this.#dependencies;
-        const isForClient = submission.isOfMember !== true;
-        const outcome = this.deduplicator.openSession(random, elapsedMs, isForClient);
-        return this.#encodeAndHold(submission, outcome);
-      }
-      case "keepSession": {
-        const outcome = this.deduplicator.keepSession(request, request.acknowledgedBelow);
-        return this.#encodeAndHold(submission, outcome);
-      }
-      case "closeSession":
-        return this.#encodeAndHold(submission, this.deduplicator.closeSession(request));
-    }
+    const step =
+      request.type === "call"
+        ? this.#planCall(submission, request, { elapsedMs, hasTimedOut })
+        : () => this.#changeSession(submission, request, elapsedMs);
+    if (step === "blocked" || step === "needsStart") return step;
+    // The mark comes before any user code. A bundle spans turns, and a command can abort its own
+    // call. A caller that gave up before a later mark would report that the call has no effect.
+    submission.onRun();
+    return step();
   }
 
   /** Runs the next call of the bundle in progress, or ends the bundle. */
@@ -179,7 +185,7 @@ export class Pipeline {
     const requestHash = hashOfRequest(request);
     const lookup = this.deduplicator.lookUp(request, requestHash, elapsedMs);
     if (lookup.type !== "new") {
-      this.#holdDuplicate(submission, request, lookup);
+      this.run(submission, elapsedMs, false);
       return false;
     }
     const { survivals = 0 } = request;
@@ -245,27 +251,57 @@ export class Pipeline {
     this.deduplicator.confirm();
   }
 
-  #runCall(
+  #changeSession(
+    submission: Submission,
+    request: Exclude<Request, CallRequest>,
+    elapsedMs: number,
+  ): RunResult {
+    switch (request.type) {
+      case "openSession": {
+        const { random } = this.#dependencies;
+        const isForClient = submission.isOfMember !== true;
+        const outcome = this.deduplicator.openSession(random, elapsedMs, isForClient);
+        return this.#encodeAndHold(submission, outcome);
+      }
+      case "keepSession": {
+        const outcome = this.deduplicator.keepSession(request, request.acknowledgedBelow);
+        return this.#encodeAndHold(submission, outcome);
+      }
+      case "closeSession":
+        return this.#encodeAndHold(submission, this.deduplicator.closeSession(request));
+    }
+  }
+
+  /** Returns why a call must wait, or else the step that handles it. Runs no user code. */
+  #planCall(
     submission: Submission,
     request: CallRequest,
-    { elapsedMs, hasTimedOut }: { readonly elapsedMs: number; readonly hasTimedOut: boolean },
-  ): RunResult {
+    time: CallTime,
+  ): "blocked" | "needsStart" | (() => RunResult) {
     const engine = this.#dependencies.committed.engines[request.engine];
-    if (engine === undefined) return this.#encodeAndHold(submission, engineUnknown(request));
+    if (engine === undefined) return () => this.#encodeAndHold(submission, engineUnknown(request));
     const { body } = request;
     // Without a number or a key, a duplicate cannot be recognised, so no answer is cached.
     // Only tables take this short way, because other engines may block a call or spread it.
     if (isAnonymous(request) && !request.isBundle && request.engine === TABLES) {
-      const { outcome } = this.#execute(engine, body, elapsedMs);
-      return this.#hold(submission, outcome);
+      return () => {
+        const { outcome } = this.#execute(engine, body, time.elapsedMs);
+        return this.#hold(submission, outcome);
+      };
     }
     const requestHash = hashOfRequest(request);
-    const lookup = this.deduplicator.lookUp(request, requestHash, elapsedMs);
-    if (lookup.type !== "new") return this.#holdDuplicate(submission, request, lookup);
+    const lookup = this.deduplicator.lookUp(request, requestHash, time.elapsedMs);
+    if (lookup.type !== "new") return () => this.#holdDuplicate(submission, request, lookup);
     if (engine.isBlocked(body)) return "blocked";
-    if (request.isBundle) return this.#beginBundle({ submission, request, requestHash });
+    if (request.isBundle) return () => this.#beginBundle({ submission, request, requestHash });
     const { started } = lookup;
     if (this.#needsStart(request, started)) return "needsStart";
+    return () => this.#runCall({ submission, request, requestHash, engine, started }, time);
+  }
+
+  #runCall(call: NewCall, { elapsedMs, hasTimedOut }: CallTime): RunResult {
+    const { submission, request, requestHash, engine, started } = call;
+    const { body } = request;
     let run: ReturnType<Engine["run"]> | undefined;
     if (started === undefined) {
       // The usual case: this call is not a retry.
@@ -293,7 +329,6 @@ export class Pipeline {
    * last part were lost, a repetition would report a success that has no effect.
    */
   #beginLargeCall(call: LargeCall): RunResult {
-    call.submission.onRun();
     this.#largeCalls = [...this.#largeCalls, call];
     this.mustSeal = true;
     return "held";
@@ -397,7 +432,6 @@ export class Pipeline {
 
   /** Adds a caller to the open batch. It receives `outcome` when that batch is applied. */
   #hold(submission: Submission, outcome: Uint8Array, first?: CachedAnswer): RunResult {
-    submission.onRun();
     this.#callers.push({ submission, outcome, first });
     this.#callersBytes += CALLER_BYTES + outcome.length;
     this.mustSeal = true;

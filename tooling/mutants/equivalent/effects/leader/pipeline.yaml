@@ -3,7 +3,7 @@
   mutants:
     - "if (⟦bundle === undefined → false⟧) return;"
 - reason: >-
-    `#runCall` begins a bundle only after it has found the engine, and the engines never change.
+    `#planCall` begins a bundle only after it has found the engine, and the engines never change.
   mutants:
     - "if (nextBody !== undefined && ⟦engine !== undefined → true⟧ && !isLarge) {"
 - reason: >-
