@@ -292,27 +292,24 @@ importers:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
     devDependencies:
-      '@quorate/certificates':
-        specifier: workspace:^
-        version: link:../../tooling/certificates
       '@quorate/codec-msgpack':
         specifier: workspace:^
         version: link:../../packages/codec-msgpack
-      '@quorate/dns':
-        specifier: workspace:^
-        version: link:../../tooling/dns
       '@quorate/memory':
         specifier: workspace:^
         version: link:../../packages/memory
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
-      '@quorate/programs':
+      '@quorate/repo':
         specifier: workspace:^
-        version: link:../../tooling/programs
+        version: link:../../tooling/repo
       '@quorate/storage-sqlite':
         specifier: workspace:^
         version: link:../../packages/storage-sqlite
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@quorate/transport-nats':
         specifier: workspace:^
         version: link:../../packages/transport-nats
@@ -383,9 +380,12 @@ importers:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
     devDependencies:
-      '@quorate/programs':
+      '@quorate/repo':
         specifier: workspace:^
-        version: link:../../tooling/programs
+        version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -463,9 +463,12 @@ importers:
         specifier: 'catalog:'
         version: 2.9.1
     devDependencies:
-      '@quorate/programs':
+      '@quorate/repo':
         specifier: workspace:^
-        version: link:../../tooling/programs
+        version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -508,9 +511,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../packages/node
-      '@quorate/programs':
+      '@quorate/repo':
         specifier: workspace:^
-        version: link:../tooling/programs
+        version: link:../tooling/repo
       '@quorate/server':
         specifier: workspace:^
         version: link:../packages/server
@@ -526,6 +529,9 @@ importers:
       '@quorate/storage-sqlite':
         specifier: workspace:^
         version: link:../packages/storage-sqlite
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../tooling/testkit
       '@quorate/transport-nats':
         specifier: workspace:^
         version: link:../packages/transport-nats
@@ -608,12 +614,15 @@ importers:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
     devDependencies:
-      '@quorate/certificates':
-        specifier: workspace:^
-        version: link:../../tooling/certificates
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -642,6 +651,9 @@ importers:
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -658,6 +670,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -671,6 +686,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -687,9 +705,12 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
-      '@quorate/certificates':
+      '@quorate/repo':
         specifier: workspace:^
-        version: link:../../tooling/certificates
+        version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -706,6 +727,9 @@ importers:
         specifier: workspace:^
         version: link:../core
     devDependencies:
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -715,6 +739,9 @@ importers:
 
   packages/core:
     devDependencies:
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -746,6 +773,9 @@ importers:
       '@quorate/demo':
         specifier: workspace:^
         version: link:../../apps/demo
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@quorate/sqlite':
         specifier: workspace:^
         version: link:../sqlite
@@ -773,9 +803,12 @@ importers:
 
   packages/dashboard:
     devDependencies:
-      '@quorate/programs':
+      '@quorate/repo':
         specifier: workspace:^
-        version: link:../../tooling/programs
+        version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -791,6 +824,9 @@ importers:
 
   packages/linearizability:
     devDependencies:
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -825,6 +861,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../node
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@quorate/simulator':
         specifier: workspace:^
         version: link:../simulator
@@ -850,6 +889,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -872,6 +914,9 @@ importers:
         specifier: workspace:^
         version: link:../state
     devDependencies:
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -921,6 +966,9 @@ importers:
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@quorate/storage-sqlite':
         specifier: workspace:^
         version: link:../storage-sqlite
@@ -970,18 +1018,18 @@ importers:
       '@prometheus-io/client':
         specifier: 'catalog:'
         version: 0.16.1
-      '@quorate/certificates':
-        specifier: workspace:^
-        version: link:../../tooling/certificates
       '@quorate/locks':
         specifier: workspace:^
         version: link:../locks
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
-      '@quorate/programs':
+      '@quorate/repo':
         specifier: workspace:^
-        version: link:../../tooling/programs
+        version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1013,6 +1061,9 @@ importers:
       '@quorate/linearizability':
         specifier: workspace:^
         version: link:../linearizability
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1062,6 +1113,9 @@ importers:
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1084,6 +1138,9 @@ importers:
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1103,6 +1160,9 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1116,9 +1176,12 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
-      '@quorate/programs':
+      '@quorate/repo':
         specifier: workspace:^
-        version: link:../../tooling/programs
+        version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1135,9 +1198,12 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
-      '@quorate/certificates':
+      '@quorate/repo':
         specifier: workspace:^
-        version: link:../../tooling/certificates
+        version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1154,15 +1220,15 @@ importers:
         specifier: workspace:^
         version: link:../contracts
     devDependencies:
-      '@quorate/certificates':
-        specifier: workspace:^
-        version: link:../../tooling/certificates
-      '@quorate/dns':
-        specifier: workspace:^
-        version: link:../../tooling/dns
       '@quorate/memory':
         specifier: workspace:^
         version: link:../memory
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../../tooling/repo
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../../tooling/testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
@@ -1205,6 +1271,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../repo
       '@quorate/simulator':
         specifier: workspace:^
         version: link:../../packages/simulator
@@ -1220,6 +1289,12 @@ importers:
       '@quorate/storage-sqlite':
         specifier: workspace:^
         version: link:../../packages/storage-sqlite
+      '@quorate/system-tests':
+        specifier: workspace:^
+        version: link:../system-tests
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../testkit
       '@quorate/transport-tcp':
         specifier: workspace:^
         version: link:../../packages/transport-tcp
@@ -1239,85 +1314,11 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
 
-  tooling/certificates:
-    dependencies:
-      node-forge:
-        specifier: 'catalog:'
-        version: 1.4.3
+  tooling/release:
     devDependencies:
-      '@types/node':
+      '@arethetypeswrong/cli':
         specifier: 'catalog:'
-        version: 26.6.6
-      '@types/node-forge':
-        specifier: 'catalog:'
-        version: 1.3.14
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  tooling/checks:
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      fast-check:
-        specifier: 'catalog:'
-        version: 4.10.2
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  tooling/deployments:
-    devDependencies:
-      '@quorate/codec-msgpack':
-        specifier: workspace:^
-        version: link:../../packages/codec-msgpack
-      '@quorate/contracts':
-        specifier: workspace:^
-        version: link:../../packages/contracts
-      '@quorate/demo':
-        specifier: workspace:^
-        version: link:../../apps/demo
-      '@quorate/dns':
-        specifier: workspace:^
-        version: link:../dns
-      '@quorate/node':
-        specifier: workspace:^
-        version: link:../../packages/node
-      '@quorate/state':
-        specifier: workspace:^
-        version: link:../../packages/state
-      '@quorate/storage-file':
-        specifier: workspace:^
-        version: link:../../packages/storage-file
-      '@quorate/transport-tcp':
-        specifier: workspace:^
-        version: link:../../packages/transport-tcp
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      quorate:
-        specifier: workspace:^
-        version: link:../../packages/quorate
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  tooling/dns:
-    dependencies:
-      dns-packet:
-        specifier: 'catalog:'
-        version: 5.6.1
-    devDependencies:
-      '@types/dns-packet':
-        specifier: 'catalog:'
-        version: 5.6.5
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-
-  tooling/faults:
-    devDependencies:
+        version: 0.18.5
       '@quorate/client':
         specifier: workspace:^
         version: link:../../packages/client
@@ -1327,32 +1328,62 @@ importers:
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../../packages/contracts
-      '@quorate/counter':
-        specifier: workspace:^
-        version: link:../../apps/counter
-      '@quorate/demo':
-        specifier: workspace:^
-        version: link:../../apps/demo
       '@quorate/memory':
         specifier: workspace:^
         version: link:../../packages/memory
-      '@quorate/sqlite':
+      '@quorate/node':
         specifier: workspace:^
-        version: link:../../packages/sqlite
-      '@quorate/storage-file':
+        version: link:../../packages/node
+      '@quorate/repo':
         specifier: workspace:^
-        version: link:../../packages/storage-file
-      '@quorate/transport-tcp':
+        version: link:../repo
+      '@quorate/server':
         specifier: workspace:^
-        version: link:../../packages/transport-tcp
+        version: link:../../packages/server
+      '@quorate/simulator':
+        specifier: workspace:^
+        version: link:../../packages/simulator
+      '@quorate/state':
+        specifier: workspace:^
+        version: link:../../packages/state
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../testkit
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      msgpackr:
+        specifier: 'catalog:'
+        version: 2.1.3
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.65.1
+      publint:
+        specifier: 'catalog:'
+        version: 0.3.25
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
 
-  tooling/guides:
+  tooling/repo:
+    devDependencies:
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      oxc-parser:
+        specifier: 'catalog:'
+        version: 0.158.0
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
+
+  tooling/system-tests:
     devDependencies:
       '@libsql/client':
         specifier: 'catalog:'
@@ -1411,6 +1442,9 @@ importers:
       '@quorate/node':
         specifier: workspace:^
         version: link:../../packages/node
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../repo
       '@quorate/server':
         specifier: workspace:^
         version: link:../../packages/server
@@ -1429,6 +1463,9 @@ importers:
       '@quorate/storage-sqlite':
         specifier: workspace:^
         version: link:../../packages/storage-sqlite
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../testkit
       '@quorate/transport-nats':
         specifier: workspace:^
         version: link:../../packages/transport-nats
@@ -1465,6 +1502,12 @@ importers:
       quorate:
         specifier: workspace:^
         version: link:../../packages/quorate
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
+      rolldown-plugin-dts:
+        specifier: 'catalog:'
+        version: 0.30.5(oxc-resolver@11.25.0)(rolldown@1.2.19)(typescript@7.0.2)
       shell-quote:
         specifier: 'catalog:'
         version: 1.12.0
@@ -1478,8 +1521,62 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
 
-  tooling/mutants:
+  tooling/testkit:
     devDependencies:
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../repo
+      '@types/dns-packet':
+        specifier: 'catalog:'
+        version: 5.6.5
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.6
+      '@types/node-forge':
+        specifier: 'catalog:'
+        version: 1.3.14
+      axe-core:
+        specifier: 'catalog:'
+        version: 4.14.1
+      dns-packet:
+        specifier: 'catalog:'
+        version: 5.6.1
+      node-forge:
+        specifier: 'catalog:'
+        version: 1.4.3
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.65.1
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
+
+  tooling/verification:
+    devDependencies:
+      '@informalsystems/quint':
+        specifier: 'catalog:'
+        version: 0.35.0
+      '@quorate/contracts':
+        specifier: workspace:*
+        version: link:../../packages/contracts
+      '@quorate/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@quorate/memory':
+        specifier: workspace:*
+        version: link:../../packages/memory
+      '@quorate/node':
+        specifier: workspace:*
+        version: link:../../packages/node
+      '@quorate/repo':
+        specifier: workspace:^
+        version: link:../repo
+      '@quorate/state':
+        specifier: workspace:*
+        version: link:../../packages/state
+      '@quorate/testkit':
+        specifier: workspace:^
+        version: link:../testkit
       '@stryker-mutator/api':
         specifier: 'catalog:'
         version: 10.1.1
@@ -1501,158 +1598,6 @@ importers:
       yaml:
         specifier: 'catalog:'
         version: 2.9.1
-
-  tooling/programs:
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      axe-core:
-        specifier: 'catalog:'
-        version: 4.14.1
-      playwright-core:
-        specifier: 'catalog:'
-        version: 1.65.1
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  tooling/release:
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  tooling/release-check:
-    devDependencies:
-      '@arethetypeswrong/cli':
-        specifier: 'catalog:'
-        version: 0.18.5
-      '@quorate/client':
-        specifier: workspace:^
-        version: link:../../packages/client
-      '@quorate/contracts':
-        specifier: workspace:^
-        version: link:../../packages/contracts
-      '@quorate/memory':
-        specifier: workspace:^
-        version: link:../../packages/memory
-      '@quorate/node':
-        specifier: workspace:^
-        version: link:../../packages/node
-      '@quorate/server':
-        specifier: workspace:^
-        version: link:../../packages/server
-      '@quorate/state':
-        specifier: workspace:^
-        version: link:../../packages/state
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      playwright-core:
-        specifier: 'catalog:'
-        version: 1.65.1
-      publint:
-        specifier: 'catalog:'
-        version: 0.3.25
-      rolldown:
-        specifier: 'catalog:'
-        version: 1.2.19
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  tooling/specification:
-    devDependencies:
-      '@informalsystems/quint':
-        specifier: 'catalog:'
-        version: 0.35.0
-      '@quorate/contracts':
-        specifier: workspace:*
-        version: link:../../packages/contracts
-      '@quorate/core':
-        specifier: workspace:*
-        version: link:../../packages/core
-      '@quorate/memory':
-        specifier: workspace:*
-        version: link:../../packages/memory
-      '@quorate/node':
-        specifier: workspace:*
-        version: link:../../packages/node
-      '@quorate/state':
-        specifier: workspace:*
-        version: link:../../packages/state
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      commander:
-        specifier: 'catalog:'
-        version: 15.1.0
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  tooling/spin:
-    devDependencies:
-      '@quorate/programs':
-        specifier: workspace:*
-        version: link:../programs
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      commander:
-        specifier: 'catalog:'
-        version: 15.1.0
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  tooling/tidy:
-    devDependencies:
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      oxc-parser:
-        specifier: 'catalog:'
-        version: 0.158.0
-      rolldown:
-        specifier: 'catalog:'
-        version: 1.2.19
-      rolldown-plugin-dts:
-        specifier: 'catalog:'
-        version: 0.30.5(oxc-resolver@11.25.0)(rolldown@1.2.19)(typescript@7.0.2)
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-
-  tooling/tsconfig: {}
-
-  tooling/versions:
-    devDependencies:
-      '@quorate/codec-msgpack':
-        specifier: workspace:^
-        version: link:../../packages/codec-msgpack
-      '@quorate/contracts':
-        specifier: workspace:^
-        version: link:../../packages/contracts
-      '@quorate/node':
-        specifier: workspace:^
-        version: link:../../packages/node
-      '@quorate/simulator':
-        specifier: workspace:^
-        version: link:../../packages/simulator
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.6
-      msgpackr:
-        specifier: 'catalog:'
-        version: 2.1.3
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
 
 packages:
 
@@ -8284,7 +8229,7 @@ snapshots:
 
   '@publint/pack@0.1.7':
     dependencies:
-      tinyexec: 1.3.1
+      tinyexec: 1.6.0
 
   '@rolldown/binding-android-arm-eabi@1.2.19':
     optional: true
@@ -10609,7 +10554,7 @@ snapshots:
   publint@0.3.25:
     dependencies:
       '@publint/pack': 0.1.7
-      package-manager-detector: 1.9.0
+      package-manager-detector: 1.10.0
       picocolors: 1.1.1
       sade: 1.8.1
 

@@ -1,9 +1,5 @@
-// Runs the examples' test with the settings that all packages share.
-import { packageTests } from "../tooling/checks/src/vitest-config.ts";
+// Runs this package's tests with the settings that all packages share.
+import { packageTests } from "@quorate/repo/vitest-config";
+import { chromiumSetup, natsServerSetup } from "@quorate/testkit/setups";
 
-export default packageTests({
-  globalSetup: [
-    "../tooling/programs/src/provide-nats-server.ts",
-    "../tooling/programs/src/provide-chromium.ts",
-  ],
-});
+export default packageTests({ e2e: { globalSetup: [natsServerSetup, chromiumSetup] } });

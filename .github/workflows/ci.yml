@@ -32,8 +32,20 @@ jobs:
           init-shell: none
       - run: .ci/run
 
-  # The tests of the libraries, with the Node of the matrix instead of the workspace's own Node.
-  # The other packages need a build or programs from Debian, so only the job above tests them.
+  # The README's two commands, as a newcomer runs them on a Mac.
+  macos:
+    name: macOS, tests and demo
+    runs-on: macos-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: brew install nats-server
+      - run: npx -y pnpm@12.21.0 test
+      - run: npx -y pnpm@12.21.0 demo --once
+
+  # The fast tests of the libraries, with the Node of the matrix instead of the workspace's Node.
   libraries:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
@@ -41,7 +53,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [ubuntu-latest, windows-latest]
         node: [22, 24, 26]
         # These packages are tested with the signals, files and tools of Linux.
         include:
@@ -67,6 +79,7 @@ jobs:
         run: |
           failed=0
           for package in $PACKAGES; do
-            (cd "packages/$package" && node node_modules/vitest/vitest.mjs run) || failed=1
+            (cd "packages/$package" && node node_modules/vitest/vitest.mjs run --project fast) ||
+              failed=1
           done
           exit "$failed"

@@ -26,10 +26,10 @@ jobs:
       - name: Build the site, and follow its links under its public address
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
-          SITE_BUILT: "true"
+          QUORATE_BUILT: "true"
         run: |
           npx -y pnpm@12.21.0 docs:build
-          npx -y pnpm@12.21.0 -C apps/docs test test/site/links.test.ts
+          npx -y pnpm@12.21.0 -C apps/docs test:e2e site/links
       - uses: actions/upload-pages-artifact@v4
         with:
           path: apps/docs/dist

@@ -1,8 +1,5 @@
 // Runs this package's tests with the settings that all packages share.
-import { packageTests } from "../../tooling/checks/src/vitest-config.ts";
+import { packageTests } from "@quorate/repo/vitest-config";
+import { natsServerSetup } from "@quorate/testkit/setups";
 
-// One file at a time, because a busy machine would disturb the elections of the clusters.
-export default packageTests({
-  fileParallelism: false,
-  globalSetup: ["../../tooling/programs/src/provide-nats-server.ts"],
-});
+export default packageTests({ e2e: { globalSetup: [natsServerSetup] } });

@@ -1,19 +1,8 @@
-// Two kinds of test: `units` need no build, and `site` opens the built site in Chromium.
-import { loadedByVite, packageTests } from "../../tooling/checks/src/vitest-config.ts";
-
-const units = packageTests({
-  ...loadedByVite,
-  name: "units",
-  exclude: ["test/site/**"],
-  isolate: false,
-});
-const site = packageTests({
-  ...loadedByVite,
-  name: "site",
-  include: ["test/site/**/*.test.ts"],
-  globalSetup: ["../../tooling/programs/src/provide-chromium.ts", "test/site/provide-site.ts"],
-});
+// Runs this package's tests with the settings that all packages share.
+import { loadedByVite, packageTests } from "@quorate/repo/vitest-config";
+import { chromiumSetup } from "@quorate/testkit/setups";
 
 export default packageTests({
-  projects: [units, site].map((project) => ({ ...project, extends: false })),
+  ...loadedByVite,
+  e2e: { globalSetup: [chromiumSetup, "test/site/provide-site.ts"] },
 });

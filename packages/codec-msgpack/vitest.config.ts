@@ -1,4 +1,4 @@
 // Runs this package's tests with the settings that all packages share.
-import { computingTests } from "../../tooling/checks/src/vitest-config.ts";
+import { onlyComputing, packageTests } from "@quorate/repo/vitest-config";
 
-export default computingTests();
+export default packageTests(onlyComputing);

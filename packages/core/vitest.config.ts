@@ -1,7 +1,8 @@
 // Runs this package's tests with the settings that all packages share.
-import { computingTests } from "../../tooling/checks/src/vitest-config.ts";
+import { onlyComputing, packageTests } from "@quorate/repo/vitest-config";
 
-export default computingTests({
+export default packageTests({
+  ...onlyComputing,
   coverage: {
     provider: "v8",
     include: ["src/**"],

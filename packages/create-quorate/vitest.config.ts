@@ -1,4 +1,4 @@
 // Runs this package's tests with the settings that all packages share.
-import { packageTests } from "../../tooling/checks/src/vitest-config.ts";
+import { packageTests } from "@quorate/repo/vitest-config";
 
 export default packageTests();

@@ -1,6 +1,5 @@
-// Runs this package's tests with the shared settings, and provides Chromium for the page tests.
-import { packageTests } from "../../tooling/checks/src/vitest-config.ts";
+// Runs this package's tests with the settings that all packages share.
+import { packageTests } from "@quorate/repo/vitest-config";
+import { chromiumSetup } from "@quorate/testkit/setups";
 
-export default packageTests({
-  globalSetup: ["../../tooling/programs/src/provide-chromium.ts"],
-});
+export default packageTests({ e2e: { globalSetup: [chromiumSetup] } });

@@ -1,5 +1,4 @@
-// Uses the shared settings for tests that compute: some check tens of thousands of histories, which
-// takes a while on a busy machine.
-import { computingTests } from "../../tooling/checks/src/vitest-config.ts";
+// Runs this package's tests with the settings that all packages share.
+import { onlyComputing, packageTests } from "@quorate/repo/vitest-config";
 
-export default computingTests();
+export default packageTests(onlyComputing);

@@ -1,10 +1,5 @@
-// Runs this package's tests with the shared settings, and finds a browser for those that need one.
-import { packageTests, sharedProcessesExcept } from "../../tooling/checks/src/vitest-config.ts";
+// Runs this package's tests with the settings that all packages share.
+import { packageTests } from "@quorate/repo/vitest-config";
+import { chromiumSetup } from "@quorate/testkit/setups";
 
-/** These files need a process that has not loaded the package yet, or measure its memory. */
-const isolated = ["test/replaced-globals.test.ts", "test/sockets.test.ts"];
-
-export default packageTests({
-  ...sharedProcessesExcept(isolated),
-  globalSetup: ["../../tooling/programs/src/provide-chromium.ts"],
-});
+export default packageTests({ e2e: { globalSetup: [chromiumSetup] } });

@@ -13,8 +13,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect as connectTls } from "node:tls";
-import { Authority } from "@quorate/certificates";
 import { connect } from "@quorate/client";
+import { Authority } from "@quorate/testkit/certificates";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { ServiceState } from "../src/index.ts";
 import { checkConfig } from "@quorate/cli/src/config/check.ts";

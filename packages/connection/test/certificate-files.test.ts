@@ -5,8 +5,8 @@ import { X509Certificate } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Authority } from "@quorate/certificates";
 import { CertificateFiles } from "@quorate/connection/certificates";
+import { Authority } from "@quorate/testkit/certificates";
 import { expect, onTestFinished, test } from "vitest";
 
 test("an option that is undefined has its default", async () => {

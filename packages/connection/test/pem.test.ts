@@ -1,7 +1,7 @@
 // A PEM string is read completely, or the error names the part that cannot be read.
 
-import { Authority } from "@quorate/certificates";
 import { certificatesIn, privateKeyIn } from "@quorate/connection/internal";
+import { Authority } from "@quorate/testkit/certificates";
 import { describe, expect, test } from "vitest";
 
 const [older, newer] = [new Authority("Older").pem, new Authority("Newer").pem];

@@ -2,11 +2,11 @@
 
 import { once } from "node:events";
 import { connect as connectSocket } from "node:net";
-import { Authority } from "@quorate/certificates";
 import { connect, type ConnectOptions } from "@quorate/client";
 import { fetchWith } from "@quorate/client/internal";
 import { VirtualClock } from "@quorate/memory";
 import { migratePath } from "@quorate/state/internal";
+import { Authority } from "@quorate/testkit/certificates";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { Hono } from "hono";
 import { answer, requireRole } from "../src/http/index.ts";

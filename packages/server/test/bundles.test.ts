@@ -1,7 +1,7 @@
 // Both ports, their clients and the monitor find the valid chain in a bundle, in any order.
 
-import { renewedBundles } from "@quorate/certificates/bundles";
 import { connect } from "@quorate/client";
+import { renewedBundles } from "@quorate/testkit/certificates/bundles";
 import { expect, test } from "vitest";
 import { serve } from "../src/index.ts";
 import { hit, type Shop } from "./support/cluster.ts";

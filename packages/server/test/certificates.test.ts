@@ -1,13 +1,13 @@
 // Certificates on real sockets: which clients are served, and for how long.
 import { once } from "node:events";
 import { connect as connectSocket, type TLSSocket } from "node:tls";
-import { Authority, type CertificateAndKey } from "@quorate/certificates";
 import { connect } from "@quorate/client";
 import { helloFrame } from "@quorate/client/internal";
 import { encodeFrame, FrameReader, type FrameType } from "@quorate/connection";
 import { readRefusal, type Refusal } from "@quorate/connection/internal";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import type { StateNode } from "@quorate/node";
+import { Authority, type CertificateAndKey } from "@quorate/testkit/certificates";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { AccessControl } from "../src/access/access-control.ts";
 import type { DisconnectedClient } from "../src/index.ts";

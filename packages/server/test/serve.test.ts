@@ -2,12 +2,12 @@
 
 import { once } from "node:events";
 import { get } from "node:http";
-import { Authority } from "@quorate/certificates";
 import { connect } from "@quorate/client";
 import { clientPath, contentType } from "@quorate/client/internal";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode, type StateNode } from "@quorate/node";
 import { defineState } from "@quorate/state";
+import { Authority } from "@quorate/testkit/certificates";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { Hono } from "hono";
 import { answer, streamWatch } from "../src/http/index.ts";

@@ -14,9 +14,8 @@ logStorageConformance(
     newLocation: temporaryDirectory,
     open: (directory) => sqliteLogStorage({ directory }),
     supports: { durable: true, reservesSpace: false },
-    ...(process.env["CI"] === "true"
-      ? { runs: 8, flipsPerFile: 30 }
-      : { runs: 3, flipsPerFile: 10 }),
+    runs: 8,
+    flipsPerFile: 30,
     files: directoryFiles,
     openOnSmallDisk: (directory) => openSqliteLogStorage({ directory }, 500),
     readOnlyLocation: () => readOnlyDirectory,

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { getProgram } from "@quorate/programs/src/programs.ts";
+import { getProgram } from "@quorate/testkit/programs";
 
 const execute = promisify(execFile);
 

@@ -1,8 +1,11 @@
 // The broker is killed, paused or started late. Each of these failures affects all servers at once.
 
-import { expect, test } from "vitest";
+import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { beforeEach, expect, test } from "vitest";
 import { eventually } from "./eventually.ts";
 import { append, beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
+
+beforeEach(skipWithoutNatsServer);
 
 test("a server starts while the broker is down, reports that once, and connects when the broker starts", async () => {
   await using stage = await Stage.open();

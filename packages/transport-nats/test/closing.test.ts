@@ -4,10 +4,13 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/contracts/conformance";
-import { expect, onTestFinished, test } from "vitest";
+import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { natsTransport } from "../src/index.ts";
 import { eventually } from "./eventually.ts";
 import { beat, Stage } from "./stage.ts";
+
+beforeEach(skipWithoutNatsServer);
 
 /** Starts a process with one transport. */
 function startProcess(url: string) {

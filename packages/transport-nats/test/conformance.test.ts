@@ -7,9 +7,12 @@ import {
   transportConformance,
   type TransportNetwork,
 } from "@quorate/contracts/conformance";
-import { describe, test } from "vitest";
+import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { beforeEach, describe, test } from "vitest";
 import { type NatsTransport, natsTransport } from "../src/index.ts";
 import { NatsServer } from "../src/test-server.ts";
+
+beforeEach(skipWithoutNatsServer);
 
 let broker: NatsServer | undefined;
 

@@ -2,9 +2,12 @@
 
 import { connect, type NatsConnection } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/contracts/conformance";
-import { expect, test } from "vitest";
+import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { beforeEach, expect, test } from "vitest";
 import { eventually } from "./eventually.ts";
 import { beat, eventsOf, type Message, plainRoundsOf, Stage } from "./stage.ts";
+
+beforeEach(skipWithoutNatsServer);
 
 function bytesOf(message: Message, clusterName = "c-1"): Uint8Array {
   return plainCodec().encode({ clusterName, groupId: 0, incarnation: "x", message });

@@ -4,9 +4,12 @@
 import { readFileSync } from "node:fs";
 import { connect } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/contracts/conformance";
-import { expect, onTestFinished, test } from "vitest";
+import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { eventually } from "./eventually.ts";
 import { beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
+
+beforeEach(skipWithoutNatsServer);
 
 const readme = readFileSync(new URL("../README.md", import.meta.url), "utf8");
 /**

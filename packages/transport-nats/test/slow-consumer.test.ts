@@ -2,9 +2,12 @@
 
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { expect, onTestFinished, test } from "vitest";
+import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { eventually } from "./eventually.ts";
 import { append, beat, eventsOf, Stage } from "./stage.ts";
+
+beforeEach(skipWithoutNatsServer);
 
 type Line = { readonly type: string; readonly round?: number };
 

@@ -4,9 +4,12 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "node:net";
 import { createInterface } from "node:readline";
-import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { NatsServer } from "../src/test-server.ts";
 import { eventually } from "./eventually.ts";
+
+beforeEach(skipWithoutNatsServer);
 
 afterEach(() => vi.unstubAllEnvs());
 

@@ -5,11 +5,14 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@nats-io/transport-node";
-import { Authority } from "@quorate/certificates";
 import { plainCodec } from "@quorate/contracts/conformance";
-import { afterAll, expect, onTestFinished, test } from "vitest";
+import { Authority } from "@quorate/testkit/certificates";
+import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { afterAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { eventually } from "./eventually.ts";
 import { beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
+
+beforeEach(skipWithoutNatsServer);
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-nats-tls-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));

@@ -3,12 +3,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type CertificateAndKey, Authority as Signer } from "@quorate/certificates";
 import {
   certificateIdentity,
   type CertificateUse,
   type TlsFiles,
 } from "@quorate/connection/certificates";
+import { type CertificateAndKey, Authority as Signer } from "@quorate/testkit/certificates";
 
 /** The contents of a certificate. */
 export type CertificateSpec = {

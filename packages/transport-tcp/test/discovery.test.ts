@@ -2,7 +2,7 @@
 
 import { networkInterfaces } from "node:os";
 import { systemClock } from "@quorate/contracts";
-import { type DnsServer, startDnsServer } from "@quorate/dns";
+import { type DnsServer, startDnsServer } from "@quorate/testkit/dns-server";
 import { describe, expect, test } from "vitest";
 import { Names } from "../src/names.ts";
 import type { SystemNames } from "../src/system-names.ts";

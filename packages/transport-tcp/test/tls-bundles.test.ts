@@ -1,6 +1,6 @@
 // Servers find the valid chain in a bundle, in any order, and keep it while other chains expire.
 
-import { renewedBundles } from "@quorate/certificates/bundles";
+import { renewedBundles } from "@quorate/testkit/certificates/bundles";
 import { expect, test } from "vitest";
 import { Files } from "./authority.ts";
 import { eventually } from "./eventually.ts";

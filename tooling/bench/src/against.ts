@@ -8,8 +8,8 @@
 // then affects both versions alike.
 import { cpSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../checks/src/workspace.ts";
-import { temporaryFolder } from "../../programs/src/clean-up.ts";
+import { root } from "@quorate/repo/workspace";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
 import type { Command, Ended } from "./processes.ts";
 import { type Result, rounded, spreadOf } from "./measure.ts";
 
@@ -47,13 +47,13 @@ type Reading = Pick<Result, "name" | "unit" | "median">;
 export type Side = () => Promise<readonly Reading[]>;
 
 const versionProgram = "tooling/bench/src/one-version.ts";
-/** A commit without this file has no package for the benchmarks to be copied into. */
-const benchmarkCommand = "tooling/bench/src/main.ts";
-/** The benchmarks, and the tools that they import by path. */
+/** A commit without this file lacks the packages that the benchmarks import. */
+const requiredFile = "tooling/testkit/package.json";
+/** The benchmarks, and the tools that they import. */
 const benchmarkSources = [
   "tooling/bench/src",
-  "tooling/programs/src",
-  "tooling/checks/src/workspace.ts",
+  "tooling/testkit/src",
+  "tooling/repo/src/workspace.ts",
 ];
 
 /** Installs the other commit and measures both versions. Rejects with {@link CannotCompare}. */
@@ -140,8 +140,8 @@ async function installCommit(
   onProgress(`installing ${commit} (${hash.slice(0, 10)})`);
   await run("git", ["clone", "--quiet", "--shared", "--no-checkout", root, workspace], root);
   await run("git", ["checkout", "--quiet", "--detach", hash], workspace);
-  if (!existsSync(join(workspace, benchmarkCommand))) {
-    throw new CannotCompare(`${commit} has no benchmarks: ${benchmarkCommand} is missing`);
+  if (!existsSync(join(workspace, requiredFile))) {
+    throw new CannotCompare(`${commit} is too old: ${requiredFile} is missing`);
   }
   await run("pnpm", ["install", "--frozen-lockfile", "--prefer-offline"], workspace);
 }

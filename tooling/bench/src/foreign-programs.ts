@@ -1,5 +1,5 @@
 // The programs of other projects that benchmarks start: etcd, Redis, dqlite and load generators.
-import { getProgram, type Program, type ProgramName } from "../../programs/src/programs.ts";
+import { getProgram, type Program, type ProgramName } from "@quorate/testkit/programs";
 import type { Benchmark } from "./measure.ts";
 
 const requested = new Map<ProgramName, Promise<Program>>();

@@ -1,7 +1,7 @@
 // Runs benchmarks in turns, with one sample of each benchmark in a round. On a shared machine, a
 // slow moment then affects all of them. The ratios stay meaningful even if the absolute numbers do
 // not.
-import type { ProgramName } from "../../programs/src/programs.ts";
+import type { ProgramName } from "@quorate/testkit/programs";
 
 export interface Benchmark {
   readonly name: string;

@@ -2,8 +2,8 @@
 // more for the servers on the same machine.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { temporaryFolder } from "../../programs/src/clean-up.ts";
-import { run, start } from "../../programs/src/processes.ts";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
+import { run, start } from "@quorate/testkit/processes";
 import { foreignProgram } from "./foreign-programs.ts";
 import { type Load, loadOf } from "./load.ts";
 import type { Member } from "./systems/system.ts";

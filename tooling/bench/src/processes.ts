@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { text } from "node:stream/consumers";
-import { cleanUp } from "../../programs/src/clean-up.ts";
+import { cleanUp } from "@quorate/testkit/clean-up";
 
 export type Command = {
   readonly program: string;

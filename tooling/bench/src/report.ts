@@ -3,7 +3,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus } from "node:os";
 import { join } from "node:path";
-import { root } from "../../checks/src/workspace.ts";
+import { root } from "@quorate/repo/workspace";
 import type { Comparison } from "./against.ts";
 import { type Figure, figuresOf } from "./figures.ts";
 import type { Result, Series } from "./measure.ts";

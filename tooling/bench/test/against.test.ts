@@ -51,7 +51,7 @@ class Machine {
 
   #clone(workspace: string): void {
     this.workspace = workspace;
-    const program = join(workspace, "tooling/bench/src/main.ts");
+    const program = join(workspace, "tooling/testkit/package.json");
     mkdirSync(dirname(program), { recursive: true });
     if (this.hasBenchmarks) writeFileSync(program, "");
   }
@@ -113,7 +113,7 @@ test("a commit without benchmarks is refused before anything is installed", asyn
   const machine = new Machine();
   machine.hasBenchmarks = false;
   await expect(machine.compare()).rejects.toThrow(
-    "v1 has no benchmarks: tooling/bench/src/main.ts is missing",
+    "v1 is too old: tooling/testkit/package.json is missing",
   );
   expect(machine.commands.some((line) => line.startsWith("pnpm"))).toBe(false);
 });

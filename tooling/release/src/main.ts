@@ -19,7 +19,7 @@ import {
   publishedPackages,
   root,
   type WorkspacePackage,
-} from "../../checks/src/workspace.ts";
+} from "@quorate/repo/workspace";
 import { dependenciesFirst, waitingChangesets } from "./plan.ts";
 import { absoluteLinks, manifestLinks, repositoryOf, type Source } from "./repository.ts";
 

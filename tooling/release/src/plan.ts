@@ -1,6 +1,6 @@
 // The changes that wait for a release, and the order in which packages are published.
 import { globSync } from "node:fs";
-import type { WorkspacePackage } from "../../checks/src/workspace.ts";
+import type { WorkspacePackage } from "@quorate/repo/workspace";
 
 export function waitingChangesets(workspace: string): readonly string[] {
   return globSync(".changeset/*.md", { cwd: workspace, exclude: [".changeset/README.md"] });

@@ -1,16 +1,10 @@
 // Derives the links of published manifests and documents from one setting: `"repository"` in the
 // root's package.json.
 import { dirname, join } from "node:path/posix";
+import { codeOrTarget } from "@quorate/repo/markdown-links";
 
 /** The web address of the repository, and the commit that is published. */
 export type Source = { readonly repository: string; readonly commit: string };
-
-/**
- * Matches the target of a link or picture. Also matches code, so that text in code is never taken
- * for a link.
- */
-const codeOrTarget =
-  /^```[^]*?^```|`[^`\n]*`|(?<=\]\(|^\[[^\]\n]+\]: |\b(?:src|srcset|href)=")[^\s)"]+/gm;
 
 /** Returns the web address. Throws if the setting is missing or has another form. */
 export function repositoryOf({ repository }: { readonly repository?: unknown }): string {
@@ -46,10 +40,6 @@ export function absoluteLinks(
     const view = isPicture(found) ? "raw" : "blob";
     return `${repository}/${view}/${commit}/${join(dirname(path), found)}`;
   });
-}
-
-export function linkTargets(markdown: string): readonly string[] {
-  return (markdown.match(codeOrTarget) ?? []).filter((found) => !found.startsWith("`"));
 }
 
 export function isPicture(target: string): boolean {

@@ -1,7 +1,5 @@
 // The machines of an operator: nodes with files and sockets, and the command line.
-//
-// With CI=true, every node is a process that can be killed. Otherwise the nodes run in the process
-// of the test, which is faster.
+// Every node is a process that can be killed.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -16,7 +14,6 @@ import { program } from "../../src/main.ts";
 import { runCommand } from "@quorate/cli/src/program/program.ts";
 import { loadConfig } from "@quorate/cli/src/config/load.ts";
 import type { CheckedConfig } from "@quorate/cli/src/config/types.ts";
-import { startServer } from "@quorate/cli/src/service/server.ts";
 import { definition } from "../../src/definition.ts";
 
 type Stop = (signal: NodeJS.Signals) => Promise<unknown>;
@@ -123,10 +120,6 @@ export class Site {
       this.logs[id] = (this.logs[id] ?? "") + text;
       isReady ||= text.includes('"msg":"ready"');
     };
-    if (process.env["CI"] !== "true") {
-      const server = await startServer(definition, checked, { write });
-      return void this.#running.set(id, () => server.close());
-    }
     const child = spawn(process.execPath, ["--conditions=quorate-source", bin, ...words]);
     const closed = once(child, "close");
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", write);

@@ -25,18 +25,7 @@ export type TransportName = "tcp" | "tcp+tls" | "nats";
  */
 export const testedCommand = serverCommand();
 
-/** Returns the variants of a test to run: all with CI=true, otherwise only the first. */
-export function variants<const T>(all: readonly T[]): readonly T[] {
-  return process.env["CI"] === "true" ? all : all.slice(0, 1);
-}
-
-/**
- * Returns the transports to test. Each test names a different `first`, so that a run without
- * CI=true still covers all transports.
- */
-export function transports(first: TransportName): readonly TransportName[] {
-  return variants([...new Set([first, "tcp", "tcp+tls", "nats"] as const)]);
-}
+export const transports: readonly TransportName[] = ["tcp", "tcp+tls", "nats"];
 
 /** Writes the configuration of a cluster, but starts no process. */
 export async function prepareCluster(

@@ -1,8 +1,8 @@
 // Opens pages of the built site. A test fails if its page has an error or asks another host.
-import { type Page, violationsIn as violationsNowIn, visit } from "@quorate/programs/browser";
+import { type Page, violationsIn as violationsNowIn, visit } from "@quorate/testkit/browser";
 import { expect, onTestFinished } from "vitest";
 
-export { browserTest, type Page } from "@quorate/programs/browser";
+export { browserTest, type Page } from "@quorate/testkit/browser";
 
 export interface Visitor {
   /** In pixels. Default: 1440. */

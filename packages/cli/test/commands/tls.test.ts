@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { X509Certificate } from "node:crypto";
-import { Authority } from "@quorate/certificates";
-import { renewedBundles } from "@quorate/certificates/bundles";
+import { Authority } from "@quorate/testkit/certificates";
+import { renewedBundles } from "@quorate/testkit/certificates/bundles";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { run } from "../support/run.ts";
 

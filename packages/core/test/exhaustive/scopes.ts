@@ -144,7 +144,7 @@ export const smallScopes: Readonly<Record<string, Bounds>> = {
   },
 };
 
-/** Searched in CI. Each has millions of states. */
+/** For a deep search. Each has millions of states. */
 export const mediumScopes: Readonly<Record<string, Bounds>> = {
   "a follower crashes among three entries": { ...everything, crashes: "n3" },
   "a leader crashes among three entries": everything,

@@ -1,5 +1,5 @@
 // A new store meets messages that were meant for its predecessor, or a leader that is deposed
-// already. The tests replay trails of the models in tooling/spin.
+// already. The tests replay trails of the models in tooling/verification/spin.
 import { expect, test } from "vitest";
 import type { Message } from "../../src/index.ts";
 import { bytes, LoneServer, text } from "../support/lone-server.ts";

@@ -13,19 +13,13 @@ type Report = {
 };
 
 const nodePackage = fileURLToPath(new URL("../../../node", import.meta.url));
-const config = fileURLToPath(new URL("directed.config.ts", import.meta.url));
 
 /** Returns the titles of the tests that fail in the mutant's test file. */
 export async function failingTests(mutant: DirectedMutant): Promise<readonly string[]> {
   const folder = mkdtempSync(join(tmpdir(), "quorate-mutant-"));
   try {
     const reportPath = join(folder, "report.json");
-    const args = [
-      "run",
-      `--root=${nodePackage}`,
-      `--config=${config}`,
-      `--outputFile=${reportPath}`,
-    ];
+    const args = ["run", `--root=${nodePackage}`, "--reporter=json", `--outputFile=${reportPath}`];
     await runMutated(mutant, "node_modules/vitest/vitest.mjs", [...args, mutant.test.file]);
     const report = JSON.parse(readFileSync(reportPath, "utf8")) as Report;
     const tests = report.testResults.flatMap(({ assertionResults }) => assertionResults);

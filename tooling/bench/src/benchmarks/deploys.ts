@@ -1,6 +1,6 @@
 // The slowest write during a rolling deploy of three instances with DNS and a secret. Each new
 // instance has a new address and an empty disk. Every ready instance writes 100 times a second.
-import { Fleet, inOneHour } from "../../../deployments/src/fleet/fleet.ts";
+import { Fleet, inOneHour } from "@quorate/system-tests/fleet";
 import type { Benchmark } from "../measure.ts";
 
 export const deployBenchmark: Benchmark = {

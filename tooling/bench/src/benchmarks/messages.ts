@@ -5,9 +5,9 @@ import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec } from "@quorate/contracts";
 import type { AppendRequest } from "@quorate/core";
 import { initTls } from "@quorate/cli/tls/internal";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { type TcpTransport, tcpTransport, type TcpTransportOptions } from "@quorate/transport-tcp";
 import { Packr } from "msgpackr";
-import { temporaryFolder } from "../../../programs/src/clean-up.ts";
 import { repeating } from "../load.ts";
 import type { Benchmark, Sampler } from "../measure.ts";
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { setTimeout as delay } from "node:timers/promises";
 import { crc32 } from "node:zlib";
-import { temporaryFolder } from "../../../programs/src/clean-up.ts";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
 import type { Benchmark, Sample } from "../measure.ts";
 import { fillOrders, orders, randomItem } from "../orders.ts";
 import { ask, membersOf } from "../systems/sqlite.ts";

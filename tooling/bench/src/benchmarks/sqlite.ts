@@ -2,7 +2,7 @@
 // the statements of orders.ts, and each write is a transaction that is synced before its answer.
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { temporaryFolder } from "../../../programs/src/clean-up.ts";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { type ClosedLoad, closedLoop, sampleOf } from "../load.ts";
 import type { Benchmark, Sample, Sampler } from "../measure.ts";
 import { anyCustomer, anyId, INITIAL_ROWS, item, orders, preparation } from "../orders.ts";

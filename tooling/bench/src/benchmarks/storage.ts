@@ -10,7 +10,7 @@ import { promisify } from "node:util";
 import type { Entry, LogStorage } from "@quorate/contracts";
 import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage } from "@quorate/storage-sqlite";
-import { temporaryFolder } from "../../../programs/src/clean-up.ts";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { closedLoop } from "../load.ts";
 import type { Benchmark, Sampler } from "../measure.ts";
 

@@ -5,7 +5,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
-import { root } from "../../../checks/src/workspace.ts";
+import { root } from "@quorate/repo/workspace";
 import { h2load, type NativeClient } from "../native-load.ts";
 import { httpCallers, jsonRequest } from "../wire.ts";
 import { type Member, smallValue, type Store, type System } from "./system.ts";

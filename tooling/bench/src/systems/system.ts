@@ -3,8 +3,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { setTimeout as delay } from "node:timers/promises";
 import { findFreePorts } from "@quorate/demo/ports";
-import { cleanUp, temporaryFolder } from "../../../programs/src/clean-up.ts";
-import type { Program, ProgramName } from "../../../programs/src/programs.ts";
+import { cleanUp, temporaryFolder } from "@quorate/testkit/clean-up";
+import type { Program, ProgramName } from "@quorate/testkit/programs";
 import type { Benchmark, Sampler } from "../measure.ts";
 import { foreignProgram } from "../foreign-programs.ts";
 import { cpuMs } from "../processes.ts";

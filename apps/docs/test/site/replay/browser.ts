@@ -1,6 +1,6 @@
 // Opens the page that replays a simulation.
 import { join } from "node:path";
-import type { Page } from "@quorate/programs/browser";
+import type { Page } from "@quorate/testkit/browser";
 import { rolldown } from "rolldown";
 import { openPage, type Visitor } from "../browser.ts";
 

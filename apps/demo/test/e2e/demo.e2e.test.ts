@@ -1,0 +1,215 @@
+// Runs the demo as users do. Checks its exit codes and its last line, and that no process is left.
+import { spawn } from "node:child_process";
+import { fileURLToPath } from "node:url";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { until } from "../../src/wait.ts";
+
+const program = fileURLToPath(new URL("../../src/main.ts", import.meta.url));
+
+/** Starts the demo without a terminal. */
+function startDemo(...args: readonly string[]) {
+  return startDemoIn(process.env, ...args);
+}
+
+function startDemoIn(env: NodeJS.ProcessEnv, ...args: readonly string[]) {
+  const child = spawn(process.execPath, ["--conditions=quorate-source", program, ...args], {
+    stdio: ["ignore", "pipe", "pipe"],
+    env,
+  });
+  const said = { stdout: "", stderr: "" };
+  child.stdout.on("data", (data: Buffer) => (said.stdout += data.toString()));
+  child.stderr.on("data", (data: Buffer) => (said.stderr += data.toString()));
+  const ended = new Promise<number | null>((resolve) => {
+    child.once("close", resolve);
+  });
+  onTestFinished(async () => {
+    child.kill("SIGTERM");
+    await ended;
+  });
+  return { child, said, ended };
+}
+
+/** Whether anything listens at this address. */
+async function answers(url: string): Promise<boolean> {
+  return fetch(`${url}/livez`).then(
+    () => true,
+    () => false,
+  );
+}
+
+const urlsIn = (text: string): readonly string[] => text.match(/http:\/\/127\.0\.0\.1:\d+/g) ?? [];
+
+describe("the demo", () => {
+  test("with --once proves that a killed leader loses no write, and reports that in its last line", async () => {
+    const { said, ended } = startDemo("--once", "--seconds", "2", "--kills", "1");
+    expect({ code: await ended, said }).toMatchObject({ code: 0 });
+    expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toEqual({
+      ok: true,
+      nodes: 3,
+      transport: "tcp",
+      storage: "file",
+      acknowledged: expect.any(Number),
+      lost: 0,
+      duplicated: 0,
+      failover_ms: expect.any(Number),
+      state_hash: expect.stringMatching(/^[0-9a-f]{16,}$/),
+    });
+    expect(said.stderr).toMatch(/n\d killed \(SIGKILL\)[^]*n\d LEADER term \d+/);
+    expect(said.stderr).toMatch(/killed[^]*why: .+; n\d asked n\d and n\d; .+ voted for n\d/);
+    expect(said.stderr).toContain("PROOF HELD");
+  });
+
+  test.each([
+    { transport: "nats", line: /broker {2}nats-server at nats:\/\/127\.0\.0\.1:\d+/ },
+    { transport: "tcp+tls", line: /PROOF HELD/ },
+  ] as const)(
+    "proves the same over $transport, with a broker or certificates of its own",
+    async ({ transport, line }) => {
+      const { said, ended } = startDemo(
+        "--once",
+        "--transport",
+        transport,
+        "--seconds",
+        "2",
+        "--kills",
+        "1",
+      );
+      expect({ code: await ended, said }).toMatchObject({ code: 0 });
+      expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
+        ok: true,
+        transport,
+        lost: 0,
+        duplicated: 0,
+      });
+      expect(said.stderr).toMatch(line);
+    },
+  );
+
+  test.each(["tcp", "nats"] as const)(
+    "proves the same over %s on a bad network, with the leader cut off",
+    async (transport) => {
+      const faults = ["--network", "bad", "--partitions", "1", "--kills", "1"];
+      const { said, ended } = startDemo(
+        "--once",
+        "--transport",
+        transport,
+        "--seconds",
+        "3",
+        ...faults,
+      );
+      expect({ code: await ended, said }).toMatchObject({ code: 0 });
+      expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
+        ok: true,
+        transport,
+        lost: 0,
+        duplicated: 0,
+      });
+      expect(said.stderr).toMatch(
+        /n\d cut off from the others[^]*n\d LEADER term \d+[^]*n\d killed/,
+      );
+      const some = "[1-9]\\d*";
+      expect(said.stderr).toMatch(
+        new RegExp(
+          `network: ${some} messages lost, ${some} duplicated, ${some} delayed, ` +
+            `${some} reordered, ${some} blocked`,
+        ),
+      );
+    },
+  );
+
+  test("proves the same on SQLite, and prints the address of its page", async () => {
+    const { said, ended } = startDemo(
+      "--once",
+      "--page",
+      "--storage",
+      "sqlite",
+      "--seconds",
+      "2",
+      "--kills",
+      "1",
+    );
+    expect({ code: await ended, said }).toMatchObject({ code: 0 });
+    expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
+      ok: true,
+      storage: "sqlite",
+      lost: 0,
+      duplicated: 0,
+    });
+    expect(said.stderr).toMatch(/^Dashboard {2}http:\/\/127\.0\.0\.1:\d+\/\?token=\S{22}$/m);
+  });
+
+  test("with --app sqlite proves that a killed leader loses no order of the shop", async () => {
+    const { said, ended } = startDemo("--app", "sqlite", "--once", "--seconds", "1");
+    const code = await ended;
+    expect(said.stderr).toContain("PROOF HELD");
+    expect(code).toBe(0);
+    expect(JSON.parse(said.stdout)).toMatchObject({
+      ok: true,
+      lost: 0,
+      duplicated: 0,
+      failover_ms: expect.any(Number),
+      state_hash: expect.stringMatching(/^[0-9a-f]{64}$/),
+    });
+    expect(said.stderr).toMatch(/\(SIGKILL\)[^]*writes paused for \d+ ms[^]*is back[^]*PROOF HELD/);
+    expect(await Promise.all(urlsIn(said.stderr).map(answers))).toEqual([false, false, false]);
+  });
+
+  test("explains how to install a broker if none is found", async () => {
+    const { said, ended } = startDemoIn(
+      { ...process.env, NATS_SERVER: "/nowhere" },
+      "--transport",
+      "nats",
+    );
+    expect(await ended).toBe(1);
+    expect(said.stderr).toMatch(/The program \/nowhere cannot be started: .+ Install nats-server/);
+  });
+
+  test("ends its nodes when it is interrupted", async () => {
+    const { child, said, ended } = startDemo("--once", "--seconds", "60");
+    await until({ what: "the load", withinMs: 30_000 }, () =>
+      said.stderr.includes("acknowledged") ? true : undefined,
+    );
+    const urls = urlsIn(said.stderr);
+    expect(urls).toHaveLength(3);
+    child.kill("SIGINT");
+    expect(await ended).toBe(130);
+    expect(await Promise.all(urls.map(answers))).toEqual([false, false, false]);
+  });
+
+  test("ends its nodes even when it is killed", async () => {
+    const { child, said, ended } = startDemo("--once", "--seconds", "60");
+    await until({ what: "the nodes", withinMs: 30_000 }, () =>
+      urlsIn(said.stderr).length === 3 ? true : undefined,
+    );
+    child.kill("SIGKILL");
+    await ended;
+    const noneAnswers = async () =>
+      !(await Promise.all(urlsIn(said.stderr).map(answers))).includes(true) || undefined;
+    await expect(
+      until({ what: "the end of all nodes", withinMs: 10_000 }, noneAnswers),
+    ).resolves.toBe(true);
+  });
+
+  test("ends its nodes even when it is interrupted twice", async () => {
+    const { child, said, ended } = startDemo("--once", "--seconds", "60");
+    await until({ what: "the nodes", withinMs: 30_000 }, () =>
+      urlsIn(said.stderr).length === 3 ? true : undefined,
+    );
+    child.kill("SIGTERM");
+    child.kill("SIGTERM");
+    expect(await ended).toBe(143);
+    expect(await Promise.all(urlsIn(said.stderr).map(answers))).toEqual([false, false, false]);
+  });
+
+  test.each([
+    [["--frob"]],
+    [["--nodes", "many"]],
+    [["--transport", "carrier-pigeon"]],
+    [["--storage", "floppy"]],
+  ])("%j is a usage error", async (args) => {
+    const { said, ended } = startDemo(...args);
+    expect(await ended).toBe(2);
+    expect(said.stdout).toBe("");
+    expect(said.stderr).toMatch(/^demo: /);
+  });
+});

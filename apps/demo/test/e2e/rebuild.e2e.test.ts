@@ -1,0 +1,189 @@
+// A node must stop if its files are damaged or lack entries that it has acknowledged. On request,
+// it is rebuilt from the other nodes, and no write is lost.
+
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { Ledger } from "../../src/ledger.ts";
+import { proveReplicas } from "../../src/replicas.ts";
+import { until } from "../../src/wait.ts";
+import { Workload } from "../../src/workload.ts";
+import { ask, prepareCluster, startCluster, toBeVoter, transports } from "./harness.ts";
+
+describe.each(transports)("over %s, a node with a flipped bit in its log", (transport) => {
+  test("refuses to start, is rebuilt under load, votes again, and nothing is lost", async () => {
+    const { cluster, observer } = await startCluster(3, transport);
+    const ledger = new Ledger();
+    const workload = new Workload({
+      endpoints: cluster.urls,
+      ledger,
+      workers: 4,
+      writesPerSecond: 200,
+    });
+    await acknowledge(ledger, 100);
+    const victim = (await observer.leader()).id;
+    await cluster.kill(victim);
+    const { data, configFile } = cluster.member(victim);
+    flipBit(join(data, "segment-0000000001.log"));
+
+    const refused = cluster.launch(victim);
+    await expect(refused.exited).resolves.toEqual({ code: 1, signal: null });
+    expect(refused.output).toContain("QUORATE_LOG_CORRUPT");
+    expect(refused.output).toContain("segment-0000000001.log is damaged at offset");
+    expect(refused.output).toContain("--rebuild");
+
+    changeStorage(configFile, { onCorruption: "rebuild" });
+    const rebuilt = await cluster.start(victim);
+    expect(rebuilt.output).toContain('"msg":"rebuilding"');
+    expect(readdirSync(data).filter((name) => name.startsWith("damaged-"))).toHaveLength(1);
+    await acknowledge(ledger, 50);
+    await toBeVoter({ cluster, observer }, victim);
+
+    // The rebuilt node votes again, so the cluster survives the loss of either other node.
+    const other = cluster.members.find(({ id }) => id !== victim)?.id ?? "";
+    await cluster.kill(other);
+    await acknowledge(ledger, 50);
+    await workload.stop(20_000);
+    await cluster.start(other);
+    expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
+  });
+});
+
+describe("flipped bits on two nodes of three", () => {
+  test("stop both with a hint on what to do, the third serves stale reads, and nothing is lost", async () => {
+    const { cluster, observer, client } = await startCluster();
+    for (let count = 1; count <= 30; count += 1) {
+      await client.call.counters.add({ name: "hits", by: 1 });
+    }
+    const [first = "", second = "", third = ""] = cluster.members.map(({ id }) => id);
+    await observer.applied((await observer.leader()).commitIndex, [third]);
+    const files = [first, second].map((id) =>
+      join(cluster.member(id).data, "segment-0000000001.log"),
+    );
+    await Promise.all([first, second].map((id) => cluster.kill(id)));
+    const intact = files.map((file) => readFileSync(file));
+    files.forEach(flipBit);
+    const damaged = files.map((file) => readFileSync(file));
+
+    for (const id of [first, second]) {
+      changeStorage(cluster.member(id).configFile, { onCorruption: "rebuild" });
+    }
+    const refused = [first, second].map((id) => cluster.launch(id));
+    for (const { exited } of refused) {
+      await expect(exited).resolves.toEqual({ code: 1, signal: null });
+    }
+    for (const { output } of refused) {
+      expect(output).toContain("QUORATE_REBUILD_IMPOSSIBLE");
+      expect(output).toContain("requires 2 of 3 nodes with intact files");
+      expect(output).toContain("segment-0000000001.log is damaged at offset");
+      expect(output).toMatch(
+        /keep .* and the directories of the other nodes.*quorate snapshot restore.*quorate recover/,
+      );
+    }
+    expect(files.map((file) => readFileSync(file))).toEqual(damaged);
+
+    // The third node alone is no quorum. It does not lead, accepts no writes, and serves only stale
+    // reads.
+    const { url } = cluster.member(third);
+    expect((await ask(url, "/v1/status")).body).toMatchObject({ leader: null });
+    const write = await ask(url, "/v1/counters/hits/increments", {
+      method: "POST",
+      body: { by: 1 },
+    });
+    expect(write).toMatchObject({
+      status: 503,
+      body: { code: "QUORATE_NO_LEADER", outcome: "none" },
+    });
+    const stale = await ask(url, "/v1/counters/hits?consistency=stale");
+    expect(stale.body).toMatchObject({ value: 30 });
+
+    // Repair one of the two nodes. That restores a majority, which readmits the other node.
+    writeFileSync(files[0] ?? "", intact[0] ?? "");
+    await cluster.start(first);
+    const rebuilt = await cluster.start(second);
+    expect(rebuilt.output).toContain('"msg":"rebuilding"');
+    await toBeVoter({ cluster, observer }, second);
+    await expect(client.call.counters.add({ name: "hits", by: 1 })).resolves.toBe(31);
+  });
+});
+
+describe("a node whose directory was replaced by an older copy of itself", () => {
+  test.each([
+    ["file", "tcp"],
+    ["sqlite", "tcp+tls"],
+    ["file", "nats"],
+  ] as const)(
+    "stops before it votes, is rebuilt, and nothing is lost (%s, %s)",
+    async (type, transport) => {
+      const { cluster, observer, client } = await prepareCluster(3, transport);
+      for (const { configFile } of cluster.members) changeStorage(configFile, { type });
+      await cluster.startAll();
+      await client.call.counters.add({ name: "hits", by: 1 });
+      const { data, configFile } = cluster.member("n2");
+      await cluster.kill("n2");
+      cpSync(data, `${data}-copy`, { recursive: true, filter: (path) => !path.endsWith(".sock") });
+      await cluster.start("n2");
+      await observer.settled((await observer.leader()).commitIndex);
+
+      // Only n1 and n2 store these writes, and n2 then loses them. Together, n2 and n3 would be a
+      // majority without the writes.
+      await cluster.kill("n3");
+      for (let count = 1; count <= 20; count += 1) {
+        await client.call.counters.add({ name: "hits", by: 1 });
+      }
+      await Promise.all([cluster.kill("n1"), cluster.kill("n2")]);
+      const putBack = (): void => {
+        rmSync(data, { recursive: true });
+        cpSync(`${data}-copy`, data, { recursive: true });
+      };
+      putBack();
+      const third = cluster.launch("n3");
+      const outdated = cluster.launch("n2");
+      await expect(outdated.exited).resolves.toEqual({ code: 1, signal: null });
+      expect(outdated.output).toContain("QUORATE_STORE_OUTDATED");
+      expect(outdated.output).toContain("older copy of itself");
+
+      // The directory has stored the refusal: the next start ends before it contacts a peer.
+      const again = cluster.launch("n2");
+      await expect(again.exited).resolves.toEqual({ code: 1, signal: null });
+      expect(again.output).toContain("older copy of itself");
+      expect(again.output).toContain("The node did not start");
+
+      await cluster.start("n1");
+      await third.ready;
+      putBack();
+      changeStorage(configFile, { onCorruption: "rebuild" });
+      const told = cluster.launch("n2");
+      await expect(told.exited).resolves.toEqual({ code: 1, signal: null });
+      expect(told.output).toContain("the next start gets everything from the other nodes");
+      await cluster.start("n2");
+      await toBeVoter({ cluster, observer }, "n2");
+      await expect(client.call.counters.add({ name: "hits", by: 1 })).resolves.toBe(22);
+    },
+  );
+});
+
+function changeStorage(configFile: string, change: Readonly<Record<string, unknown>>): void {
+  const config = JSON.parse(readFileSync(configFile, "utf8")) as Record<string, object>;
+  writeFileSync(
+    configFile,
+    JSON.stringify({ ...config, storage: { ...config["storage"], ...change } }),
+  );
+}
+
+async function acknowledge(ledger: Ledger, count: number): Promise<void> {
+  const goal = ledger.acknowledged + count;
+  await until({ what: `${count} writes`, withinMs: 30_000 }, () =>
+    ledger.acknowledged >= goal ? true : undefined,
+  );
+}
+
+/** Flips a bit in the middle of the written part of a file. */
+function flipBit(file: string): void {
+  const bytes = readFileSync(file);
+  let end = bytes.length;
+  while (end > 0 && bytes[end - 1] === 0) end -= 1;
+  const at = 4096 + Math.floor((end - 4096) / 2);
+  bytes[at] = (bytes[at] ?? 0) ^ 4;
+  writeFileSync(file, bytes);
+}

@@ -1,0 +1,36 @@
+// The invariants hold in every reachable state of small clusters. The depth selects the scopes.
+import { byDepth } from "@quorate/repo/depth";
+import { expect, test } from "vitest";
+import { openCore } from "./opened-core.ts";
+import { largeScopes, mediumScopes, scopeOf, smallScopes } from "./scopes.ts";
+import { search } from "./search.ts";
+
+const names = Object.keys(
+  byDepth<object>({
+    normal: smallScopes,
+    deep: { ...smallScopes, ...mediumScopes },
+    deepest: { ...smallScopes, ...mediumScopes, ...largeScopes },
+  }),
+);
+const core = await openCore();
+
+test.each(names)("every order of events keeps the invariants: %s", (name) => {
+  const { states, serverStates, violation } = search(scopeOf(name, core));
+  console.log(`${name}: ${states} states of the cluster, ${serverStates} of single servers`);
+  expect(violation).toBeUndefined();
+  expect(states, "a search that sees little proves little").toBeGreaterThan(1_000);
+});
+
+test.each([
+  "elections",
+  "entries in one term",
+  "a leader crashes",
+  "figure 8",
+  "a learner is promoted",
+])("the short cuts of the search miss nothing: %s", (name) => {
+  const scope = scopeOf(name, core);
+  const literal = search({ ...scope, isLiteral: true });
+  const { states, views } = search(scope);
+  expect(views).toBe(literal.views);
+  expect(states).toBeLessThan(literal.states);
+});

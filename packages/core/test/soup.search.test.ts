@@ -1,0 +1,22 @@
+// Long runs with repeated and reordered messages.
+import { byDepth } from "@quorate/repo/depth";
+import { expect, test } from "vitest";
+import { Soup, type SoupReport } from "./support/soup.ts";
+
+const seeds = byDepth({ normal: 3, deep: 10, deepest: 1000 });
+const steps = byDepth({ normal: 8_000, deepest: 100_000 });
+
+test(`P77 every message up to three times, mixed in a window of 20: ${seeds} seeds of ${steps} steps violate no invariant and converge`, () => {
+  const reports: SoupReport[] = [];
+  for (let seed = 1; seed <= seeds; seed++) {
+    try {
+      reports.push(new Soup(seed).run(steps));
+    } catch (error) {
+      throw new Error(`seed ${seed}, ${steps} steps`, { cause: error });
+    }
+  }
+  const sum = (key: keyof SoupReport) => reports.reduce((total, report) => total + report[key], 0);
+  expect(sum("delivered"), "messages were delivered").toBeGreaterThan(seeds * steps);
+  expect(sum("committed"), "entries were committed").toBeGreaterThan((seeds * steps) / 100);
+  expect(sum("terms"), "leaders changed").toBeGreaterThan(seeds);
+});

@@ -1,0 +1,102 @@
+// The tabs with data against scripted responses. The tests of the server open them on real nodes.
+import { browserTest, violationsIn, visit } from "@quorate/testkit/browser";
+import { expect, test } from "vitest";
+import { History } from "../src/history.ts";
+import { pageResponse } from "../src/index.ts";
+import { pictureOf } from "../src/node-picture.ts";
+import type { NodeStatus } from "../src/picture.ts";
+import { alone, calm, healthyFollower, membersOf, viewOf, wiped } from "./statuses.ts";
+
+const DAY_MS = 86_400_000;
+
+async function open(tab: string, role: string, status: NodeStatus = calm) {
+  const { page } = await visit("about:blank", { viewport: { width: 360, height: 800 } });
+  const response = await pageResponse();
+  const html = { headers: Object.fromEntries(response.headers), body: await response.text() };
+  const certificates = {
+    peer: { validUntilMs: calm.timeMs + 12.5 * DAY_MS },
+    http: { validUntilMs: calm.timeMs - 1 },
+  };
+  const contents = {
+    role,
+    tables: ["shop.stock"],
+    hiddenTables: 0,
+    locks: "locks",
+    hasDatabase: true,
+  };
+  await page.route("**/shop/", (route) => route.fulfill(html));
+  await page.route("**/v1/*", (route) => route.fulfill({ json: { ...status, certificates } }));
+  await page.route("**/v1/data", (route) => route.fulfill({ json: contents }));
+  const answer = { keys: 0, rows: [], locks: [], jobs: [] };
+  await page.route("**/v1/read/**", (route) => route.fulfill({ json: { answer } }));
+  await page.route("**/v1/data/sql", (route, request) => {
+    const { sql } = request.postDataJSON();
+    if (sql === "drop") return route.fulfill({ status: 422, json: { detail: "it writes" } });
+    const rows = [[sql, null, "x".repeat(500)]];
+    return route.fulfill({ json: { columns: ["a", "b", "c"], rows, hasMore: true } });
+  });
+  await page.goto(`http://localhost/shop/#${tab}`);
+  return page;
+}
+
+browserTest("the keyboard runs a statement, and the page shows its rows or its error", async () => {
+  const page = await open("sql", "admin");
+  await page.getByLabel("Statement").fill("select 1");
+  await page.keyboard.press("Control+Enter");
+  await page.getByRole("row", { name: "select 1 NULL" }).waitFor();
+  await page.getByText("Only the first 1 row").waitFor();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  expect(await violationsIn(page)).toEqual([]);
+
+  await page.getByLabel("Statement").fill("drop");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  expect(await page.getByRole("alert").innerText()).toContain("it writes");
+  expect(await page.getByRole("table").count()).toBe(0);
+});
+
+browserTest("the page names the role that SQL needs, and the days of certificates", async () => {
+  const page = await open("sql", "write");
+  await page.getByText("SQL needs the role admin, and your token has the role write").waitFor();
+  await page.getByRole("link", { name: "Node" }).click();
+  await page.getByText(/peer12 days left.*httpexpired/).waitFor();
+});
+
+const restarted: NodeStatus = { ...alone, commitIndex: 0, lastApplied: 0 };
+
+browserTest("a node that restarts without a majority does not call its data empty", async () => {
+  const page = await open("sql", "admin", restarted);
+  await page.getByText(/n1 has not applied the whole log yet.*n1 has no leader/).waitFor();
+  for (const name of ["Tables", "Locks", "Jobs"]) {
+    await page.getByRole("link", { name }).click();
+    await page.getByRole("region", { name }).getByText("Not known yet").waitFor();
+    expect(await page.getByText("0 keys").count()).toBe(0);
+  }
+  await page.getByRole("link", { name: "Cluster" }).click();
+  await page.getByText("22,866 entries in the log").waitFor();
+});
+
+browserTest("a current node calls an empty table empty", async () => {
+  const page = await open("tables", "read");
+  await page.getByText("This table is empty.").waitFor();
+  await page.getByText("0 keys in this table").waitFor();
+});
+
+const early = { commitIndex: 50, lastApplied: 50, lastIndex: 50 };
+
+test.each<[string, NodeStatus, boolean]>([
+  ["has restarted from a snapshot", { ...alone, commitIndex: 22_860, lastApplied: 22_860 }, true],
+  ["has no data", wiped, true],
+  ["is joining", { ...healthyFollower, membership: "joining" }, true],
+  ["applies its log", { ...calm, lastApplied: 50 }, true],
+  ["receives the log", { ...healthyFollower, ...early }, true],
+  ["has only lost its leader", alone, false],
+  ["lacks only the latest writes", { ...healthyFollower, lastApplied: 22_860 }, false],
+])("the picture tells whether a node that %s is behind", (_situation, status, isBehind) => {
+  expect(pictureOf(status, new History(), viewOf(calm))).toMatchObject({ isBehind });
+});
+
+test.each(["behind", "replaced"] as const)("a node that its leader calls %s is behind", (state) => {
+  const view = viewOf({ ...calm, members: membersOf(state, "ok", "ok") });
+  expect(pictureOf(healthyFollower, new History(), view).isBehind).toBe(true);
+});

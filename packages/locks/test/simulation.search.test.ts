@@ -1,0 +1,172 @@
+// Locks and jobs in the simulator, and planted mistakes that it must find. `pnpm nightly` runs the
+// long versions.
+
+import { byDepth } from "@quorate/repo/depth";
+import { expect, test } from "vitest";
+import { definition } from "../src/state/definition.ts";
+import { simulateHolders, type Variant } from "./simulation/holders.ts";
+import { simulateJobRules } from "./simulation/job-rules.ts";
+import { simulateSchedule } from "./simulation/schedule.ts";
+import { simulateWrongClocks } from "./simulation/wrong-clocks.ts";
+
+const seeds = (length: number) => Array.from({ length }, (_, at) => at + 1);
+const { commands } = definition;
+const withCommands = (changed: Partial<typeof commands>) => ({
+  ...definition,
+  commands: { ...commands, ...changed },
+});
+
+/** If the first holder was paused at the second grant, it then acts under the lower token. */
+const twoHolders = /one holder|growing tokens/;
+
+const mistakes: readonly (readonly [string, RegExp, Variant])[] = [
+  [
+    "expiry by the leader's wall clock",
+    twoHolders,
+    {
+      state: withCommands({
+        acquire: (tables, input, context) => {
+          const { name, ttlMs } = input;
+          const renewedAt = tables.lockCounters.get(name) ?? context.now;
+          if (context.now > renewedAt + ttlMs) {
+            commands.revoke(tables, { name, immediately: true }, context);
+            tables.lockCounters.delete(name);
+          }
+          return commands.acquire(tables, input, context);
+        },
+        renew: (tables, input, context) => {
+          tables.lockCounters.set(input.name, context.now);
+          return commands.renew(tables, input, context);
+        },
+        release: (tables, input, context) => {
+          tables.lockCounters.delete(input.name);
+          commands.release(tables, input, context);
+        },
+      }),
+    },
+  ],
+  [
+    "a revocation that drops the remaining time",
+    twoHolders,
+    {
+      state: withCommands({
+        revoke: (tables, { name }, context) =>
+          commands.revoke(tables, { name, immediately: true }, context),
+      }),
+    },
+  ],
+  [
+    "a leader that grants only 70 % of the time",
+    twoHolders,
+    {
+      state: withCommands({
+        acquire: (tables, input, context) =>
+          commands.acquire(tables, { ...input, ttlMs: 0.7 * input.ttlMs }, context),
+      }),
+    },
+  ],
+  [
+    "tokens from the time alone",
+    /growing tokens/,
+    {
+      state: withCommands({
+        acquire: (tables, input, context) => {
+          tables.lockCounters.delete("token");
+          return commands.acquire(tables, input, context);
+        },
+      }),
+    },
+  ],
+];
+
+test.each(seeds(byDepth({ normal: 2, deep: 30 })))(
+  "two holders never act under the same or a lower token (seed %i)",
+  async (seed) => {
+    const { counts } = await simulateHolders({ seed, stretch: seed % 3 === 1 ? 1 : 10 });
+    expect(counts.grants).toBeGreaterThan(5);
+  },
+);
+
+test("a seed gives the same run twice", async () => {
+  const run = async () => (await simulateHolders({ seed: 3, stretch: 1 })).traceHash;
+  expect(await run()).toBe(await run());
+});
+
+test.each(mistakes)("the simulation finds %s", async (_mistake, property, variant) => {
+  const search = async () => {
+    for (const seed of seeds(20)) await simulateHolders({ seed: 2 * seed, stretch: 10 }, variant);
+  };
+  await expect(search()).rejects.toMatchObject({ property: expect.stringMatching(property) });
+});
+
+test("no due time of a job starts twice, and each incomplete one is reported and has a cause", async () => {
+  const { complete, missed } = await simulateSchedule({
+    seed: 1,
+    hours: byDepth({ normal: 2, deep: 12 }),
+  });
+  expect(complete).toBeGreaterThan(100);
+  expect(missed).toBeGreaterThan(0);
+});
+
+test("a job survives clocks that jump, if it is reset when it is reported as blocked", async () => {
+  const results = [];
+  for (const seed of seeds(byDepth({ normal: 2, deep: 6 })))
+    results.push(await simulateWrongClocks(seed));
+  expect(results.some(({ resets }) => resets > 0)).toBe(true);
+});
+
+test("the simulation finds a blocked job that is not reported", async () => {
+  const state = withCommands({
+    startRun: (tables, input, context) => {
+      const latestDueAt = tables.lockJobs.get(input.name)?.latestDueAt ?? 0;
+      return input.dueAt < latestDueAt ? {} : commands.startRun(tables, input, context);
+    },
+  });
+  const search = async () => {
+    for (const seed of seeds(10)) await simulateWrongClocks(seed, { state });
+  };
+  await expect(search()).rejects.toMatchObject({ property: "job continues" });
+});
+
+test("runs never overlap and are repeated, while instances fail and close", async () => {
+  const results = [];
+  for (const seed of seeds(byDepth({ normal: 2, deep: 4 })))
+    results.push(await simulateJobRules(seed));
+  expect(results.some(({ repeated, closed }) => repeated > 0 && closed > 0)).toBe(true);
+});
+
+test.each<readonly [string, string, Partial<typeof commands>]>([
+  [
+    "a start during another run",
+    "no overlap",
+    {
+      startRun: (tables, input, context) =>
+        commands.startRun(tables, { ...input, noOverlap: false }, context),
+    },
+  ],
+  [
+    "a repetition of a run in progress",
+    "no overlap",
+    {
+      repeatRun: (tables, input, context) => {
+        const name = `${input.name}@${input.dueAt}`;
+        commands.revoke(tables, { name, immediately: true }, context);
+        return commands.repeatRun(tables, input, context);
+      },
+    },
+  ],
+  ["a run that is never repeated", "repetition", { repeatRun: () => ({}) }],
+  [
+    "a limit of runs that is ignored",
+    "max runs",
+    {
+      startRun: (tables, input, context) =>
+        commands.startRun(tables, { ...input, maxRuns: undefined }, context),
+    },
+  ],
+])("the simulation finds %s", async (_mistake, property, changed) => {
+  const search = async () => {
+    for (const seed of seeds(20)) await simulateJobRules(seed, { state: withCommands(changed) });
+  };
+  await expect(search()).rejects.toMatchObject({ property });
+});

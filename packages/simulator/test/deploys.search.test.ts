@@ -1,0 +1,56 @@
+// `simulateDeploys` and its check of the writes. To repeat the seed 17, run
+// `pnpm --filter @quorate/simulator deploys --first 17 --seeds 1`.
+import { byDepth } from "@quorate/repo/depth";
+import { describe, expect, test } from "vitest";
+import { steps } from "../src/deploys/steps.ts";
+import { Writes } from "../src/deploys/writes.ts";
+import { type DeployResult, simulateDeploys } from "../src/index.ts";
+import { World } from "../src/world/world.ts";
+import { runProgram } from "./support/run-program.ts";
+
+const SEEDS = byDepth({ normal: 20, deep: 40 });
+
+test("deploys keep one cluster and all writes, and end with the wanted voters", async () => {
+  const runs: DeployResult[] = [];
+  for (let seed = 1; seed <= SEEDS; seed += 1) runs.push(await simulateDeploys({ seed }));
+  expect(new Set(runs.flatMap((run) => run.steps))).toEqual(new Set(Object.keys(steps)));
+  expect(runs.filter(({ clusters }) => clusters > 1)).not.toEqual([]);
+});
+
+test.each([false, true])("a seed repeats its run (ephemeral: %s)", async (ephemeral) => {
+  const options = { seed: 3, ephemeral, steps: ["restartAll"] } as const;
+  expect(await simulateDeploys(options)).toEqual(await simulateDeploys(options));
+});
+
+test("the command runs deploys, and refuses the flags of registers beside them", async () => {
+  const ended = await runProgram("src/cli.ts", "--deploys", "--seeds", "1", "-o", "json");
+  expect(JSON.parse(ended.stdout)).toMatchObject({ seeds: 1, failures: 0 });
+  const refused = await runProgram("src/cli.ts", "--deploys", "--nodes", "3");
+  expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining("--nodes cannot") });
+});
+
+describe("the check of the writes", () => {
+  /** Returns the properties that these writes violate, if each ends before the next begins. */
+  function violationsOf(answers: readonly string[], { mayLoseCluster = false } = {}): string[] {
+    const violated: string[] = [];
+    const writes = new Writes(new World(), (property) => void violated.push(property));
+    for (const [clusterId, value] of answers.map((answer) => answer.split(" "))) {
+      writes.mayLoseCluster = mayLoseCluster;
+      writes.begin()({ clusterId, value: Number(value) });
+    }
+    return violated;
+  }
+
+  test("finds a counter that goes back", () => {
+    expect(violationsOf(["x 1", "x 3", "x 2"])).toEqual(["no lost write"]);
+  });
+
+  test("finds a second cluster", () => {
+    expect(violationsOf(["x 1", "y 1"])).toEqual(["one cluster"]);
+  });
+
+  test("accepts the successor of a lost cluster, unless the lost one answers again", () => {
+    expect(violationsOf(["x 1", "y 1"], { mayLoseCluster: true })).toEqual([]);
+    expect(violationsOf(["x 1", "y 1", "x 2"], { mayLoseCluster: true })).toEqual(["one cluster"]);
+  });
+});

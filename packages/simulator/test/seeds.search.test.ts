@@ -1,0 +1,107 @@
+// Many seeds in clusters of one to seven nodes. Every property must hold, and every history must be
+// linearizable. Together, the runs inject every fault and reach every rare situation.
+import { byDepth } from "@quorate/repo/depth";
+import { describe, expect, test } from "vitest";
+import {
+  describeClasses,
+  faultClasses,
+  faultKinds,
+  presentBuild,
+  registers,
+  type SimulationResult,
+  simulate,
+} from "../src/index.ts";
+import { verdictsOf } from "./support/linearizable.ts";
+import { sessionCounter } from "./support/session-counter.ts";
+import { sumOf } from "./support/sums.ts";
+
+/** The share of the seeds below that run. In a deep search, all of them run. */
+const share = byDepth({ normal: 0.3, deep: 1 });
+
+/** All runs of this file. */
+const everything: SimulationResult[] = [];
+
+const countsOf = ({ faults, reached }: SimulationResult): Record<string, number> => ({
+  ...faults,
+  ...reached,
+});
+
+const seedsOf = (first: number, count: number): readonly number[] =>
+  Array.from({ length: count }, (_, position) => first + position);
+
+describe("every property holds, and the cluster recovers", () => {
+  test.each([
+    { nodes: 1, first: 1, count: 10, faults: "swarm", thinkMs: 200 },
+    { nodes: 2, first: 1_000, count: 20, faults: "swarm", thinkMs: 200 },
+    { nodes: 3, first: 2_000, count: 150, faults: "swarm", thinkMs: 200 },
+    { nodes: 4, first: 3_000, count: 20, faults: "swarm", thinkMs: 200 },
+    { nodes: 5, first: 4_000, count: 100, faults: "swarm", thinkMs: 200 },
+    { nodes: 7, first: 5_000, count: 20, faults: "swarm", thinkMs: 200 },
+    { nodes: 3, first: 7_000, count: 30, faults: "all", thinkMs: 20 },
+  ] as const)(
+    "$nodes nodes, $faults faults, seeds from $first",
+    async ({ first, count, ...options }) => {
+      const results: SimulationResult[] = [];
+      for (const seed of seedsOf(first, Math.round(share * count))) {
+        results.push(await simulate({ seed, ...options, ...registers() }));
+      }
+      everything.push(...results);
+      expect(sumOf(results, ({ operations }) => operations.ok)).toBeGreaterThan(
+        50 * results.length,
+      );
+      const verdicts = results.flatMap((result) =>
+        verdictsOf(result).map((verdict) => [result.seed, verdict]),
+      );
+      expect(verdicts.filter(([, verdict]) => verdict !== "linearizable")).toEqual([]);
+    },
+  );
+
+  test("every class of faults was injected, and every rare situation occurred", async () => {
+    const builds = [presentBuild, { ...presentBuild, name: "another" }];
+    for (const seed of seedsOf(1, 12)) {
+      const options = {
+        seed,
+        nodes: 5,
+        faults: "all",
+        durationMs: 60_000,
+        thinkMs: 50,
+        builds,
+      } as const;
+      everything.push(await simulate({ ...options, ...registers() }));
+    }
+    for (const seed of seedsOf(20, 10)) {
+      const sessions = sessionCounter({ expireAfterTicks: 2 });
+      everything.push(await simulate({ seed, faults: "all", thinkMs: 50, ...sessions }));
+    }
+    // Two leaders that change the members at the same time are too rare among other faults.
+    for (const seed of seedsOf(20, 12)) {
+      const faults = { membership: 240, isolate: 120, transfer: 60, slowFlush: 0.3 };
+      everything.push(await simulate({ seed, nodes: 5, faults, clients: 1, ...registers() }));
+    }
+    // A snapshot contradicts a log mainly at a leader that was cut off with entries of its own.
+    for (const seed of seedsOf(10, 12)) {
+      const options = { seed, nodes: 3, faults: { isolate: 60 }, thinkMs: 20 };
+      everything.push(await simulate({ ...options, ...registers() }));
+    }
+    // Founders outlive their lists, or fail the check for short lists, only in a growing
+    // cluster.
+    for (const seed of seedsOf(1, 8)) {
+      const faults = { membership: 240, wipeFounders: 12, foreignStore: 30 };
+      const growing = { nodes: 1, spares: 3, formUntil: seed % 2 === 0, changingLists: seed > 4 };
+      everything.push(await simulate({ seed, ...growing, faults, clients: 1, ...registers() }));
+    }
+    const names = [...new Set(everything.flatMap((result) => Object.keys(countsOf(result))))];
+    const counts = Object.fromEntries(
+      names.map((name) => [name, sumOf(everything, (result) => countsOf(result)[name] ?? 0)]),
+    );
+    console.log(describeClasses(counts).join("\n"));
+    expect(names.filter((name) => counts[name] === 0)).toEqual([]);
+  });
+
+  test("every fault and every counter of a class exists", () => {
+    const known = new Set<string>(everything.flatMap((result) => Object.keys(countsOf(result))));
+    const shown = faultClasses.flatMap(({ shownBy }) => shownBy);
+    expect(shown.filter((name) => !known.has(name))).toEqual([]);
+    expect(faultKinds.filter((kind) => !shown.includes(kind))).toEqual([]);
+  });
+});

@@ -1,0 +1,37 @@
+// The benchmarks with real processes work. Their values depend on the machine and are not checked.
+import { serverCommand } from "@quorate/demo/server-command";
+import { expect, test } from "vitest";
+import { embeddedBenchmarks, portBenchmarks } from "../src/benchmarks/calls.ts";
+import { largeStateBenchmark } from "../src/benchmarks/large-state.ts";
+import { serviceBenchmarks } from "../src/benchmarks/service.ts";
+import { figuresOf } from "../src/figures.ts";
+import { withoutMissingPrograms } from "../src/foreign-programs.ts";
+import { measure } from "../src/measure.ts";
+
+const briefly = { runs: 1, sampleMs: 2 };
+const patiently = { timeout: 300_000 };
+const names = /^service-(start|batch|http|read|failover-(busy-killed|idle-silent))$/;
+const chosen = serviceBenchmarks(serverCommand).filter(({ name }) => names.test(name));
+
+test.for(chosen)("$name yields a figure of the report", patiently, async (benchmark, { skip }) => {
+  const available = await withoutMissingPrograms([benchmark], (reason) => skip(reason));
+  const [figure] = figuresOf(await measure(available, briefly));
+  expect(figure?.value).toBeGreaterThanOrEqual(0);
+});
+
+test("every call of an application is measured", patiently, async () => {
+  const benchmarks = [
+    ...embeddedBenchmarks({ usesSources: true }),
+    ...embeddedBenchmarks({ usesSources: true, usesWorker: true }).slice(0, 2),
+    ...portBenchmarks(serverCommand),
+  ];
+  const measured = (await measure(benchmarks, briefly)).map(({ name }) => name);
+  expect(measured).toEqual(expect.arrayContaining(benchmarks.map(({ name }) => name)));
+});
+
+test("a state is filled, saved and loaded at a restart", patiently, async () => {
+  const series = await measure([largeStateBenchmark(1000, { usesSources: true })], briefly);
+  expect(series.map(({ name }) => name)).toEqual(
+    expect.arrayContaining(["large-state", "large-state-restart", "large-state-resident"]),
+  );
+});

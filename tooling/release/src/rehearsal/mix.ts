@@ -1,0 +1,15 @@
+// The stage `mix`: `pnpm mix` installs the published node from the local registry, and simulates
+// clusters of that node and the working tree.
+import { join } from "node:path";
+import { root } from "@quorate/repo/workspace";
+import { run } from "@quorate/testkit/processes";
+import { check } from "./checks.ts";
+import type { Rehearsal } from "./rehearsal.ts";
+
+export async function checkMix({ publisher }: Pick<Rehearsal, "publisher">): Promise<void> {
+  const main = join(root, "tooling/release/src/versions/main.ts");
+  const args = ["--conditions=quorate-source", main, "npm:latest", "--seeds=5", "--workers=1"];
+  await check("the published node and the working tree form simulated clusters", () =>
+    run([process.execPath, ...args], { cwd: root, env: publisher }),
+  );
+}

@@ -1,0 +1,160 @@
+// The two releases of a rehearsal. The stage `publish` releases all packages, and the stage `patch`
+// releases one adapter alone. Both run `pnpm release` in a copy of the repository.
+import assert from "node:assert/strict";
+import { appendFileSync, cpSync, existsSync } from "node:fs";
+import { join } from "node:path";
+import { publishedPackages, root } from "@quorate/repo/workspace";
+import { run } from "@quorate/testkit/processes";
+import { waitingChangesets } from "../plan.ts";
+import { check, forAll } from "./checks.ts";
+import { assertVersions, install, managers } from "./install.ts";
+import { lookUp, readText, type Rehearsal, testRepository, writeFiles } from "./rehearsal.ts";
+
+/** Releases all packages. Rejects if the release fails, because every other stage needs it. */
+export async function publish(rehearsal: Rehearsal): Promise<void> {
+  const { checkout } = rehearsal;
+  if (existsSync(checkout)) {
+    console.log(`Using the release of an earlier run, from ${checkout}`);
+    const hasReleased = (await git(checkout, "tag")) !== "";
+    if (hasReleased) return;
+  } else {
+    await copyRepository(checkout);
+  }
+  const manifest = JSON.parse(readText(checkout, "package.json"));
+  writeFiles(checkout, { "package.json": { ...manifest, repository: undefined } });
+  await check("a release refuses to start without the repository", () =>
+    assert.rejects(release(rehearsal), /"repository" .* is not set/),
+  );
+  writeFiles(checkout, { "package.json": { ...manifest, repository: testRepository } });
+  await commitVersions(checkout);
+
+  const packages = publishedPackages(checkout);
+  const isPublished = await check(`${packages.length} packages are built and published`, () =>
+    release(rehearsal),
+  );
+  assert(isPublished, "the other stages need the published packages");
+  await check("each package has a tag, and was published after its dependencies", async () => {
+    const tags = (await git(checkout, "tag")).split("\n");
+    const createdMs = async (name: string) => {
+      const { time } = await lookUp(rehearsal, name);
+      return Date.parse(time["created"] ?? "");
+    };
+    await forAll(packages, async ({ manifest: { name, version, dependencies = {} } }) => {
+      assert(tags.includes(`${name}@${version}`), `${name} has no tag`);
+      const own = Object.keys(dependencies).filter((each) => each.startsWith("@quorate/"));
+      for (const dependency of own) {
+        const isInOrder = (await createdMs(dependency)) < (await createdMs(name));
+        assert(isInOrder, `${name} was published before ${dependency}`);
+      }
+    });
+  });
+  await check("a repeated release publishes nothing", async () =>
+    assert.deepEqual(await release(rehearsal), []),
+  );
+}
+
+/** Releases a patch of one adapter, and updates the project of each package manager to it. */
+export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
+  const { checkout } = rehearsal;
+  const name = "@quorate/storage-file";
+  const folder = join(checkout, "packages/storage-file");
+  await forAll(managers, (manager) => install(rehearsal, manager));
+
+  const previous: string = JSON.parse(readText(folder, "package.json")).version;
+  const version = previous.replace(/\d+$/, (patch) => String(Number(patch) + 1));
+  const mark = `This is the patch ${version}.`;
+  appendFileSync(join(folder, "src/index.ts"), `console.log("${mark}");\n`);
+  writeFiles(checkout, { ".changeset/rehearsal.md": `---\n"${name}": patch\n---\n\n${mark}\n` });
+  await check("a release refuses uncommitted changes", () =>
+    assert.rejects(release(rehearsal), /Commit these/),
+  );
+  await commit(checkout);
+  await check("a release refuses waiting changesets", () =>
+    assert.rejects(release(rehearsal), /Changesets are waiting/),
+  );
+  await commitVersions(checkout);
+  await check(
+    "the environment can require provenance, which fails without a workflow's identity",
+    () =>
+      assert.rejects(
+        release(rehearsal, { NPM_CONFIG_PROVENANCE: "true" }),
+        /provenance generation/i,
+      ),
+  );
+  await check(`${name} ${version} alone is published, with its changelog`, async () => {
+    assert.deepEqual(await release(rehearsal), [`${name}@${version}`]);
+    assert(readText(folder, "CHANGELOG.md").includes(mark));
+  });
+  await forAll(managers, (manager) =>
+    check(
+      `${manager.name} installs the patch, which works with the packages of the first release`,
+      async () => {
+        const project = await install(rehearsal, manager);
+        await run([...manager.update, name], project);
+        await assertVersions(rehearsal, manager);
+        for (const file of ["replicated-state.ts", "shop.ts", "free-addresses.ts"]) {
+          cpSync(join(checkout, "examples", file), join(project.cwd, file));
+        }
+        assert.match(
+          await run([...manager.node, "replicated-state.ts"], project),
+          new RegExp(`${mark}[^]*without the leader: 4`),
+        );
+      },
+    ),
+  );
+}
+
+async function copyRepository(checkout: string): Promise<void> {
+  const listing = await git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard");
+  for (const path of listing.split("\0")) {
+    if (path !== "" && existsSync(join(root, path))) cpSync(join(root, path), join(checkout, path));
+  }
+  await git(checkout, "init", "--initial-branch=main");
+  await run(["pnpm", "install", "--frozen-lockfile", "--prefer-offline"], { cwd: checkout });
+  await commit(checkout);
+}
+
+/**
+ * Turns the waiting changesets into versions and commits them, as the pull request of a release
+ * does.
+ */
+async function commitVersions(checkout: string): Promise<void> {
+  if (waitingChangesets(checkout).length > 0) {
+    await run(["pnpm", "run", "changeset", "version"], { cwd: checkout });
+  }
+  await commit(checkout);
+}
+
+/** Resolves with `name@version` of each package that npm published. */
+async function release(
+  { checkout, publisher }: Rehearsal,
+  more: NodeJS.ProcessEnv = {},
+): Promise<readonly string[]> {
+  // Reuses the builds of the workspace. Installs nothing, because the local registry has no
+  // third-party libraries.
+  const reuse = {
+    TURBO_CACHE_DIR: join(root, ".turbo/cache"),
+    pnpm_config_verify_deps_before_run: "false",
+  };
+  const output = await run(["pnpm", "run", "release"], {
+    cwd: checkout,
+    env: { ...publisher, ...reuse, ...more },
+  });
+  return [...(output.match(/(?<=^\+ )\S+@\S+$/gm) ?? [])];
+}
+
+async function commit(checkout: string): Promise<void> {
+  await git(checkout, "add", "--all");
+  const author = ["-c", "user.name=Rehearsal", "-c", "user.email=rehearsal@example.org"];
+  if ((await git(checkout, "status", "--porcelain")) !== "") {
+    await git(checkout, ...author, "commit", "--no-gpg-sign", "--message=Rehearse");
+  }
+}
+
+function git(cwd: string, ...args: readonly string[]): Promise<string> {
+  // Inside a git hook, these variables would direct every command to the real repository.
+  return run(["git", ...args], {
+    cwd,
+    env: { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined },
+  });
+}

@@ -1,0 +1,138 @@
+// Sets up a rehearsal of a release: its tools, its folders, and a registry on loopback that
+// forwards nothing to other registries.
+import { randomInt } from "node:crypto";
+import { once } from "node:events";
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
+import { dirname, join } from "node:path";
+import { type Manifest, root } from "@quorate/repo/workspace";
+import { type Command, run, start } from "@quorate/testkit/processes";
+
+export interface Rehearsal extends AsyncDisposable {
+  /** The copy of the repository that is released. */
+  readonly checkout: string;
+  /** An empty folder for the projects of this run. */
+  readonly projects: string;
+  /** The URL of the local registry, with a final slash. */
+  readonly registry: string;
+  /** The registry in the user's npm configuration. It provides the third-party libraries. */
+  readonly upstream: string;
+  /**
+   * The environment of every command that publishes. It names the local registry, and removes the
+   * user's npm settings and tokens.
+   */
+  readonly publisher: NodeJS.ProcessEnv;
+}
+
+/** The value of `"repository"` in the root's package.json during a rehearsal. */
+export const testRepository = "https://git.example/owner/quorate";
+
+const toolsFolder = join(import.meta.dirname, "../../tools");
+const tool = (path: string): string => join(toolsFolder, "node_modules", path);
+
+export const tools = {
+  bun: [tool(".bin/bun")],
+  deno: [tool(".bin/deno")],
+  oldestNode: [tool(".bin/node")],
+  verdaccio: [process.execPath, tool("verdaccio/bin/verdaccio")],
+  yarn: [process.execPath, tool("@yarnpkg/cli-dist/bin/yarn.js")],
+} as const satisfies Record<string, Command>;
+
+export async function startRehearsal(folder: string): Promise<Rehearsal> {
+  console.log("Installing verdaccio, Yarn, Bun, Deno and the oldest supported Node");
+  await run(["pnpm", "install", "--frozen-lockfile"], { cwd: toolsFolder });
+  const getRegistry: Command = ["npm", "config", "get", "registry", "--loglevel=error"];
+  const upstream = (await run(getRegistry, { cwd: root })).trim();
+  // npx and pnpm put their own state into the environment, such as the folder of the workspace. It
+  // must not reach other projects.
+  for (const name of Object.keys(process.env)) {
+    if (/^npm_(?!config_)|^npm_config_(local_prefix|package|call|user_agent)$/.test(name)) {
+      delete process.env[name];
+    }
+  }
+  // npm and Yarn start about a hundred times, so a cache of their compiled code saves time.
+  process.env["NODE_COMPILE_CACHE"] = join(folder, "compiled");
+  process.env["npm_config_update_notifier"] = "false";
+
+  const address = await freeAddress();
+  const registry = `http://${address}/`;
+  writeFiles(folder, {
+    "verdaccio.yaml": {
+      storage: "./storage",
+      listen: address,
+      web: { enable: false },
+      auth: { htpasswd: { file: "./users" } },
+      uplinks: {},
+      packages: { "**": { access: "$all", publish: "$all" } },
+      log: { type: "stdout", level: "warn" },
+    },
+    npmrc:
+      `registry=${registry}\n@quorate:registry=${registry}\n` +
+      `//${address}/:_authToken=rehearsal\ncache=${folder}/npm\nupdate-notifier=false\n`,
+  });
+  const server = start([...tools.verdaccio, "--config", "verdaccio.yaml"], {
+    cwd: folder,
+    deadlineMs: 3_600_000,
+  });
+  await server.printed(registry);
+  const inherited = Object.keys(process.env).filter((name) => /^p?npm_|token/i.test(name));
+  return {
+    checkout: join(folder, "checkout"),
+    projects: mkdtempSync(join(folder, "projects-")),
+    registry,
+    upstream,
+    publisher: {
+      ...Object.fromEntries(inherited.map((name) => [name, undefined])),
+      npm_config_userconfig: join(folder, "npmrc"),
+      npm_config_registry: registry,
+    },
+    [Symbol.asyncDispose]: () => server[Symbol.asyncDispose](),
+  };
+}
+
+/** The registry's record of a package. */
+export interface Published {
+  readonly versions: Readonly<
+    Record<string, Manifest & { readonly dist: { readonly tarball: string } }>
+  >;
+  /** The time of each version, in ISO format. */
+  readonly time: Readonly<Record<string, string>>;
+}
+
+export async function lookUp({ registry }: Rehearsal, name: string): Promise<Published> {
+  // An idle connection could time out while this process computes.
+  const response = await fetch(registry + name, { headers: { connection: "close" } });
+  if (!response.ok) throw new Error(`${name} is not in the registry: status ${response.status}`);
+  return JSON.parse(await response.text());
+}
+
+/**
+ * Each port is used once. All are below the range that the system uses for outgoing connections.
+ */
+let nextPort = randomInt(10_000, 30_000);
+
+/** Returns `host:port` of a loopback port that nothing listens on. */
+export async function freeAddress(): Promise<string> {
+  const port = nextPort++;
+  const server = createServer().listen(port, "127.0.0.1");
+  const isListening = await once(server, "listening").then(
+    () => true,
+    () => false,
+  );
+  if (!isListening) return freeAddress();
+  await once(server.close(), "close");
+  return `127.0.0.1:${port}`;
+}
+
+/** Writes strings as they are, and objects as JSON, which is also valid YAML. */
+export function writeFiles(folder: string, files: Readonly<Record<string, string | object>>): void {
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    const text = typeof content === "string" ? content : JSON.stringify(content, undefined, 2);
+    writeFileSync(join(folder, path), text);
+  }
+}
+
+export function readText(...path: readonly string[]): string {
+  return readFileSync(join(...path), "utf8");
+}

@@ -1,0 +1,118 @@
+// The stages `runtimes` and `client`: run the installed packages in the oldest supported Node, Bun,
+// Deno and a browser.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { type Command, type Place, run, start } from "@quorate/testkit/processes";
+import { findChromium } from "@quorate/testkit/provide-chromium";
+import { chromium } from "playwright-core";
+import { build } from "rolldown";
+import { check, forAll } from "./checks.ts";
+import { install, npm, runExample, runExamples, runTenLines } from "./install.ts";
+import { freeAddress, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
+
+const runtimes = Object.entries<Command>({
+  "the oldest supported Node": tools.oldestNode,
+  Bun: [...tools.bun, "run", "--no-install"],
+  Deno: [...tools.deno, "run", "--allow-all", "--no-config", "--node-modules-dir=manual"],
+});
+
+const demo = "node_modules/@quorate/demo/dist/main.js";
+/** The example of `@quorate/sqlite`, which runs only in Node 24 and later. */
+const sqliteExample = "sqlite.js";
+const refusal = /QUORATE_RUNTIME_UNSUPPORTED/;
+
+export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
+  const project = await install(rehearsal, npm);
+  for (const [name, runtime] of runtimes) {
+    await check(`the first example of every README runs in ${name}`, () =>
+      runExamples(runtime, project, [sqliteExample]),
+    );
+    await check(`@quorate/sqlite refuses ${name}, and names the reason`, () =>
+      assert.rejects(runExample(runtime, project, sqliteExample), refusal),
+    );
+  }
+  await check("the demo refuses --app sqlite in the oldest supported Node", () =>
+    assert.rejects(
+      run([...tools.oldestNode, demo, "--app", "sqlite"], project),
+      /demo: --app sqlite needs Node 24/,
+    ),
+  );
+  // Each runtime has its own TLS, and must derive the same certificate from the secret.
+  const commands = runtimes.map(([, command]) => command);
+  await check("the README's ten lines form one cluster of Node, Bun and Deno", () =>
+    runTenLines(rehearsal, project, commands),
+  );
+  // Node's TLS and SQLite differ between its versions.
+  for (const storage of ["file", "sqlite"]) {
+    await check(
+      `the demo loses nothing in the oldest supported Node, with TLS and ${storage} storage`,
+      async () => {
+        const flags = ["--once", "--seconds", "2", "--transport", "tcp+tls", "--storage", storage];
+        const output = await run([...tools.oldestNode, demo, ...flags], project);
+        assert.match(output, /"ok":true/);
+      },
+    );
+  }
+}
+
+export async function checkClient(rehearsal: Rehearsal): Promise<void> {
+  const project = await install(rehearsal, npm);
+  const title = "the client calls, reads and watches across the loss of the leader";
+  writeFiles(project.cwd, {
+    "use-client.js":
+      'import { useClient } from "./out/client.js";\n' +
+      "console.log(await useClient(process.argv.slice(2)));",
+  });
+  for (const [name, runtime] of runtimes) {
+    const use = (endpoints: readonly string[]) =>
+      run([...runtime, "use-client.js", ...endpoints], { ...project, deadlineMs: 120_000 });
+    await forAll(["TCP", "HTTP"] as const, (protocol) =>
+      check(`${title}: ${name}, ${protocol}`, () => tryClient(project, protocol, use)),
+    );
+  }
+  await check(`${title}: Chromium, HTTP`, () =>
+    tryClient(project, "HTTP", (endpoints) => useInBrowser(project, endpoints)),
+  );
+}
+
+async function tryClient(
+  project: Place,
+  protocol: "TCP" | "HTTP",
+  use: (endpoints: readonly string[]) => Promise<string>,
+): Promise<void> {
+  const member = async () => ({
+    http: `http://${await freeAddress()}`,
+    client: await freeAddress(),
+  });
+  const members = { a: await member(), b: await member(), c: await member() };
+  await using cluster = start(
+    [process.execPath, "out/cluster.js", JSON.stringify(members)],
+    project,
+  );
+  await cluster.printed("ready");
+  const endpoints = Object.values(members).map(({ http, client }) =>
+    protocol === "HTTP" ? http : `tcp://${client}`,
+  );
+  const crash = cluster.ended.then(({ output }) => `The cluster ended: ${output}`);
+  assert.match(await Promise.race([use(endpoints), crash]), /^NEGATIVE aborted 125 125 125$/m);
+}
+
+/** Bundles the client as an application would, and runs it in a page of the first member. */
+async function useInBrowser({ cwd }: Place, endpoints: readonly string[]): Promise<string> {
+  const { output } = await build({
+    input: join(cwd, "out/client.js"),
+    platform: "browser",
+    output: { format: "iife", name: "trial" },
+    write: false,
+  });
+  const { path, env } = await findChromium();
+  await using browser = await chromium.launch({
+    executablePath: path,
+    env: { ...process.env, ...env },
+  });
+  const page = await browser.newPage({ bypassCSP: true });
+  await page.goto(`${endpoints[0]}/livez`, { timeout: 120_000 });
+  return await page.evaluate<string>(
+    `${output[0].code}; trial.useClient(${JSON.stringify(endpoints)})`,
+  );
+}

@@ -1,0 +1,53 @@
+// Takes published packages from the registry in npm's configuration.
+
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Manifest } from "@quorate/repo/workspace";
+import { start } from "@quorate/testkit/processes";
+import type { Installed } from "./builds.ts";
+
+/**
+ * Installs `versions` into the empty `folder`. `dependenciesOf` describes their syntax. Rejects if
+ * npm fails.
+ */
+export async function installPublished(versions: string, folder: string): Promise<Installed> {
+  const manifest = { dependencies: dependenciesOf(versions) };
+  writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
+  // Without --prefix, npm installs into the workspace if npx has started this process.
+  const flags = ["--prefix", folder, "--ignore-scripts", "--no-audit", "--loglevel=error"];
+  const { exitCode, output } = await start(["npm", "install", ...flags], { cwd: folder }).ended;
+  if (exitCode !== 0) {
+    throw new Error(
+      `npm cannot install ${versions}:\n${output.trim()}\n` +
+        'Run "npm view @quorate/node versions". If the codec has another version, name it too: ' +
+        "npm:0.2.0,codec-msgpack@0.1.3.",
+    );
+  }
+  return { name: `npm:${versions}`, folder };
+}
+
+/**
+ * Parses a list such as `0.2.0,core@0.2.1`. The first version is that of the node and the codec.
+ * The further items set the versions of single packages.
+ */
+export function dependenciesOf(versions: string): Readonly<Record<string, string>> {
+  const [first = "", ...further] = versions.split(",");
+  const items = [`node@${first}`, `codec-msgpack@${first}`, ...further];
+  const entries = items.map((item) => {
+    const [, name, version] = /^([a-z-]+)@([\w.+-]+)$/.exec(item) ?? [];
+    if (name === undefined || version === undefined) {
+      throw new Error(`"npm:${versions}" is invalid. Write npm:0.2.0 or npm:0.2.0,core@0.2.1.`);
+    }
+    return [`@quorate/${name}`, version] as const;
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Returns the packages that npm chose, each as `NAME@VERSION`. */
+export function installedVersions(folder: string): readonly string[] {
+  const scope = join(folder, "node_modules/@quorate");
+  return readdirSync(scope).map((name) => {
+    const manifest: Manifest = JSON.parse(readFileSync(join(scope, name, "package.json"), "utf8"));
+    return `${manifest.name}@${manifest.version}`;
+  });
+}

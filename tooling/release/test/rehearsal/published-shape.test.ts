@@ -1,0 +1,39 @@
+// publint runs on each package, and even its suggestions count as errors.
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { assertPublint } from "../../src/rehearsal/contents.ts";
+
+const manifest = {
+  name: "x",
+  version: "1.0.0",
+  type: "module",
+  license: "MIT",
+  files: ["dist"],
+  sideEffects: false,
+};
+
+function unpack(fields: object): string {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-shape-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  mkdirSync(join(folder, "dist"));
+  writeFileSync(join(folder, "dist/index.js"), "export const a = 1;\n");
+  writeFileSync(join(folder, "dist/index.d.ts"), "export declare const a: number;\n");
+  writeFileSync(join(folder, "package.json"), JSON.stringify({ ...manifest, ...fields }));
+  return folder;
+}
+
+test("a correct package has no problems", async () => {
+  const exports = { ".": { types: "./dist/index.d.ts", default: "./dist/index.js" } };
+  await expect(
+    assertPublint({ unpacked: unpack({ exports, engines: { node: ">=22.12" } }) }),
+  ).resolves.toBeUndefined();
+});
+
+test.each([
+  { exports: { ".": { types: "./dist/index.d.ts", default: "./dist/missing.js" } } },
+  { exports: { ".": { default: "./dist/index.js", types: "./dist/index.d.ts" } } },
+])("a package with %j has a problem", async (fields) => {
+  await expect(assertPublint({ unpacked: unpack(fields) })).rejects.toThrow("pkg.exports");
+});

@@ -1,0 +1,52 @@
+// The exceptions to the house rules. Each names the rule, the file, and the reason why the rule is
+// wrong there; an entry that is no longer needed makes the test fail.
+import type { Allowance } from "./src/tidy/check.ts";
+
+export const allowList: readonly Allowance[] = [
+  {
+    rule: "importArrows",
+    path: "packages/sqlite/test/store/databases.ts",
+    reason: "It shares the crashing disk of the tests of storage-file, which is not published.",
+  },
+  ...["command-line.test.ts", "commands.ts"].map((name) => ({
+    rule: "importArrows",
+    path: `packages/sqlite/test/operations/${name}`,
+    reason: "It runs the commands of the command line in its own process, as the tests of cli do.",
+  })),
+  {
+    rule: "importArrows",
+    path: "packages/quorate/test/ports.ts",
+    reason: "The demo depends on this package, so a dependency on the demo would form a cycle.",
+  },
+  {
+    rule: "lintExceptions",
+    path: "packages/sqlite/src/calls/pending-statements.ts",
+    reason: "Its class is a promise, and only its own `then` can notice a missing `await`.",
+  },
+  {
+    rule: "manifests",
+    path: "packages/storage-sqlite/package.json",
+    reason: "It needs Node 22.13: in 22.12, node:sqlite exists only behind a flag.",
+  },
+  {
+    rule: "manifests",
+    path: "packages/sqlite/package.json",
+    reason: "It needs Node 24: earlier versions of node:sqlite have no authorizer.",
+  },
+  {
+    rule: "manifests",
+    path: "packages/cli/package.json",
+    reason: "Its nodes can store in SQLite, so it needs the Node that storage-sqlite needs: 22.13.",
+  },
+  {
+    rule: "manifests",
+    path: "apps/counter/package.json",
+    reason:
+      "It can be told to store in SQLite, so it needs the Node that storage-sqlite needs: 22.13.",
+  },
+  {
+    rule: "manifests",
+    path: "apps/demo/package.json",
+    reason: "It runs the service, so it needs the Node that the service needs: 22.13.",
+  },
+];

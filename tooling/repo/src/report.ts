@@ -1,0 +1,194 @@
+// Sums up a run of turbo from the JSON reports of vitest, and the commands of a CI run.
+//
+// A task without tests, without a report or with an error outside its tests counts as failed, so
+// that an empty run is not green.
+import { reportPath, tierOfTask } from "./tiers.ts";
+
+export interface Result {
+  readonly passed: number;
+  readonly failed: number;
+  /** One line for each failure. */
+  readonly problems: readonly string[];
+  /** The titles of the tests that should have run, but were skipped. */
+  readonly skips: readonly string[];
+}
+
+/** Matches the title of a test that the machine cannot run, for example without root. */
+const skippedWithReason = /\(skipped: (.+)\)/;
+
+/** A task in the summary that turbo writes. */
+export interface TurboTask {
+  readonly taskId: string;
+  readonly task: string;
+  readonly directory: string;
+  readonly execution: { readonly startTime: number; readonly exitCode: number | null };
+}
+
+export interface TurboRun {
+  readonly exitCode: number;
+  readonly tasks: readonly TurboTask[];
+  /** Returns the contents of a file in the workspace, or undefined if it does not exist. */
+  readonly read: (path: string) => string | undefined;
+  readonly isCi: boolean;
+}
+
+interface Assertion {
+  readonly status: string;
+  readonly fullName: string;
+  /** Vitest's report lacks the reason that a running test passes to `skip`. */
+  readonly meta?: { readonly skipReason?: string };
+}
+
+interface TestFile {
+  readonly name: string;
+  readonly status: string;
+  readonly message?: string;
+  readonly assertionResults: readonly Assertion[];
+}
+
+export interface CiRun {
+  /** The exit code of the test command, as a string from the command line. */
+  readonly testCode: string | undefined;
+  /** The contents of reports/summary.json, if the test command wrote that file. */
+  readonly summary: string | undefined;
+  /** `NAME=EXIT_CODE` of each further command. */
+  readonly checks: readonly string[];
+}
+
+export const nothing: Result = { passed: 0, failed: 0, problems: [], skips: [] };
+
+/** Adds up all tasks. In CI, a skipped test counts as failed unless its title has a reason. */
+export function countRun({ exitCode, tasks, read, isCi }: TurboRun): Result {
+  const total = addResults(tasks.map((task) => countTask(task, read)));
+  if (exitCode !== 0 && total.failed === 0) {
+    return addResults([total, failure(`turbo ended with exit code ${exitCode}`)]);
+  }
+  if (!isCi) return total;
+  const skips = total.skips.filter((title) => skippedWithReason.test(title));
+  const others = total.skips.filter((title) => !skips.includes(title));
+  return addResults([{ ...total, skips }, ...others.map((title) => failure(`skipped: ${title}`))]);
+}
+
+function countTask(turboTask: TurboTask, read: TurboRun["read"]): Result {
+  const { taskId, task, directory, execution } = turboTask;
+  const ending = execution.exitCode === 0 ? nothing : failure(`${taskId} failed: see its output`);
+  const tier = tierOfTask(task);
+  if (tier === undefined) return ending;
+  const report = read(`${directory}/${reportPath(tier)}`);
+  // The report of an earlier run would hide a run that crashed before it wrote its own.
+  const isStale = Number(fieldsOf(report ?? "")["startTime"]) < execution.startTime;
+  const tests = countReport(taskId, isStale ? undefined : report);
+  return tests.failed > 0 ? tests : addResults([tests, ending]);
+}
+
+/** Counts the tests in a report. `text` is undefined if the run left no report. */
+export function countReport(taskId: string, text: string | undefined): Result {
+  if (text === undefined) return failure(`${taskId}: left no report`);
+  const { success, testResults } = fieldsOf(text);
+  if (success === undefined || !Array.isArray(testResults)) {
+    return failure(`${taskId}: its report cannot be read`);
+  }
+
+  const files: readonly TestFile[] = testResults;
+  const tests = files.flatMap((file) => file.assertionResults);
+  const broken = files.filter(
+    (file) => file.status !== "passed" && !file.assertionResults.some(isFailure),
+  );
+  const problems = [
+    ...tests.filter(isFailure).map(({ status, fullName }) => `${taskId}: ${status}: ${fullName}`),
+    ...broken.map(({ name, message = "" }) => `${taskId}: failed to run: ${name} ${message}`),
+  ];
+  if (tests.length === 0 && problems.length === 0) problems.push(`${taskId}: ran no test`);
+  if (success !== true && problems.length === 0) {
+    problems.push(`${taskId}: errors outside of any test`);
+  }
+  const skips = tests.filter(isSkipped).map((test) => `${taskId}: ${titleWithReason(test)}`);
+  return {
+    passed: tests.filter(({ status }) => status === "passed").length,
+    failed: problems.length,
+    problems,
+    skips,
+  };
+}
+
+/** Adds up a CI run. The run is green only if both the summary and all exit codes are. */
+export function combine({ testCode, summary = "", checks }: CiRun): Result {
+  const others = checks.map((check) => {
+    const [name, code] = check.split("=");
+    return code === "0"
+      ? { ...nothing, passed: 1 }
+      : failure(`${name} ended with exit code ${code}`);
+  });
+  const { passed, failed, skips: listed } = fieldsOf(summary);
+  const skips = Array.isArray(listed) ? listed.map(String) : [];
+  if (!isCount(passed) || !isCount(failed)) {
+    return addResults([failure("the tests left no summary"), ...others]);
+  }
+  const problems: string[] = [];
+  if (failed > 0) problems.push(`tests: ${failed} failed`);
+  if (failed === 0 && testCode !== "0") {
+    problems.push(`the test command ended with exit code ${testCode}`);
+  }
+  if (passed === 0) problems.push("no test passed");
+  return addResults([
+    { passed, failed: Math.max(failed, problems.length), problems, skips },
+    ...others,
+  ]);
+}
+
+/** Prints the end of a run, with the counts as its last line, and sets the exit code. */
+export function finish(total: Result): void {
+  console.log("");
+  for (const line of describeSkips(total.skips)) console.log(line);
+  for (const problem of total.problems) console.log(`✗ ${problem}`);
+  console.log(describeCounts(total));
+  process.exitCode = total.failed === 0 ? 0 : 1;
+}
+
+/** Returns one line for each reason. reports/summary.json has the titles. */
+export function describeSkips(skips: readonly string[]): string[] {
+  const byReason = Map.groupBy(skips, (title) => skippedWithReason.exec(title)?.[1] ?? title);
+  return [...byReason].map(([reason, titles]) => `– ${titles.length} skipped: ${reason}`);
+}
+
+export function addResults(results: readonly Result[]): Result {
+  return {
+    passed: results.reduce((sum, { passed }) => sum + passed, 0),
+    failed: results.reduce((sum, { failed }) => sum + failed, 0),
+    problems: results.flatMap(({ problems }) => problems),
+    skips: results.flatMap(({ skips }) => skips),
+  };
+}
+
+export function failure(problem: string): Result {
+  return { ...nothing, failed: 1, problems: [problem] };
+}
+
+export function describeCounts({ passed, failed, skips }: Result): string {
+  return `${passed} passed, ${failed} failed, ${skips.length} skipped`;
+}
+
+function titleWithReason({ fullName, meta }: Assertion): string {
+  return meta?.skipReason === undefined ? fullName : `${fullName} (skipped: ${meta.skipReason})`;
+}
+
+function isSkipped({ status }: Assertion): boolean {
+  return status === "skipped" || status === "pending";
+}
+
+function isFailure(test: Assertion): boolean {
+  return test.status !== "passed" && !isSkipped(test);
+}
+
+function isCount(value: unknown): value is number {
+  return Number.isInteger(value);
+}
+
+/** Returns no fields if the text is not JSON. */
+function fieldsOf(text: string): Readonly<Record<string, unknown>> {
+  try {
+    return Object(JSON.parse(text));
+  } catch {
+    return {};
+  }
+}

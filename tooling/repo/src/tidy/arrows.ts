@@ -1,0 +1,147 @@
+// Which package may depend on which. These arrows are the design: a change here is a change of
+// architecture. `.oxlintrc.json` adds which packages may use Node's modules, and that contracts
+// takes only types from the core.
+
+export interface Arrows {
+  /** Packages of this workspace, by folder name, that the sources may import. */
+  readonly mayImport: readonly string[];
+  /** More packages that only the tests may import. */
+  readonly testsMayImport?: readonly string[];
+  /**
+   * Development dependencies that the sources may import, because the build leaves no import of
+   * them.
+   */
+  readonly bundles?: readonly string[];
+  /** How many libraries from outside the sources may depend on. Default: none. */
+  readonly outsideLibraries?: number;
+}
+
+const adapter: Arrows = {
+  mayImport: ["contracts"],
+  outsideLibraries: 1,
+};
+
+const table: Readonly<Record<string, Arrows>> = {
+  "packages/core": { mayImport: [] },
+  "packages/linearizability": { mayImport: [] },
+  "packages/contracts": { mayImport: ["core"] },
+  "packages/memory": { mayImport: ["contracts"] },
+  "packages/state": { mayImport: ["contracts"], testsMayImport: ["memory"] },
+  "packages/locks": {
+    mayImport: ["contracts", "state"],
+    testsMayImport: ["node", "memory", "simulator", "linearizability"],
+    // Optional peers: the calendars of node-cron and NestJS, each for its own entry point.
+    outsideLibraries: 2,
+  },
+  "packages/node": {
+    mayImport: ["core", "contracts", "memory", "state"],
+    outsideLibraries: Infinity,
+  },
+  "packages/connection": { mayImport: ["contracts"] },
+  "packages/client": {
+    mayImport: ["contracts", "connection", "state"],
+    testsMayImport: ["memory"],
+    outsideLibraries: Infinity,
+  },
+  "packages/server": {
+    mayImport: ["contracts", "connection", "state", "node", "client", "dashboard"],
+    testsMayImport: ["locks", "memory"],
+    outsideLibraries: 5,
+  },
+  "packages/cli": {
+    mayImport: [
+      "client",
+      "codec-msgpack",
+      "connection",
+      "contracts",
+      "locks",
+      "node",
+      "server",
+      "state",
+      "storage-file",
+      "storage-sqlite",
+      "transport-nats",
+      "transport-tcp",
+    ],
+    testsMayImport: ["memory"],
+    outsideLibraries: 7,
+  },
+  "packages/quorate": {
+    mayImport: [
+      "client",
+      "codec-msgpack",
+      "contracts",
+      "locks",
+      "node",
+      "server",
+      "state",
+      "storage-file",
+      "transport-tcp",
+    ],
+    testsMayImport: ["codec-json", "memory", "storage-sqlite", "transport-nats"],
+    // The optional peers of the locks. Yarn passes a peer on only if each package declares it.
+    outsideLibraries: 2,
+  },
+  "packages/sqlite": {
+    mayImport: ["contracts", "node", "quorate", "server", "state", "storage-file"],
+    testsMayImport: ["cli", "locks", "memory"],
+    // Hono and valibot, which the server uses too. Only the entry point for Hrana loads them.
+    outsideLibraries: 2,
+  },
+  // Its templates are compiled and run with its tests.
+  "packages/create-quorate": {
+    mayImport: ["contracts"],
+    testsMayImport: ["codec-msgpack", "demo", "quorate", "sqlite"],
+  },
+  "packages/simulator": {
+    mayImport: ["core", "contracts", "node", "memory", "state"],
+    testsMayImport: ["linearizability"],
+    outsideLibraries: Infinity,
+  },
+  "apps/demo": {
+    mayImport: [
+      "contracts",
+      "cli",
+      "client",
+      "counter",
+      "dashboard",
+      "memory",
+      "quorate",
+      "server",
+      "sqlite",
+      "transport-nats",
+    ],
+    outsideLibraries: Infinity,
+  },
+  // Its libraries are bundled into the page.
+  "packages/dashboard": {
+    mayImport: [],
+    bundles: ["preact", "rolldown"],
+  },
+  "apps/docs": {
+    mayImport: [
+      "core",
+      "contracts",
+      "simulator",
+      "dashboard",
+      "server",
+      "cli",
+      "counter",
+      "memory",
+    ],
+    outsideLibraries: Infinity,
+  },
+};
+
+/**
+ * The arrows of the package in a folder; `undefined` if the folder has no place in the design yet.
+ */
+export function arrowsOf(folder: string, packageNames: readonly string[]): Arrows | undefined {
+  if (folder === "packages/transport-tcp") {
+    return { ...adapter, mayImport: ["contracts", "connection"], testsMayImport: ["memory"] };
+  }
+  if (/^packages\/(storage|codec|transport)-/.test(folder)) return adapter;
+  const composesEverything = /^(apps\/counter|examples|tooling\/.+)$/.test(folder);
+  if (composesEverything) return { mayImport: packageNames, outsideLibraries: Infinity };
+  return table[folder];
+}

@@ -1,0 +1,240 @@
+// The house rules about packages: their manifests, their dependencies, and the places of their
+// files.
+import { isBuiltin } from "node:module";
+import { dirname, join } from "node:path/posix";
+import { isDeepStrictEqual } from "node:util";
+import { tierOfFile } from "../../tiers.ts";
+import { installScripts, type Manifest } from "../../workspace.ts";
+import { arrowsOf } from "../arrows.ts";
+import type { Findings, Package, Repository } from "../repository.ts";
+import { packageName } from "../source.ts";
+
+const scope = "@quorate/";
+/** `npm install quorate` and `npm create quorate` require names without a scope. */
+const unscoped = ["quorate", "create-quorate"];
+const nodeRange = ">=22.12";
+/** Every package may use these in its tests: tools, and other implementations to compare with. */
+const testTools = new Set([
+  "vitest",
+  "typescript",
+  "fast-check",
+  "node-forge",
+  "msgpackr",
+  "valibot",
+  "croner",
+  "node-cron",
+  "hono",
+  "@hono/node-server",
+  "@libsql/client",
+  "drizzle-orm",
+  "kysely",
+]);
+const ownTestTools = ["repo", "testkit"];
+const testToolScopes = /^@(vitest|nestjs|types)\//;
+
+/**
+ * Manifests declare only the dependencies that the design allows; development dependencies count.
+ */
+export function* manifestArrows({ packages }: Repository): Findings {
+  const all = packages.map(({ manifest }) => shortName(manifest.name));
+  const forbidden = (names: readonly string[], allowed: readonly string[]) =>
+    names.filter((name) => isOwn(name) && !allowed.includes(shortName(name)));
+  for (const { folder, manifest, about } of packages) {
+    const arrows = arrowsOf(folder, all);
+    if (arrows === undefined) {
+      const message =
+        "this package has no place in the design: give it its arrows in tooling/repo/src/tidy/arrows.ts";
+      yield { path: `${folder}/package.json`, message };
+      continue;
+    }
+    const { mayImport, testsMayImport = [], bundles = [], outsideLibraries = 0 } = arrows;
+    const used = runtimeDependencies(manifest);
+    const usedByTests = Object.keys(manifest.devDependencies ?? {});
+    const inTests = [...mayImport, ...testsMayImport];
+    const outside = used.filter((name) => !isOwn(name));
+    for (const name of forbidden(used, mayImport)) {
+      yield about(
+        name,
+        `${folder} may depend on ${list(mayImport)} only: remove ${name} or move the code`,
+      );
+    }
+    for (const name of forbidden(usedByTests, [...inTests, ...ownTestTools])) {
+      yield about(
+        name,
+        `the tests of ${folder} may use ${list(inTests)} only: move the test to a higher package`,
+      );
+    }
+    for (const name of outside.slice(outsideLibraries)) {
+      yield about(
+        name,
+        `${folder} may depend on ${outsideLibraries} outside libraries, not also on ${name}`,
+      );
+    }
+    if (outsideLibraries > 1) continue;
+    for (const name of usedByTests) {
+      const isTestTool = testTools.has(name) || testToolScopes.test(name);
+      if (!isOwn(name) && !isTestTool && ![...outside, ...bundles].includes(name)) {
+        yield about(name, `the tests of ${folder} need only the test tools: remove ${name}`);
+      }
+    }
+  }
+}
+
+/**
+ * A relative import stays inside its package, and shipped sources import only their dependencies.
+ * knip finds the other imports that a manifest does not declare.
+ */
+export function* importArrows({ packages }: Repository): Findings {
+  for (const owner of packages) {
+    for (const { path, imports } of owner.sources) {
+      for (const { specifier, line } of imports) {
+        const message = importProblem(owner, { path, specifier });
+        if (message !== undefined) yield { path, line, message, subject: specifier };
+      }
+    }
+  }
+}
+
+function importProblem(
+  { folder, manifest }: Package,
+  { path, specifier }: Record<"path" | "specifier", string>,
+) {
+  if (specifier.startsWith(".")) {
+    if (join(dirname(path), specifier).startsWith(`${folder}/`)) return undefined;
+    return `${specifier} leaves the package: import the other package by its name`;
+  }
+  const isShipped = !folder.startsWith("tooling/") && path.startsWith(`${folder}/src/`);
+  if (!isShipped || isBuiltin(specifier)) return undefined;
+  const name = packageName(specifier);
+  const available = [...runtimeDependencies(manifest), ...(arrowsOf(folder, [])?.bundles ?? [])];
+  if (available.includes(name)) return undefined;
+  return `${name} is not among the dependencies of ${folder}`;
+}
+
+/**
+ * The references in tsconfig.json match the manifest. Otherwise a package could be built before its
+ * dependencies, or compile against a package that it does not declare.
+ */
+export function* projectReferences({ packages, files }: Repository): Findings {
+  for (const { folder, manifest } of packages) {
+    const path = `${folder}/tsconfig.json`;
+    if (manifest.private || !files.has(path)) continue;
+    const references: readonly { path: string }[] =
+      JSON.parse(files.get(path) ?? "").references ?? [];
+    const referenced = references.map((reference) => join(folder, reference.path));
+    const dependencies = { ...manifest.dependencies, ...manifest.optionalDependencies };
+    const needed = packages
+      .filter((one) => one.manifest.name in dependencies)
+      .map((one) => one.folder);
+    for (const name of needed.filter((one) => !referenced.includes(one))) {
+      yield { path, message: `"references" must name ${name}: it is a dependency` };
+    }
+    for (const name of referenced.filter((one) => !needed.includes(one))) {
+      yield { path, message: `"references" names ${name}, which is not a dependency` };
+    }
+  }
+}
+
+/**
+ * Published packages have the same licence, engines and kind of entry points, and no install
+ * script.
+ */
+export function* manifests({ published, files }: Repository): Findings {
+  for (const { folder, manifest } of published) {
+    const {
+      type,
+      license,
+      engines,
+      description,
+      publishConfig,
+      dependencies = {},
+      scripts = {},
+    } = manifest;
+    const [, folderName = ""] = folder.split("/");
+    const name = unscoped.includes(folderName) ? folderName : scope + folderName;
+    const expectations: Record<string, boolean> = {
+      [`the name is ${name}`]: manifest.name === name,
+      '"type" is "module"': type === "module",
+      '"license" is "MIT"': license === "MIT",
+      "LICENSE is a copy of the root's":
+        files.has("LICENSE") && files.get(`${folder}/LICENSE`) === files.get("LICENSE"),
+      [`"engines" is node ${nodeRange}`]: isDeepStrictEqual(engines, { node: nodeRange }),
+      '"description" is set': typeof description === "string",
+      '"publishConfig" has "access" and the "exports" without the source condition':
+        "access" in Object(publishConfig) && "exports" in Object(publishConfig),
+      "the source condition is not published": !JSON.stringify(publishConfig ?? {}).includes(
+        "quorate-source",
+      ),
+      'dependencies are "workspace:^" or "catalog:"':
+        Object.values(dependencies).every(isSharedRange),
+    };
+    for (const script of installScripts) {
+      expectations[`nothing runs at install: no "${script}"`] = !(script in scripts);
+    }
+    for (const [message, holds] of Object.entries(expectations)) {
+      if (!holds) yield { path: `${folder}/package.json`, message };
+    }
+  }
+}
+
+/** Nothing is named `utils`, tests are in `test/`, and only an entry point is named `index`. */
+export function* places({ files, packages }: Repository): Findings {
+  for (const path of files.keys()) {
+    const owner = packages.find(({ folder }) => path.startsWith(`${folder}/`));
+    const inside = owner === undefined ? path : path.slice(owner.folder.length + 1);
+    const isEntry =
+      inside === "src/index.ts" ||
+      JSON.stringify(owner?.manifest.exports ?? {}).includes(`./${inside}`);
+    if (/(^|\/)(utils?|helpers?|misc)(\/|\.[^/]*$)/.test(inside)) {
+      yield { path, message: "name the file after the idea in it" };
+    }
+    if (/\.(test|spec)\.[cm]?[jt]sx?$/.test(inside) && !/^test\/.*\.test\.tsx?$/.test(inside)) {
+      yield {
+        path,
+        message: "tests live in the package's folder test and end in .test.ts, or they never run",
+      };
+    }
+    if (/^src\/(.*\/)?index\.[cm]?tsx?$/.test(inside) && !isEntry) {
+      yield {
+        path,
+        message: "only a package's entry is called index: name the file after the idea in it",
+      };
+    }
+  }
+}
+
+/** A package has the script of each tier in which it has tests. Otherwise they would never run. */
+export function* tierScripts({ packages }: Repository): Findings {
+  for (const { folder, manifest, sources } of packages) {
+    for (const tier of new Set(sources.flatMap(({ path }) => tierOfFile(path) ?? []))) {
+      const command = `vitest run --project ${tier.name}`;
+      if (manifest.scripts?.[tier.task] === command) continue;
+      const message = `add the script "${tier.task}": "${command}"`;
+      yield { path: `${folder}/package.json`, message };
+    }
+  }
+}
+
+function isOwn(name: string): boolean {
+  return name.startsWith(scope) || unscoped.includes(name);
+}
+
+function shortName(name: string): string {
+  return name.replace(scope, "");
+}
+
+function runtimeDependencies({
+  dependencies,
+  peerDependencies,
+  optionalDependencies,
+}: Manifest): readonly string[] {
+  return Object.keys({ ...dependencies, ...peerDependencies, ...optionalDependencies });
+}
+
+function isSharedRange(range: string): boolean {
+  return range === "workspace:^" || range === "catalog:";
+}
+
+function list(names: readonly string[]): string {
+  return names.join(", ") || "nothing";
+}

@@ -1,0 +1,18 @@
+// The program behind `pnpm demo`: builds the demo without output, and runs it.
+import { run } from "@quorate/repo/run";
+import { setup as provideNatsServer } from "@quorate/testkit/provide-nats-server";
+
+// The demo receives Ctrl-C directly. This process must survive the signal, to wait for the demo.
+process.on("SIGINT", () => {});
+process.on("SIGTERM", () => {});
+
+const demoArgs = process.argv.slice(2);
+const buildArgs = ["run", "build", "--filter=@quorate/demo", "--output-logs=errors-only"];
+process.exitCode = await run({ program: "turbo", args: buildArgs, output: "onFailure" });
+if (process.exitCode === 0) {
+  if (demoArgs.some((arg) => /^(--transport=)?nats$/.test(arg))) await provideNatsServer();
+  process.exitCode = await run({
+    program: process.execPath,
+    args: ["apps/demo/dist/main.js", ...demoArgs],
+  });
+}

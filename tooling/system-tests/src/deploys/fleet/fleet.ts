@@ -1,0 +1,122 @@
+// A small orchestrator. It gives each instance a new address, lists it in a real DNS server, and
+// uses only what every platform has: SIGTERM, SIGKILL and a readiness probe.
+
+import { randomBytes } from "node:crypto";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { findFreePorts } from "@quorate/demo/ports";
+import { until } from "@quorate/demo/wait";
+import { type DnsServer, startDnsServer } from "@quorate/testkit/dns-server";
+import { InstanceProcess, PATIENCE_MS } from "./instance-process.ts";
+import type { Settings, Status } from "./instance.ts";
+
+const NAME = "shop.test";
+const HOUR_MS = 3_600_000;
+
+export function newSecret(): string {
+  return randomBytes(32).toString("base64");
+}
+
+/** A value of `formUntil` that permits forming now. */
+export function inOneHour(): string {
+  return new Date(Date.now() + HOUR_MS).toISOString();
+}
+
+export class Fleet {
+  /** Every process that was started, oldest first. */
+  readonly processes: InstanceProcess[] = [];
+  /** The settings of the instances that start from now on. */
+  template: Omit<Settings, "data">;
+  readonly #dns: DnsServer;
+  readonly #port: number;
+  readonly #directory: string;
+
+  constructor(dns: DnsServer, port: number, directory: string) {
+    this.#dns = dns;
+    this.#port = port;
+    this.#directory = directory;
+    this.template = { peers: `${NAME}:${port}`, voters: 3, secret: newSecret() };
+  }
+
+  /** Creates a fleet without instances. */
+  static async create(): Promise<Fleet> {
+    const [port = 0] = await findFreePorts(1);
+    const directory = await mkdtemp(join(tmpdir(), "quorate-fleet-"));
+    return new Fleet(await startDnsServer(), port, directory);
+  }
+
+  get running(): readonly InstanceProcess[] {
+    return this.processes.filter(({ isWanted }) => isWanted);
+  }
+
+  /** Starts an instance, by default with an empty disk. DNS lists it before it listens. */
+  launch(settings: Partial<Settings> = {}): InstanceProcess {
+    const host = `127.0.0.${this.processes.length + 2}`;
+    const own = { data: join(this.#directory, host), listen: `${host}:${this.#port}` };
+    const place = { host, dnsServer: this.#dns.address };
+    const instance = new InstanceProcess(place, { ...this.template, ...own, ...settings });
+    this.processes.push(instance);
+    this.#dns.records.set(NAME, [...(this.#dns.records.get(NAME) ?? []), host]);
+    return instance;
+  }
+
+  /** Starts instances at once, and waits until they are ready. */
+  async add(count: number, settings: Partial<Settings> = {}): Promise<void> {
+    const added = Array.from({ length: count }, () => this.launch(settings));
+    await Promise.all(added.map((instance) => instance.ready()));
+  }
+
+  /** Sends SIGTERM to instances at once. DNS lists them until all have ended. */
+  async stop(...instances: readonly InstanceProcess[]): Promise<void> {
+    await Promise.all(instances.map((instance) => instance.stop()));
+    const listed = this.#dns.records.get(NAME) ?? [];
+    const remaining = listed.filter((record) => !instances.some(({ host }) => host === record));
+    this.#dns.records.set(NAME, remaining);
+  }
+
+  /** Like a Deployment: starts an instance with an empty disk, then stops an old one, in turns. */
+  async replaceInTurn(): Promise<void> {
+    for (const old of this.running) {
+      await this.add(1);
+      await this.stop(old);
+    }
+  }
+
+  /** Like a StatefulSet: stops each instance, and starts it with its disk at a new address. */
+  async restartInTurn(): Promise<void> {
+    for (const old of this.running) {
+      await this.stop(old);
+      await this.add(1, { data: old.settings.data });
+    }
+  }
+
+  /**
+   * Waits until `voters` running instances are the voters, and all other running instances are
+   * learners.
+   */
+  settle(voters: number): Promise<{ readonly leader: InstanceProcess; readonly status: Status }> {
+    return until({ what: `${voters} running voters`, withinMs: PATIENCE_MS }, async () => {
+      const ids = this.running.map(({ id }) => id ?? "");
+      for (const leader of this.running) {
+        const status = await leader.status();
+        if (!status.isLeader || !status.isSettled || status.voters.length !== voters) continue;
+        const members = [...status.voters, ...status.learners];
+        const areVotersRunning = status.voters.every((id) => ids.includes(id));
+        if (areVotersRunning && ids.every((id) => members.includes(id))) return { leader, status };
+      }
+      return undefined;
+    });
+  }
+
+  /** The output of all processes, for the report of a failure. */
+  describe(): string {
+    return this.processes.map(({ host, id, output }) => `${host} is ${id}\n${output}`).join("");
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all(this.processes.map((instance) => instance.kill()));
+    await this.#dns[Symbol.asyncDispose]();
+    await rm(this.#directory, { recursive: true });
+  }
+}

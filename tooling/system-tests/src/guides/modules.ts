@@ -1,0 +1,96 @@
+// Turns each block of TypeScript or JavaScript into a module that the compiler can check.
+//
+// A block may use names that it does not declare. The module imports each such name from the first
+// of these places that has it:
+//
+// 1. an earlier block of the same document,
+// 2. the context of the document: context/use/jobs.ts for docs/use/jobs.md,
+// 3. context/common.ts.
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { root } from "@quorate/repo/workspace";
+import { parseSync } from "oxc-parser";
+import { fileNameOf, type Snippet } from "./snippets.ts";
+
+/** The lines of `text` have the same numbers as those of the document. */
+export type Module = { readonly file: string; readonly text: string; readonly snippet: Snippet };
+
+/** For each name, the file that exports it. For a path such as `./state.ts`, the file itself. */
+type Scope = Map<string, string>;
+
+export const contextFolder = join(import.meta.dirname, "../../guide-context");
+
+/** A block may show a single option. It is checked inside the call that accepts this option. */
+const callsByOption: Readonly<Record<string, string>> = {
+  authorize: "serve(node, {",
+  members: "startNode({ ...options,",
+  migrations: "defineState({ tables, commands: {},",
+  queries: "defineState({ tables, commands: {},",
+};
+
+/** Returns the modules for a folder. `snippets` are in the order of their documents. */
+export function modulesOf(snippets: readonly Snippet[], folder: string): readonly Module[] {
+  const scopes = new Map<string, Scope>();
+  return snippets.map((snippet, position) => {
+    const scope = scopes.get(snippet.path) ?? contextOf(snippet.path);
+    scopes.set(snippet.path, scope);
+
+    const file = join(folder, `${position}.${snippet.kind}`);
+    const code = completed(snippet).replaceAll(/\.\/\w+\.ts/g, (path) => scope.get(path) ?? path);
+    const ownName = fileNameOf(snippet);
+    if (ownName !== undefined) scope.set(`./${ownName}`, file);
+
+    const declared = declaredNames(code);
+    const words = new Set(code.match(/[\w$]+/g));
+    const imports = [...scope]
+      .filter(([name]) => words.has(name) && !declared.includes(name))
+      .map(([name, source]) => `import { ${name} } from ${JSON.stringify(source)};`);
+    for (const name of declared) scope.set(name, file);
+
+    const exported = exportedNames(code);
+    const exports = declared.filter((name) => !exported.includes(name));
+    const padding = "\n".repeat(snippet.line - 1);
+    const text = `${imports.join(" ")}${padding}${code}\nexport { ${exports.join(", ")} };\n`;
+    return { file, text, snippet };
+  });
+}
+
+function completed({ path, code }: Snippet): string {
+  const option = /^(\w+): /.exec(code)?.[1] ?? "";
+  const call = callsByOption[option];
+  if (call !== undefined) return `${call} ${code}\n});`;
+  // The README of a template imports the package that the template becomes.
+  return code.replace("PACKAGE_NAME", join(root, dirname(path), "src/index.ts"));
+}
+
+function contextOf(path: string): Scope {
+  const name = path.replace(/^docs\//, "").replace(/(\/README)?(\.zh-CN)?\.md$/, "");
+  const files = ["common", name].map((each) => join(contextFolder, `${each}.ts`));
+  // A guide may import the state that its reader has defined.
+  const scope: Scope = new Map([["./state.ts", join(contextFolder, "common.ts")]]);
+  for (const file of files.filter(existsSync)) {
+    for (const each of exportedNames(readFileSync(file, "utf8"))) scope.set(each, file);
+  }
+  return scope;
+}
+
+function exportedNames(code: string): readonly string[] {
+  const entries = parseSync("code.ts", code).module.staticExports.flatMap((each) => each.entries);
+  return entries.flatMap(({ exportName }) => exportName.name ?? []);
+}
+
+/** Returns the names that the code imports, or declares at its top level. */
+function declaredNames(code: string): readonly string[] {
+  const { module, program } = parseSync("code.ts", code);
+  const imports = module.staticImports.flatMap(({ entries }) => entries);
+  // The parser lists the names of exports, even of destructuring. `using` cannot be exported.
+  const asExports = program.body
+    .filter(({ type }) => /^(Variable|Function|Class|TS\w+)Declaration$/.test(type))
+    .map(({ start, end }) => code.slice(start, end).replace(/^(await )?using /, "const "))
+    .map((declaration) => `export ${declaration}`);
+  return [
+    ...imports.map(({ localName }) => localName.value),
+    ...exportedNames(code),
+    ...exportedNames(asExports.join("\n")),
+  ];
+}

@@ -1,0 +1,50 @@
+// A command that stops its process must not go on to stop each following leader.
+
+import { expect, test } from "vitest";
+import { Cluster, type Id, ids } from "../../src/deploys/cluster.ts";
+
+const abandoned = { code: "QUORATE_COMMAND_ABANDONED", outcome: "none" };
+
+async function expectRecovery(cluster: Cluster): Promise<void> {
+  await cluster.restartAll("faulty");
+  for (const id of ids) await cluster.member(id).ask("call", "charge", id);
+  expect(await cluster.member("a").ask("read", "all")).toMatchObject({ calls: 3 });
+}
+
+test("an endless loop stops one member, and its caller gets QUORATE_COMMAND_ABANDONED", async () => {
+  const cluster = await Cluster.start("faulty");
+  await cluster.elect("a");
+
+  await expect(cluster.member("c").ask("call", "loop")).rejects.toMatchObject(abandoned);
+
+  for (const id of ["b", "c"] as const) {
+    expect(await cluster.member(id).ask("read", "all")).toMatchObject({ calls: 0 });
+  }
+  await expectRecovery(cluster);
+  expect(cluster.deaths).toEqual([]);
+});
+
+test("a command that exhausts the heap stops at most two members, which restart", async () => {
+  const cluster = await Cluster.start("faulty", { flags: ["--max-old-space-size=64"] });
+  await cluster.elect("a");
+  const progress = { isOver: false };
+  const call = cluster.member("c").ask("call", "exhaust");
+  const end = call.catch((error: unknown) => error).finally(() => (progress.isOver = true));
+
+  // Like a supervisor, this restarts every member that has died.
+  const restarts: Promise<void>[] = [];
+  const supervise = () => {
+    const dead: Id[] = ids.filter((id) => cluster.member(id).hasDied);
+    restarts.push(...dead.map((id) => cluster.launch(id, "faulty")));
+    return progress.isOver;
+  };
+  await expect.poll(supervise).toBe(true);
+  await Promise.allSettled(restarts);
+
+  // If the caller's member was the second leader, the call has ended with its process.
+  const ended = { message: expect.stringContaining("heap out of memory") };
+  expect(await end).toMatchObject(cluster.deaths.includes("c") ? ended : abandoned);
+  await expectRecovery(cluster);
+  expect(cluster.deaths).toContain("a");
+  expect(cluster.deaths.length).toBeLessThanOrEqual(2);
+});

@@ -1,0 +1,133 @@
+// The disk of one member with a SQLite database fills up. The others go on, no member stops, and
+// the member continues without a restart when there is space.
+
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { openDatabase } from "@quorate/sqlite";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
+import { run } from "@quorate/testkit/processes";
+import { describe, expect, test } from "vitest";
+import { growArchive } from "../../src/faults/database/bank.ts";
+import { allExcept, DatabaseCluster, ids } from "../../src/faults/database/database-cluster.ts";
+import { fill, free } from "../../src/faults/filler.ts";
+import { LoopDisk, whyNoLoopDisks } from "../../src/faults/loop-disk.ts";
+import { skipped } from "../../src/faults/obstacle.ts";
+
+const obstacle = await whyNoLoopDisks();
+const expectedCodes = ["SQLITE_FULL", "QUORATE_STORAGE_FULL"];
+const MiB = 2 ** 20;
+
+describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obstacle)}`, () => {
+  test("for the checkpoint, the WAL and a large transaction, even on the leader", async () => {
+    await using cluster = await DatabaseCluster.start({ diskMebibytes: 64 });
+    const follower = await cluster.follower();
+
+    await untilShortOfSpace(cluster, follower);
+    await cluster.member(follower).reported(/QUORATE_STORAGE_FULL.*cannot apply further writes/);
+    await offerLeadership(cluster, follower);
+    await recover(cluster, follower);
+
+    const leader = await cluster.leader();
+    // Another write may fail first, and a deleted file would then leave room for the checkpoint.
+    await untilShortOfSpace(cluster, leader, /QUORATE_STORAGE_FULL.*checkpoint/);
+    await recover(cluster, leader);
+
+    expect(await cluster.problems(expectedCodes)).toEqual([]);
+  });
+
+  test("for the index of the WAL, which SQLite maps into memory", async () => {
+    await using cluster = await DatabaseCluster.start({ diskMebibytes: 96 });
+    await cluster.execute("n1", growArchive(150));
+
+    const first = await cluster.leader();
+    await fillIndex(cluster, first);
+    // The index of the first member has grown since, so it would need no further space.
+    const [second = ""] = allExcept(first, await cluster.leader());
+    await fillIndex(cluster, second);
+
+    expect(await cluster.problems(expectedCodes)).toEqual([]);
+  });
+
+  test("for a database that the member receives", async () => {
+    await using cluster = await DatabaseCluster.start({ diskMebibytes: 64, retainEntries: 10 });
+    await cluster.execute("n1", growArchive(1500));
+    const empty = await cluster.follower();
+    await cluster.erase(empty);
+    const receiver = cluster.start(empty, "a part of a database is received");
+    await receiver.reported(/^stopped/);
+
+    cluster.countFault();
+    fill(cluster.dataOf(empty));
+    await receiver.call("order", { type: "stop", step: undefined });
+
+    await receiver.reported(/^snapshotPostponed.*(space|ENOSPC)/);
+    await recover(cluster, empty);
+    expect(await cluster.problems(expectedCodes)).toEqual([]);
+  });
+
+  test("for one transaction, whose space is free again after its failure", async () => {
+    using folder = temporaryFolder("alone");
+    await using stack = new AsyncDisposableStack();
+    const disk = await LoopDisk.mount({ point: folder.path, mebibytes: 48 });
+    stack.defer(() => disk.close());
+    const db = stack.use(await openDatabase({ data: folder.path }));
+    await db.migrate(["create table archive (version integer, data blob)"]);
+
+    const tooLarge = db.execute(growArchive(20_000));
+
+    const code = expect.stringMatching(/^(SQLITE|QUORATE_STORAGE)_FULL$/);
+    await expect(tooLarge).rejects.toMatchObject({ code, outcome: "none" });
+    await expect.poll(() => db.node.raft.currentStatus().isShortOfSpace).toBe(false);
+    await expect(db.execute(growArchive(100))).resolves.toMatchObject({ changes: 100 });
+  });
+});
+
+/** Keeps a disk full, and changes many pages, until its member reports the lack of space. */
+async function untilShortOfSpace(
+  cluster: DatabaseCluster,
+  id: string,
+  report?: RegExp,
+): Promise<void> {
+  const [other = ""] = allExcept(id);
+  cluster.countFault();
+  await cluster.until(`${id} to be short of space`, async () => {
+    // The member frees space whenever it deletes a file.
+    fill(cluster.dataOf(id));
+    await cluster.member(other).ask("execute", "update archive set version = version + 1");
+    const { isShortOfSpace } = await cluster.member(id).call("status");
+    const hasReported = report === undefined || cluster.member(id).hasReported(report);
+    return (isShortOfSpace && hasReported) || undefined;
+  });
+}
+
+/** Gives a member space for its WAL, but not for a second block of the index. */
+async function fillIndex(cluster: DatabaseCluster, id: string): Promise<void> {
+  const wal = join(cluster.dataOf(id), "sqlite", "open-wal");
+  await run(["fallocate", "--keep-size", "--length", String(24 * MiB), wal]);
+  await untilShortOfSpace(cluster, id);
+  // The first block of the index ends at a WAL of 16 MiB.
+  expect(statSync(wal).size).toBeGreaterThan(15 * MiB);
+  expect(statSync(wal).size).toBeLessThan(17 * MiB);
+  await recover(cluster, id);
+}
+
+/** A member with a complete log can win an election, even if it cannot apply that log. */
+async function offerLeadership(cluster: DatabaseCluster, id: string): Promise<void> {
+  const member = cluster.member(id);
+  const seen = member.events.length;
+  await cluster.until(`${id} to be elected`, async () => {
+    await cluster.member(await cluster.leader()).ask("handOver", id);
+    return member.events.slice(seen).find(({ text }) => text.includes('"role":"leader"'));
+  });
+}
+
+/** Waits for writes of the others, frees the space, and waits for writes of all. */
+async function recover(cluster: DatabaseCluster, id: string): Promise<void> {
+  await cluster.writesOn(allExcept(id), 10);
+  free(cluster.dataOf(id));
+  await cluster.until(`${id} to have space`, async () => {
+    const { isShortOfSpace } = await cluster.member(id).call("status");
+    return !isShortOfSpace || undefined;
+  });
+  await cluster.writesOn(ids);
+}

@@ -1,0 +1,14 @@
+// The modules that users can import from the published packages.
+import { join } from "node:path";
+import { publishedPackages, root } from "@quorate/repo/workspace";
+
+/** Returns each entry point with its source file. Those without a built file are not published. */
+export function entryPoints(): readonly { readonly entry: string; readonly file: string }[] {
+  return publishedPackages().flatMap(({ folder, manifest }) =>
+    Object.entries(manifest.exports ?? {}).flatMap(([path, target]) => {
+      if (typeof target === "string" || target["default"] === undefined) return [];
+      const entry = join(manifest.name.replace("@quorate/", ""), path);
+      return [{ entry, file: join(root, folder, target["quorate-source"] ?? "") }];
+    }),
+  );
+}

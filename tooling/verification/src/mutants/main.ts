@@ -1,0 +1,82 @@
+// `pnpm mutants`: mutates the core and the layer of effects, and fails unless every mutant is
+// caught by a test or listed as equivalent.
+
+import { globSync, readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
+import { join } from "node:path";
+import { root } from "@quorate/repo/workspace";
+import type { MutantResult } from "@stryker-mutator/api/core";
+import { Command } from "commander";
+import { dateAndCommit } from "../date-and-commit.ts";
+import { type Account, accountFor, readEquivalents } from "./account.ts";
+import { mutate } from "./stryker.ts";
+import { type Target, targets } from "./targets.ts";
+
+const command = new Command("pnpm mutants")
+  .description("Makes small changes to the sources, and checks that a test catches each.")
+  .argument("[prefix...]", 'selects sources: "core", "effects/leader", "core/rules/commit.ts"')
+  .option("--processes <count>", "the number of test processes", String(availableParallelism()))
+  .showHelpAfterError()
+  .parse();
+const prefixes = command.args;
+const concurrency = Number(command.opts<{ processes: string }>().processes);
+if (!Number.isInteger(concurrency) || concurrency < 1) {
+  command.error("error: --processes needs a whole number from 1.");
+}
+process.chdir(root);
+
+const sources = Object.entries(targets).flatMap(([name, target]) => sourcesOf(name, target));
+const unknown = prefixes.find((prefix) => !sources.some(({ name }) => name.startsWith(prefix)));
+if (unknown !== undefined) {
+  const aliases = Object.entries(targets).map(([name, { folder }]) => `"${name}" for ${folder}`);
+  command.error(`error: No source begins with "${unknown}". Write ${aliases.join(", and ")}.`);
+}
+
+const selected = sources.filter(
+  ({ name }) => prefixes.length === 0 || prefixes.some((prefix) => name.startsWith(prefix)),
+);
+console.log(dateAndCommit(root));
+for (const [name, target] of Object.entries(targets)) {
+  const files = selected.filter((source) => source.target === target);
+  if (files.length === 0) continue;
+  const paths = files.map(({ path }) => path);
+  console.error(`Mutating ${name}. The results follow when all its mutants have run.`);
+  const mutants = await mutate(paths, target, { concurrency }).catch(stop);
+  const accounts = files.map((file) => report(file, mutants));
+  console.log(`In total for ${name}: ${summary(accounts)}`);
+}
+
+type Source = { readonly name: string; readonly path: string; readonly target: Target };
+
+function sourcesOf(targetName: string, target: Target): readonly Source[] {
+  return globSync("**/*.ts", { cwd: target.folder })
+    .toSorted()
+    .map((file) => ({ name: join(targetName, file), path: join(target.folder, file), target }));
+}
+
+function report({ name, path }: Source, mutants: readonly MutantResult[]): Account {
+  const inFile = mutants.filter(({ fileName }) => fileName === join(root, path));
+  const account = accountFor(inFile, readFileSync(path, "utf8"), readEquivalents(name));
+  console.log([`${name}: ${summary([account])}`, ...account.problems].join("\n  "));
+  if (account.problems.length > 0) process.exitCode = 1;
+  return account;
+}
+
+function summary(accounts: readonly Account[]): string {
+  const sum = (count: (account: Account) => number) =>
+    accounts.reduce((total, account) => total + count(account), 0);
+  const stopped = sum(({ stoppedTest }) => stoppedTest);
+  const caught = sum(({ failedTest }) => failedTest) + stopped;
+  const equivalent = sum((account) => account.equivalent);
+  const open = sum(({ problems }) => problems.length);
+  const percent = ((100 * caught) / Math.max(1, caught + equivalent + open)).toFixed(1);
+  const share = `${percent} %, ${stopped} by a timeout or crash`;
+  return `${caught} caught (${share}), ${equivalent} equivalent, ${open} open`;
+}
+
+/** Stryker has logged the details, such as the tests that fail without any mutant. */
+function stop(error: unknown): never {
+  const reason = error instanceof Error ? error.message : String(error);
+  console.error(`Stryker has stopped: ${reason}\nAll tests must pass before it can run mutants.`);
+  process.exit(1);
+}

@@ -1,0 +1,49 @@
+// The code that Stryker mutates, and the tests that must catch the mutants. Paths and patterns
+// begin at the workspace's root.
+
+export type Target = {
+  /** The folder with the sources. */
+  readonly folder: string;
+  readonly tests: readonly string[];
+  /** Test files that take too long to run for each mutant. */
+  readonly omittedTests: readonly string[];
+  /** Parts of the titles of single tests that take too long. */
+  readonly omittedTitles: readonly string[];
+};
+
+export const targets: Readonly<Record<string, Target>> = {
+  core: {
+    folder: "packages/core/src",
+    tests: ["packages/core/test/**/*.test.ts"],
+    omittedTests: [
+      "packages/core/test/exhaustive/*",
+      "packages/core/test/{chaos,long-run,soup}.test.ts",
+      "packages/core/test/scenarios/partial-networks.search.test.ts",
+    ],
+    omittedTitles: [
+      "numbers that are possible, but that no correct server sends",
+      "P23 a tail of ten thousand entries",
+      "P83 does not cause an election every ten timeouts",
+      "P83 waits twice as long after each failed offer",
+      "offers again soon when the configuration has changed",
+      "S30 every combination of the protections",
+    ],
+  },
+  effects: {
+    folder: "packages/node/src/calls",
+    tests: [
+      "packages/node/test/{calls,migrations,restore,state}/**/*.test.ts",
+      "packages/node/test/state-node.test.ts",
+    ],
+    omittedTests: [
+      "packages/node/test/calls/hard-commands.test.ts",
+      "packages/node/test/state/memory.test.ts",
+    ],
+    omittedTitles: [
+      "an endless loop in a retry",
+      "steps take effect once and in order, with concurrent callers",
+      "a copy in parts is the table of one moment",
+      "an open watch does not keep a node in memory",
+    ],
+  },
+};

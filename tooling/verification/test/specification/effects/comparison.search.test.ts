@@ -1,0 +1,35 @@
+// The call layer and the engine for tables follow the specification, step by step.
+import { expect, test } from "vitest";
+import {
+  countGoals,
+  describeGoals,
+  findDifference,
+  missedGoals,
+} from "../../../src/specification/comparison.ts";
+import { effects } from "../../../src/specification/effects/comparison.ts";
+import type { State } from "../../../src/specification/effects/trace.ts";
+import { importWithMistake } from "../../../src/specification/planted.ts";
+import { simulate } from "../../../src/specification/quint.ts";
+import { mistakesInCode } from "./mistakes.ts";
+
+const { traces, violated } = simulate<State>(effects.simulation);
+
+test("the runs keep the properties", () => {
+  expect(violated).toEqual([]);
+});
+
+test("the runs reach every goal", async ({ annotate }) => {
+  const counts = countGoals(effects.goals, traces);
+  await annotate(describeGoals(counts));
+  expect(missedGoals(counts)).toEqual([]);
+});
+
+test("the code follows every run", async () => {
+  expect(await findDifference(effects, traces)).toBeUndefined();
+});
+
+test.for(Object.entries(mistakesInCode))("the code differs if %s", async ([, mistake]) => {
+  const url = import.meta.resolve("../../../src/specification/effects/comparison.ts");
+  const copy = await importWithMistake<{ effects: typeof effects }>(url, mistake);
+  expect(await findDifference(copy.effects, traces)).toContain("specification:");
+});

@@ -1,0 +1,93 @@
+// Each property finds a mistake that is planted in the specification. A property that found no
+// mistake would say nothing about the rules.
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { copyWithMistake } from "../../../src/specification/planted.ts";
+import { simulate } from "../../../src/specification/quint.ts";
+import { FOLDER, raft } from "../../../src/specification/raft/comparison.ts";
+
+const mistakes = [
+  {
+    property: "electionSafety",
+    name: "a vote leaves before it is durable",
+    story: "a crash loses a vote",
+    file: "disk.qnt",
+    correct: "VoteResponse(_) => true",
+    wrong: "VoteResponse(_) => false",
+  },
+  {
+    property: "logMatching",
+    name: "a follower compares only the index of the previous entry",
+    story: "figure 3.7",
+    file: "replication.qnt",
+    correct: "not(s.log.holds(prev))",
+    wrong: "s.log.length() < prev.index",
+  },
+  {
+    property: "leaderCompleteness",
+    name: "a leader commits an entry of an old term by counting",
+    story: "figure 3.7",
+    file: "replication.qnt",
+    correct: "isStored and s.log.idAt(index).term == s.term",
+    wrong: "isStored",
+  },
+  {
+    property: "stateMachineSafety",
+    name: "a heartbeat commits the entries of an old leader on a new disk",
+    story: "an old leader fills a new disk",
+    file: "replication.qnt",
+    correct: "s.log.lastId().term == m.term",
+    wrong: "true",
+  },
+  {
+    property: "lostDisksLoseNoCommit",
+    name: "a new disk counts",
+    story: "a voter loses its disk",
+    file: "additions.qnt",
+    correct: "c.incarnations.get(id) == incarnation",
+    wrong: "true",
+  },
+  {
+    property: "oneCluster",
+    name: "a majority forms a cluster",
+    story: "a founder loses its disk",
+    file: "additions.qnt",
+    correct: "FOUNDERS.subseteq(ids)",
+    wrong: "ids.isMajority(FOUNDERS)",
+  },
+  {
+    property: "leaseReadsAreFresh",
+    name: "a leader assumes that all servers have its own timeout",
+    story: "leases with unequal timeouts",
+    file: "additions.qnt",
+    correct: "min(promised, TIMEOUT.get(s.id))",
+    wrong: "TIMEOUT.get(s.id)",
+  },
+  {
+    property: "promisesAreKept",
+    name: "a closed connection makes a server campaign during its promise",
+    story: "advice during a lease",
+    file: "additions.qnt",
+    correct: "timerAt: s.promisedUntil }",
+    wrong: "timerAt: 0 }",
+  },
+];
+
+test("every property has a mistake", () => {
+  const properties = mistakes.map(({ property }) => property);
+  expect(new Set(properties)).toEqual(new Set(raft.simulation.invariants));
+});
+
+test.for(mistakes)("$property finds that $name", ({ property, story, ...mistake }) => {
+  using copy = copyWithMistake(FOLDER, mistake);
+  const { violated } = simulate({
+    file: join(copy.path, "runs.qnt"),
+    init: `initStory("${story}")`,
+    step: "stepStories",
+    invariants: [property],
+    seed: 1,
+    runs: 1,
+    steps: 150,
+  });
+  expect(violated).toEqual([property]);
+});
