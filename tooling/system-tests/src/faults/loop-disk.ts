@@ -2,7 +2,7 @@
 // kernel writes nothing more to the device. Unsynced data is gone when it is mounted again.
 
 import { execFileSync } from "node:child_process";
-import { mkdir, truncate, writeFile } from "node:fs/promises";
+import { mkdir, rename, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { run } from "@quorate/testkit/processes";
@@ -81,6 +81,7 @@ export class LoopDisk {
   /** Mounts the file system again after `cutPower`. All its files must be closed first. */
   async powerUp(): Promise<void> {
     await this.#detach();
+    await this.#replaceImage();
     await this.#attach();
   }
 
@@ -88,6 +89,19 @@ export class LoopDisk {
   async close(): Promise<void> {
     await this.#detach();
     this.#folder[Symbol.dispose]();
+  }
+
+  /**
+   * Replaces the image with a copy, so that the next mount gets another loop device.
+   *
+   * A process that creates a mount namespace, such as a container, copies all mounts. The file
+   * system then outlives `umount`. For the same file, `mount` would reuse the loop device and its
+   * file system, which is still shut down: every read would fail with EIO.
+   */
+  async #replaceImage(): Promise<void> {
+    const copy = `${this.#image}.copy`;
+    await run(["cp", "--sparse=always", this.#image, copy]);
+    await rename(copy, this.#image);
   }
 
   async #attach(): Promise<void> {
