@@ -2,7 +2,8 @@
 // snapshots until the disk fails.
 //
 // It acknowledges each durable step with a line on stdout: `entry INDEX`, `snapshot INDEX` or
-// `base INDEX`. Every acknowledged step must survive the crash.
+// `base INDEX`. Every acknowledged step must survive the crash. The line `warm INDEX` follows the
+// first writes of the process.
 
 import { writeSync } from "node:fs";
 import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
@@ -10,6 +11,7 @@ import { entryAt, snapshotAt, termAt } from "./writer-content.ts";
 
 const [directory = ""] = process.argv.slice(2);
 const inFlight = 4;
+const warmAfterWrites = 11;
 const snapshotEvery = 400;
 const configuration = { voters: ["n1"], learners: [] };
 
@@ -22,7 +24,7 @@ if (found.identity === undefined) {
   await log.initialise({ clusterName: "faults", nodeId: "n1", incarnation: "i1" });
 }
 let next = found.log.lastIndex + 1;
-report("writing", next - 1);
+let writes = 0;
 await Promise.all(Array.from({ length: inFlight }, writeForever));
 
 async function writeForever(): Promise<void> {
@@ -35,6 +37,8 @@ async function writeForever(): Promise<void> {
     const last = first + count - 1;
     await log.write({ hardState: { term: termAt(last), votedFor: "n1" }, entries });
     report("entry", last);
+    writes += 1;
+    if (writes === warmAfterWrites) report("warm", last);
     const due = Math.floor(last / snapshotEvery) * snapshotEvery;
     if (due >= first && due > 0) await snapshotAndCompact(due);
   }

@@ -34,7 +34,8 @@ describe("after a loss of power", () => {
             program,
             join(point, "data"),
           ]);
-          await writer.printed("writing ");
+          // On a busy machine, a life that only the clock measures may end before the first write.
+          await writer.printed("warm ");
           await new Promise((resolve) => setTimeout(resolve, 20 + Math.random() * longestLifeMs));
           await disk.cutPower();
           await writer[Symbol.asyncDispose]();
