@@ -1,14 +1,13 @@
 // The disk of one member with a SQLite database fills up. The others go on, no member stops, and
 // the member continues without a restart when there is space.
 
-import { statSync } from "node:fs";
-import { join } from "node:path";
 import { openDatabase } from "@quorate/sqlite";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { run } from "@quorate/testkit/processes";
 import { describe, expect, test } from "vitest";
 import { growArchive } from "../../src/faults/database/bank.ts";
 import { allExcept, DatabaseCluster, ids } from "../../src/faults/database/database-cluster.ts";
+import { walFileIn } from "../../src/faults/database/database-file.ts";
 import { fill, free } from "../../src/faults/filler.ts";
 import { LoopDisk, whyNoLoopDisks } from "../../src/faults/loop-disk.ts";
 import { skipped } from "../../src/faults/obstacle.ts";
@@ -16,20 +15,23 @@ import { skipped } from "../../src/faults/obstacle.ts";
 const obstacle = await whyNoLoopDisks();
 const expectedCodes = ["SQLITE_FULL", "QUORATE_STORAGE_FULL"];
 const MiB = 2 ** 20;
+const shortOfSpace = /^spaceChanged.*"isShort":true/;
+const applyFailed = /QUORATE_STORAGE_FULL.*cannot apply further writes/;
+const checkpointFailed = /QUORATE_STORAGE_FULL.*checkpoint/;
 
 describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obstacle)}`, () => {
   test("for the checkpoint, the WAL and a large transaction, even on the leader", async () => {
     await using cluster = await DatabaseCluster.start({ diskMebibytes: 64 });
     const follower = await cluster.follower();
 
-    await untilShortOfSpace(cluster, follower);
-    await cluster.member(follower).reported(/QUORATE_STORAGE_FULL.*cannot apply further writes/);
+    await keepFullUntil(cluster, follower, [shortOfSpace, applyFailed]);
     await offerLeadership(cluster, follower);
     await recover(cluster, follower);
 
     const leader = await cluster.leader();
-    // Another write may fail first, and a deleted file would then leave room for the checkpoint.
-    await untilShortOfSpace(cluster, leader, /QUORATE_STORAGE_FULL.*checkpoint/);
+    // If the WAL were full before a checkpoint is due, no checkpoint would ever begin.
+    await reserveWal(cluster, leader, 2 * MiB);
+    await keepFullUntil(cluster, leader, [checkpointFailed, shortOfSpace]);
     await recover(cluster, leader);
 
     expect(await cluster.problems(expectedCodes)).toEqual([]);
@@ -60,7 +62,10 @@ describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obs
     fill(cluster.dataOf(empty));
     await receiver.call("order", { type: "stop", step: undefined });
 
-    await receiver.reported(/^snapshotPostponed.*(space|ENOSPC)/);
+    await cluster.until(`${empty} to postpone the transfer`, () => {
+      fill(cluster.dataOf(empty));
+      return receiver.hasReported(/^snapshotPostponed.*(space|ENOSPC)/) || undefined;
+    });
     await recover(cluster, empty);
     expect(await cluster.problems(expectedCodes)).toEqual([]);
   });
@@ -70,44 +75,64 @@ describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obs
     await using stack = new AsyncDisposableStack();
     const disk = await LoopDisk.mount({ point: folder.path, mebibytes: 48 });
     stack.defer(() => disk.close());
-    const db = stack.use(await openDatabase({ data: folder.path }));
+    const shortages: boolean[] = [];
+    const db = await openDatabase({
+      data: folder.path,
+      onEvent(event) {
+        if (event.type === "spaceChanged") shortages.push(event.isShort);
+      },
+    });
+    stack.use(db);
     await db.migrate(["create table archive (version integer, data blob)"]);
 
     const tooLarge = db.execute(growArchive(20_000));
 
     const code = expect.stringMatching(/^(SQLITE|QUORATE_STORAGE)_FULL$/);
     await expect(tooLarge).rejects.toMatchObject({ code, outcome: "none" });
+    // The status alone is also false before the worker has reported the shortage.
+    await expect.poll(() => shortages.slice(-2)).toEqual([true, false]);
     await expect.poll(() => db.node.raft.currentStatus().isShortOfSpace).toBe(false);
     await expect(db.execute(growArchive(100))).resolves.toMatchObject({ changes: 100 });
   });
 });
 
-/** Keeps a disk full, and changes many pages, until its member reports the lack of space. */
-async function untilShortOfSpace(
+/**
+ * Keeps a disk full, and changes many pages, until its member has reported all these events.
+ *
+ * Polling the status could miss the shortage: a member that shrinks its WAL has space again after
+ * one second.
+ */
+async function keepFullUntil(
   cluster: DatabaseCluster,
   id: string,
-  report?: RegExp,
+  reports: readonly RegExp[],
 ): Promise<void> {
   const [other = ""] = allExcept(id);
+  const member = cluster.member(id);
+  const seen = member.events.length;
   cluster.countFault();
-  await cluster.until(`${id} to be short of space`, async () => {
+  await cluster.until(`${id} to report ${reports.join(" and ")}`, async () => {
     // The member frees space whenever it deletes a file.
     fill(cluster.dataOf(id));
+    if (reports.every((report) => member.hasReported(report, seen))) return true;
     await cluster.member(other).ask("execute", "update archive set version = version + 1");
-    const { isShortOfSpace } = await cluster.member(id).call("status");
-    const hasReported = report === undefined || cluster.member(id).hasReported(report);
-    return (isShortOfSpace && hasReported) || undefined;
+    return undefined;
   });
+}
+
+/** Lets the WAL of a member grow to this size on a full disk. */
+async function reserveWal(cluster: DatabaseCluster, id: string, bytes: number): Promise<void> {
+  await run(["fallocate", "--keep-size", "--length", String(bytes), walFileIn(cluster.dataOf(id))]);
 }
 
 /** Gives a member space for its WAL, but not for a second block of the index. */
 async function fillIndex(cluster: DatabaseCluster, id: string): Promise<void> {
-  const wal = join(cluster.dataOf(id), "sqlite", "open-wal");
-  await run(["fallocate", "--keep-size", "--length", String(24 * MiB), wal]);
-  await untilShortOfSpace(cluster, id);
+  await reserveWal(cluster, id, 24 * MiB);
+  await keepFullUntil(cluster, id, [shortOfSpace]);
+  const walBytes = await cluster.member(id).call("walBytesWhenFull");
   // The first block of the index ends at a WAL of 16 MiB.
-  expect(statSync(wal).size).toBeGreaterThan(15 * MiB);
-  expect(statSync(wal).size).toBeLessThan(17 * MiB);
+  expect(walBytes).toBeGreaterThan(15 * MiB);
+  expect(walBytes).toBeLessThan(17 * MiB);
   await recover(cluster, id);
 }
 

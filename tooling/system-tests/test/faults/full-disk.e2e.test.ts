@@ -28,7 +28,8 @@ describe("when a disk is full", () => {
         for (let number = 1; number <= 30; number += 1) {
           await client.call.registers.set({ key: `big-${number}`, value: big });
         }
-        expect(cluster.process(full.id)?.output).toContain("nextSegmentFailed");
+        // The other nodes can commit these writes before this node has tried to store them.
+        await expect.poll(() => cluster.process(full.id)?.output).toContain("nextSegmentFailed");
         expect(cluster.isRunning(full.id)).toBe(true);
         expect((await observer.leader()).id).not.toBe(full.id);
 

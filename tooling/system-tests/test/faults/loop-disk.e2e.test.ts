@@ -3,10 +3,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { temporaryFolder } from "../../programs/src/clean-up.ts";
-import { run } from "../../programs/src/processes.ts";
-import { LoopDisk, whyNoLoopDisks } from "../src/loop-disk.ts";
-import { skipped } from "../src/obstacle.ts";
+import { temporaryFolder } from "@quorate/testkit/clean-up";
+import { run } from "@quorate/testkit/processes";
+import { LoopDisk, whyNoLoopDisks } from "../../src/faults/loop-disk.ts";
+import { skipped } from "../../src/faults/obstacle.ts";
 
 const obstacle = await whyNoLoopDisks();
 

@@ -23,6 +23,10 @@ export function databaseFileIn(data: string): string {
   return join(directory, `database-${Math.max(...generations.map(Number))}.sqlite`);
 }
 
+export function walFileIn(data: string): string {
+  return join(data, "sqlite", "open-wal");
+}
+
 /** Overwrites bytes within a row of the table `archive`. SQLite itself cannot notice that. */
 export function damageArchive(path: string): void {
   // The first match may be a leftover in the root page of the table, which no update rewrites.

@@ -1,11 +1,13 @@
 // The program of a member: `node member.ts SETTINGS`. It opens the database, and runs the requests
 // that the test sends over the IPC channel.
 
+import { statSync } from "node:fs";
 import { flushCompileCache } from "node:module";
 import { codeOf, isQuorateError, messageOf, type Outcome } from "@quorate/contracts";
 import { type Database, openDatabase } from "@quorate/sqlite";
 import type { Order } from "./adapters.ts";
 import { runTransfer, schema, type Transfer, VIEW_QUERY, type View } from "./bank.ts";
+import { walFileIn } from "./database-file.ts";
 import type { Step } from "./stops.ts";
 
 export type Settings = {
@@ -36,6 +38,11 @@ const started = Promise.withResolvers<Database["node"]>();
 const opened = Promise.withResolvers<Database>();
 const noise = new Set(["commitAdvanced", "messageIgnored", "loopStalled"]);
 const ordersInFlight: (() => void)[] = [];
+/**
+ * The size of the WAL when the disk was first too full. The test cannot measure this size later,
+ * because the member may have shrunk its WAL by then.
+ */
+let walBytesWhenFull: number | undefined;
 
 const methods = {
   transfer: async (transfer: Transfer) => runTransfer(await opened.promise, transfer),
@@ -53,6 +60,7 @@ const methods = {
     const { role, term, configuration, isShortOfSpace, incomingSnapshot } = raft.currentStatus();
     return { role, term, voters: configuration.voters, isShortOfSpace, incomingSnapshot };
   },
+  walBytesWhenFull: async () => walBytesWhenFull,
   async checkpoint() {
     const { raft } = await started.promise;
     await raft.takeSnapshot();
@@ -86,6 +94,9 @@ const database = await openDatabase({
   snapshots: { retainEntries },
   onEvent(event) {
     if (noise.has(event.type)) return;
+    if (event.type === "spaceChanged" && event.isShort) {
+      walBytesWhenFull ??= statSync(walFileIn(data), { throwIfNoEntry: false })?.size;
+    }
     send({ type: "event", name: event.type, text: JSON.stringify(event) });
   },
   onStarted: started.resolve,
