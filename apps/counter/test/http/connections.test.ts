@@ -191,15 +191,23 @@ test("requests of one connection are answered one after the other, and too many 
   expect(service.proposals).toBe(2);
 });
 
-test("a client that does not read its snapshot is cut off, and does not keep others from theirs", async () => {
-  await listen({ maxSnapshots: 1, answerTimeoutMs: 100 });
+test("at the limit of snapshots in progress, a further snapshot is 503", async () => {
+  await listen({ maxSnapshots: 1 });
   const state = endlessSnapshot();
   new TestClient({ reads: false }).send(snapshot);
   await eventually("the snapshot is being sent", () => (state.reads === 1 ? true : undefined));
   await new TestClient().send(snapshot).answered(503);
-  expect(
-    await eventually("the snapshot is given up", () => (state.reads === 0 ? true : undefined)),
-  ).toBe(true);
+  expect(state).toEqual({ reads: 1, ends: 0 });
+});
+
+test("a client that does not read its snapshot is cut off, and does not keep others from theirs", async () => {
+  await listen({ maxSnapshots: 1, answerTimeoutMs: 100 });
+  const state = endlessSnapshot();
+  // A poll could miss a read in progress, which lasts only until the timeout.
+  new TestClient({ reads: false }).send(snapshot);
+  await expect.poll(() => state).toEqual({ reads: 0, ends: 1 });
+  new TestClient({ reads: false }).send(snapshot);
+  await expect.poll(() => state).toEqual({ reads: 0, ends: 2 });
 });
 
 test("where clients leave too many bytes unread, the oldest answer is cut off", async () => {
