@@ -65,17 +65,15 @@ test.each([
   ["sqlite", /^# pass 3$/, 0],
   ["codec", /^# pass \d\d+$/, 0],
   ["storage", /^# pass 11\d$/, 11],
-  ["transport", /^# pass 2\d$/, 1],
+  ["transport", /^# pass 2\d$/, 8],
 ])(
   "the template %s passes every test of its suite that applies to it",
-  (template, passed, skipped) => {
+  (template, passed, inapplicable) => {
     const suite = join(import.meta.dirname, "../templates", template, "test/conformance.ts");
     const { stdout } = node("--test-reporter=tap", suite);
     const lines = stdout.split("\n");
-    expect(stdout).toContain(`# fail 0\n# cancelled 0\n# skipped ${skipped}\n# todo 0`);
+    expect(stdout).toContain(`# fail 0\n# cancelled 0\n# skipped 0\n# todo 0`);
     expect(lines).toContainEqual(expect.stringMatching(passed));
-    expect(lines.filter((line) => line.includes("# SKIP") && !line.includes("(skipped: "))).toEqual(
-      [],
-    );
+    expect(lines.filter((line) => line.includes("(reason: "))).toHaveLength(inapplicable);
   },
 );

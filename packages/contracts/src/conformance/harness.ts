@@ -6,15 +6,9 @@
 
 import { codeOf, messageOf } from "../errors.ts";
 import { checkArgument, object, port, text } from "../internal/shape.ts";
+import { type TestFramework, TestPlan } from "./test-plan.ts";
 
-/** Declares a test, which fails if its body throws or rejects. */
-type TestFunction = (title: string, body: () => Promise<void> | void) => unknown;
-
-/** The functions that declare a suite. Pass `{ describe, test }` of vitest, node:test or jest. */
-export type TestFramework = {
-  readonly describe: (title: string, body: () => void) => unknown;
-  readonly test: TestFunction & { readonly skip: TestFunction };
-};
+export type { TestFramework };
 
 /** The body of a test. It receives its fixture, and may return a promise. */
 export type Check<Subject> = (subject: Subject) => unknown;
@@ -22,21 +16,20 @@ export type Check<Subject> = (subject: Subject) => unknown;
 /** Declares a test. */
 export type Law<Subject> = (title: string, check: Check<Subject>) => void;
 
-/**
- * The functions that declare the tests of one adapter. A test that does not apply is reported as
- * skipped, with the reason, so that it does not look verified.
- */
+/** The functions that declare the tests of one adapter. */
 export type Suite<Options, Session> = {
   readonly options: Options;
+  /** Puts the tests that `declare` declares under a common title. */
+  readonly group: (title: string, declare: () => void) => void;
   /** Declares a test that receives a new session. */
   readonly law: Law<Session>;
   /** Declares a test without a session. */
   readonly test: Law<void>;
-  /** Like `law`, but skips the test if `reason` is defined. */
+  /** Like `law`, but the case does not apply if `reason` is defined. */
   readonly lawUnless: (reason: string | undefined) => Law<Session>;
   /**
    * Declares a test that receives an optional part of the setup instead of a session. If the part
-   * is undefined, the test is skipped with the reason `missing`.
+   * is undefined, the case does not apply, for the reason `missing`.
    */
   readonly lawWith: <Part>(part: Part | undefined, missing: string) => Law<Part>;
 };
@@ -61,11 +54,11 @@ export function declareSuite<Options extends { readonly name: string }, Session>
   const { options } = contract;
   checkArgument(port("a test framework", "describe", "test"), "framework", framework);
   checkArgument(object({ name: text }), "options", options);
-  const skip = (reason: string) => (title: string) =>
-    framework.test.skip(`${title} (skipped: ${reason})`, () => {});
+  const plan = new TestPlan(framework);
+  const omit = (reason: string) => (title: string) => plan.omit({ title, reason });
   let running = 0;
   const test: Law<void> = (title, check) =>
-    framework.test(title, async () => {
+    plan.test(title, async () => {
       running += 1;
       try {
         await check();
@@ -77,15 +70,16 @@ export function declareSuite<Options extends { readonly name: string }, Session>
   const law: Law<Session> = (title, check) => test(title, () => contract.inSession(check, title));
   const suite: Suite<Options, Session> = {
     options,
+    group: (title, declareGroup) => plan.group(title, declareGroup),
     law,
     test,
-    lawUnless: (reason) => (reason === undefined ? law : skip(reason)),
+    lawUnless: (reason) => (reason === undefined ? law : omit(reason)),
     lawWith: (part, missing) =>
-      part === undefined ? skip(missing) : (title, check) => test(title, () => check(part)),
+      part === undefined ? omit(missing) : (title, check) => test(title, () => check(part)),
   };
-  framework.describe(`${options.name} satisfies the ${contract.port} contract`, () =>
-    declare(suite),
-  );
+  plan.group(`${options.name} satisfies the ${contract.port} contract`, () => declare(suite));
+  plan.register();
+  plan.listOmitted(`Cases of the ${contract.port} contract that do not apply to ${options.name}:`);
 }
 
 /**

@@ -27,7 +27,7 @@ export type StoreFiles<Location> = {
 /**
  * The setup of a suite for stores. `Location` identifies the stored data, for example by a path.
  *
- * The optional members inject faults. A test whose fault is missing is reported as skipped.
+ * The optional members inject faults. A case whose fault is missing is listed as not applicable.
  */
 export type StoreSetup<Location, Store> = {
   /** Shown in the titles of the tests. */
@@ -48,8 +48,8 @@ export type StoreSetup<Location, Store> = {
   /** Creates a location that no user can write to. */
   readOnlyLocation?(): Location | Promise<Location>;
   /**
-   * The reason why a durable store cannot reject a second process. If it is set, that test is
-   * skipped. Stores in memory need not set it.
+   * The reason why a durable store cannot reject a second process. If it is set, that case is
+   * listed as not applicable. Stores in memory need not set it.
    */
   readonly cannotLock?: string;
 };

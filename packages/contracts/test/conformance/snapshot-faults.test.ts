@@ -107,15 +107,17 @@ describe("the fault tests of snapshot stores", () => {
     expect(await failureOf(lawsOf(mistake), law)).toContain(reports);
   });
 
-  test("are skipped with the reason if the test setup provides no faults", () => {
-    const { skipped } = collectLaws((framework) =>
+  test("are listed with the reason if the test setup provides no faults", () => {
+    const { inapplicable } = collectLaws((framework) =>
       snapshotStoreConformance(framework, {
         name: "bare",
         newLocation: newPlace,
         open: (place) => new CheckedSnapshots(place, "none"),
       }),
     );
-    expect(skipped).toHaveLength(7);
-    expect(skipped).toContain(`${opener} (skipped: the store is not declared durable (isDurable))`);
+    expect(inapplicable).toHaveLength(7);
+    expect(inapplicable).toContain(
+      `${opener} (reason: the store is not declared durable (isDurable))`,
+    );
   });
 });

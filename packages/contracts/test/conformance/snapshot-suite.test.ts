@@ -220,8 +220,8 @@ describe("the snapshot suite", () => {
     expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
   });
 
-  test("reports tests that do not apply to an adapter as skipped, with the reason", () => {
-    const { skipped } = collectLaws((framework) =>
+  test("lists the cases that do not apply to an adapter, with the reason", () => {
+    const { inapplicable } = collectLaws((framework) =>
       snapshotStoreConformance(framework, {
         name: "array",
         newLocation: () => ({}),
@@ -229,9 +229,9 @@ describe("the snapshot suite", () => {
         cannotLock: "it has no files",
       }),
     );
-    expect(skipped).toContain(
+    expect(inapplicable).toContain(
       "a second process cannot open the store until the first has closed it " +
-        "(skipped: it has no files)",
+        "(reason: it has no files)",
     );
   });
 });

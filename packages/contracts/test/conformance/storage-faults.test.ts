@@ -123,8 +123,8 @@ describe("the fault tests of log storages", () => {
     expect(await failureOf(lawsOf(mistake), law)).toContain(reports);
   });
 
-  test("are skipped with the reason if the test setup provides no faults", () => {
-    const { skipped } = collectLaws((framework) =>
+  test("are listed with the reason if the test setup provides no faults", () => {
+    const { inapplicable } = collectLaws((framework) =>
       logStorageConformance(framework, {
         name: "bare",
         newLocation: newPlace,
@@ -133,18 +133,18 @@ describe("the fault tests of log storages", () => {
         cannotLock: "its disk has no locks",
       }),
     );
-    expect(skipped).toEqual([
-      `${crash} (skipped: the test setup cannot simulate crashes (crashes))`,
-      `${bits} (skipped: the test setup has no access to the files (files))`,
+    expect(inapplicable).toEqual([
+      `${crash} (reason: the test setup cannot simulate crashes (crashes))`,
+      `${bits} (reason: the test setup has no access to the files (files))`,
       "a truncated or replaced file is rejected or harmless " +
-        "(skipped: the test setup has no access to the files (files))",
+        "(reason: the test setup has no access to the files (files))",
       "unrelated files are not modified " +
-        "(skipped: the test setup has no access to the files (files))",
-      `${full} (skipped: the test setup has no small disk (openOnSmallDisk))`,
+        "(reason: the test setup has no access to the files (files))",
+      `${full} (reason: the test setup has no small disk (openOnSmallDisk))`,
       "a read-only location is rejected, with a remedy " +
-        "(skipped: the test setup has no such location (readOnlyLocation))",
+        "(reason: the test setup has no such location (readOnlyLocation))",
       "a second process cannot open the store until the first has closed it " +
-        "(skipped: its disk has no locks)",
+        "(reason: its disk has no locks)",
     ]);
   });
 });
@@ -203,8 +203,8 @@ test("a random history that fails is shrunk before it is reported", async () => 
 });
 
 test("the suite also declares all other tests for such a store", async () => {
-  const { bodies, skipped } = lawsOf("none");
-  expect(skipped).toEqual([]);
+  const { bodies, inapplicable } = lawsOf("none");
+  expect(inapplicable).toEqual([]);
   expect(bodies.size).toBeGreaterThan(80);
   expect(
     await brokenLaws(

@@ -13,6 +13,7 @@ import {
   QuorateError,
   type StoreIdentity,
 } from "../../src/index.ts";
+import { collectLaws } from "./suite-runner.ts";
 
 type Disk = {
   identity: StoreIdentity | undefined;
@@ -241,13 +242,11 @@ class ArrayStorage implements LogStorage {
  */
 async function brokenLaws(mistake: Mistake): Promise<readonly string[]> {
   const bodies = new Map<string, () => Promise<void> | void>();
-  const collect = Object.assign(
-    (title: string, body: () => Promise<void> | void) => void bodies.set(title, body),
-    {
-      skip: () => {},
-    },
-  );
-  const framework: TestFramework = { describe: (_title, body) => body(), test: collect };
+  const framework: TestFramework = {
+    describe: (_title, body) => body(),
+    test: (title, body) => bodies.set(title, body),
+    log: () => {},
+  };
   logStorageConformance(framework, {
     name: "array",
     newLocation: (): Disk => ({
@@ -376,23 +375,21 @@ describe("the storage suite", () => {
     expect(await brokenLaws(mistake)).toContain(law);
   });
 
-  test("reports the laws that an adapter cannot keep as skipped, with the reason", () => {
-    const skipped: string[] = [];
-    const collect = Object.assign(() => {}, { skip: (title: string) => skipped.push(title) });
-    logStorageConformance(
-      { describe: (_title, body) => body(), test: collect },
-      {
+  test("lists the laws that an adapter cannot keep, with the reason", () => {
+    const { bodies, inapplicable } = collectLaws((framework) =>
+      logStorageConformance(framework, {
         name: "array",
         newLocation: () => ({}),
         open: () => Promise.reject(new Error("not opened here")),
         supports: { durable: false },
         cannotLock: "it has no files",
-      },
+      }),
     );
-    expect(skipped).toHaveLength(7);
-    expect(skipped).toContain(
+    expect([...bodies.keys()].join()).not.toContain("a second process");
+    expect(inapplicable).toHaveLength(7);
+    expect(inapplicable).toContain(
       "a second process cannot open the store until the first has closed it " +
-        "(skipped: it has no files)",
+        "(reason: it has no files)",
     );
   });
 

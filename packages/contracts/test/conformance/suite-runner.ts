@@ -4,21 +4,22 @@ import type { TestFramework } from "../../src/conformance/index.ts";
 
 type Body = () => Promise<void> | void;
 
-/** The tests of a suite, in order: the body for each title, and the titles of skipped tests. */
+/** The tests of a suite, in order: the body for each title, and the cases that do not apply. */
 export type Laws = {
   readonly bodies: ReadonlyMap<string, Body>;
-  readonly skipped: readonly string[];
+  readonly inapplicable: readonly string[];
 };
 
 /** Collects the tests that a suite declares, without running them. */
 export function collectLaws(declare: (framework: TestFramework) => void): Laws {
   const bodies = new Map<string, Body>();
-  const skipped: string[] = [];
-  const collect = Object.assign((title: string, body: Body) => void bodies.set(title, body), {
-    skip: (title: string) => void skipped.push(title),
+  const inapplicable: string[] = [];
+  declare({
+    describe: (_title, body) => body(),
+    test: (title, body) => bodies.set(title, body),
+    log: (text) => inapplicable.push(...text.split("\n  - ").slice(1)),
   });
-  declare({ describe: (_title, body) => body(), test: collect });
-  return { bodies, skipped };
+  return { bodies, inapplicable };
 }
 
 /** Runs all tests, or the test with the title `only`. Returns the titles of the tests that fail. */

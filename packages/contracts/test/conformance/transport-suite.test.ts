@@ -376,8 +376,29 @@ describe("the transport suite", () => {
     expect(await brokenLaws(lawsOf("leaks a handle"), law)).toEqual([law]);
   });
 
-  test("reports why a test was skipped", () => {
-    const { skipped } = collectLaws((framework) =>
+  test("declares no empty group, and lists its cases even if the framework defers groups", () => {
+    const groups = new Map<string, () => void>();
+    const printed: string[] = [];
+    transportConformance(
+      {
+        describe: (title, body) => groups.set(title, body),
+        test: () => {},
+        log: (text) => printed.push(text),
+      },
+      {
+        name: "bare",
+        newNetwork: () => expect.unreachable(),
+        hasNoSizeLimit: "it measures nothing",
+      },
+    );
+    for (const body of groups.values()) body();
+    expect([...groups.keys()]).toContain("size");
+    expect([...groups.keys()]).not.toContain("stress");
+    expect(printed).toEqual([expect.stringMatching(/not apply to bare:[^]*leaves nothing open/)]);
+  });
+
+  test("lists why a case does not apply", () => {
+    const { inapplicable } = collectLaws((framework) =>
       transportConformance(framework, {
         name: "hand over",
         newNetwork: () => ({
@@ -386,14 +407,16 @@ describe("the transport suite", () => {
         hasNoSizeLimit: "it measures nothing",
       }),
     );
-    expect(skipped).toEqual([
+    const ofDiscovery = inapplicable.filter((line) => line.includes("it has no discovery"));
+    expect(ofDiscovery).toHaveLength(7);
+    expect(inapplicable.filter((line) => !ofDiscovery.includes(line))).toEqual([
       "drops and reports a message that is too large, and delivers the next one " +
-        "(skipped: it measures nothing)",
+        "(reason: it measures nothing)",
       "drops and counts messages that exceed its queue, and continues " +
-        "(skipped: it measures nothing)",
+        "(reason: it measures nothing)",
       "reports invalid data, delivers nothing of it, and continues " +
-        "(skipped: this transport receives no bytes from outside)",
-      "leaves nothing open when it is closed (skipped: this transport has no handles to count)",
+        "(reason: this transport receives no bytes from outside)",
+      "leaves nothing open when it is closed (reason: this transport has no handles to count)",
     ]);
   });
 });

@@ -60,12 +60,12 @@ export function logStorageConformance<Location>(
     withLog(options, await options.newLocation(), inTime(check, title));
   const contract = { port: "log storage", options, inSession, cleanUp };
   declareSuite(framework, contract, (suite: LogSuite) => {
-    framework.describe("identity and lifetime", () => declareLifetimeLaws(suite));
-    framework.describe("writes", () => declareWriteLaws(suite));
-    framework.describe("reads", () => declareReadLaws(suite));
-    framework.describe("compaction", () => declareCompactLaws(suite));
-    framework.describe("faults", () => declareFaultLaws(suite));
-    framework.describe("histories", () => declareHistoryLaws(suite));
+    suite.group("identity and lifetime", () => declareLifetimeLaws(suite));
+    suite.group("writes", () => declareWriteLaws(suite));
+    suite.group("reads", () => declareReadLaws(suite));
+    suite.group("compaction", () => declareCompactLaws(suite));
+    suite.group("faults", () => declareFaultLaws(suite));
+    suite.group("histories", () => declareHistoryLaws(suite));
   });
 }
 

@@ -49,11 +49,11 @@ export function snapshotStoreConformance<Location>(
     framework,
     { port: "snapshot store", options, inSession, cleanUp },
     (suite: SnapshotSuite) => {
-      framework.describe("a snapshot", () => declareContentLaws(suite));
-      framework.describe("commit", () => declareCommitLaws(suite));
-      framework.describe("readers", () => declareReaderLaws(suite));
-      framework.describe("faults", () => declareFaultLaws(suite));
-      framework.describe("lifetime", () => declareLifetimeLaws(suite));
+      suite.group("a snapshot", () => declareContentLaws(suite));
+      suite.group("commit", () => declareCommitLaws(suite));
+      suite.group("readers", () => declareReaderLaws(suite));
+      suite.group("faults", () => declareFaultLaws(suite));
+      suite.group("lifetime", () => declareLifetimeLaws(suite));
     },
   );
 }

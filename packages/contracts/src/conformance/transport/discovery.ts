@@ -14,15 +14,20 @@ import type { TestServer, TransportConformance, TransportSession } from "./sessi
 type TransportSuite = Suite<TransportConformance, TransportSession>;
 
 /** Declares the tests of `discovery`. They need the option `addressOf`. */
-export function declareDiscovery({ law, options }: TransportSuite): void {
-  const { addressOf } = options;
-  if (addressOf === undefined) {
-    law("has no discovery, because the option addressOf is not set", ({ add }) => {
+export function declareDiscovery(suite: TransportSuite): void {
+  const { options } = suite;
+  const hasAddresses = options.addressOf !== undefined;
+  if (!hasAddresses) {
+    suite.law("has no discovery, because the option addressOf is not set", ({ add }) => {
       const hasDiscovery = add("n1").transport.discovery !== undefined;
       assertThat(!hasDiscovery, "addressOf is set for a transport with discovery");
     });
-    return;
   }
+  const law = suite.lawUnless(hasAddresses ? undefined : "it has no discovery (addressOf)");
+  const addressOf = (server: TestServer): string => {
+    assertThat(options.addressOf !== undefined, "the option addressOf is set");
+    return options.addressOf(server);
+  };
   const identify = (from: TestServer, to: TestServer) => discoveryOf(from).identify(addressOf(to));
 
   law("identifies a server that is not a peer, and delivers nothing to it", async ({ start }) => {

@@ -31,13 +31,13 @@ export type TransportConformance = {
    */
   readonly largestDataBytes?: number;
   /**
-   * The reason why the size of messages is unlimited. If it is set, the tests of limits are
-   * skipped.
+   * The reason why the size of messages is unlimited. If it is set, the cases of limits are
+   * listed as not applicable.
    */
   readonly hasNoSizeLimit?: string;
   /**
-   * The reason why the transport has no connections to peers. If it is set, the test of
-   * `peerConnected` is skipped.
+   * The reason why the transport has no connections to peers. If it is set, the case of
+   * `peerConnected` is listed as not applicable.
    */
   readonly hasNoPeerLinks?: string;
   /** Sends arbitrary bytes to the address at which a started server listens. */

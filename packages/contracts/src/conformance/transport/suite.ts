@@ -46,13 +46,13 @@ export function transportConformance(
 ): void {
   const inSession = (check: Check<TransportSession>) => withNetwork(options, check);
   declareSuite(framework, { port: "transport", options, inSession }, (suite) => {
-    framework.describe("delivery", () => declareDelivery(suite));
-    framework.describe("size", () => declareSize(suite));
-    framework.describe("lifetime", () => declareLifetime(suite));
-    framework.describe("peers", () => declarePeers(suite));
-    framework.describe("stress", () => declareStress(suite));
-    framework.describe("address book", () => declareAddressBook(suite));
-    framework.describe("discovery", () => declareDiscovery(suite));
+    suite.group("delivery", () => declareDelivery(suite));
+    suite.group("size", () => declareSize(suite));
+    suite.group("lifetime", () => declareLifetime(suite));
+    suite.group("peers", () => declarePeers(suite));
+    suite.group("stress", () => declareStress(suite));
+    suite.group("address book", () => declareAddressBook(suite));
+    suite.group("discovery", () => declareDiscovery(suite));
   });
 }
 

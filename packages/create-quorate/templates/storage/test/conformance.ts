@@ -1,5 +1,5 @@
 // Runs the conformance suites, which every log storage and every snapshot store must pass.
-// Tests that need more than this setup, such as crashes, are reported as skipped, with the reason.
+// The suites list the cases that need more than this setup, such as crashes, with the reason.
 
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
