@@ -2,5 +2,6 @@
 // in any release. This entry point loads only `data/`, and none of the rules of Raft.
 
 export { addressOf, incarnationOf, isJoint, membersOf, votersOf } from "./data/configuration.ts";
+export { maxEntriesPerMessage } from "./data/message.ts";
 export * from "./data/message-fields.ts";
 export { defaultLimits, type OptionRules, optionRules } from "./data/options.ts";

@@ -2,7 +2,12 @@
 
 // Codecs
 export { createCodec, decodeFailed, type CodecOptions, type CodecFormat } from "./create-codec.ts";
-export { entryKinds, visitFields, voteRefusals } from "@quorate/core/internal";
+export {
+  entryKinds,
+  maxEntriesPerMessage,
+  visitFields,
+  voteRefusals,
+} from "@quorate/core/internal";
 export type { Choice, FieldKind, Fields, Malformed } from "@quorate/core/internal";
 export { envelopeFields, headerFields, messageFields } from "./message-fields.ts";
 

@@ -225,3 +225,9 @@ export type Message =
 
 /** The discriminator of {@link Message}. */
 export type MessageType = Message["type"];
+
+/**
+ * The most entries that a leader puts into one append request. A codec may reject a request with
+ * more entries, to limit the memory that a hostile message needs.
+ */
+export const maxEntriesPerMessage = 8192;

@@ -179,7 +179,8 @@ function informRemovedMembers(server: Server, leader: Leader): void {
   if (leader.leaving.size === 0) return;
   const { maxAppendBytes } = server.options.limits;
   for (const [peer, progress] of leader.leaving) {
-    const entries = server.log.slice(progress.nextIndex, server.commitIndex, maxAppendBytes);
+    const lastIndex = progress.lastIndexToSend(server.commitIndex);
+    const entries = server.log.slice(progress.nextIndex, lastIndex, maxAppendBytes);
     if (progress.mode === "replicate" && entries !== undefined) {
       sendAppend(server, peer, progress, entries);
     }

@@ -63,7 +63,8 @@ export function replicate(server: Server, leader: Leader): void {
 function sendEntries(server: Server, peer: NodeId, progress: Progress): void {
   if (requestSnapshotIfBehind(server, peer, progress)) return;
   const { maxAppendBytes } = server.options.limits;
-  const entries = server.log.slice(progress.nextIndex, server.log.lastIndex, maxAppendBytes);
+  const lastIndex = progress.lastIndexToSend(server.log.lastIndex);
+  const entries = server.log.slice(progress.nextIndex, lastIndex, maxAppendBytes);
   if (entries === undefined) requestFromStorage(server, peer, progress);
   else sendAppend(server, peer, progress, entries);
 }
@@ -231,7 +232,8 @@ function requestSnapshotIfBehind(server: Server, peer: NodeId, progress: Progres
 /** Requests entries that are no longer in memory. They arrive later in {@link onEntriesForPeer}. */
 function requestFromStorage(server: Server, peer: NodeId, progress: Progress): void {
   progress.logReadPending = true;
-  const range = { firstIndex: progress.nextIndex, lastIndex: server.log.lastIndex };
+  const lastIndex = progress.lastIndexToSend(server.log.lastIndex);
+  const range = { firstIndex: progress.nextIndex, lastIndex };
   const { maxAppendBytes: maxBytes } = server.options.limits;
   requestLogRead(server, { for: "peer", peer, term: server.term }, { ...range, maxBytes });
 }

@@ -6,7 +6,7 @@ import { PeerStore } from "../additions/incarnations.ts";
 import type { ServerView } from "../additions/server-view.ts";
 import { PeerSpeed } from "../additions/slow-hardware.ts";
 import { assert } from "../data/errors.ts";
-import type { HeartbeatResponse } from "../data/message.ts";
+import { type HeartbeatResponse, maxEntriesPerMessage } from "../data/message.ts";
 import type { LimitOptions } from "../data/options.ts";
 
 /** How a leader sends to a peer. */
@@ -97,6 +97,14 @@ export class Progress {
     // The last probe may have been lost, so another probe is allowed.
     this.#probeOutstanding = false;
     this.speed.onHeartbeatResponse(message, now);
+  }
+
+  /**
+   * Returns the last index, up to `lastIndex`, that the next message may contain. A limit on bytes
+   * is not enough: a storage counts only the data, so any number of tiny entries would fit.
+   */
+  lastIndexToSend(lastIndex: number): number {
+    return Math.min(lastIndex, this.nextIndex + maxEntriesPerMessage - 1);
   }
 
   get inflightMessages(): number {

@@ -44,6 +44,25 @@ describe("no read from storage is needed for", () => {
   });
 });
 
+describe("a peer that lacks many tiny entries receives 8192 at a time", () => {
+  const log = Array.from({ length: 9000 }, (_, position) => entryOf(position + 1, 1));
+
+  test("from storage", () => {
+    const server = new LoneServer({ log, term: 1 });
+    server.elect();
+    step(server, rejection(server, "n3"));
+    expect(server.raft.ready().logReads).toMatchObject([{ firstIndex: 1, lastIndex: 8192 }]);
+  });
+
+  test("from memory, even if more would fit into maxAppendBytes", () => {
+    const server = following({ limits: { maxAppendBytes: 2 ** 23 } });
+    server.tell({ ...append, entries: log });
+    server.elect();
+    step(server, rejection(server, "n3"));
+    expect(server.ready().messages[0]).toHaveProperty("entries.length", 8192);
+  });
+});
+
 describe("entries to apply", () => {
   /** A restarted follower that has just learned that its two entries are committed. */
   function restarted(): LoneServer {
