@@ -2,7 +2,7 @@
 // without a disk are in worker/options.ts and ephemeral/options.ts.
 
 import type { Transport } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, idShape, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import type { TimeLimit } from "./calls/leader/time-limit.ts";
@@ -109,14 +109,22 @@ const { callback, duration, object, optional, recordOf, text } = shape;
 const memberAddress: shape.Shape = (value, path) =>
   typeof value === "object" ? exactAddressShape(value, path) : text(value, path);
 
+const membersShape: shape.Shape = (value, path) => {
+  for (const id of Object.keys(Object(value))) {
+    const mismatch = idShape(id, path);
+    if (mismatch !== undefined) return { ...mismatch, isName: true };
+  }
+  return recordOf(memberAddress)(value, path);
+};
+
 const transportOrFactory: shape.Shape = (value, path) =>
   typeof value === "function" ? undefined : transportShape(value, path);
 
 /** The shapes of the options of `startNode` without a worker. The state checks itself. */
 export const startFields: typeof sharedFields = {
-  cluster: text,
-  id: optional(text),
-  members: optional(recordOf(memberAddress)),
+  cluster: idShape,
+  id: optional(idShape),
+  members: optional(membersShape),
   listen: listenShape,
   ...sharedFields,
   transport: optional(transportOrFactory),

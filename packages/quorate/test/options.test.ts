@@ -67,6 +67,15 @@ test.each<[object, RegExp, RegExp]>([
   [{ peers, transport: nats() }, /peers/, /members/],
   [{ ...named, peers, secret }, /peers and members/, /remove/],
   [{ id: "a", peers, secret }, /peers and id/, /remove id/],
+  [{ cluster: "\uFEFForders" }, /cluster must be .* without U\+FEFF/, /correct/],
+  [{ cluster: "x".repeat(257), worker: true }, /cluster must be text of 1 to 256/, /./],
+  [{ cluster: "\uFFFD", ephemeral: true }, /cluster must be .*U\+FFFD/, /correct/],
+  [{ ...named, secret, id: "\uFFFD" }, /id must be .*U\+FFFD/, /correct/],
+  [
+    { id: "a", members: { a: "127.0.0.1:1", "\uFEFFb": "127.0.0.1:2" } },
+    /a property of members must be .*U\+FEFF/,
+    /correct/,
+  ],
   [{ id: "a" }, /id and members need each other/, /set both/],
   [{ worker: true, storage: memoryLogStorage() }, /storage must be \{ module/, /worker/],
 ])("the options %o are rejected, and no file is written", async (options, message, hint) => {

@@ -49,8 +49,8 @@ const optionsShape: Shape = object<CodecOptions>({
  * Builds a `Codec`. The format must modify neither its input nor the bytes that it has returned.
  *
  * - `encode` throws `QUORATE_TOO_LARGE` for an envelope larger than `maxBytes`.
- * - `encode` throws `QUORATE_ENCODE_FAILED` for an id that is empty, longer than 256 characters, or
- *   not well-formed Unicode.
+ * - `encode` throws `QUORATE_ENCODE_FAILED` for an id that is empty, is longer than 256 characters,
+ *   or has U+FEFF, U+FFFD or half a surrogate pair.
  * - `decode` throws `QUORATE_DECODE_FAILED` for any input that is not a well-formed envelope.
  *   `details.field` or `details.offset` locates the problem.
  *

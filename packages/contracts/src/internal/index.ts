@@ -3,6 +3,7 @@
 // Validation of options and arguments
 export { check, checkArgument } from "./shape.ts";
 export * as shape from "./shape.ts";
+export { idShape } from "./id-shape.ts";
 export { type Consistency, consistencies, needsLeader } from "./consistency.ts";
 export { isCount, wholeNumbersOf } from "./whole-number.ts";
 

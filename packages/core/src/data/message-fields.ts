@@ -7,7 +7,7 @@ import type { Entry, EntryKind } from "./types.ts";
 
 /** The values of each kind of field. Fields whose kind ends with a question mark may be absent. */
 type Values = {
-  /** The id of a server, cluster or incarnation: a well-formed string of 1 to 256 UTF-16 units. */
+  /** The id of a server, cluster or incarnation: a string that `isId` accepts. */
   name: string;
   "name?": string | undefined;
   /** A term, index, round, size or number of a request: a whole number from 0 to 2^53 - 1. */
@@ -138,9 +138,11 @@ export type Malformed = { readonly field: string; readonly problem: string };
 
 /** Longest id, in UTF-16 units. */
 export const maxNameLength = 256;
+/** The rule of `isId`, as error messages state it. */
+export const idRule = "text of 1 to 256 characters without U+FEFF, U+FFFD or half a surrogate pair";
 const expectations: Readonly<Record<FieldKind, string>> = {
-  name: `text of 1 to ${maxNameLength} characters`,
-  "name?": `text of 1 to ${maxNameLength} characters`,
+  name: idRule,
+  "name?": idRule,
   count: "a whole number from 0 to 2^53 - 1",
   "count?": "a whole number from 0 to 2^53 - 1",
   flag: "true or false",
@@ -217,13 +219,20 @@ function isOfKind(value: unknown, kind: FieldKind): boolean {
   }
 }
 
-/** True for the id of a server, cluster or incarnation that fits in a message. */
+/**
+ * True for the id of a server, cluster or incarnation that a message carries unchanged.
+ *
+ * Decoders of UTF-8 drop a leading U+FEFF, so the receiver would see another id. They replace
+ * invalid bytes with U+FFFD, so an id with that character cannot be told from a corrupt id.
+ */
 export function isId(value: unknown): value is string {
   return (
     typeof value === "string" &&
     value !== "" &&
     value.length <= maxNameLength &&
-    value.isWellFormed()
+    value.isWellFormed() &&
+    !value.includes("\uFEFF") &&
+    !value.includes("\uFFFD")
   );
 }
 
@@ -243,12 +252,10 @@ function findMalformedEntry(request: AppendRequest): Malformed | undefined {
     }
     const { index, term, kind, data } = entry;
     const expected = prevLogIndex + 1 + position;
-    if (index !== expected || !isCount(index)) {
-      return malformedEntry(
-        position,
-        ".index",
-        `is ${String(index)} where ${expected} must follow`,
-      );
+    // Only a number is quoted. Any other value from a peer could make a message of many megabytes.
+    if (!isCount(index)) return malformedEntry(position, ".index", `is not ${expectations.count}`);
+    if (index !== expected) {
+      return malformedEntry(position, ".index", `is ${index} where ${expected} must follow`);
     }
     if (!isCount(term)) return malformedEntry(position, ".term", `is not ${expectations.count}`);
     if (term < previousTerm) {

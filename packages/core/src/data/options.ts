@@ -5,7 +5,7 @@
 
 import { isConfiguration, MAX_ADDRESS_LENGTH } from "./configuration.ts";
 import { invalid, RaftOptionsError } from "./errors.ts";
-import { isId } from "./message-fields.ts";
+import { idRule, isId } from "./message-fields.ts";
 import type { Configuration, NodeId } from "./types.ts";
 
 const KiB = 1024;
@@ -292,7 +292,7 @@ function checkCombinations({ timing, reads, protection }: CompleteOptions): void
 function checkRequired(options: Partial<RaftOptions> | undefined): void {
   const { id, incarnation = id, configuration, random } = options ?? {};
   if (!isId(id) || !isId(incarnation)) {
-    throw invalid("the id or incarnation is invalid", "use 1 to 256 characters");
+    throw invalid("the id or incarnation is invalid", `use ${idRule}`);
   }
   if (typeof random !== "function") throw invalid("random is not a function", "pass Math.random");
   if (!configuration) {
@@ -328,7 +328,7 @@ export function checkConfiguration(configuration: Configuration): void {
   throw invalid(
     "the configuration has an invalid id or record, " +
       `or an address of more than ${MAX_ADDRESS_LENGTH} characters`,
-    "use ids of at most 256 characters, and at most one record for each member",
+    `use at most one record for each member, and ids that are ${idRule}`,
   );
 }
 

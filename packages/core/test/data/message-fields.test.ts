@@ -59,8 +59,8 @@ describe("binary formats", () => {
 
 const names = {
   valid: ["n", "x".repeat(256), "😀"],
-  invalid: ["", "x".repeat(257), "\ud800", ["n"], 1],
-  expectation: "text of 1 to 256 characters",
+  invalid: ["", "x".repeat(257), "\ud800", "\uFEFFn", "n\uFFFD", ["n"], 1],
+  expectation: "text of 1 to 256 characters without U+FEFF, U+FFFD or half a surrogate pair",
 };
 const counts = {
   valid: [0, 1, 2 ** 53 - 1],
@@ -164,13 +164,14 @@ describe("the entries of an append request", () => {
 
   test("end at the largest safe index", () => {
     const last = { ...append, prevLogIndex: 2 ** 53 - 1, entries: [entryOf(2 ** 53, 2)] };
-    expect(problemOf(last)).toMatch(/^entries\[0\]\.index is 9007199254740992/);
+    expect(problemOf(last)).toBe("entries[0].index is not a whole number from 0 to 2^53 - 1");
   });
 
   test.each<[string, unknown]>([
     ["entries[1] is not an entry", null],
     ["entries[1] is not an entry", 5],
     ["entries[1].index is 6 where 5 must follow", { ...second, index: 6 }],
+    ["entries[1].index is not a whole number from 0 to 2^53 - 1", { ...second, index: [5] }],
     ["entries[1].term is not a whole number from 0 to 2^53 - 1", { ...second, term: 3.5 }],
     ["entries[1].term is 2 after term 3", { ...second, term: 2 }],
     ["entries[1].kind is not one of empty, command, configuration", { ...second, kind: "noop" }],

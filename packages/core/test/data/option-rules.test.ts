@@ -1,5 +1,6 @@
 // The default and the bounds of each option, and the exact error for each invalid value.
 import { describe, expect, test } from "vitest";
+import { idRule } from "../../src/data/message-fields.ts";
 import { checkConfiguration, completeOptions } from "../../src/data/options.ts";
 import { defaultLimits, optionRules } from "../../src/internal.ts";
 
@@ -152,8 +153,8 @@ test("only lease reads require the leader lease", () => {
 const example = 'use { voters: ["n1"], learners: [] }';
 
 test.each<[object, string, string]>([
-  [{ id: "", incarnation: "i1" }, "the id or incarnation is invalid", "use 1 to 256 characters"],
-  [{ incarnation: "" }, "the id or incarnation is invalid", "use 1 to 256 characters"],
+  [{ id: "", incarnation: "i1" }, "the id or incarnation is invalid", `use ${idRule}`],
+  [{ incarnation: "" }, "the id or incarnation is invalid", `use ${idRule}`],
   [{ random: 0.5 }, "random is not a function", "pass Math.random"],
   [{ configuration: undefined }, "the configuration is missing", example],
 ])("%j is refused: %s", (options, message, hint) => {
@@ -183,7 +184,7 @@ test.each<[object | undefined, string, string]>([
   [
     { voters: ["n1"], learners: [], records: [{ id: "n2" }] },
     "the configuration has an invalid id or record, or an address of more than 1024 characters",
-    "use ids of at most 256 characters, and at most one record for each member",
+    `use at most one record for each member, and ids that are ${idRule}`,
   ],
 ])("a cluster cannot start with %j: %s", (configuration, message, hint) => {
   expect(() => checkConfiguration(configuration as never)).toThrow(refusal(message, hint));

@@ -1,7 +1,7 @@
 // The shapes of the values that a user passes to a node: adapters, and the arguments of calls.
 // They protect programs without a type checker. A wrong value is rejected before it has any effect.
 
-import { check, consistencies, shape } from "@quorate/contracts/internal";
+import { check, consistencies, idShape, shape } from "@quorate/contracts/internal";
 import type { Configuration, MembershipChange } from "@quorate/core";
 import type { CallOptions, ChangeOptions, QueryOptions } from "../api.ts";
 
@@ -45,10 +45,10 @@ export const stateMachineShape: shape.Shape = port(
 );
 
 export const configurationShape: shape.Shape = object<Configuration>({
-  voters: listOf(text),
-  learners: listOf(text),
-  outgoing: optional(listOf(text)),
-  records: optional(listOf(object({ id: text }))),
+  voters: listOf(idShape),
+  learners: listOf(idShape),
+  outgoing: optional(listOf(idShape)),
+  records: optional(listOf(object({ id: idShape }))),
 });
 
 const fieldsOfChange: Readonly<Record<MembershipChange["type"], shape.Shape>> = {

@@ -9,7 +9,7 @@ import {
   type StateMachine,
   type Transport,
 } from "@quorate/contracts";
-import { check, shape } from "@quorate/contracts/internal";
+import { check, idShape, shape } from "@quorate/contracts/internal";
 import type { Configuration, NodeId } from "@quorate/core";
 import type { NodeEvent, SnapshotOptions, SnapshotTuning } from "../api.ts";
 import { formUntilShape } from "../members/forming/form-until.ts";
@@ -124,7 +124,7 @@ export type AnyNodeOptions = RaftNodeOptions<never, unknown, unknown>;
 
 type Fields<Name extends string> = Readonly<Record<Name, shape.Shape>>;
 
-const { callback, flag, is, object, optional, port, text, wholeNumber } = shape;
+const { callback, flag, is, object, optional, port, wholeNumber } = shape;
 
 const fromZero = optional(wholeNumber({ from: 0 }));
 const fromOne = optional(wholeNumber({ from: 1 }));
@@ -157,8 +157,8 @@ const durableMethods = port("a durable state machine", "apply", "query", "persis
 const durableStore = object({ snapshots: optional(snapshotStoreShape) });
 
 const nodeFields = {
-  clusterName: text,
-  nodeId: optional(text),
+  clusterName: idShape,
+  nodeId: optional(idShape),
   configuration: optional(configurationShape),
   ...sharedFields,
   transport: transportShape,

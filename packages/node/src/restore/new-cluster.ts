@@ -20,7 +20,7 @@ import {
   type StoreIdentity,
 } from "@quorate/contracts";
 import { alreadyInitialised } from "@quorate/contracts/adapter-kit";
-import { checkArgument, shape } from "@quorate/contracts/internal";
+import { checkArgument, idShape, shape } from "@quorate/contracts/internal";
 import {
   type Configuration,
   decodeConfiguration,
@@ -311,5 +311,5 @@ function founderShape(): shape.Shape {
     commands: optional(listOf(bytes)),
     random: optional(callback),
   };
-  return object<Founder>({ clusterName: text, nodeId: text, ...rest });
+  return object<Founder>({ clusterName: idShape, nodeId: idShape, ...rest });
 }

@@ -144,6 +144,9 @@ describe("a start with a wrong option", () => {
 
   test.each<[object, string]>([
     [{ clusterName: undefined }, "clusterName must be a string that is not empty, not undefined."],
+    [{ clusterName: "\uFEFForders" }, "clusterName must be text of 1 to 256 characters without"],
+    [{ nodeId: "n\uFFFD" }, "nodeId must be text of 1 to 256 characters without"],
+    [{ configuration: { voters: ["n1", "n\uFFFD"], learners: [] } }, "voters[1] must be text"],
     [{ configuration: ["n1"] }, "configuration must be an object, not an array of 1."],
     [
       { configuration: { voters: "n1", learners: [] } },

@@ -1,7 +1,7 @@
 // The content of a hello: everything that a node must check before it admits the messages of
 // another process.
 
-import { shape } from "@quorate/contracts/internal";
+import { idShape, shape } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { decodeJson } from "../../raft/json.ts";
 import {
@@ -89,7 +89,7 @@ const listUpTo = (length: number, element: shape.Shape): shape.Shape => {
   const elements = listOf(element);
   return (value, path) => short(value, path) ?? elements(value, path);
 };
-const name = textUpTo(256);
+const name = idShape;
 const address = textUpTo(1024);
 const version = object<StoreVersion>({
   incarnation: name,
