@@ -43,7 +43,21 @@ describe("structure", () => {
   test("refuses 100,000 nested arrays without running out of stack", () => {
     const bytes = new Uint8Array(100_002).fill(0x91);
     bytes.set([0x51, 1]);
-    expect(catchDecodeError(codec, bytes).message).toMatch(/declares 1 elements/);
+    expect(catchDecodeError(codec, bytes).message).toMatch(/more than 8 nested arrays/);
+  });
+
+  test("refuses 8 MiB of empty byte strings at the start of their array", () => {
+    const bytes = Buffer.alloc(8 * 1024 * 1024 - 1, Uint8Array.of(0, 0xc4));
+    bytes.set([0x51, 1, 0xdd]);
+    bytes.writeUInt32BE((bytes.length - 7) / 2, 3);
+    const { details } = catchDecodeError(codec, bytes);
+    expect(details).toMatchObject({ problem: "more than 65536 values", offset: 2 });
+  });
+
+  test("counts the values of all arrays together", () => {
+    const lists = Array.from({ length: 256 }, () => Array.from({ length: 256 }, () => 0));
+    const bytes = envelopeBytes([...fieldsOf.heartbeat.fields, lists]);
+    expect(catchDecodeError(codec, bytes).message).toMatch(/more than 65536 values/);
   });
 
   test("reports how many bytes follow the end", () => {
@@ -51,9 +65,10 @@ describe("structure", () => {
     expect(catchDecodeError(codec, bytes).message).toMatch(/2 bytes after its end/);
   });
 
-  test("refuses text that is not UTF-8", () => {
-    const bytes = Uint8Array.of(0x51, 1, 0x91, 0xa2, 0xc3, 0x28);
-    expect(catchDecodeError(codec, bytes).message).toMatch(/encoding utf-8/);
+  test.each([2, 20, 200])("refuses text of %i bytes that is not UTF-8", (length) => {
+    const bytes = envelopeBytes(fieldsOf.heartbeat.fields.with(0, "x".repeat(length)));
+    bytes.set([0xc3, 0x28], bytes.indexOf(0x78));
+    expect(catchDecodeError(codec, bytes).details["field"]).toBe("clusterName");
   });
 
   test("refuses text longer than any name", () => {
@@ -165,26 +180,20 @@ describe("size", () => {
     );
   });
 
-  test("encodes a list of entries once for all peers", () => {
-    const { envelope } = fieldsOf.append;
-    let reads = 0;
-    const data = Uint8Array.of(1);
-    const entry = Object.defineProperty(
-      { index: 42, term: 6, kind: "command" as const, data },
-      "data",
-      {
-        get: () => {
-          reads += 1;
-          return data;
-        },
-      },
-    );
-    const message = { ...envelope.message, entries: [entry] };
-    codec.encode({ ...envelope, message: { ...message, to: "n2" } });
-    const readsOnce = reads;
-    expect(readsOnce).toBeGreaterThan(0);
-    for (const to of ["n3", "n4"]) codec.encode({ ...envelope, message: { ...message, to } });
-    expect(reads).toBe(readsOnce);
+  test.each(["\uFEFF", "\uFFFD"])("refuses to write a name that decoding confuses, %#", (start) => {
+    const envelope = { ...fieldsOf.heartbeat.envelope, clusterName: start + "x".repeat(70) };
+    expect(() => codec.encode(envelope)).toThrow(/cannot be written: clusterName/);
+  });
+
+  test("carries as many entries as a leader sends, and refuses to write more", () => {
+    const { message } = codec.decode(codec.encode(withEntries(8192)));
+    expect(message).toHaveProperty("entries.length", 8192);
+    expect(() => codec.encode(withEntries(8193))).toThrow(/8193 entries; the limit is 8192/);
+  });
+
+  test("a short message after a large message keeps little memory", () => {
+    codec.encode(withEntries(8192));
+    expect(codec.encode(withEntries(1)).buffer.byteLength).toBeLessThanOrEqual(8192);
   });
 
   test("writes entries as the library does, whatever length their numbers and bytes have", () => {
@@ -210,6 +219,13 @@ describe("size", () => {
     );
   });
 });
+
+function withEntries(length: number) {
+  const { envelope } = fieldsOf.append;
+  const entry = { term: 7, kind: "command", data: Uint8Array.of(1) } as const;
+  const entries = Array.from({ length }, (_, position) => ({ ...entry, index: 42 + position }));
+  return { ...envelope, message: { ...envelope.message, entries } };
+}
 
 /** Index, term and bytes of data on both sides of every bound of the format. */
 const entrySizes = [

@@ -1,4 +1,4 @@
-// Large entries bypass the buffer of the writer.
+// Large entries make the buffer of msgpackr grow while it writes a message.
 
 import { expect, test } from "vitest";
 import { msgpackCodec } from "../src/index.ts";

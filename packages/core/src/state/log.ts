@@ -21,7 +21,7 @@ export class RaftLog {
   /** The newest entries, consecutive up to `lastIndex`. Earlier entries were evicted. */
   #cache: Entry[] = [];
   #cacheBytes = 0;
-  /** The latest slice. Peers at the same position share this array, so it is encoded only once. */
+  /** The latest slice. Peers at the same position share this array, so a codec can cache it. */
   #sharedSlice: readonly Entry[] = [];
 
   constructor(summary: LogSummary) {

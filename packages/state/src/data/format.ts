@@ -3,6 +3,8 @@
 //
 // No library is used, because the log and the checksums depend on the exact bytes. The limit on
 // nesting, the encoding of strings and the order of properties must never change with an update.
+// msgpackr, which encodes the messages between nodes, would also change values: it reads the key
+// `__proto__` as `__proto_`.
 
 /** The first byte of a value. A whole number from -32 to 127 is its own first byte. */
 export const tag = {

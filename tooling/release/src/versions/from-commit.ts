@@ -2,6 +2,7 @@
 
 import { mkdirSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { run, start } from "@quorate/testkit/processes";
 import type { Installed } from "./builds.ts";
 
@@ -26,6 +27,9 @@ export async function installCommit(source: Commit, folder: string): Promise<Ins
   for (const name of readdirSync(join(folder, "packages"))) {
     symlinkSync(join(folder, "packages", name), join(scope, name));
   }
+  // The sources of the codec import this library. The commit uses the version of the working tree.
+  const msgpackr = fileURLToPath(new URL(".", import.meta.resolve("msgpackr")));
+  symlinkSync(msgpackr, join(folder, "node_modules/msgpackr"));
   return { name: hash, folder };
 }
 

@@ -140,6 +140,7 @@ export function arrowsOf(folder: string, packageNames: readonly string[]): Arrow
   if (folder === "packages/transport-tcp") {
     return { ...adapter, mayImport: ["contracts", "connection"], testsMayImport: ["memory"] };
   }
+  if (folder === "packages/codec-msgpack") return { ...adapter, bundles: ["msgpackr", "rolldown"] };
   if (/^packages\/(storage|codec|transport)-/.test(folder)) return adapter;
   const composesEverything = /^(apps\/counter|examples|tooling\/.+)$/.test(folder);
   if (composesEverything) return { mayImport: packageNames, outsideLibraries: Infinity };
