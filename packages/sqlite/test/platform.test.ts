@@ -38,6 +38,7 @@ describe("the runtime", () => {
     ["has 3.51.2", { sqlite: { ...sqlite, version: "3.51.2" } }],
     ["has 3.9.9", { sqlite: { ...sqlite, version: "3.9.9" } }],
     ["Windows", { platform: "win32" }],
+    ["Windows cannot", { platform: "win32", nodeVersion: "22.24.0" }],
   ])("is refused with the reason: %s", (reason, facts) => {
     expect(() => checkRuntime({ ...oldest, ...facts })).toThrow(unsupported(reason));
   });
@@ -69,11 +70,15 @@ describe("the file system", () => {
     expect(fs.readFileSync(join(directory, "open-wal"), "utf8")).toBe("frames");
   });
 
-  it.runIf(process.platform === "linux").each([
+  it.each([
     ["NFS", 0x6969n],
     ["SMB", BigInt.asIntN(32, 0xff534d42n)],
     ["9p", 0x01021997n],
   ])("is refused if it is %s", async (name, type) => {
+    // Only Linux reports these types.
+    const { platform } = process;
+    Object.defineProperty(process, "platform", { value: "linux" });
+    onTestFinished(() => void Object.defineProperty(process, "platform", { value: platform }));
     replace("statfsSync", () => ({ type }));
 
     const opened = openDatabase({ data: temporaryDirectory() });

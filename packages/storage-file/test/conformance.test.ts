@@ -4,7 +4,7 @@ import { snapshotStoreConformance, logStorageConformance } from "@quorate/contra
 import { describe, test } from "vitest";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { directoryFiles } from "./directory-files.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
+import { readOnlyDirectory, temporaryDirectory } from "./temporary-directory.ts";
 
 logStorageConformance(
   { describe, test },
@@ -14,7 +14,7 @@ logStorageConformance(
     open: (directory) => fileLogStorage({ directory, segmentBytes: 64 * 1024 }),
     supports: { durable: true, reservesSpace: true },
     files: directoryFiles,
-    readOnlyLocation: () => "/sys",
+    readOnlyLocation: readOnlyDirectory,
   },
 );
 
@@ -26,6 +26,6 @@ snapshotStoreConformance(
     open: (directory) => fileSnapshotStore({ directory }),
     isDurable: true,
     files: directoryFiles,
-    readOnlyLocation: () => "/sys",
+    readOnlyLocation: readOnlyDirectory,
   },
 );

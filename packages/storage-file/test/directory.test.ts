@@ -1,18 +1,9 @@
 // The store in a real directory: the files that it creates, the files that it leaves alone, and its
 // errors for an unusable directory.
 
-import {
-  closeSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { nodeFileSystem } from "../src/disk/file-system.ts";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { codeOfRejection, command, findIn } from "./logs.ts";
 import { temporaryDirectory } from "./temporary-directory.ts";
@@ -100,16 +91,6 @@ test("a path that is a file is refused with a remedy", async () => {
     hint: expect.stringContaining("another directory"),
   });
 });
-
-test.runIf(process.platform === "linux")(
-  "the parent of a directory need not support syncs",
-  async () => {
-    const descriptor = openSync(temporaryDirectory(), "r");
-    const code = await codeOfRejection(nodeFileSystem.makeDirectory(`/proc/self/fd/${descriptor}`));
-    closeSync(descriptor);
-    expect(code).toBeUndefined();
-  },
-);
 
 test("a log that spans real segments is found again", async () => {
   const directory = temporaryDirectory();

@@ -21,6 +21,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
   #end: QuorateError | undefined;
 
   constructor(start: WorkerStart) {
+    checkPlatform();
     this.#worker = new Worker(workerFile(), { workerData: start, name: `quorate ${start.engine}` });
     this.#worker.unref();
     this.#worker.on("message", (response: WorkerResponse) => this.#onResponse(response));
@@ -79,6 +80,16 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
       waiting?.reject(new QuorateError(response.error));
     }
   }
+}
+
+/** Without this check, the sync of the directory would fail with advice about permissions. */
+function checkPlatform(): void {
+  if (process.platform !== "win32") return;
+  throw new QuorateError({
+    code: "QUORATE_RUNTIME_UNSUPPORTED",
+    message: "the SQLite storage does not run on Windows, which cannot sync a directory",
+    hint: "use @quorate/storage-file, or WSL 2 with the data in its own file system",
+  });
 }
 
 /**

@@ -10,7 +10,7 @@ import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
 import { openSqliteLogStorage } from "../src/log/log-storage.ts";
 import { openSqliteSnapshotStore } from "../src/snapshots/snapshot-store.ts";
 import { codeOfRejection, command, findIn, rejectionOf } from "./logs.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
+import { readOnlyDirectory, temporaryDirectory } from "./temporary-directory.ts";
 
 const fewPages = 40;
 
@@ -84,14 +84,25 @@ describe("a full disk", () => {
 });
 
 describe("a place that cannot be used is refused with a remedy:", () => {
-  test.runIf(process.platform === "linux")("a directory that cannot be written to", async () => {
-    // Not even root can create files in /sys.
-    const error = await rejectionOf(sqliteLogStorage({ directory: "/sys" }).load());
+  test("a directory that cannot be written to", async () => {
+    const directory = readOnlyDirectory();
+    const error = await rejectionOf(sqliteLogStorage({ directory }).load());
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
-      message: expect.stringMatching(/Could not open \/sys\/raft-log\.sqlite: (EACCES|EROFS)/),
-      hint: expect.stringMatching(/read and write|mounted writable/),
+      message: expect.stringContaining(`Could not open ${directory}/raft-log.sqlite: `),
+      details: { reason: expect.stringMatching(/^(EACCES|EROFS)$/) },
+      hint: expect.stringMatching(/read and write|file system writable/),
     });
+  });
+
+  test("Windows", async ({ onTestFinished }) => {
+    const directory = temporaryDirectory();
+    const { platform } = process;
+    Object.defineProperty(process, "platform", { value: "win32" });
+    onTestFinished(() => void Object.defineProperty(process, "platform", { value: platform }));
+    const refusal = { code: "QUORATE_RUNTIME_UNSUPPORTED", hint: expect.stringContaining("WSL") };
+    await expect(sqliteLogStorage({ directory }).load()).rejects.toMatchObject(refusal);
+    await expect(sqliteSnapshotStore({ directory }).load()).rejects.toMatchObject(refusal);
   });
 
   test("a path through a file", async () => {

@@ -1,11 +1,11 @@
-// Runs the conformance suite of `LogStorage`.
+// Runs the conformance suite of `LogStorage`. crash-conformance.e2e.test.ts adds the crashes.
 
 import { logStorageConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
 import { sqliteLogStorage } from "../src/index.ts";
 import { openSqliteLogStorage } from "../src/log/log-storage.ts";
-import { crashesOfLog, directoryFiles, readOnlyDirectory } from "./medium.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
+import { directoryFiles } from "./medium.ts";
+import { readOnlyDirectory, temporaryDirectory } from "./temporary-directory.ts";
 
 logStorageConformance(
   { describe, test },
@@ -18,7 +18,6 @@ logStorageConformance(
     flipsPerFile: 30,
     files: directoryFiles,
     openOnSmallDisk: (directory) => openSqliteLogStorage({ directory }, 500),
-    readOnlyLocation: () => readOnlyDirectory,
-    crashes: crashesOfLog,
+    readOnlyLocation: readOnlyDirectory,
   },
 );

@@ -1,11 +1,11 @@
-// Runs the conformance suite of `SnapshotStore`.
+// Runs the conformance suite of `SnapshotStore`. crash-conformance.e2e.test.ts adds the crashes.
 
 import { snapshotStoreConformance } from "@quorate/contracts/conformance";
 import { describe, test } from "vitest";
 import { sqliteSnapshotStore } from "../src/index.ts";
 import { openSqliteSnapshotStore } from "../src/snapshots/snapshot-store.ts";
-import { crashesOfSnapshots, directoryFiles, readOnlyDirectory } from "./medium.ts";
-import { temporaryDirectory } from "./temporary-directory.ts";
+import { directoryFiles } from "./medium.ts";
+import { readOnlyDirectory, temporaryDirectory } from "./temporary-directory.ts";
 
 snapshotStoreConformance(
   { describe, test },
@@ -17,7 +17,6 @@ snapshotStoreConformance(
     flipsPerFile: 30,
     files: directoryFiles,
     openOnSmallDisk: (directory) => openSqliteSnapshotStore({ directory }, 500),
-    readOnlyLocation: () => readOnlyDirectory,
-    crashes: crashesOfSnapshots,
+    readOnlyLocation: readOnlyDirectory,
   },
 );

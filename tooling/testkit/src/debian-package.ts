@@ -65,6 +65,9 @@ export function cacheFolder(name: string): string {
  * do this at the same time.
  */
 async function unpackPackages({ packages, path }: DebianProgram, cache: string): Promise<void> {
+  if ((await findInstalled("apt-get")) === undefined) {
+    throw new Error("this system has no apt-get. Use its own package manager (macOS: brew).");
+  }
   await mkdir(dirname(cache), { recursive: true });
   const work = await mkdtemp(`${cache}-`);
   // This is not a `using`, because `pnpm demo` also loads this file in Node 22.

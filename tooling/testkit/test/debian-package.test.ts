@@ -37,6 +37,11 @@ test("a program in the cache also gets the library folders of this process", asy
   expect(libraries).toBe(`${join(cache, "usr/lib/some-machine")}:/opt/for-node`);
 });
 
+test("a system without apt-get gets the advice to use its own package manager", async () => {
+  vi.stubEnv("PATH", "");
+  await expect(provideProgram(wanted, join(filledCache(), "empty"))).rejects.toThrow("brew");
+});
+
 test("`pnpm demo` can load it in Node 22, which has no `using`", () => {
   const source = readFileSync(join(import.meta.dirname, "../src/debian-package.ts"), "utf8");
   expect(source.match(/^ *(await )?using .*/gm)).toBeNull();

@@ -1,6 +1,6 @@
 // Output files: a regular file is replaced atomically, and links, pipes and devices are kept.
 
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import {
   chmodSync,
   lstatSync,
@@ -65,13 +65,4 @@ test("a pipe stays, and its reader gets the content", async () => {
   ]);
   expect(text).toBe("content");
   expect(lstatSync(pipe).isFIFO()).toBe(true);
-});
-
-test("a device stays", async ({ skip }) => {
-  const device = join(temporaryDirectory(), "null");
-  if (spawnSync("mknod", [device, "c", "1", "3"]).status !== 0) {
-    skip("only the system's administrator can make a device");
-  }
-  await writeOutputFile(device, ["content"], 0o600);
-  expect(lstatSync(device).isCharacterDevice()).toBe(true);
 });

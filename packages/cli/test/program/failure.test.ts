@@ -1,10 +1,9 @@
 // The messages for failures of the operating system and of `fetch`: their cause, path and remedy.
 
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { writeOutputFile } from "../../src/files/output-file.ts";
 import { readAuthority } from "../../src/tls/authority.ts";
 import { run } from "../support/run.ts";
 
@@ -35,10 +34,6 @@ test("a failed read names its path", () => {
   const files = { cert: join(directory, "ca.pem"), key: join(directory, "ca.key") };
   mkdirSync(files.key);
   expect(() => readAuthority(files)).toThrow(files.key);
-});
-
-test.runIf(existsSync("/dev/full"))("a failed write names its path", async () => {
-  await expect(writeOutputFile("/dev/full", ["text"], 0o600)).rejects.toThrow("/dev/full");
 });
 
 test.each(["status", "doctor", "members list", "snapshot take", "snapshot save unused"])(

@@ -69,6 +69,11 @@ export async function checkPlatform(directory: string, setup: Setup | undefined)
 
 /** Throws `QUORATE_RUNTIME_UNSUPPORTED`. */
 export function checkRuntime({ platform, nodeVersion, otherRuntime, sqlite }: Runtime): void {
+  // This comes first, because the advice to update Node would not help on Windows.
+  if (platform === "win32") {
+    const hint = "use a Linux container, or WSL 2 with data in its own file system";
+    throw unsupported("Windows cannot remove the name of a file that SQLite has open", hint);
+  }
   // Their SQLite and their worker threads are not those of Node, and are not tested with faults.
   if (otherRuntime !== undefined) {
     throw unsupported(`it needs Node ${MIN_NODE}, and this is ${otherRuntime}`, UPDATE_NODE);
@@ -87,10 +92,6 @@ export function checkRuntime({ platform, nodeVersion, otherRuntime, sqlite }: Ru
   if (isOlder(sqlite.version, { than: MIN_SQLITE })) {
     const reason = `it needs SQLite ${MIN_SQLITE}, and Node ${nodeVersion} has ${sqlite.version}`;
     throw unsupported(reason, UPDATE_NODE);
-  }
-  if (platform === "win32") {
-    const hint = "use a Linux container, or WSL 2 with data in its own file system";
-    throw unsupported("Windows cannot remove the name of a file that SQLite has open", hint);
   }
 }
 

@@ -43,7 +43,7 @@ export type FileSystem = {
   makeDirectory(path: string): Promise<void>;
   rename(step: { readonly from: string; readonly to: string }): Promise<void>;
   remove(path: string): Promise<void>;
-  /** Makes the creation, renaming and removal of files in the directory durable. */
+  /** Makes the creation, renaming and removal of files durable. Does nothing on Windows. */
   syncDirectory(path: string): Promise<void>;
   /**
    * Locks the directory for one store. A log and a snapshot store can share a directory, because
@@ -284,6 +284,8 @@ async function makeDirectory(path: string): Promise<void> {
   }
 }
 
-function syncDirectory(path: string): Promise<void> {
-  return withFile(nodeFileSystem, { path, mode: "read" }, (directory) => directory.sync());
+async function syncDirectory(path: string): Promise<void> {
+  // Windows rejects this sync with EPERM. There, a loss of power can undo the latest renames.
+  if (process.platform === "win32") return;
+  await withFile(nodeFileSystem, { path, mode: "read" }, (directory) => directory.sync());
 }

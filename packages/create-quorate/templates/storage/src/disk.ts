@@ -21,7 +21,8 @@ export async function replaceFile(path: string, content: string | Uint8Array): P
     await file.close();
   }
   await rename(`${path}.new`, path);
-  // Without this sync, a loss of power can undo the rename.
+  // Without this sync, a loss of power can undo the rename. Windows rejects the sync.
+  if (process.platform === "win32") return;
   const directory = await open(dirname(path));
   try {
     await sync(directory.fd);

@@ -1,0 +1,29 @@
+// A program that runs the conformance suites of the file storage with Node's own test runner.
+
+import { mkdtempSync } from "node:fs";
+import { describe, test } from "node:test";
+import { logStorageConformance, snapshotStoreConformance } from "@quorate/contracts/conformance";
+import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
+
+const newLocation = (): string => mkdtempSync("store-");
+
+logStorageConformance(
+  { describe, test },
+  {
+    name: "fileLogStorage",
+    newLocation,
+    // Small segments let truncations and compactions delete files.
+    open: (directory) => fileLogStorage({ directory, segmentBytes: 64 * 1024 }),
+    supports: { durable: true, reservesSpace: true },
+  },
+);
+
+snapshotStoreConformance(
+  { describe, test },
+  {
+    name: "fileSnapshotStore",
+    newLocation,
+    open: (directory) => fileSnapshotStore({ directory }),
+    isDurable: true,
+  },
+);

@@ -1,0 +1,23 @@
+// A program that counts to 20 in the state of the README's program, with a snapshot after each
+// step. It then writes its process id to `holder.pid`, and runs until it is killed.
+
+import { renameSync, writeFileSync } from "node:fs";
+import { defineState, start, table } from "../../src/index.ts";
+
+const counters = defineState({
+  tables: { counters: table<number>("counters") },
+  commands: {
+    set({ counters }, value: number) {
+      counters.set("hits", value);
+    },
+  },
+});
+
+const node = await start({ state: { counters } });
+for (let value = 1; value <= 20; value += 1) {
+  await node.call.counters.set(value);
+  await node.takeSnapshot();
+}
+writeFileSync("holder.tmp", String(process.pid));
+renameSync("holder.tmp", "holder.pid");
+setInterval(() => {}, 60_000);

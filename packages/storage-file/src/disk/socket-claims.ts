@@ -1,0 +1,63 @@
+// The claims of the directory lock on Linux and macOS. A claim is a listening Unix socket, which
+// replies to a connection with its state. The socket of a dead process refuses the connection.
+
+import { once } from "node:events";
+import { rename } from "node:fs/promises";
+import { connect, createServer } from "node:net";
+import { codeOf } from "@quorate/contracts";
+import { type Claims, type ClaimState, removeClaimFile } from "./claims.ts";
+import { withSocketPath } from "./socket-path.ts";
+
+const answerWithinMs = 150;
+
+export const socketClaims: Claims = {
+  ending: "sock",
+  create,
+  probe: (path) => withSocketPath(path, probe),
+};
+
+async function create(path: string, state: () => ClaimState) {
+  const server = createServer((socket) => {
+    socket.on("error", () => socket.destroy());
+    socket.unref().end(state());
+  });
+  // The file of a socket exists before the socket listens. Under its final name, it would look dead
+  // for that moment.
+  const temporary = path.replace(/sock$/, "tmp");
+  try {
+    await withSocketPath(temporary, async (socketPath) => {
+      // `exclusive` makes a worker of node:cluster listen itself. Otherwise the primary would
+      // listen: it cannot resolve a path with the worker's descriptor, and its socket would outlive
+      // the worker.
+      server.listen({ path: socketPath, exclusive: true });
+      await once(server, "listening");
+    });
+    // The lock must not keep the process alive.
+    server.unref();
+    await rename(temporary, path);
+  } catch (error) {
+    server.close();
+    throw error;
+  }
+  return {
+    async remove() {
+      await removeClaimFile(path);
+      await new Promise((resolve) => server.close(resolve));
+    },
+  };
+}
+
+function probe(path: string): Promise<ClaimState | "dead"> {
+  const socket = connect(path).setEncoding("utf8");
+  let answer = "";
+  socket.on("data", (text: string) => {
+    answer += text;
+  });
+  return new Promise<ClaimState | "dead">((resolve) => {
+    socket.setTimeout(answerWithinMs, () => resolve("held"));
+    socket.on("end", () => resolve(answer === "announced" ? "announced" : "held"));
+    socket.on("error", (error) =>
+      resolve(["ECONNREFUSED", "ENOENT"].includes(codeOf(error) ?? "") ? "dead" : "held"),
+    );
+  }).finally(() => socket.destroy());
+}
