@@ -110,8 +110,9 @@ test("no due time of a job starts twice, and each incomplete one is reported and
 
 test("a job survives clocks that jump, if it is reset when it is reported as blocked", async () => {
   const results = [];
-  for (const seed of seeds(byDepth({ normal: 2, deep: 6 })))
+  for (const seed of seeds(byDepth({ normal: 2, deep: 6 }))) {
     results.push(await simulateWrongClocks(seed));
+  }
   expect(results.some(({ resets }) => resets > 0)).toBe(true);
 });
 
@@ -130,8 +131,9 @@ test("the simulation finds a blocked job that is not reported", async () => {
 
 test("runs never overlap and are repeated, while instances fail and close", async () => {
   const results = [];
-  for (const seed of seeds(byDepth({ normal: 2, deep: 4 })))
+  for (const seed of seeds(byDepth({ normal: 2, deep: 4 }))) {
     results.push(await simulateJobRules(seed));
+  }
   expect(results.some(({ repeated, closed }) => repeated > 0 && closed > 0)).toBe(true);
 });
 

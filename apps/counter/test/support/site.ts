@@ -14,7 +14,6 @@ import { program } from "../../src/main.ts";
 import { runCommand } from "@quorate/cli/src/program/program.ts";
 import { loadConfig } from "@quorate/cli/src/config/load.ts";
 import type { CheckedConfig } from "@quorate/cli/src/config/types.ts";
-import { definition } from "../../src/definition.ts";
 
 type Stop = (signal: NodeJS.Signals) => Promise<unknown>;
 

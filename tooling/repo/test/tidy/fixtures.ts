@@ -22,5 +22,3 @@ export function manifest(
   const fields = { dependencies: ranges(dependencies), devDependencies: ranges(devDependencies) };
   return JSON.stringify({ name: `@quorate/${name}`, ...fields }, undefined, 2);
 }
-
-export const lines = (count: number): string => "//\n".repeat(count);

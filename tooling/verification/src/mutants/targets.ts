@@ -15,11 +15,7 @@ export const targets: Readonly<Record<string, Target>> = {
   core: {
     folder: "packages/core/src",
     tests: ["packages/core/test/**/*.test.ts"],
-    omittedTests: [
-      "packages/core/test/exhaustive/*",
-      "packages/core/test/{chaos,long-run,soup}.test.ts",
-      "packages/core/test/scenarios/partial-networks.search.test.ts",
-    ],
+    omittedTests: ["packages/core/test/**/*.search.test.ts"],
     omittedTitles: [
       "numbers that are possible, but that no correct server sends",
       "P23 a tail of ten thousand entries",

@@ -118,7 +118,7 @@ function importProblem(
 export function* projectReferences({ packages, files }: Repository): Findings {
   for (const { folder, manifest } of packages) {
     const path = `${folder}/tsconfig.json`;
-    if (manifest.private || !files.has(path)) continue;
+    if (!files.has(path)) continue;
     const references: readonly { path: string }[] =
       JSON.parse(files.get(path) ?? "").references ?? [];
     const referenced = references.map((reference) => join(folder, reference.path));

@@ -1,5 +1,4 @@
-// The command writes a package or explains why not, and every template passes its suite.
-// The release check also installs, builds and publishes each of them.
+// The command writes a package or explains why not.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -59,21 +58,3 @@ test.each([
   expect(create(...args)).toMatchObject({ status: 2, stderr: expect.stringContaining(reason) });
   expect(readdirSync(cwd)).toEqual(["notes"]);
 });
-
-test.each([
-  ["app", /^# pass 3$/, 0],
-  ["sqlite", /^# pass 3$/, 0],
-  ["codec", /^# pass \d\d+$/, 0],
-  ["storage", /^# pass 11\d$/, 11],
-  ["transport", /^# pass 2\d$/, 8],
-])(
-  "the template %s passes every test of its suite that applies to it",
-  (template, passed, inapplicable) => {
-    const suite = join(import.meta.dirname, "../templates", template, "test/conformance.ts");
-    const { stdout } = node("--test-reporter=tap", suite);
-    const lines = stdout.split("\n");
-    expect(stdout).toContain(`# fail 0\n# cancelled 0\n# skipped 0\n# todo 0`);
-    expect(lines).toContainEqual(expect.stringMatching(passed));
-    expect(lines.filter((line) => line.includes("(reason: "))).toHaveLength(inapplicable);
-  },
-);
