@@ -520,6 +520,9 @@ importers:
       '@quorate/simulator':
         specifier: workspace:^
         version: link:../packages/simulator
+      '@quorate/sqlite':
+        specifier: workspace:^
+        version: link:../packages/sqlite
       '@quorate/state':
         specifier: workspace:^
         version: link:../packages/state

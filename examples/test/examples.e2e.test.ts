@@ -96,5 +96,7 @@ test("every example has a test", () => {
     "shop-cli.ts",
     "shop.ts",
   ];
-  expect(programs.toSorted()).toEqual([...Object.keys(examples), ...parts].toSorted());
+  // The test of the repository's README runs these programs.
+  const inReadme = ["log-alone.ts", "one-lock.ts", "own-state.ts", "sqlite.ts"];
+  expect(programs.toSorted()).toEqual([...Object.keys(examples), ...parts, ...inReadme].toSorted());
 });

@@ -1,6 +1,6 @@
 // A cluster of server processes on this machine. It writes their configuration files, starts, kills
-// and pauses them, and removes their data at the end. The demo and the tests with real processes
-// both use it.
+// and pauses them, and removes their temporary files at the end. The demo and the tests with real
+// processes both use it.
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -18,6 +18,10 @@ export type ClusterOptions = {
   readonly nodes: number;
   readonly transport: string;
   readonly storage: string;
+  /** The peer, HTTP and client port of each node in turn. Default: any free ports. */
+  readonly ports?: readonly number[];
+  /** A folder for the nodes' data, which `close` keeps. Default: a temporary directory. */
+  readonly data?: string;
   /** More keys of the configuration file, such as `raft`. */
   readonly config?: Readonly<Record<string, unknown>>;
   /** Called when a process exits without a call of `kill`. */
@@ -45,7 +49,7 @@ const clusterName = "demo";
  */
 const readyWithinMs = 180_000;
 
-/** Server processes on loopback ports with data in a temporary directory. */
+/** Server processes on loopback ports. */
 export class Cluster {
   readonly members: readonly ClusterMember[];
   /** The NATS server, if the transport is `nats`. */
@@ -67,13 +71,13 @@ export class Cluster {
     this.#options = options;
     this.broker = broker;
     this.members = Object.entries(addresses).map(([id, { peer, http, client }]) => {
-      const data = join(this.#directory, id);
+      const data = join(options.data ?? this.#directory, id);
       return {
         id,
         peer,
         url: `http://${http}`,
         clientUrl: `tcp://${client}`,
-        configFile: `${data}.json`,
+        configFile: join(this.#directory, `${id}.json`),
         data,
       };
     });
@@ -85,7 +89,8 @@ export class Cluster {
    * Starts no node.
    */
   static async create(options: ClusterOptions): Promise<Cluster> {
-    const free = (await findFreePorts(options.nodes * 3)).map((port) => `127.0.0.1:${port}`);
+    const ports = options.ports ?? (await findFreePorts(options.nodes * 3));
+    const free = ports.map((port) => `127.0.0.1:${port}`);
     const members: Addresses = {};
     while (free.length > 0) {
       const [peer = "", http = "", client = ""] = free.splice(0, 3);
@@ -235,7 +240,7 @@ export class Cluster {
     return this.#processes.reduce((sum, node) => sum + (node.faultCounts?.[fault] ?? 0), 0);
   }
 
-  /** Kills every process and removes the data. Idempotent. */
+  /** Kills every process and removes the temporary directory. Idempotent. */
   async close(): Promise<void> {
     await Promise.all(this.ids.map((id) => this.kill(id)));
     this.#removeDirectory();

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The entry point of the demo. It reads the options, runs the interactive or the unattended demo,
+// The entry point of the demo. It reads the options, runs the demo or a lasting cluster,
 // handles signals, and sets the exit code.
 
 import { once } from "node:events";
@@ -10,6 +10,7 @@ import { type DemoOptions, parseOptions, usage } from "./options.ts";
 import { type OpenPage, openPage } from "./page.ts";
 import { describeVerdict } from "./proof.ts";
 import { shownEvents } from "./screen.ts";
+import { serve } from "./serve.ts";
 import { Session } from "./session.ts";
 import { reportOf, runUnattended } from "./unattended.ts";
 
@@ -34,6 +35,12 @@ async function main(): Promise<number> {
     const demo = parseOptions(process.argv.slice(2), isTerminal);
     if (demo === undefined) {
       console.log(usage);
+      return 0;
+    }
+    if (demo.serve !== undefined) {
+      await serve(demo, demo.serve, stopped.signal);
+      // A signal is the normal end of this cluster. With its exit code, npm would report a failure.
+      process.exitCode = 0;
       return 0;
     }
     return await (demo.app === "sqlite" ? runShop(demo) : run(demo));

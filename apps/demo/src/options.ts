@@ -21,6 +21,15 @@ export type DemoOptions = {
   readonly seconds: number;
   /** How many times the leader is killed. */
   readonly kills: number;
+  /** Present with `--serve`, which runs a lasting cluster instead of a proof. */
+  readonly serve?: ServeOptions | undefined;
+};
+
+export type ServeOptions = {
+  /** The HTTP port of the first node. The other ports are derived from it. */
+  readonly port: number;
+  /** The folder that has a directory for each node. */
+  readonly data: string;
 };
 
 /** The text of `--help`. */
@@ -43,7 +52,13 @@ Only for an unattended run (the shop always uses --kills and --seconds):
   --page             serve the cluster page, which shows the run and can inject faults
   --partitions P     how many times the leader is cut off, 0 to 100 (default 0)
   --kills K          how many times the leader is killed, 0 to 100 (default 1)
-  --seconds S        minimum duration of the load, above 0 (default 5)`;
+  --seconds S        minimum duration of the load, above 0 (default 5)
+
+A lasting cluster, without load or faults (also accepts --transport and --storage):
+  --serve            run three nodes of the service until Ctrl-C, and keep their data
+  --data FOLDER      where the nodes store their data (default data/cluster)
+  --port P           the first of three HTTP ports, 1024 to 65000 (default 8101);
+                     the client ports begin at P + 100, and the peer ports at P + 200`;
 
 const flags = {
   app: { type: "string", default: "counter" },
@@ -56,10 +71,15 @@ const flags = {
   partitions: { type: "string", default: "0" },
   seconds: { type: "string", default: "5" },
   kills: { type: "string", default: "1" },
+  serve: { type: "boolean", default: false },
+  data: { type: "string", default: "data/cluster" },
+  port: { type: "string", default: "8101" },
   help: { type: "boolean", default: false },
 } as const;
 
 const flagsOfShop: readonly string[] = ["app", "once", "seconds", "kills"];
+const flagsOnlyOfServe: readonly string[] = ["serve", "data", "port"];
+const flagsOfServe: readonly string[] = [...flagsOnlyOfServe, "app", "transport", "storage"];
 
 /** Parses the command line. Returns undefined for `--help`. Throws `QUORATE_OPTIONS_INVALID`. */
 export function parseOptions(
@@ -70,8 +90,15 @@ export function parseOptions(
   if (values.help) return undefined;
   const app = choice("--app", values.app, ["counter", "sqlite"]);
   for (const token of tokens) {
-    if (app === "sqlite" && token.kind === "option" && !flagsOfShop.includes(token.name)) {
+    if (token.kind !== "option") continue;
+    if (app === "sqlite" && !flagsOfShop.includes(token.name)) {
       throw usageError(`${token.rawName} does not apply to --app sqlite`);
+    }
+    if (values.serve && !flagsOfServe.includes(token.name)) {
+      throw usageError(`${token.rawName} does not apply to --serve`);
+    }
+    if (!values.serve && flagsOnlyOfServe.includes(token.name)) {
+      throw usageError(`${token.rawName} needs --serve`);
     }
   }
   const once = values.once || !isTerminal;
@@ -86,7 +113,13 @@ export function parseOptions(
     partitions: integer("--partitions", values.partitions, 0, 100),
     seconds: seconds(values.seconds),
     kills: integer("--kills", values.kills, 0, 100),
+    serve: values.serve ? serveOptions(values) : undefined,
   };
+}
+
+function serveOptions({ port, data }: Record<"port" | "data", string>): ServeOptions {
+  if (data === "") throw usageError("--data must name a folder");
+  return { port: integer("--port", port, 1024, 65_000), data };
 }
 
 function parse(args: readonly string[]) {

@@ -1,4 +1,4 @@
-// Finds free loopback ports.
+// Chooses loopback ports, and checks that they are free.
 
 import { once } from "node:events";
 import { createServer, type Server } from "node:net";
@@ -27,13 +27,35 @@ export async function findFreePorts(count: number): Promise<readonly number[]> {
       if (tries > count * 100) throw new Error("no free loopback port was found");
       const port = lowestPort + Math.floor(Math.random() * (highestPort - lowestPort + 1));
       if (recentPorts.includes(port)) continue;
-      const server = createServer().listen({ port, host: "127.0.0.1", exclusive: true });
-      const isFree = await once(server, "listening").catch(() => false);
-      if (isFree) held.set(port, server);
+      const server = await tryListen(port);
+      if (server !== undefined) held.set(port, server);
     }
     recentPorts = [...recentPorts, ...held.keys()].slice(-maxRecentPorts);
     return [...held.keys()];
   } finally {
     await Promise.all([...held.values()].map((server) => server[Symbol.asyncDispose]()));
   }
+}
+
+/** Returns the peer, HTTP and client port of each of the three nodes of `--serve`. */
+export function fixedPorts(firstHttpPort: number): readonly number[] {
+  const httpPorts = [firstHttpPort, firstHttpPort + 1, firstHttpPort + 2];
+  return httpPorts.flatMap((http) => [http + 200, http, http + 100]);
+}
+
+/** Returns the `ports` of 127.0.0.1 on which this process cannot listen. */
+export async function findTakenPorts(ports: readonly number[]): Promise<readonly number[]> {
+  const taken: number[] = [];
+  for (const port of ports) {
+    const server = await tryListen(port);
+    if (server === undefined) taken.push(port);
+    else await server[Symbol.asyncDispose]();
+  }
+  return taken;
+}
+
+async function tryListen(port: number): Promise<Server | undefined> {
+  const server = createServer().listen({ port, host: "127.0.0.1", exclusive: true });
+  const isFree = await once(server, "listening").catch(() => false);
+  return isFree ? server : undefined;
 }

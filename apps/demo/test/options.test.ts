@@ -60,6 +60,10 @@ describe("options", () => {
     expect(parseOptions(args, true)).toEqual({ ...defaults, ...shop });
   });
 
+  test("the lasting cluster has the port and the folder that the README names", () => {
+    expect(parseOptions(["--serve"], true)?.serve).toEqual({ port: 8101, data: "data/cluster" });
+  });
+
   test("--help takes precedence", () => {
     expect(parseOptions(["--help"], true)).toBeUndefined();
   });
@@ -71,6 +75,11 @@ describe("options", () => {
     [["--app", "sqlite", "--nodes", "3"], "--nodes does not apply to --app sqlite"],
     [["--storage=sqlite", "--app=sqlite"], "--storage does not apply to --app sqlite"],
     [["--app", "sqlite", "--page"], "--page does not apply to --app sqlite"],
+    [["--serve", "--once"], "--once does not apply to --serve"],
+    [["--serve", "--app", "sqlite"], "--serve does not apply to --app sqlite"],
+    [["--serve", "--port", "80"], "--port must be an integer from 1024 to 65000"],
+    [["--serve", "--data", ""], "--data must name a folder"],
+    [["--data", "kept"], "--data needs --serve"],
     [["--nodes"], "--nodes"],
     [["--nodes", "0"], "from 1 to 9"],
     [["--nodes", "2.5"], "from 1 to 9"],

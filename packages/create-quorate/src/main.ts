@@ -49,7 +49,20 @@ async function main(): Promise<void> {
   const template = values.template ?? (await ask(`${templateList}\nTemplate`, "app"));
   const folder = positionals[0] ?? (await ask("Folder", `my-quorate-${template}`));
   createPackage({ folder, template, name: values.name });
-  console.log(`Created ${folder}. Next:\n\n  cd ${folder}\n  npm install\n  npm test`);
+  console.log(`Created ${folder}. ${nextSteps(folder)}`);
+}
+
+/**
+ * In a clone, the new package gets version ranges such as `workspace:^`, which npm cannot install.
+ * An adapter in the folder `examples` needs no installation, because it finds the packages there.
+ */
+function nextSteps(folder: string): string {
+  const isInClone = process.env["npm_lifecycle_event"] === "create-quorate";
+  if (!isInClone) return `Next:\n\n  cd ${folder}\n  npm install\n  npm test`;
+  return (
+    "An adapter in the folder examples uses the packages of this clone.\nTo test it:\n\n" +
+    `  npx -y pnpm@12.21.0 example ${folder}/test/conformance.ts`
+  );
 }
 
 /**

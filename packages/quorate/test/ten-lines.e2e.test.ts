@@ -1,4 +1,4 @@
-// The program with which both READMEs begin, unchanged, in real processes.
+// The program with which the package's README begins, unchanged, in real processes.
 
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
@@ -29,8 +29,8 @@ async function threeInstances() {
   return addresses.map((LISTEN, position) => ({ ...shared, LISTEN, DATA: folders[position] }));
 }
 
-test("both READMEs begin with the same program of at most ten lines", () => {
-  expect(programOf(read("../../../README.md"))).toBe(program);
+test("the README begins with a program of at most ten lines", () => {
+  expect(program).toContain("await start(");
   expect(program.split("\n").length).toBeLessThanOrEqual(10);
 });
 

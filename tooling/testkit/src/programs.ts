@@ -15,6 +15,7 @@ export type ProgramName = keyof typeof programs;
 
 /** Each program with the package that contains it. */
 export const programs = {
+  curl: { program: "curl", path: "usr/bin/curl", packages: ["curl"] },
   strace: { program: "strace", path: "usr/bin/strace", packages: ["strace"] },
   "mkfs.ext4": { program: "mkfs.ext4", path: "sbin/mkfs.ext4", packages: ["e2fsprogs"] },
   promtool: { program: "promtool", path: "usr/bin/promtool", packages: ["prometheus"] },

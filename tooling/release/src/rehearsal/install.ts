@@ -204,7 +204,7 @@ async function runLocksExample(rehearsal: Rehearsal, manager: Manager): Promise<
 }
 
 /**
- * Runs the first program of the repository's README as one cluster, with an instance in each
+ * Runs the first program in the README of `quorate` as one cluster, with an instance in each
  * runtime. The program does not end by itself.
  */
 export async function runTenLines(
@@ -212,7 +212,7 @@ export async function runTenLines(
   project: Place,
   runtimes: readonly Command[],
 ): Promise<void> {
-  const readme = readText(rehearsal.checkout, "README.md");
+  const readme = readText(rehearsal.checkout, "packages/quorate/README.md");
   writeFiles(project.cwd, { "job.mjs": /^```js\n([^]*?)^```/m.exec(readme)?.[1] ?? "" });
   const addresses = await Promise.all(runtimes.map(() => freeAddress()));
   const data = mkdtempSync(join(project.cwd, "job-"));

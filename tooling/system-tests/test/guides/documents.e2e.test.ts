@@ -9,7 +9,7 @@ import { typeProblems } from "../../src/guides/types.ts";
 const snippets = readAllSnippets();
 
 test("every block has a language that is checked, or that belongs to another program", () => {
-  const checked = ["ts", "js", "sh", "json", "json data", "inline"];
+  const checked = ["ts", "js", "sh", "json", "json data", "diff", "inline"];
   const others = ["text", "yaml", "toml", "ini", "hcl", "sql"];
   const known = [...checked, ...others];
   const unknown = snippets.filter(({ kind }) => !known.includes(kind));

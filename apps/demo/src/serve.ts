@@ -1,0 +1,83 @@
+// `demo --serve`: three nodes of the service on fixed ports, without load or faults. Their data
+// stays, so the next run continues the same cluster.
+
+import { once } from "node:events";
+import { resolve } from "node:path";
+import { QuorateError } from "@quorate/contracts";
+import type { NodeStatus } from "@quorate/counter";
+import { Cluster } from "./cluster.ts";
+import { describeExit } from "./node-process.ts";
+import { Observer } from "./observer.ts";
+import type { DemoOptions, ServeOptions } from "./options.ts";
+import { findTakenPorts, fixedPorts } from "./ports.ts";
+import { serverCommand } from "./server-command.ts";
+import { until } from "./wait.ts";
+
+/** Runs the cluster until `signal` aborts. Rejects if a node cannot start, or all have exited. */
+export async function serve(
+  demo: DemoOptions,
+  { port, data }: ServeOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  const stopped = once(signal, "abort");
+  const ports = fixedPorts(port);
+  await checkPorts(ports);
+  const folder = resolve(data);
+  console.log(`Starting ${demo.nodes} nodes over ${demo.transport}, with their data in ${folder}`);
+  const cluster = await Cluster.create({ ...demo, command: serverCommand(), ports, data: folder });
+  try {
+    await Promise.race([stopped, runNodes(cluster, signal)]);
+  } finally {
+    await cluster.close();
+  }
+}
+
+/** Without this check, some nodes would start and connect to another program on those ports. */
+async function checkPorts(ports: readonly number[]): Promise<void> {
+  const taken = await findTakenPorts(ports);
+  if (taken.length === 0) return;
+  const addresses = taken.toSorted((a, b) => a - b).map((port) => `127.0.0.1:${port}`);
+  throw new QuorateError({
+    code: "QUORATE_ADDRESS_IN_USE",
+    message: `Another program listens on ${addresses.join(", ")}.`,
+    hint: "Stop it (it may be an earlier run of this command), or choose other ports with --port.",
+  });
+}
+
+async function runNodes(cluster: Cluster, signal: AbortSignal): Promise<never> {
+  const nodes = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
+  const exits = nodes.map(async (node) => {
+    const status = await node.exited;
+    if (signal.aborted) return;
+    const hasFailed = status.code !== null && status.code !== 0;
+    if (hasFailed) console.log(node.output);
+    console.log(`${node.id} exited (${describeExit(status)}). Restart this command to start it.`);
+  });
+  await waitUntilReady(cluster, signal);
+  const rows = nodes.map(({ id, pid }) => `  ${id}  ${cluster.member(id).url}  process ${pid}`);
+  console.log(`\n${rows.join("\n")}\n`);
+  console.log("Ready. Each address serves the API and the cluster page, without authentication.");
+  console.log("Ctrl-C stops the nodes and keeps their data.");
+  await Promise.all(exits);
+  throw new Error("All nodes have exited.");
+}
+
+/**
+ * Waits until every node has a leader, and the current address of each member.
+ *
+ * A node without a leader would respond to the first request with 503. After a change of `--port`,
+ * a node would redirect to an old address until the new addresses are in the log.
+ */
+async function waitUntilReady(cluster: Cluster, signal: AbortSignal): Promise<void> {
+  const observer = new Observer(cluster);
+  const hasOldAddress = ({ id, http }: NodeStatus["members"][number]): boolean =>
+    cluster.members.some((member) => member.id === id && member.url !== http);
+  const what = "all nodes to report a leader and the current addresses";
+  await until({ what, withinMs: 60_000, everyMs: 100, signal }, async () => {
+    const statuses = await observer.statuses();
+    const ready = [...statuses.values()]
+      .filter(({ leader, lastApplied }) => leader !== null && lastApplied > 0)
+      .filter(({ members }) => !members.some(hasOldAddress));
+    return ready.length === cluster.members.length ? true : undefined;
+  });
+}

@@ -1,0 +1,20 @@
+// The smallest state of your own: counters on one node, which survive a restart.
+
+import { defineState, start, table } from "quorate";
+
+const counters = defineState({
+  tables: { counters: table<number>("counters") },
+  commands: {
+    add({ counters }, { name, by }: { name: string; by: number }) {
+      const value = (counters.get(name) ?? 0) + by;
+      counters.set(name, value);
+      return value;
+    },
+  },
+  queries: { get: ({ counters }, name: string) => counters.get(name) },
+});
+
+const node = await start({ state: { counters } });
+console.log(await node.call.counters.add({ name: "hits", by: 1 })); // 1, and 2 after a restart
+console.log(await node.read.counters.get("hits"));
+await node.close();

@@ -1,0 +1,115 @@
+// Runs the programs of the repository's README with the scripts that it names. The tests of the
+// demo run its curl lines.
+import { execFile } from "node:child_process";
+import {
+  cpSync,
+  globSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { NatsServer } from "@quorate/transport-nats/test-server";
+import { beforeEach, expect, test } from "vitest";
+
+const root = join(import.meta.dirname, "../..");
+const read = (path: string) => readFileSync(join(root, path), "utf8");
+const readme = read("README.md");
+const { scripts, packageManager } = JSON.parse(read("package.json"));
+const pnpm = `npx -y ${packageManager}`;
+const commands = blocksOf(readme, "sh")
+  .flatMap((block) => block.split("\n"))
+  .filter((line) => line.startsWith("npx "));
+
+const programs = [
+  { file: "examples/log-alone.ts", prints: ["1", "2"] },
+  { file: "examples/own-state.ts", prints: ["1\n1", "2\n2"] },
+  { file: "examples/one-lock.ts", prints: ["undefined", "undefined"] },
+  {
+    file: "examples/sqlite.ts",
+    prints: ["[ { id: 1, item: 'tea' } ]", "[ { id: 2, item: 'tea' } ]"],
+  },
+];
+
+/** A partial copy of the repository, so that the commands write nothing into the real one. */
+let clone = "";
+beforeEach(() => {
+  clone = mkdtempSync(join(tmpdir(), "quorate-readme-"));
+  for (const path of globSync("examples/*.{ts,json}", { cwd: root })) {
+    cpSync(join(root, path), join(clone, path));
+  }
+  for (const path of ["node_modules", "packages", "tooling", "examples/node_modules"]) {
+    symlinkSync(join(root, path), join(clone, path));
+  }
+  return () => rmSync(clone, { recursive: true });
+});
+
+test("the README's programs are the files that it names, without their opening comments", () => {
+  const sources = programs.map(({ file }) => read(file).replace(/^.*?\n\n/s, ""));
+  expect(blocksOf(readme, "ts")).toEqual(sources);
+  expect(programs.filter(({ file }) => !readme.includes(file))).toEqual([]);
+});
+
+test("the translation has the same code", () => {
+  const codeOf = (text: string) => blocksOf(text.replaceAll(/ +# .+/g, ""), "\\w+");
+  expect(codeOf(read("README.zh-CN.md"))).toEqual(codeOf(readme));
+});
+
+test("every command calls a script of the workspace with its version of pnpm", () => {
+  const known = Object.keys(scripts).map((name) => `${pnpm} ${name} `);
+  expect(commands.filter((line) => !known.some((each) => line.startsWith(each)))).toEqual([]);
+});
+
+test("the programs run in one clone, and keep their data over a restart", async () => {
+  for (const { file, prints } of programs) {
+    const first = await run(`${pnpm} example ${file}`);
+    const second = await run(`${pnpm} example ${file}`);
+    expect({ file, prints: [first, second] }).toEqual({ file, prints });
+  }
+});
+
+test("with the README's change, the example's cluster survives its leader over NATS", async () => {
+  await using broker = await NatsServer.start();
+  const file = "examples/replicated-state.ts";
+  const [diff = ""] = blocksOf(readme, "diff");
+  const changed = applyDiff(read(file), diff.replace("nats://127.0.0.1:4222", broker.url));
+  expect(changed).not.toContain("tcp");
+  writeFileSync(join(clone, file), changed);
+  expect(await run(`${pnpm} example ${file}`)).toContain("without the leader: 4, and read: 4");
+});
+
+test.each(["storage", "transport", "codec"])("a new %s passes its suite", async (template) => {
+  const [create = "", runSuite = ""] = commands
+    .filter((line) => line.includes("my-storage"))
+    .map((line) => line.replaceAll("storage", template));
+  expect(await run(create)).toContain(runSuite);
+  expect(await run(runSuite)).toMatch(/ pass \d\d+\n. fail 0\n/);
+});
+
+function blocksOf(markdown: string, language: string): readonly string[] {
+  return markdown.match(new RegExp(`(?<=^\`\`\`${language}\n).*?(?=^\`\`\`$)`, "gms")) ?? [];
+}
+
+/** Runs a script as pnpm does, but installs nothing. Resolves with its output. */
+async function run(command: string): Promise<string> {
+  const [name = "", ...args] = command.replace(`${pnpm} `, "").split(" ");
+  const env = { ...process.env, NO_COLOR: "1", npm_lifecycle_event: name };
+  const line = [scripts[name], ...args].join(" ");
+  const { stdout } = await promisify(execFile)("sh", ["-c", line], { cwd: clone, env });
+  return stdout.trim();
+}
+
+/** Each paragraph of `diff` replaces its lines with "-" by its lines with "+". */
+function applyDiff(source: string, diff: string): string {
+  let changed = source;
+  for (const hunk of diff.split("\n\n")) {
+    const removed = hunk.match(/(?<=^-).*/gm) ?? [];
+    const added = hunk.match(/(?<=^\+).*/gm) ?? [];
+    changed = changed.replace(removed.join("\n"), added.join("\n"));
+  }
+  return changed;
+}
