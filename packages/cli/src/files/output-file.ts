@@ -1,18 +1,9 @@
 // Writes the files that a user names on the command line. Such a path may be a device, a pipe or a
 // symbolic link, and none of these may be replaced by a regular file.
 
-import {
-  closeSync,
-  createWriteStream,
-  fstatSync,
-  fsyncSync,
-  openSync,
-  type Stats,
-  statSync,
-} from "node:fs";
-import { chmod, chown, readlink, rename, rm } from "node:fs/promises";
+import { closeSync, fstatSync, fsyncSync, openSync, type Stats, statSync } from "node:fs";
+import { chmod, chown, readlink, rename, rm, writeFile } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
-import { pipeline } from "node:stream/promises";
 import { codeOf } from "@quorate/contracts";
 import { withPath } from "./system-errors.ts";
 
@@ -30,7 +21,7 @@ const MAX_LINKS = 40;
 export async function writeOutputFile(path: string, content: Content, mode: number): Promise<void> {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found !== undefined && (!found.isFile() || isStandardOutput(path))) {
-    await pipeline(content, createWriteStream(path, { flags: "a" })).catch((error: unknown) => {
+    await writeFile(path, content, { flag: "a" }).catch((error: unknown) => {
       throw withPath(error, path);
     });
     return;
@@ -38,7 +29,9 @@ export async function writeOutputFile(path: string, content: Content, mode: numb
   const target = await followLinks(path);
   const partial = `${target}.${process.pid}.partial`;
   try {
-    await pipeline(content, createWriteStream(partial, { mode, flush: true }));
+    // A write stream would open the file in the background. If the content failed at once, the
+    // file could then appear after its removal below.
+    await writeFile(partial, content, { mode, flush: true });
     if (found !== undefined) await copyAccess(found, partial);
     await rename(partial, target);
   } catch (error) {
