@@ -1,9 +1,20 @@
-// The lock works in a directory whose path is too long for a socket, even without /proc.
+// The lock works on macOS, which has no /proc, and limits the path and the queue of a socket.
 // On Linux, these tests imitate macOS by its name.
 
-import { existsSync, mkdirSync, readdirSync, realpathSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { createServer } from "node:net";
 import { dirname, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
+import { socketClaims } from "../src/disk/socket-claims.ts";
 import { withSocketPath } from "../src/disk/socket-path.ts";
 import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
 import { codeOfRejection } from "./logs.ts";
@@ -50,4 +61,21 @@ test("the short path fits macOS, needs no /proc, and is removed without the data
   expect(used).not.toMatch(/^\/proc/);
   expect(existsSync(dirname(dirname(used)))).toBe(false);
   expect(readdirSync(directory)).toEqual([name]);
+});
+
+test.each([
+  { creator: "is alive", pid: process.ppid, createdAt: new Date(), state: "held" },
+  { creator: "has ended", pid: 4_194_305, createdAt: new Date(), state: "dead" },
+  { creator: "ran before a reboot", pid: process.ppid, createdAt: new Date(0), state: "dead" },
+])("a socket that refuses connections is $state if its creator $creator", async (each) => {
+  const directory = temporaryDirectory();
+  const path = join(directory, `lock-${each.pid}-0123456789ab.sock`);
+  await withSocketPath(join(directory, "new"), async (socketPath) => {
+    await using server = createServer().listen(socketPath);
+    await once(server, "listening");
+    renameSync(socketPath, path);
+  });
+  utimesSync(path, each.createdAt, each.createdAt);
+
+  expect(await socketClaims.probe(path)).toBe(each.state);
 });
