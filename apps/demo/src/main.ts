@@ -19,8 +19,9 @@ const usageExitCode = 2;
 const stopped = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   process.on(signal, () => {
-    // A second signal exits at once. An exit handler still kills the child processes.
-    if (stopped.signal.aborted) process.exit(128 + constants.signals[signal]);
+    // A second Ctrl-C exits at once. An exit handler still kills the child processes.
+    // SIGTERM can arrive twice without that intent: from its sender, and from a parent process.
+    if (stopped.signal.aborted && signal === "SIGINT") process.exit(128 + constants.signals.SIGINT);
     process.exitCode = 128 + constants.signals[signal];
     stopped.abort(new Error(`stopped by ${signal}`));
   });

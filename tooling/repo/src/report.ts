@@ -17,7 +17,7 @@ export interface Result {
 const skippedWithReason = /\(skipped: (.+)\)/;
 
 /** A task in the summary that turbo writes. */
-export interface TurboTask {
+interface TurboTask {
   readonly taskId: string;
   readonly task: string;
   readonly directory: string;
@@ -27,6 +27,10 @@ export interface TurboTask {
 export interface TurboRun {
   readonly exitCode: number;
   readonly tasks: readonly TurboTask[];
+  /** The number of tasks that a signal interrupted. Turbo then still ends with exit code 0. */
+  readonly unfinished: number;
+  /** True if the run selects tasks by changed files, and so may find nothing to test. */
+  readonly mayBeEmpty: boolean;
   /** Returns the contents of a file in the workspace, or undefined if it does not exist. */
   readonly read: (path: string) => string | undefined;
   readonly isCi: boolean;
@@ -58,15 +62,22 @@ export interface CiRun {
 export const nothing: Result = { passed: 0, failed: 0, problems: [], skips: [] };
 
 /** Adds up all tasks. In CI, a skipped test counts as failed unless its title has a reason. */
-export function countRun({ exitCode, tasks, read, isCi }: TurboRun): Result {
-  const total = addResults(tasks.map((task) => countTask(task, read)));
-  if (exitCode !== 0 && total.failed === 0) {
-    return addResults([total, failure(`turbo ended with exit code ${exitCode}`)]);
-  }
-  if (!isCi) return total;
+export function countRun(run: TurboRun): Result {
+  const total = addResults(run.tasks.map((task) => countTask(task, run.read)));
+  const problem = total.failed === 0 ? problemOfRun(run, total) : undefined;
+  if (problem !== undefined) return addResults([total, failure(problem)]);
+  if (!run.isCi) return total;
   const skips = total.skips.filter((title) => skippedWithReason.test(title));
   const others = total.skips.filter((title) => !skips.includes(title));
   return addResults([{ ...total, skips }, ...others.map((title) => failure(`skipped: ${title}`))]);
+}
+
+/** Returns why a run has failed although none of its tasks has. */
+function problemOfRun(run: TurboRun, total: Result): string | undefined {
+  if (run.unfinished > 0) return "the run was interrupted";
+  if (run.exitCode !== 0) return `turbo ended with exit code ${run.exitCode}`;
+  const isEmpty = total.passed === 0 && total.skips.length === 0;
+  return isEmpty && !run.mayBeEmpty ? "no test ran: check the filter" : undefined;
 }
 
 function countTask(turboTask: TurboTask, read: TurboRun["read"]): Result {

@@ -1,7 +1,7 @@
 // Runs `turbo run` with the given arguments, and ends with one line that sums up all tasks.
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { countRun, finish, type TurboTask } from "./report.ts";
+import { countRun, finish, type TurboRun } from "./report.ts";
 import { run } from "./run.ts";
 import { root } from "./workspace.ts";
 
@@ -14,8 +14,13 @@ const path = turboSummaries().find((each) => !earlier.includes(each));
 // With `--dry-run` or `--help`, no task has run.
 if (path === undefined && exitCode === 0) process.exit(0);
 
-const tasks = path === undefined ? [] : takeTasks(join(root, path));
-const total = countRun({ exitCode, tasks, read, isCi: process.env["CI"] === "true" });
+const total = countRun({
+  exitCode,
+  ...(path === undefined ? { tasks: [], unfinished: 0 } : takeSummary(join(root, path))),
+  read,
+  isCi: process.env["CI"] === "true",
+  mayBeEmpty: process.argv.includes("--affected"),
+});
 
 // The CI script adds these counts to its own.
 mkdirSync(join(root, "reports"), { recursive: true });
@@ -23,10 +28,11 @@ writeFileSync(join(root, "reports/summary.json"), JSON.stringify(total));
 finish(total);
 
 /** Deletes the summary, which lists every input of every task and so has megabytes. */
-function takeTasks(summaryPath: string): readonly TurboTask[] {
-  const summary = JSON.parse(readFileSync(summaryPath, "utf8"));
+function takeSummary(summaryPath: string): Pick<TurboRun, "tasks" | "unfinished"> {
+  const { tasks, execution } = JSON.parse(readFileSync(summaryPath, "utf8"));
   rmSync(summaryPath);
-  return summary.tasks;
+  const { attempted, success, failed, cached } = execution;
+  return { tasks, unfinished: attempted - success - failed - cached };
 }
 
 function read(file: string): string | undefined {

@@ -22,10 +22,15 @@ export async function run({ program, args, output = "inherit" }: Command): Promi
   child.stdout?.on("data", (chunk: Buffer) => chunks.push(chunk));
   child.stderr?.on("data", (chunk: Buffer) => chunks.push(chunk));
 
+  // This process outlives the program, so that it can report. Ctrl-C reaches the program directly.
+  const ignore = () => {};
+  const terminate = () => child.kill("SIGTERM");
+  process.on("SIGINT", ignore).on("SIGTERM", terminate);
   const [code] = await once(child, "close").catch((error: Error) => {
     console.error(`${program} could not be started: ${error.message}`);
     return [1];
   });
+  process.off("SIGINT", ignore).off("SIGTERM", terminate);
   if (code !== 0) process.stderr.write(Buffer.concat(chunks));
   return code ?? 1;
 }

@@ -100,7 +100,7 @@ test("the last line of CI counts the tests that were skipped with a reason", () 
 function runOf({ task = "test", startTime = 1000, exitCode = 0, tests = [passed], isCi = false }) {
   const tasks = [{ taskId: `p#${task}`, task, directory: "p", execution: { startTime, exitCode } }];
   const read = (path: string) => (path === "p/reports/fast.json" ? report({ tests }) : undefined);
-  return { exitCode, tasks, read, isCi };
+  return { exitCode, tasks, read, isCi, unfinished: 0, mayBeEmpty: false };
 }
 
 const unexplained = [{ status: "skipped", fullName: "waits" }];
@@ -113,6 +113,9 @@ test.each([
   ["a crash after a green report", runOf({ exitCode: 1 }), "1 passed, 1 failed, 0 skipped"],
   ["a failed build", runOf({ task: "build", exitCode: 1 }), "0 passed, 1 failed, 0 skipped"],
   ["a failure of turbo", { ...runOf({}), exitCode: 1 }, "1 passed, 1 failed, 0 skipped"],
+  ["an interruption", { ...runOf({}), unfinished: 1 }, "1 passed, 1 failed, 0 skipped"],
+  ["no task", { ...runOf({}), tasks: [] }, "0 passed, 1 failed, 0 skipped"],
+  ["no change", { ...runOf({}), tasks: [], mayBeEmpty: true }, "0 passed, 0 failed, 0 skipped"],
   ["a skip", runOf({ tests: unexplained }), "0 passed, 0 failed, 1 skipped"],
   ["a skip in CI", runOf({ tests: unexplained, isCi: true }), "0 passed, 1 failed, 0 skipped"],
   ["no root in CI", runOf({ tests: explained, isCi: true }), "0 passed, 0 failed, 1 skipped"],

@@ -22,6 +22,12 @@ test("a program that a signal ended has failed", async () => {
   ).toBe(1);
 });
 
+test("SIGTERM is passed on to the program", async () => {
+  const ended = run({ program: node, args: ["--eval", "setInterval(() => {}, 1000)"] });
+  process.listeners("SIGTERM").at(-1)?.("SIGTERM");
+  expect(await ended).toBe(1);
+});
+
 test("a program that cannot be started has failed", async () => {
   expect(await run({ program: "./no-such-program", args: [] })).toBe(1);
 });

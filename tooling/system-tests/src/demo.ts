@@ -2,12 +2,9 @@
 import { run } from "@quorate/repo/run";
 import { setup as provideNatsServer } from "@quorate/testkit/provide-nats-server";
 
-// The demo receives Ctrl-C directly. This process must survive the signal, to wait for the demo.
-process.on("SIGINT", () => {});
-process.on("SIGTERM", () => {});
-
 const demoArgs = process.argv.slice(2);
 const buildArgs = ["run", "build", "--filter=@quorate/demo", "--output-logs=errors-only"];
+if (process.stderr.isTTY) console.error("Building the packages…");
 process.exitCode = await run({ program: "turbo", args: buildArgs, output: "onFailure" });
 if (process.exitCode === 0) {
   if (demoArgs.some((arg) => /^(--transport=)?nats$/.test(arg))) await provideNatsServer();
