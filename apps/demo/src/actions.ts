@@ -12,8 +12,8 @@ export const keysHelp: string = [
   "h heal",
   "s pause/resume",
   "r restart",
-  "q quit and prove",
-].join("   ");
+  "q quit",
+].join("  ");
 
 /** An action that has no id yet. */
 type Offer = Omit<Action, "id"> & {

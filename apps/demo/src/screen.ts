@@ -55,10 +55,12 @@ export function linesOf(picture: Picture, width: number = Infinity): readonly st
  * Draws a picture over the last `drawnLines` lines, and returns the number of lines that it drew.
  */
 export function draw(output: NodeJS.WriteStream, picture: Picture, drawnLines: number): number {
-  const lines = linesOf(picture, output.columns);
+  // A terminal whose size was never set reports 0 columns.
+  const width = output.columns || 80;
+  const lines = linesOf(picture, width);
   const up = drawnLines === 0 ? "" : `\u001b[${drawnLines}A`;
   // If the terminal wrapped a long line, the next update would move up too few lines.
-  const text = lines.map((line) => `${cut(line, output.columns)}\u001b[K\n`).join("");
+  const text = lines.map((line) => `${cut(line, width)}\u001b[K\n`).join("");
   output.write(`${up}\r${text}`);
   return lines.length;
 }

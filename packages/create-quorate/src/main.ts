@@ -60,7 +60,8 @@ function nextSteps(folder: string): string {
   const isInClone = process.env["npm_lifecycle_event"] === "create-quorate";
   if (!isInClone) return `Next:\n\n  cd ${folder}\n  npm install\n  npm test`;
   return (
-    "An adapter in the folder examples uses the packages of this clone.\nTo test it:\n\n" +
+    "An adapter in the folder examples uses the packages of this clone.\n" +
+    "Skip the npm commands in its README, and test it with:\n\n" +
     `  npx -y pnpm@12.21.0 example ${folder}/test/conformance.ts`
   );
 }

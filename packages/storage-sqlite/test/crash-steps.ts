@@ -1,4 +1,4 @@
-// The steps of the script that crash.test.ts crashes, and the log's contents after each step.
+// The steps of the script that crash.e2e.test.ts crashes, and the log's contents after each step.
 
 import type { Entry, EntryId, LogWrite } from "@quorate/contracts";
 import { command, type Found } from "./logs.ts";
