@@ -15,7 +15,7 @@ const withoutMostPackages = `
   import { registerHooks } from "node:module";
   registerHooks({
     resolve(specifier, context, next) {
-      const isHidden = /^@quorate.(?!core|contracts|codec-msgpack)/.test(specifier);
+      const isHidden = /^@quorate.(?!core|contracts|codec-msgpack|testkit)/.test(specifier);
       if (isHidden) throw new Error(specifier + " is missing");
       return next(specifier, context);
     },

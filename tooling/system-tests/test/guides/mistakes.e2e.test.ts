@@ -20,7 +20,7 @@ test("a wrong option, a wrong type of an earlier block and an unknown name are f
     expect.stringMatching(/^new.md:2 .*'voter'/s),
     expect.stringMatching(/^new.md:8 .*'toFixed'/s),
     expect.stringMatching(/^new.md:11 .*'allows'/s),
-    expect.stringMatching(/^new.md:14 .*'missing'.*tooling\/guides\/context/s),
+    expect.stringMatching(/^new.md:14 .*'missing'.*system-tests\/guide-context/s),
   ]);
 });
 
