@@ -4,14 +4,13 @@ import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import type { ListedMember } from "@quorate/server/http";
 import { type DnsServer, startDnsServer } from "@quorate/testkit/dns-server";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { bin } from "./support/bin.ts";
 import { Site } from "./support/site.ts";
 
 vi.setConfig({ testTimeout: 240_000 });
-const bin = fileURLToPath(new URL("../src/bin.ts", import.meta.url));
 const SECRET = "5ec2e7".repeat(10).padEnd(64, "0");
 const DNS_NAME = "quorate.internal";
 const places = ["n1", "n2", "n3"];

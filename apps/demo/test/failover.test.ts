@@ -5,9 +5,9 @@ import { Ledger } from "../src/ledger.ts";
 import { proveReplicas } from "../src/replicas.ts";
 import { until } from "../src/wait.ts";
 import { Workload } from "../src/workload.ts";
-import { startCluster, transports } from "./e2e/harness.ts";
+import { allTransports, startCluster } from "./e2e/harness.ts";
 
-describe.each(transports)("over %s, when the leader is killed", (transport) => {
+describe.each(allTransports)("over %s, when the leader is killed", (transport) => {
   if (transport === "nats") beforeEach(skipWithoutNatsServer);
 
   test("another one leads, nothing is lost, and the dead node catches up when it is back", async () => {

@@ -1,5 +1,6 @@
 // Clusters whose disks, links or event loops stay slow replace their leader. The time counts from
 // the crash until the successor has committed an entry.
+import { byDepth } from "@quorate/repo/depth";
 import { expect, test } from "vitest";
 import { type LastingDelay, registers, simulate } from "../src/index.ts";
 
@@ -34,8 +35,9 @@ test.each<Case>([
   { of: "link", delayMs: 400, nodes: 3, crash: "all" },
   { of: "link", delayMs: 400, nodes: 3, adaptive: false },
 ])("95 of 100 seeds elect within 30 times the delay: %j", async (given) => {
-  const timesMs = await electionTimes(given, 100);
-  expect(timesMs[94]).toBeLessThan(Math.max(2000, 30 * given.delayMs));
+  const seeds = byDepth({ normal: 20, deep: 100 });
+  const timesMs = await electionTimes(given, seeds);
+  expect(timesMs[0.95 * seeds - 1]).toBeLessThan(Math.max(2000, 30 * given.delayMs));
 });
 
 test.each<Case>([

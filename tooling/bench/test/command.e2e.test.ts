@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { byDepth } from "@quorate/repo/depth";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { expect, onTestFinished, test } from "vitest";
 import { loadBenchmarks } from "../src/all-benchmarks.ts";
@@ -15,7 +16,7 @@ const withoutMostPackages = `
   import { registerHooks } from "node:module";
   registerHooks({
     resolve(specifier, context, next) {
-      const isHidden = /^@quorate.(?!core|contracts|codec-msgpack|testkit)/.test(specifier);
+      const isHidden = /^@quorate.(?!core|contracts|codec-msgpack|repo|testkit)/.test(specifier);
       if (isHidden) throw new Error(specifier + " is missing");
       return next(specifier, context);
     },
@@ -29,7 +30,8 @@ function bench(...args: string[]) {
 /** Most benchmarks of a group are left out, because they start clusters and take long. */
 const chosen = allBenchmarks.filter(
   ({ name, group }) =>
-    group === undefined || /^(core|json|codec|msgpackr|http-(echo|write)-64$)/.test(name),
+    byDepth({ normal: false, deep: group === undefined }) ||
+    /^(core|json|codec|msgpackr|http-(echo|write)-64$)/.test(name),
 );
 
 test("benchmarks run, and their results are in the file", () => {

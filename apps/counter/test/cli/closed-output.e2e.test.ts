@@ -3,14 +3,12 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { fileURLToPath } from "node:url";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { serve } from "@quorate/server";
 import { expect, onTestFinished, test } from "vitest";
 import { serviceState } from "../../src/state/service-state.ts";
-
-const bin = fileURLToPath(new URL("../../src/bin.ts", import.meta.url));
+import { bin } from "../support/bin.ts";
 
 test.each(["counter watch", "status --watch"])(
   "%s ends without a reader",

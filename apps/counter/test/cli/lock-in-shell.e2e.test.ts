@@ -4,11 +4,11 @@ import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { startService } from "../../src/service.ts";
+import { bin } from "../support/bin.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 const service = await startService({
@@ -23,7 +23,6 @@ await service.node.ready();
 const cache = mkdtempSync(join(tmpdir(), "quorate-cache-"));
 afterAll(() => service.close().then(() => rmSync(cache, { recursive: true })));
 
-const bin = fileURLToPath(new URL("../../src/bin.ts", import.meta.url));
 const env = {
   PATH: process.env["PATH"],
   SHELL: "/bin/sh",

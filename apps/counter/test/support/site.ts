@@ -7,17 +7,15 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { onTestFinished, vi } from "vitest";
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
 import { program } from "../../src/main.ts";
 import { runCommand } from "@quorate/cli/src/program/program.ts";
 import { loadConfig } from "@quorate/cli/src/config/load.ts";
 import type { CheckedConfig } from "@quorate/cli/src/config/types.ts";
+import { bin } from "./bin.ts";
 
 type Stop = (signal: NodeJS.Signals) => Promise<unknown>;
-
-const bin = fileURLToPath(new URL("../../src/bin.ts", import.meta.url));
 
 /** Waits for a condition as long as a very busy machine may need. */
 export async function until(condition: () => boolean): Promise<void> {

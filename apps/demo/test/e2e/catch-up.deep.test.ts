@@ -1,13 +1,13 @@
 // A follower catches up after it has missed 100,000 writes.
 import { Agent, request } from "node:http";
 import { expect, test } from "vitest";
-import { inParallel, others, startCluster, transports } from "./harness.ts";
+import { allTransports, inParallel, others, startCluster } from "./harness.ts";
 
 const writes = 100_000;
 /** This many requests fill one round of replication. More requests would only queue. */
 const concurrency = 256;
 
-test.each(transports)(
+test.each(allTransports)(
   `over %s, a follower that was down for ${writes} writes catches up`,
   async (transport) => {
     const { cluster, observer, client } = await startCluster(3, transport);

@@ -195,9 +195,9 @@ describe("the demo", () => {
     await until({ what: "the nodes", withinMs: 30_000 }, () =>
       urlsIn(said.stderr).length === 3 ? true : undefined,
     );
-    child.kill("SIGTERM");
-    child.kill("SIGTERM");
-    expect(await ended).toBe(143);
+    child.kill("SIGINT");
+    child.kill("SIGINT");
+    expect(await ended).toBe(130);
     expect(await Promise.all(urlsIn(said.stderr).map(answers))).toEqual([false, false, false]);
   });
 

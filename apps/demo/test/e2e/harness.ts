@@ -5,6 +5,7 @@ import { once } from "node:events";
 import { text as readText } from "node:stream/consumers";
 import { connect, type StateClient } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
+import { byDepth } from "@quorate/repo/depth";
 import { onTestFinished } from "vitest";
 import { Cluster } from "../../src/cluster.ts";
 import { Observer } from "../../src/observer.ts";
@@ -25,7 +26,13 @@ export type TransportName = "tcp" | "tcp+tls" | "nats";
  */
 export const testedCommand = serverCommand();
 
-export const transports: readonly TransportName[] = ["tcp", "tcp+tls", "nats"];
+export const allTransports: readonly TransportName[] = ["tcp", "tcp+tls", "nats"];
+
+/** For scenarios that hardly depend on the transport. A deep run repeats them over all. */
+export const transports: readonly TransportName[] = byDepth({
+  normal: ["tcp"],
+  deep: allTransports,
+});
 
 /** Writes the configuration of a cluster, but starts no process. */
 export async function prepareCluster(
