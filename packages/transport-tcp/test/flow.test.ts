@@ -41,11 +41,12 @@ async function laneOf(server: RawServer, lane: Lane): Promise<RawPeer> {
 test("all messages of one turn to one peer leave in one write", async () => {
   await using stage = new Stage();
   await using peer = await RawServer.listen("n2");
-  const n1 = await stage.start("n1", { peers: { n2: peer.address } });
+  // With a clock that stands still, no `alive` frame is written.
+  const n1 = await stage.start("n1", { peers: { n2: peer.address }, clock: new VirtualClock() });
   await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
+  const control = await laneOf(peer, "control");
   const write = vi.spyOn(Socket.prototype, "write");
   for (let round = 1; round <= 100; round += 1) n1.transport.send(beat("n1", "n2", round));
-  const control = await laneOf(peer, "control");
   await eventually(() => expect(control.count("message")).toBe(100));
   expect(write).toHaveBeenCalledTimes(1);
 });

@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { noLeader, timedOut } from "@quorate/cli/test/support/errors.ts";
 import { FakeService } from "../http/fake-node.ts";
 import { oneNode, run } from "./run.ts";
+import { inVirtualTime } from "@quorate/cli/test/support/virtual-time.ts";
 
 test("counter add prints the new value, counter get reads it", async () => {
   const { nodes } = oneNode();
@@ -158,9 +159,8 @@ test("a read passes --min-index and --forward on to the node", async () => {
 test("an index that no node reaches ends with 1, and the node gives up before the client", async () => {
   const { service, nodes } = oneNode();
   await run(["counter", "add", "hits"], nodes);
-  const ended = await run(
-    ["counter", "get", "hits", "--min-index", "99", "--timeout-ms", "40"],
-    nodes,
+  const ended = await inVirtualTime(() =>
+    run(["counter", "get", "hits", "--min-index", "99", "--timeout-ms", "40"], nodes),
   );
   expect(ended).toMatchObject({ exitCode: 1, stdout: "" });
   expect(ended.stderr).toContain("error: QUORATE_INDEX_NOT_REACHED");
@@ -212,7 +212,9 @@ test("without a leader it ends with 3", async () => {
   const { service, nodes } = oneNode();
   service.failure = noLeader;
   service.status = { leaderId: undefined, role: "follower" };
-  const ended = await run(["counter", "add", "hits", "--timeout-ms", "50"], nodes);
+  const ended = await inVirtualTime(() =>
+    run(["counter", "add", "hits", "--timeout-ms", "50"], nodes),
+  );
   expect(ended).toMatchObject({ exitCode: 3, stdout: "" });
   expect(ended.stderr).toContain("QUORATE_NO_LEADER");
 });
@@ -221,9 +223,8 @@ test("an unknown outcome ends with 4 and names the key to retry with", async () 
   const { service, nodes } = oneNode();
   // The read of the cluster id succeeds.
   service.onQuery = () => queueMicrotask(() => (service.failure = timedOut));
-  const ended = await run(
-    ["counter", "add", "hits", "--timeout-ms", "50", "--idempotency-key", "k7"],
-    nodes,
+  const ended = await inVirtualTime(() =>
+    run(["counter", "add", "hits", "--timeout-ms", "50", "--idempotency-key", "k7"], nodes),
   );
   expect(ended.exitCode).toBe(4);
   expect(ended.stderr).toContain("k7");
@@ -392,7 +393,7 @@ test.each(["get", "add"])("counter %s at a port that expects TLS suggests https"
   const closed = Object.assign(new Error("other side closed"), { code: "UND_ERR_SOCKET" });
   const fetch = () => Promise.reject(new TypeError("fetch failed", { cause: closed }));
   const argv = ["counter", verb, "hits", "--timeout-ms", "40"];
-  expect(await run(argv, oneNode().nodes, { fetch })).toMatchObject({
+  expect(await inVirtualTime(() => run(argv, oneNode().nodes, { fetch }))).toMatchObject({
     exitCode: 6,
     stderr: expect.stringContaining("With TLS, they begin with https://."),
   });

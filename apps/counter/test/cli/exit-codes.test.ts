@@ -3,13 +3,13 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
 import { clientPath, clusterIdHeader, contentType } from "@quorate/client/internal";
 import { errorCatalogue, QuorateError } from "@quorate/contracts";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { encodeFailure, encodeResult } from "@quorate/state/internal";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CliIo } from "@quorate/cli/src/program/cli.ts";
+import { inVirtualTime } from "@quorate/cli/test/support/virtual-time.ts";
 import { startService } from "../../src/service.ts";
 import { isCall, run } from "./run.ts";
 
@@ -51,7 +51,8 @@ const reads = [
 async function exitCodeOf(line: string, fetch: Fetch, endpoints = "a:80"): Promise<number> {
   const words = line.split(" ").map((word) => word.replace("~", directory));
   const argv = ["--timeout-ms", "100", "--endpoints", endpoints, ...words];
-  return (await run(argv, {}, { fetch })).exitCode;
+  const { exitCode } = await inVirtualTime(() => run(argv, {}, { fetch }));
+  return exitCode;
 }
 
 function failing(cause: Error): Fetch {
@@ -98,12 +99,14 @@ const timedOut = problem(504, "QUORATE_PROPOSAL_TIMEOUT", { outcome: "unknown", 
 
 /** Like a real node, it needs a moment, and the request can be aborted in that time. */
 const slowNoLeader: Fetch = async (url, init) => {
-  await pause(5);
+  await new Promise((resolve) => {
+    setTimeout(resolve, 60);
+  });
   init.signal?.throwIfAborted();
   return noLeader(url, init);
 };
 
-describe.concurrent.each([
+describe.each([
   ["a refused connection", systemError("ECONNREFUSED"), 6, 6],
   ["a failure of DNS", systemError("EAI_AGAIN"), 6, 6],
   ["a timeout while connecting", systemError("UND_ERR_CONNECT_TIMEOUT"), 6, 6],
@@ -128,11 +131,15 @@ describe.concurrent.each([
   });
 });
 
-test.concurrent.each(["counter add a", "members remove n2"])(
+test.each(["counter add a", "members remove n2"])(
   "%s gives its last attempt the time for an answer",
   async (line) => {
-    const argv = ["--timeout-ms", "1000", "--endpoints", "a:80", ...line.split(" ")];
-    expect((await run(argv, {}, { fetch: forWrites(slowNoLeader) })).exitCode).toBe(3);
+    // A single deadline could fall into a pause between two attempts, and prove nothing.
+    for (const timeoutMs of ["400", "440", "480", "520", "560", "600"]) {
+      const argv = ["--timeout-ms", timeoutMs, "--endpoints", "a:80", ...line.split(" ")];
+      const ended = await inVirtualTime(() => run(argv, {}, { fetch: forWrites(slowNoLeader) }));
+      expect(ended.exitCode).toBe(3);
+    }
   },
 );
 

@@ -11,6 +11,7 @@ import {
 import { FakeService, oneNode } from "../support/fake-node.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
 import { run } from "../support/run.ts";
+import { inVirtualTime } from "../support/virtual-time.ts";
 
 function follower(id: string, term: number, leaderId: string | undefined): FakeService {
   const service = new FakeService({ id });
@@ -134,7 +135,9 @@ test.each([
   async ({ failure, exitCode, says }) => {
     const { service, nodes } = oneNode();
     service.failure = failure;
-    const ended = await run(["leader", "transfer", "n9", "--timeout-ms", "50"], nodes);
+    const ended = await inVirtualTime(() =>
+      run(["leader", "transfer", "n9", "--timeout-ms", "50"], nodes),
+    );
     expect(ended).toMatchObject({ exitCode, stdout: "" });
     expect(ended.stderr).toContain(says);
   },

@@ -7,6 +7,7 @@ import { FakeService, oneNode } from "../support/fake-node.ts";
 import { eventually } from "../support/eventually.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
 import { run } from "../support/run.ts";
+import { inVirtualTime } from "../support/virtual-time.ts";
 
 test("list prints every member with its role, addresses and lag", async () => {
   const { service, nodes } = oneNode();
@@ -158,7 +159,9 @@ test.each([
   async ({ failure, exitCode, says }) => {
     const { service, nodes } = oneNode();
     service.failure = failure;
-    const ended = await run(["members", "remove", "n2", "--timeout-ms", "50"], nodes);
+    const ended = await inVirtualTime(() =>
+      run(["members", "remove", "n2", "--timeout-ms", "50"], nodes),
+    );
     expect(ended).toMatchObject({ exitCode, stdout: "" });
     expect(ended.stderr).toContain(says);
   },
@@ -291,8 +294,8 @@ test("--wait fails if the member is not promoted in time, and an unknown member 
     configuration: { voters: ["n1"], learners: ["n2"], records: [{ id: "n2", promotes: true }] },
   };
   const argv = ["members", "prioritize", "n2", "1", "--timeout-ms", "150"];
-  expect((await run(argv, nodes)).exitCode).toBe(0);
-  expect((await run([...argv, "--wait"], nodes)).stderr).toContain(
+  expect((await inVirtualTime(() => run(argv, nodes))).exitCode).toBe(0);
+  expect((await inVirtualTime(() => run([...argv, "--wait"], nodes))).stderr).toContain(
     "QUORATE_MEMBER_BEHIND: After 150 ms, n2 ",
   );
   expect((await run(["members", "wait", "n9"], nodes)).exitCode).toBe(2);
