@@ -1,6 +1,6 @@
 // The errors with which the client itself ends a call. `ERRORS.md` describes their codes.
 
-import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { type Outcome, QuorateError } from "@quorate/contracts";
 import { maxContentBytes } from "./protocol/frames.ts";
 
 /** Returns the error for a caller that starts calls faster than they end. */
@@ -41,25 +41,13 @@ export function missingClusterId(endpoint: string): QuorateError {
 }
 
 /**
- * Returns the error with `outcome: "unknown"`. A node's `"none"` covers only its own attempt, and
- * another attempt of the same call may have taken effect.
+ * Returns the error with the outcome of the whole call. Its own outcome covers only one attempt, or
+ * a prerequisite of the call.
  */
-export function withUnknownOutcome(cause: QuorateError): QuorateError {
-  if (cause.outcome === "unknown") return cause;
-  const { code, hint, details } = cause;
-  const message = `${cause.message}; an earlier attempt of the same call may have taken effect`;
-  return new QuorateError({ code, message, hint, outcome: "unknown", details, cause });
-}
-
-/**
- * Returns the error for a call that was never sent. The cause may be the error of a prerequisite,
- * whose outcome says nothing about this call.
- */
-export function asNeverSent(cause: unknown): unknown {
-  return isQuorateError(cause) && cause.outcome !== "none" ? withOutcomeNone(cause) : cause;
-}
-
-export function withOutcomeNone(cause: QuorateError): QuorateError {
-  const { code, message, hint, retryable, details } = cause;
-  return new QuorateError({ code, message, hint, retryable, outcome: "none", details, cause });
+export function withOutcome(cause: QuorateError, outcome: Outcome): QuorateError {
+  if (cause.outcome === outcome) return cause;
+  const { code, hint, retryable, details } = cause;
+  const doubt = "; an earlier attempt of the same call may have taken effect";
+  const message = outcome === "none" ? cause.message : cause.message + doubt;
+  return new QuorateError({ code, message, hint, retryable, outcome, details, cause });
 }

@@ -10,21 +10,14 @@
 import { backoffMs } from "@quorate/connection/internal";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import {
+  Attempts,
   type CallResult,
   decodeResult,
   dependsOnRelease,
   errorOf,
   markRetry,
-  survivalsAfter,
 } from "@quorate/state/internal";
-import {
-  asNeverSent,
-  missingClusterId,
-  tooLarge,
-  unreadableAnswer,
-  withOutcomeNone,
-  withUnknownOutcome,
-} from "./call-errors.ts";
+import { missingClusterId, tooLarge, unreadableAnswer, withOutcome } from "./call-errors.ts";
 import type { ClientCalls } from "./calls.ts";
 import type { Endpoints } from "./endpoints.ts";
 import { baseOf, type Receiver, type Sent } from "./links/link.ts";
@@ -112,21 +105,15 @@ export class PendingCall {
   #reject: ((error: unknown) => void) | undefined;
   /** Undefined before `send`, and while the command waits for a new identity. */
   #request: EncodedRequest | undefined;
-  /** Attempts without an answer. */
-  #open: Attempt[] = [];
+  /** The attempts under the current identity. */
+  readonly #attempts: Attempts<Attempt>;
   /** The endpoints that have failed in this round. Created at the first failure. */
   #failed: Set<string> | undefined;
   /** The last error of each endpoint. */
   #errors: Map<string, QuorateError> | undefined;
-  #attempts = 0;
+  #attemptCount = 0;
   #rounds = 0;
   #quickRounds = 0;
-  /** True if a failed attempt may have taken effect. */
-  #mayHaveEffect = false;
-  /** The number of ended attempts that a node may have received but has not answered. */
-  #lostAttempts = 0;
-  /** See `CallName.survivals`. */
-  #survivals = 0;
   /** The latest time at which the call had certainly not taken effect. */
   #withoutEffectAtMs = 0;
 
@@ -134,6 +121,7 @@ export class PendingCall {
     this.#calls = calls;
     this.#endpoints = kind.endpoints ?? calls.endpoints;
     this.#kind = kind;
+    this.#attempts = new Attempts(kind.isRetry);
     this.#signal = signal;
     this.startedAtMs = calls.clock.now();
     this.deadlineMs = this.startedAtMs + timeoutMs;
@@ -157,7 +145,7 @@ export class PendingCall {
     if (needsLeader && sizeBytes <= QUICK.maxBytes) this.#quickRounds = QUICK.rounds;
     const first = this.#endpoints.first(needsLeader);
     // Reading the clock is costly, so a call that has not waited uses its start time.
-    const hasWaited = this.waitsFor !== undefined || this.#attempts > 0;
+    const hasWaited = this.waitsFor !== undefined || this.#attemptCount > 0;
     this.#ask(first, hasWaited ? undefined : this.startedAtMs);
     this.waitsFor = undefined;
     // Spread the queries that any node can answer over all nodes.
@@ -183,7 +171,7 @@ export class PendingCall {
     if (this.#request === undefined) {
       this.identity?.send();
     } else if (this.#mayAskAgain && !this.#isTooLateForRound(nowMs)) {
-      this.#askNext({ isHedge: this.#open.length > 0 });
+      this.#askNext({ isHedge: this.#attempts.open.length > 0 });
     }
   }
 
@@ -204,7 +192,7 @@ export class PendingCall {
   onClientClosed(): void {
     const { failure } = this.#calls;
     if (failure === undefined) this.#cancel("QUORATE_CLOSED");
-    else this.end(this.#isOutcomeUnknown ? withUnknownOutcome(failure) : failure);
+    else this.end(failure);
   }
 
   #cancel(code: "QUORATE_ABORTED" | "QUORATE_CLOSED", cause?: unknown): void {
@@ -217,11 +205,12 @@ export class PendingCall {
     this.end(new QuorateError({ code, message, hint, outcome, cause }));
   }
 
-  /** Ends the call without a result. */
-  end(error: unknown): void {
+  /** Ends the call without a result. The record of the attempts decides the error's outcome. */
+  end(cause: unknown): void {
     if (this.isOver) return;
+    const outcome = this.#isOutcomeUnknown ? "unknown" : "none";
     this.#release();
-    this.#reject?.(this.#request === undefined ? asNeverSent(error) : error);
+    this.#reject?.(isQuorateError(cause) ? withOutcome(cause, outcome) : cause);
   }
 
   /** Handles a response. An encoded error, such as a redirect, continues in `onFailure`. */
@@ -265,24 +254,25 @@ export class PendingCall {
   }
 
   onLost(attempt: Attempt, error: QuorateError): void {
-    if (error.outcome === "unknown") this.#lostAttempts += 1;
-    this.onFailure(attempt, error);
+    this.#attempts.onLost(attempt, error);
+    this.#continueAfter(attempt, error);
+  }
+
+  onFailure(attempt: Attempt, error: QuorateError): void {
+    this.#attempts.onFailure(attempt, error);
+    this.#continueAfter(attempt, error);
   }
 
   /** Ends the call if the error is final. Otherwise pauses, or tries another node. */
-  onFailure(attempt: Attempt, error: QuorateError): void {
+  #continueAfter({ endpoint }: Attempt, error: QuorateError): void {
     if (this.isOver) return;
-    const { endpoint } = attempt;
-    this.#open = this.#open.filter((other) => other !== attempt);
     this.#failed ??= new Set();
     this.#failed.add(endpoint);
     this.#errors ??= new Map();
     this.#errors.set(endpoint, error);
-    this.#survivals = survivalsAfter(error, this.#survivals);
-    if (this.#kind.effect !== "none" && error.outcome === "unknown") this.#mayHaveEffect = true;
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
     if (this.#isFinal(error)) {
-      this.end(this.#isOutcomeUnknown ? withUnknownOutcome(error) : error);
+      this.end(error);
       return;
     }
     if (overloaded.has(error.code)) {
@@ -300,12 +290,12 @@ export class PendingCall {
 
   /** True if an attempt without an answer may have taken effect. */
   get #isOutcomeUnknown(): boolean {
-    return this.#mayHaveEffect || (this.#kind.effect !== "none" && this.#open.length > 0);
+    return this.#kind.effect !== "none" && this.#attempts.outcome !== "none";
   }
 
   /** False if another attempt could take effect in addition to an open attempt. */
   get #mayAskAgain(): boolean {
-    return this.#kind.effect !== "each time" || this.#open.length === 0;
+    return this.#kind.effect !== "each time" || this.#attempts.open.length === 0;
   }
 
   /**
@@ -319,7 +309,7 @@ export class PendingCall {
   }
 
   #isOpenAt(endpoint: string): boolean {
-    return this.#open.some((attempt) => attempt.endpoint === endpoint);
+    return this.#attempts.open.some((attempt) => attempt.endpoint === endpoint);
   }
 
   #hasTried(endpoint: string): boolean {
@@ -329,15 +319,15 @@ export class PendingCall {
   /** Returns true if a retry would fail in the same way, or could take effect a second time. */
   #isFinal(error: QuorateError): boolean {
     if (!error.retryable) return true;
-    return this.#kind.effect === "each time" && (this.#mayHaveEffect || isSpecificError(error));
+    return this.#kind.effect === "each time" && (this.#isOutcomeUnknown || isSpecificError(error));
   }
 
   #onSessionEnded(attempt: Attempt, error: QuorateError): void {
+    this.#attempts.ruleOut(attempt);
     this.identity?.release(true);
     // If an earlier attempt took effect, its answer was discarded with the session.
-    const isUnknown = this.#mayHaveEffect || this.#open.length > 1;
-    if (isUnknown || this.identity === undefined) this.end(error);
-    else this.#renewAfterPause(attempt, withOutcomeNone(error));
+    if (this.#isOutcomeUnknown || this.identity === undefined) this.end(error);
+    else this.#renewAfterPause(attempt, error);
   }
 
   /**
@@ -349,9 +339,6 @@ export class PendingCall {
     this.#request = undefined;
     this.#failed = undefined;
     this.#errors = new Map([[endpoint, refusal]]);
-    this.#mayHaveEffect = false;
-    this.#lostAttempts = 0;
-    this.#survivals = 0;
     const waitMs = backoffMs(this.#rounds, { ...PAUSE, random: this.#calls.random });
     this.#rounds += 1;
     // An attempt that is open at the deadline would turn a certain refusal into an unknown outcome.
@@ -364,21 +351,21 @@ export class PendingCall {
     if (this.#request === undefined) return;
     if (!this.#isOutcomeUnknown) this.#withoutEffectAtMs = nowMs;
     if (nowMs - this.#withoutEffectAtMs > (this.identity?.retryWithinMs ?? Infinity)) {
-      if (this.#open.length === 0) this.end(this.#timeoutError(nowMs));
+      if (this.#attempts.open.length === 0) this.end(this.#timeoutError(nowMs));
       return;
     }
     const updated = this.identity?.updatedRequest?.();
     if (updated !== undefined) this.#request = encodeRequest(updated);
     const request = this.#markedIfRetry(this.#request);
     const attempt = new Attempt(this, endpoint);
-    this.#attempts += 1;
-    // Most calls have one attempt, and `push` would reserve room for 17 elements.
-    this.#open = this.#open.length === 0 ? [attempt] : [...this.#open, attempt];
+    this.#attemptCount += 1;
+    this.#attempts.begin(attempt);
     this.#wakeIn(HEDGE_MS + Math.floor(request.content.length / 1024), nowMs);
     try {
       attempt.sent = this.#calls.send(endpoint, request, attempt);
     } catch (error) {
       // The platform has no sockets.
+      this.#attempts.ruleOut(attempt);
       this.end(error);
     }
   }
@@ -388,11 +375,9 @@ export class PendingCall {
    * leader run the command under a time limit.
    */
   #markedIfRetry(request: EncodedRequest): EncodedRequest {
-    const unanswered = this.#lostAttempts + this.#open.length;
-    const isRetry = unanswered > 0 || this.#survivals > 0;
-    if (this.identity === undefined || !isRetry) return request;
-    const wasLostTwice = unanswered + Number(this.#kind.isRetry === true) >= 2;
-    const content = markRetry(request.content, { wasLostTwice, survivals: this.#survivals });
+    const { history } = this.#attempts;
+    if (this.identity === undefined || !history.isRetry) return request;
+    const content = markRetry(request.content, history);
     return { kind: request.kind, content };
   }
 
@@ -426,7 +411,7 @@ export class PendingCall {
       this.#wakeIn(0);
       return;
     }
-    const maxMs = this.#open.length > 0 ? MAX_SEARCH_PAUSE_MS : PAUSE.maxMs;
+    const maxMs = this.#attempts.open.length > 0 ? MAX_SEARCH_PAUSE_MS : PAUSE.maxMs;
     this.#wakeIn(backoffMs(this.#rounds, { ...PAUSE, maxMs, random: this.#calls.random }));
     this.#rounds += 1;
   }
@@ -444,9 +429,8 @@ export class PendingCall {
   }
 
   #discardAttempts(): void {
-    // The array is emptied in place. A discarded array in V8's old generation would keep its
-    // attempts, and so this call, in memory.
-    while (this.#open.length > 0) this.#open.pop()?.sent?.discard();
+    for (const { sent } of this.#attempts.open) sent?.discard();
+    this.#attempts.reset();
   }
 
   /** Throws for a result that is not from the client's cluster. */
@@ -464,11 +448,11 @@ export class PendingCall {
   /** Returns the error that describes all attempts. */
   #timeoutError(nowMs: number): QuorateError {
     const errors = [...(this.#errors?.values() ?? [])];
-    const silent = this.#open.map(({ endpoint }) => `${endpoint} has not answered yet`);
+    const silent = this.#attempts.open.map(({ endpoint }) => `${endpoint} has not answered yet`);
     const reasons = [...errors.map((error) => error.message), ...silent].join("; ");
-    const effort = `${Math.round(nowMs - this.startedAtMs)} ms and ${this.#attempts} attempts`;
+    const effort = `${Math.round(nowMs - this.startedAtMs)} ms and ${this.#attemptCount} attempts`;
     const message = `${this.#kind.name} had no result within ${effort}: ${reasons}`;
-    const facts = { message, details: { attempts: this.#attempts }, cause: errors.at(-1) };
+    const facts = { message, details: { attempts: this.#attemptCount }, cause: errors.at(-1) };
     const hint = "read back before you repeat it, or give it an idempotency key";
     if (this.#isOutcomeUnknown) {
       return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...facts });

@@ -2,6 +2,7 @@
 // release.
 
 // The caller's side, for nodes and clients.
+export { Attempts } from "./callers/attempts.ts";
 export { batchCaller } from "./callers/batch.ts";
 export { Bundler, type OutgoingRequest } from "./callers/bundler.ts";
 export { CallerSession, type OpenedSession } from "./callers/caller-session.ts";
@@ -37,7 +38,6 @@ export {
   isBundleRequest,
   keyShape,
   markRetry,
-  survivalsAfter,
   type NumberedCall,
   type Request,
   type SessionName,

@@ -135,6 +135,11 @@ export class CallLayer {
     }
   }
 
+  /** See `Destination.withdraw`. */
+  withdraw(submission: Submission): boolean {
+    return this.#leader?.withdraw(submission) ?? false;
+  }
+
   /** Call it when an engine stops blocking calls for a reason other than a call or a batch. */
   wake(): void {
     this.#leader?.wake();

@@ -7,17 +7,28 @@ import { bundleSize, type Place, type Request } from "@quorate/state/internal";
 /** A committed outcome, still as bytes. A provisional outcome has the index 0. */
 export type EncodedResult = Place & { readonly outcome: Uint8Array; readonly replayed: boolean };
 
-/** One attempt of a request. It ends with one call of `onResult` or `onFailure`. */
+/**
+ * One attempt of a request. It ends with one call of `onResult` or `onFailure`, unless it is
+ * withdrawn. It may take effect from the moment at which it is submitted.
+ */
 export type Submission = {
   readonly request: Request;
   /** True if a member makes the request for itself, and not for a client. */
   readonly isOfMember?: boolean;
   /** True if the caller has given up. The leader then drops the request if it is still queued. */
   readonly isAbandoned: boolean;
-  /** Called before the request runs or is forwarded. From then on, it may take effect. */
-  onRun(): void;
   onResult(result: EncodedResult): void;
   onFailure(error: QuorateError): void;
+};
+
+/** Takes submissions: the call layer of a leader, or the forwarder of a follower. */
+export type Destination<Item extends Submission = Submission> = {
+  submit(submission: Item): void;
+  /**
+   * Removes a submission that waits in a queue, and returns true. That proves that it has no
+   * effect. Returns false wherever else the submission is.
+   */
+  withdraw(submission: Item): boolean;
 };
 
 /** Returns how many writes a request counts as in metrics. */
@@ -64,6 +75,18 @@ export class SubmissionQueue {
     const submission = this.#next.pop();
     if (submission !== undefined) this.sizeBytes -= sizeOf(submission);
     return submission;
+  }
+
+  /** Returns false if the submission is not in this queue. */
+  remove(submission: Submission): boolean {
+    for (const stack of [this.#next, this.#arrived]) {
+      const position = stack.indexOf(submission);
+      if (position === -1) continue;
+      stack.splice(position, 1);
+      this.sizeBytes -= sizeOf(submission);
+      return true;
+    }
+    return false;
   }
 
   takeAll(): Submission[] {

@@ -64,7 +64,7 @@ test("the layer reaches the node through its log, whose proposals have no timeou
 test("a layer takes no request before it has a log, but remembers its role", () => {
   const { log, clock } = started();
   const { layer } = newState({ bank }, clock);
-  const callbacks = { onRun() {}, onResult() {}, onFailure() {} };
+  const callbacks = { onResult() {}, onFailure() {} };
   layer.setRole(2);
   expect(() => layer.submit({ request: task, isAbandoned: false, ...callbacks })).toThrow(
     "the layer for calls is not connected to a log",

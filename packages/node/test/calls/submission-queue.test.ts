@@ -4,7 +4,7 @@ import { sizeOf, type Submission, SubmissionQueue } from "../../src/calls/submis
 import { task } from "../support/scripted-caller.ts";
 
 function submissionOf(request: Submission["request"]): Submission {
-  return { request, isAbandoned: false, onRun() {}, onResult() {}, onFailure() {} };
+  return { request, isAbandoned: false, onResult() {}, onFailure() {} };
 }
 
 function callOf(sizeBytes: number): Submission {

@@ -54,7 +54,6 @@ export class InstantState {
       this.machine.layer.submit({
         request: decodeRequest(data),
         isAbandoned: false,
-        onRun: () => {},
         onResult: (end) => resolve(resultOf(decodeOutcome(end.outcome), end, end.replayed)),
         onFailure: reject,
       });

@@ -12,16 +12,11 @@ export function callOf(byte: number, fields: Partial<CallRequest> = {}): CallReq
 export class RecordedSubmission implements Submission {
   readonly request: Request;
   isAbandoned = false;
-  hasRun = false;
   readonly results: EncodedResult[] = [];
   readonly errors: QuorateError[] = [];
 
   constructor(request: Request = callOf(1)) {
     this.request = request;
-  }
-
-  onRun(): void {
-    this.hasRun = true;
   }
 
   onResult(result: EncodedResult): void {

@@ -52,6 +52,7 @@ export class ScriptedCaller {
   /** The answers that have reached the member through the log, by sequence number. */
   readonly logged = new Map<number | undefined, EncodedResult>();
   readonly calls: MemberCalls;
+  readonly #sent = new Set<ForwardedSubmission>();
   #sessions = 0;
 
   constructor({ maxBytes = Infinity, maxCalls = Infinity } = {}) {
@@ -61,9 +62,13 @@ export class ScriptedCaller {
         submit() {
           throw new Error("a follower must forward its calls");
         },
+        withdraw: () => false,
         committedResult: ({ numbered }) => this.logged.get(numbered?.sequence),
       },
-      forwarder: { submit: (attempt) => void this.attempts.push(attempt) },
+      forwarder: {
+        submit: (attempt) => void this.attempts.push(attempt),
+        withdraw: (attempt) => !this.#sent.has(attempt),
+      },
       clock: this.clock,
       operation: this.operation,
       maxBytes,
@@ -98,10 +103,10 @@ export class ScriptedCaller {
     return attempt;
   }
 
-  /** Like `take`, and reports that the attempt has run. */
+  /** Like `take`, but the attempt can no longer be withdrawn. */
   run(): ForwardedSubmission {
     const attempt = this.take();
-    attempt.onRun();
+    this.#sent.add(attempt);
     return attempt;
   }
 

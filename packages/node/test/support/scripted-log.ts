@@ -187,7 +187,6 @@ export class Member {
     this.layer.submit({
       request,
       isAbandoned: false,
-      onRun: () => {},
       onResult(encoded) {
         attempt.result = resultOf(decodeOutcome(encoded.outcome), encoded, encoded.replayed);
       },

@@ -5,7 +5,6 @@
 //   number    session · secret · sequence · acknowledged
 //   session   kind · [session · secret] · [acknowledged]
 
-import type { QuorateError } from "@quorate/contracts";
 import { shape } from "@quorate/contracts/internal";
 import { DataReader } from "../data/reader.ts";
 import { bytesOf, type DataWriter } from "../data/writer.ts";
@@ -147,13 +146,6 @@ export function markRetry(
     writeFlags(writer, first | flags.retry, history);
     writer.raw(bytes.subarray(1));
   });
-}
-
-/** Returns the `survivals` of a call after one more of its attempts has failed with `error`. */
-export function survivalsAfter(error: QuorateError, before: number): number {
-  const { survivals } = error.details;
-  const isCount = typeof survivals === "number" && Number.isSafeInteger(survivals);
-  return isCount ? Math.max(before, survivals) : before;
 }
 
 export function encodeRequest(request: Request): Uint8Array {

@@ -7,17 +7,16 @@ import type { CallOptions, Proposed } from "../../api.ts";
 import { busy, outcomeUnknown } from "../../errors.ts";
 import type { Operation } from "../../monitor/measurements.ts";
 import { Waiting } from "../../raft/waiting.ts";
-import type { CallLayer } from "../call-layer.ts";
-import { callsIn, type EncodedResult, type Submission } from "../submission.ts";
+import { callsIn, type Destination, type EncodedResult, type Submission } from "../submission.ts";
 import { SharedTimer, type Wakeable } from "./shared-timer.ts";
 
 export class ClientRequests {
-  readonly #layer: Pick<CallLayer, "submit">;
+  readonly #layer: Destination;
   readonly #clock: Clock;
   readonly #operation: Operation;
   readonly #waiting: SharedTimer<ClientRequest>;
 
-  constructor(layer: Pick<CallLayer, "submit">, clock: Clock, operation: Operation) {
+  constructor(layer: Destination, clock: Clock, operation: Operation) {
     this.#layer = layer;
     this.#clock = clock;
     this.#operation = operation;
@@ -28,14 +27,16 @@ export class ClientRequests {
     const caller = new Waiting<Proposed<CallResult>>(this.#clock.now(), options, "unknown");
     caller.operation = this.#operation;
     if (request.type === "call") caller.calls = callsIn(request);
-    this.#layer.submit(new ClientRequest(request, caller, this.#waiting));
+    this.#layer.submit(
+      new ClientRequest(request, caller, { layer: this.#layer, timer: this.#waiting }),
+    );
     return caller.promise;
   }
 
   /** Rejects all requests in flight, and cancels the timer. */
   close(errorOf: (outcome: Outcome) => QuorateError): void {
     for (const request of this.#waiting.all()) {
-      const outcome = request.hasRun ? "unknown" : "none";
+      const outcome = this.#layer.withdraw(request) ? "none" : "unknown";
       request.onFailure(errorOf(outcome));
     }
     this.#waiting.stop();
@@ -45,7 +46,7 @@ export class ClientRequests {
 class ClientRequest implements Submission, Wakeable {
   readonly request: Request;
   readonly wakeAtMs: number;
-  hasRun = false;
+  readonly #layer: Destination;
   readonly #caller: Waiting<Proposed<CallResult>>;
   readonly #timer: SharedTimer<ClientRequest>;
   readonly #key: number;
@@ -53,8 +54,9 @@ class ClientRequest implements Submission, Wakeable {
   constructor(
     request: Request,
     caller: Waiting<Proposed<CallResult>>,
-    timer: SharedTimer<ClientRequest>,
+    { layer, timer }: { layer: Destination; timer: SharedTimer<ClientRequest> },
   ) {
+    this.#layer = layer;
     this.request = request;
     this.wakeAtMs = caller.deadlineMs;
     this.#caller = caller;
@@ -64,10 +66,6 @@ class ClientRequest implements Submission, Wakeable {
 
   get isAbandoned(): boolean {
     return this.#caller.isSettled;
-  }
-
-  onRun(): void {
-    this.hasRun = true;
   }
 
   onResult(encoded: EncodedResult): void {
@@ -84,6 +82,7 @@ class ClientRequest implements Submission, Wakeable {
   /** Called at the deadline. A request that is still queued is dropped, so it has no effect. */
   wake(): void {
     const message = `the call was not committed within ${this.#caller.timeoutMs} ms`;
-    this.onFailure(this.hasRun ? outcomeUnknown(message) : busy("calls"));
+    const isWithdrawn = this.#layer.withdraw(this);
+    this.onFailure(isWithdrawn ? busy("calls") : outcomeUnknown(message));
   }
 }

@@ -74,20 +74,25 @@ export function messageLimits(maxCommandBytes: number): MessageLimits {
 /** Collects the requests of a turn on a follower, and sends them to the leader. */
 export class Forwarder {
   readonly #dependencies: ForwarderDependencies;
-  #unsent: ForwardedSubmission[] = [];
+  readonly #unsent = new Set<ForwardedSubmission>();
 
   constructor(dependencies: ForwarderDependencies) {
     this.#dependencies = dependencies;
   }
 
   submit(submission: ForwardedSubmission): void {
-    this.#unsent.push(submission);
-    if (this.#unsent.length === 1) this.#dependencies.clock.defer(() => this.#flush());
+    this.#unsent.add(submission);
+    if (this.#unsent.size === 1) this.#dependencies.clock.defer(() => this.#flush());
+  }
+
+  /** See `Destination.withdraw`. */
+  withdraw(submission: ForwardedSubmission): boolean {
+    return this.#unsent.delete(submission);
   }
 
   #flush(): void {
-    const unsent = this.#unsent.filter(({ isAbandoned }) => !isAbandoned);
-    this.#unsent = [];
+    const unsent = [...this.#unsent].filter(({ isAbandoned }) => !isAbandoned);
+    this.#unsent.clear();
     const leader = this.#dependencies.findLeader();
     if (leader instanceof QuorateError) {
       for (const submission of unsent) submission.onFailure(leader);
@@ -104,7 +109,6 @@ export class Forwarder {
 
   async #send(to: NodeId, message: Uint8Array, submissions: ForwardedSubmission[]): Promise<void> {
     const timeoutMs = Math.max(...submissions.map((each) => each.timeoutMs));
-    for (const submission of submissions) submission.onRun();
     let replies: readonly Reply[];
     try {
       const response = await this.#dependencies.peers.call(to, message, { timeoutMs });
@@ -157,13 +161,10 @@ function submissionOf(request: Submission["request"], onReply: (reply: Reply) =>
     request,
     isOfMember: true,
     isAbandoned: false,
-    onRun: ignore,
     onResult: onReply,
     onFailure: onReply,
   };
 }
-
-function ignore(): void {}
 
 /**
  * Returns a value that is equal for the submissions that may share a message. The response waits

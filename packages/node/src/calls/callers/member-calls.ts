@@ -29,8 +29,8 @@ import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
 type MemberCallsDependencies = {
-  readonly layer: Pick<CallLayer, "leadingTerm" | "submit" | "committedResult">;
-  readonly forwarder: Pick<Forwarder, "submit">;
+  readonly layer: Pick<CallLayer, "leadingTerm" | "submit" | "withdraw" | "committedResult">;
+  readonly forwarder: Pick<Forwarder, "submit" | "withdraw">;
   readonly clock: Clock;
   readonly operation: Operation;
   /** New calls are refused while the bodies of all unanswered calls have this size. */
@@ -94,7 +94,7 @@ export class MemberCalls implements CallOwner {
   /** Rejects all calls in flight. Later calls throw the same error. */
   close(errorOfClose: (outcome: Outcome) => QuorateError): void {
     this.#errorOfClose ??= errorOfClose;
-    for (const call of this.#calls.all()) call.reject(errorOfClose(call.outcome));
+    for (const call of this.#calls.all()) call.reject(errorOfClose(call.withdraw()));
     // Cancel the timers last, because the end of the last call may plan an acknowledgement.
     this.#calls.stop();
     this.#cancelAcknowledgement?.();
@@ -104,6 +104,8 @@ export class MemberCalls implements CallOwner {
   send(call: OutgoingCall): void {
     if (call.isOver) return;
     const { layer, forwarder } = this.#dependencies;
+    // An attempt that has not left its queue must not make the next one a retry.
+    call.withdraw();
     const request = this.#requestOf(call);
     if (request === undefined) return;
     // An earlier attempt may have committed although its response was lost.
@@ -111,9 +113,9 @@ export class MemberCalls implements CallOwner {
     if (committed !== undefined) {
       this.onResult(call, committed, request);
     } else if (layer.leadingTerm !== undefined) {
-      layer.submit(call.newAttempt(request));
+      call.submitTo(layer, request);
     } else {
-      forwarder.submit(call.newAttempt(request));
+      call.submitTo(forwarder, request);
     }
   }
 
@@ -193,11 +195,7 @@ export class MemberCalls implements CallOwner {
       return undefined;
     }
     const { engine, body, key, isBundle, travelsAlone } = task;
-    const isRetry = task.isRetry === true || call.isRetry;
-    // A task that is a retry from its start comes from a bundle that has already lost one leader.
-    const lostBefore = task.isRetry === true ? 1 : 0;
-    const wasLostTwice = call.lostAttempts + lostBefore >= 2;
-    const { survivals } = call;
+    const { isRetry, wasLostTwice, survivals } = call.attempts.history;
     return {
       type: "call",
       engine,
@@ -245,7 +243,7 @@ export class MemberCalls implements CallOwner {
     if (call.session === this.#session) this.#session = undefined;
     // An earlier attempt may have taken effect, and its answer was deleted with the session. An
     // attempt in a new session could take effect a second time.
-    if (call.outcome === "unknown") {
+    if (call.withdraw() !== "none") {
       call.reject(error);
       return;
     }

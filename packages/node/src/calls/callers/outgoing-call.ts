@@ -1,18 +1,18 @@
-// One call of this member, with all of its attempts. It tracks whether any attempt may have taken
-// effect, which decides the `outcome` of its error. member-calls.ts decides when to repeat it.
+// One call of this member. The record of its attempts decides the `outcome` of its error.
+// member-calls.ts decides when to repeat it.
 
 import { type Outcome, QuorateError } from "@quorate/contracts";
 import {
+  Attempts,
   type CallerSession,
   type CallRequest,
   type CallResult,
   type NumberedCall,
   type Request,
-  survivalsAfter,
 } from "@quorate/state/internal";
 import { aborted, outcomeUnknown } from "../../errors.ts";
 import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../raft/repeat.ts";
-import type { EncodedResult } from "../submission.ts";
+import type { Destination, EncodedResult } from "../submission.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
 import type { Wakeable } from "./shared-timer.ts";
 
@@ -45,14 +45,14 @@ export class OutgoingCall implements Wakeable {
   /** The number of failed attempts. */
   failures = 0;
   lastError: QuorateError | undefined;
-  /** See `CallName.survivals`. */
-  survivals = 0;
+  /** The attempts under the current number. Attempts under an earlier number have no effect. */
+  readonly attempts: Attempts<Attempt>;
   readonly #owner: CallOwner;
   readonly #resolve: (result: CallResult) => void;
   readonly #reject: (error: unknown) => void;
   readonly #signal: AbortSignal | undefined;
-  /** The attempts under the current number. Attempts under an earlier number have no effect. */
-  #attempts: readonly Attempt[] = [];
+  /** The latest attempt, until it is withdrawn. Only its failure decides how the call continues. */
+  #current: Attempt | undefined;
   #attemptMs = FIRST_ATTEMPT_MS;
 
   constructor(
@@ -62,6 +62,7 @@ export class OutgoingCall implements Wakeable {
   ) {
     const { promise, resolve, reject } = Promise.withResolvers<CallResult>();
     this.task = task;
+    this.attempts = new Attempts(task.type === "call" && task.isRetry);
     this.promise = promise;
     this.startMs = bounds.startMs;
     this.deadlineMs = bounds.startMs + bounds.timeoutMs;
@@ -73,33 +74,22 @@ export class OutgoingCall implements Wakeable {
     this.#signal?.addEventListener("abort", this);
   }
 
-  /** `unknown` if an attempt may have taken effect, or may still do so. */
-  get outcome(): Outcome {
-    const mayHaveEffect =
-      this.task.type === "call" && this.#attempts.some((each) => each.mayHaveEffect);
-    return mayHaveEffect ? "unknown" : "none";
+  /** Takes the latest attempt back if it still waits in a queue. Returns the outcome of the call. */
+  withdraw(): Outcome {
+    const attempt = this.#current;
+    this.#current = undefined;
+    if (attempt?.destination.withdraw(attempt) === true) this.attempts.ruleOut(attempt);
+    // A request about a session changes no data.
+    return this.task.type === "call" ? this.attempts.outcome : "none";
   }
 
-  /**
-   * True if an attempt may have stopped a leader, or cost it the leadership. See leader/retries.ts.
-   */
-  get isRetry(): boolean {
-    const wasDropped = this.lastError?.code === "QUORATE_PROPOSAL_DROPPED";
-    return wasDropped || this.#attempts.some(({ mayHaveEffect }) => mayHaveEffect);
-  }
-
-  /** The number of attempts that have no answer, although a leader may have run them. */
-  get lostAttempts(): number {
-    return this.#attempts.filter((each) => each.mayHaveEffect && !each.isAnswered).length;
-  }
-
-  newAttempt(request: Request): Attempt {
-    const attempt = new Attempt(this, request, this.#attemptMs);
-    // Forget the attempts that have ended without an effect.
-    const relevant = this.#attempts.filter((each) => each.mayHaveEffect || !each.isAnswered);
-    this.#attempts = relevant.length === 0 ? [attempt] : [...relevant, attempt];
+  /** Makes an attempt. It may end before this method returns. */
+  submitTo(destination: Destination<ForwardedSubmission>, request: Request): void {
+    const attempt = new Attempt(this, { destination, request, timeoutMs: this.#attemptMs });
+    this.attempts.begin(attempt);
+    this.#current = attempt;
     this.wakeAtMs = this.deadlineMs;
-    return attempt;
+    destination.submit(attempt);
   }
 
   /**
@@ -110,23 +100,30 @@ export class OutgoingCall implements Wakeable {
     if (this.numbered !== undefined) this.session?.settle(this.numbered.sequence);
     this.session = undefined;
     this.numbered = undefined;
-    this.#attempts = [];
+    this.#current = undefined;
+    this.attempts.reset();
   }
 
   isCurrent(attempt: Attempt): boolean {
-    return !this.isOver && this.#attempts.at(-1) === attempt;
+    return this.#current === attempt;
   }
 
+  /** A result removes the doubt: either it ends the call, or it is a refusal without effect. */
   onResult(attempt: Attempt, result: EncodedResult): void {
-    if (!this.isOver && this.#attempts.includes(attempt)) {
-      this.#owner.onResult(this, result, attempt.request);
-    }
+    if (!this.attempts.open.includes(attempt)) return;
+    this.attempts.ruleOut(attempt);
+    this.#owner.onResult(this, result, attempt.request);
   }
 
   onFailure(attempt: Attempt, error: QuorateError): void {
-    this.survivals = survivalsAfter(error, this.survivals);
+    this.attempts.onFailure(attempt, error);
+    if (this.isCurrent(attempt)) this.#owner.onFailure(this, error);
+  }
+
+  onUnanswered(attempt: Attempt, error: QuorateError): void {
+    this.attempts.onLost(attempt, error);
     // The leader may be slow and not lost, so the next attempt waits longer for its response.
-    if (!attempt.isAnswered) this.#attemptMs = Math.min(2 * this.#attemptMs, MAX_ATTEMPT_MS);
+    this.#attemptMs = Math.min(2 * this.#attemptMs, MAX_ATTEMPT_MS);
     if (this.isCurrent(attempt)) this.#owner.onFailure(this, error);
   }
 
@@ -137,7 +134,7 @@ export class OutgoingCall implements Wakeable {
 
   /** Handles the abort of the signal. The call is its own listener, which saves an allocation. */
   handleEvent(): void {
-    this.reject(aborted(this.#signal?.reason, this.outcome));
+    this.reject(aborted(this.#signal?.reason, this.withdraw()));
   }
 
   resolve(result: CallResult): void {
@@ -146,7 +143,7 @@ export class OutgoingCall implements Wakeable {
 
   /** Rejects with `cause`, corrected to the combined outcome of all attempts. */
   reject(cause: QuorateError): void {
-    const error = withOutcome(cause, this.outcome);
+    const error = withOutcome(cause, this.withdraw());
     if (this.#end(error)) this.#reject(error);
   }
 
@@ -166,11 +163,14 @@ class Attempt implements ForwardedSubmission {
   readonly request: Request;
   readonly isOfMember = true;
   readonly timeoutMs: number;
-  mayHaveEffect = false;
-  isAnswered = false;
+  readonly destination: Destination<ForwardedSubmission>;
   readonly #call: OutgoingCall;
 
-  constructor(call: OutgoingCall, request: Request, timeoutMs: number) {
+  constructor(
+    call: OutgoingCall,
+    { destination, request, timeoutMs }: Pick<Attempt, "destination" | "request" | "timeoutMs">,
+  ) {
+    this.destination = destination;
     this.#call = call;
     this.request = request;
     this.timeoutMs = timeoutMs;
@@ -180,25 +180,16 @@ class Attempt implements ForwardedSubmission {
     return !this.#call.isCurrent(this);
   }
 
-  onRun(): void {
-    this.mayHaveEffect = true;
-  }
-
-  /** A result removes the doubt: either it ends the call, or it is a refusal without effect. */
   onResult(result: EncodedResult): void {
-    this.isAnswered = true;
-    this.mayHaveEffect = false;
     this.#call.onResult(this, result);
   }
 
   onFailure(error: QuorateError): void {
-    this.isAnswered = true;
-    this.onUnanswered(error);
+    this.#call.onFailure(this, error);
   }
 
   onUnanswered(error: QuorateError): void {
-    this.mayHaveEffect = error.outcome === "unknown";
-    this.#call.onFailure(this, error);
+    this.#call.onUnanswered(this, error);
   }
 }
 

@@ -59,6 +59,15 @@ export class BlockedCalls {
     return submission;
   }
 
+  /** Returns false if the submission does not wait here. */
+  remove(submission: Submission): boolean {
+    const call = identityOf(submission);
+    if (this.#calls.get(call) !== submission) return false;
+    this.#calls.delete(call);
+    this.sizeBytes -= sizeOf(submission);
+    return true;
+  }
+
   takeAll(): Submission[] {
     const all = [...this.#calls.values()];
     this.#calls.clear();
@@ -80,7 +89,6 @@ function inPlaceOf({ request }: Submission, latest: Submission): Submission {
     get isAbandoned() {
       return latest.isAbandoned;
     },
-    onRun: () => latest.onRun(),
     onResult: (result) => latest.onResult(result),
     onFailure: (error) => latest.onFailure(error),
   };

@@ -122,6 +122,13 @@ export class Leader {
     this.#turns.runSoon();
   }
 
+  /** See `Destination.withdraw`. */
+  withdraw(submission: Submission): boolean {
+    // Its timeout must still be recorded: see `#runQueued`.
+    if (submission === this.#timedOut) return false;
+    return this.#blocked.remove(submission) || this.#queue.remove(submission);
+  }
+
   /** Runs a turn, because an engine may no longer block its calls. */
   wake(): void {
     this.#turns.runSoon();

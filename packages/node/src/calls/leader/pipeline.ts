@@ -20,7 +20,7 @@ import { type BatchName, isSameName } from "../format/entries.ts";
 import type { Submission } from "../submission.ts";
 import { Deduplicator, type Lookup } from "./deduplicator.ts";
 import { hashOfRequest } from "./request-hash.ts";
-import { RunningBundle } from "./running-bundle.ts";
+import { type NewCall, RunningCall } from "./running-call.ts";
 import type { WaitingCaller } from "./sealed-batches.ts";
 import { TIME_LIMIT_MS, type TimeLimit } from "./time-limit.ts";
 
@@ -47,30 +47,6 @@ type SealedBatch = { readonly batch: Batch; readonly callers: readonly WaitingCa
 
 type CallTime = { readonly elapsedMs: number; readonly hasTimedOut: boolean };
 
-/** A single call that is no duplicate. */
-type NewCall = {
-  readonly submission: Submission;
-  readonly request: CallRequest;
-  readonly requestHash: number;
-  readonly engine: Engine;
-  /** The committed record of its start, if the call is a retry. */
-  readonly started: CachedAnswer | undefined;
-};
-
-type CallEffect = {
-  readonly requestHash: number;
-  readonly outcome: Uint8Array;
-  readonly dependsOnRelease?: boolean | undefined;
-};
-
-/** A call whose effects are spread over several batches. */
-type LargeCall = {
-  readonly submission: Submission;
-  readonly request: CallRequest;
-  readonly effect: CallEffect;
-  readonly engine: Engine;
-};
-
 /**
  * The most sealed batches that wait for their commit. One batch is written to the disk while the
  * next one waits. A higher limit would only make the batches smaller.
@@ -94,8 +70,8 @@ export class Pipeline {
   #inFlight: readonly Batch[] = [];
   #callers: WaitingCaller[] = [];
   #callersBytes = 0;
-  #bundle: RunningBundle | undefined;
-  #largeCalls: readonly LargeCall[] = [];
+  /** The calls that have begun and are not complete, oldest first. */
+  #running: readonly RunningCall[] = [];
   #revision: number;
   #endsRestore = false;
 
@@ -108,12 +84,12 @@ export class Pipeline {
 
   /** True if the open batch takes another call. A bundle in progress may always continue. */
   get hasRoom(): boolean {
-    return this.#bundle !== undefined || this.#openBytes < FULL_BYTES;
+    return this.isInBundle || this.#openBytes < FULL_BYTES;
   }
 
   /** True if `continueBundle` must be called before the next request runs. */
   get isInBundle(): boolean {
-    return this.#bundle !== undefined;
+    return this.#running.at(-1)?.nextBody !== undefined;
   }
 
   get isIdle(): boolean {
@@ -135,12 +111,12 @@ export class Pipeline {
    * The requests of the open batch. They were not proposed, so they may run again after an undo.
    */
   get unsealed(): Submission[] {
-    const running = this.#bundle === undefined ? [] : [this.#bundle];
-    return [...this.#callers, ...this.#largeCalls, ...running].map(({ submission }) => submission);
+    const running = this.#running.map(({ call }) => call);
+    return [...this.#callers, ...running].map(({ submission }) => submission);
   }
 
   get #openBytes(): number {
-    let sizeBytes = this.#callersBytes + (this.#bundle?.sizeBytes ?? 0);
+    let sizeBytes = this.#callersBytes;
     for (const engine of this.#dependencies.committed.engines) sizeBytes += engine.unsealedBytes;
     return sizeBytes;
   }
@@ -151,31 +127,19 @@ export class Pipeline {
    */
   run(submission: Submission, elapsedMs: number, hasTimedOut: boolean): RunResult {
     const { request } = submission;
-    const step =
-      request.type === "call"
-        ? this.#planCall(submission, request, { elapsedMs, hasTimedOut })
-        : () => this.#changeSession(submission, request, elapsedMs);
-    if (step === "blocked" || step === "needsStart") return step;
-    // The mark comes before any user code. A bundle spans turns, and a command can abort its own
-    // call. A caller that gave up before a later mark would report that the call has no effect.
-    submission.onRun();
-    return step();
+    if (request.type !== "call") return this.#changeSession(submission, request, elapsedMs);
+    return this.#handleCall(submission, request, { elapsedMs, hasTimedOut });
   }
 
   /** Runs the next call of the bundle in progress, or ends the bundle. */
   continueBundle(elapsedMs: number): void {
-    const bundle = this.#bundle;
-    if (bundle === undefined) return;
-    const { submission, request, requestHash, nextBody } = bundle;
-    const engine = this.#dependencies.committed.engines[request.engine];
-    const isLarge = this.#openBytes >= LARGE_BYTES || bundle.sizeBytes >= LARGE_ANSWERS_BYTES;
-    if (nextBody !== undefined && engine !== undefined && !isLarge) {
-      const { outcome } = this.#execute(engine, nextBody, elapsedMs);
-      bundle.add(outcome);
-      return;
-    }
-    this.#bundle = undefined;
-    this.#finish(submission, request, { requestHash, outcome: bundle.finish() });
+    const bundle = this.#running.at(-1);
+    if (bundle?.nextBody === undefined) return;
+    const { call, nextBody, sizeBytes } = bundle;
+    const isLarge = this.#openBytes + sizeBytes >= LARGE_BYTES || sizeBytes >= LARGE_ANSWERS_BYTES;
+    if (isLarge) bundle.skipRest();
+    else bundle.add(this.#execute(call.engine, nextBody, elapsedMs));
+    this.#finishComplete();
   }
 
   /** Records the start of a retry. Returns false if the call was answered or refused instead. */
@@ -218,7 +182,7 @@ export class Pipeline {
    */
   seal(counter: number, elapsedMs: number): SealedBatch | undefined {
     const { committed } = this.#dependencies;
-    this.#finishLargeCalls();
+    this.#finishComplete();
     const sections = committed.engines.map((engine) => engine.seal());
     if (!sections.every((section) => section !== undefined)) return undefined;
     const batch: Batch = {
@@ -235,7 +199,7 @@ export class Pipeline {
     this.#callers = [];
     this.#callersBytes = 0;
     this.#endsRestore = false;
-    this.mustSeal = this.#largeCalls.length > 0;
+    this.mustSeal = this.#running.length > 0;
     return { batch, callers };
   }
 
@@ -272,35 +236,34 @@ export class Pipeline {
     }
   }
 
-  /** Returns why a call must wait, or else the step that handles it. Runs no user code. */
-  #planCall(
-    submission: Submission,
-    request: CallRequest,
-    time: CallTime,
-  ): "blocked" | "needsStart" | (() => RunResult) {
+  /** Runs a call, unless it is a duplicate or must wait. */
+  #handleCall(submission: Submission, request: CallRequest, time: CallTime): RunResult {
     const engine = this.#dependencies.committed.engines[request.engine];
-    if (engine === undefined) return () => this.#encodeAndHold(submission, engineUnknown(request));
+    if (engine === undefined) return this.#encodeAndHold(submission, engineUnknown(request));
     const { body } = request;
     // Without a number or a key, a duplicate cannot be recognised, so no answer is cached.
     // Only tables take this short way, because other engines may block a call or spread it.
     if (isAnonymous(request) && !request.isBundle && request.engine === TABLES) {
-      return () => {
-        const { outcome } = this.#execute(engine, body, time.elapsedMs);
-        return this.#hold(submission, outcome);
-      };
+      const { outcome } = this.#execute(engine, body, time.elapsedMs);
+      return this.#hold(submission, outcome);
     }
     const requestHash = hashOfRequest(request);
     const lookup = this.deduplicator.lookUp(request, requestHash, time.elapsedMs);
-    if (lookup.type !== "new") return () => this.#holdDuplicate(submission, request, lookup);
+    if (lookup.type !== "new") return this.#holdDuplicate(submission, request, lookup);
     if (engine.isBlocked(body)) return "blocked";
-    if (request.isBundle) return () => this.#beginBundle({ submission, request, requestHash });
+    const call = { submission, request, requestHash, engine };
+    if (request.isBundle) return this.#beginBundle(call);
     const { started } = lookup;
     if (this.#needsStart(request, started)) return "needsStart";
-    return () => this.#runCall({ submission, request, requestHash, engine, started }, time);
+    return this.#runCall(call, started, time);
   }
 
-  #runCall(call: NewCall, { elapsedMs, hasTimedOut }: CallTime): RunResult {
-    const { submission, request, requestHash, engine, started } = call;
+  #runCall(
+    call: NewCall,
+    started: CachedAnswer | undefined,
+    { elapsedMs, hasTimedOut }: CallTime,
+  ): RunResult {
+    const { submission, request, engine } = call;
     const { body } = request;
     let run: ReturnType<Engine["run"]> | undefined;
     if (started === undefined) {
@@ -314,33 +277,29 @@ export class Pipeline {
       run = engine.canBeInterrupted ? this.#dependencies.timeLimit(execute) : execute();
     }
     if (run === undefined) return "timedOut";
-    const { outcome, dependsOnRelease } = run;
+    const { outcome } = run;
     if (run.isProvisional === true) {
       submission.onResult({ index: 0, term: this.#term, outcome, replayed: false });
       return "answered";
     }
-    const effect = { requestHash, outcome, dependsOnRelease };
-    if (engine.hasBacklog) return this.#beginLargeCall({ submission, request, effect, engine });
-    return this.#finish(submission, request, effect);
+    const running = new RunningCall(call, [body]);
+    running.add(run);
+    return this.#finishOrKeep(running);
   }
 
-  /**
-   * Keeps the outcome of a call out of the open batch. If an early batch had the outcome and the
-   * last part were lost, a repetition would report a success that has no effect.
-   */
-  #beginLargeCall(call: LargeCall): RunResult {
-    this.#largeCalls = [...this.#largeCalls, call];
+  #finishOrKeep(running: RunningCall): RunResult {
+    if (running.isComplete) return this.#finish(running);
+    this.#running = [...this.#running, running];
     this.mustSeal = true;
     return "held";
   }
 
-  /** Adds each large call to the open batch if that batch gets the last part of its effects. */
-  #finishLargeCalls(): void {
-    if (this.#largeCalls.length === 0) return;
-    for (const { submission, request, effect, engine } of this.#largeCalls) {
-      if (!engine.hasBacklog) this.#finish(submission, request, effect);
+  #finishComplete(): void {
+    for (const running of this.#running) {
+      if (!running.isComplete) continue;
+      this.#running = this.#running.filter((other) => other !== running);
+      this.#finish(running);
     }
-    this.#largeCalls = this.#largeCalls.filter(({ engine }) => engine.hasBacklog);
   }
 
   /** True if this leader must commit the start of a retry before it runs the call. */
@@ -356,29 +315,30 @@ export class Pipeline {
     return started.term !== this.#term && request.wasLostTwice !== true;
   }
 
-  #beginBundle(call: Pick<RunningBundle, "submission" | "request" | "requestHash">): RunResult {
+  #beginBundle(call: NewCall): RunResult {
+    let bodies: readonly Uint8Array[];
     try {
       // A retried bundle runs none of its calls. The caller then repeats each call alone, so that
       // the leader can find a harmful call. See retries.ts.
-      const bodies = call.request.isRetry ? [] : decodeBundle(call.request.body);
-      this.#bundle = new RunningBundle(call, bodies);
-      return "held";
+      bodies = call.request.isRetry ? [] : decodeBundle(call.request.body);
     } catch (error) {
       return this.#encodeAndHold(
         call.submission,
         rejection("QUORATE_BYTES_MALFORMED", messageOf(error)),
       );
     }
+    return this.#finishOrKeep(new RunningCall(call, bodies));
   }
 
   /**
    * Caches the outcome of a call, and lets its caller wait for the batch. Refusals are cached too.
    * Otherwise a late duplicate could succeed after the caller was told that the call had no effect.
    */
-  #finish(submission: Submission, request: CallRequest, effect: CallEffect): RunResult {
-    const { requestHash, dependsOnRelease = false } = effect;
+  #finish(running: RunningCall): RunResult {
+    const { submission, request, requestHash } = running.call;
+    const { outcome: view, dependsOnRelease = false } = running.result();
     // The outcome may be a view of a shared buffer, which the cache must not keep in memory.
-    const outcome = effect.outcome.slice();
+    const outcome = view.slice();
     this.#save(request, { requestHash, outcome, index: 0, term: 0 }, !dependsOnRelease);
     return this.#hold(submission, outcome);
   }

@@ -98,7 +98,6 @@ export function reportingSurvival(submission: Submission): Submission {
     get isAbandoned() {
       return submission.isAbandoned;
     },
-    onRun: () => submission.onRun(),
     onResult: (result) => submission.onResult(result),
     onFailure(error) {
       const { code, message, hint, retryable, outcome, cause } = error;

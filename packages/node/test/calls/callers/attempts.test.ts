@@ -129,12 +129,14 @@ test("a new leader gets all calls at once, and their earlier attempts are abando
 
 test("an earlier attempt can answer a call, but cannot make it fail", async () => {
   const { member, clock, end } = await calling();
+  const first = member.run();
   member.calls.onNewLeader();
+  const second = member.run();
   member.calls.onNewLeader();
-  member.run().onFailure(fatal);
+  first.onFailure(fatal);
   await clock.run(100);
   expect(end).toEqual({});
-  await member.answer();
+  await member.answer(done, second);
   expect(end).toMatchObject({ result: done });
   expect(member.attempts).toMatchObject([{ isAbandoned: true }]);
 });
@@ -164,8 +166,9 @@ test.each(["QUORATE_BUSY", "QUORATE_SESSION_WINDOW"])(
 
 test("a call that the leader lacks gets a new number, and ignores the old one", async () => {
   const { member, clock, end } = await calling();
+  const first = member.run();
   member.calls.onNewLeader();
-  const [first, second] = [member.run(), member.run()];
+  const second = member.run();
   await member.answer(refused("QUORATE_COMMAND_UNKNOWN"), second);
   clock.runSync(10);
   await member.answer(refused("QUORATE_COMMAND_UNKNOWN"), first);

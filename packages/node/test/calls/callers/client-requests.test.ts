@@ -13,13 +13,17 @@ function started() {
   const clock = new VirtualClock();
   const operation = new Operation(clock);
   const submissions: Submission[] = [];
-  const layer = { submit: (submission: Submission) => void submissions.push(submission) };
+  const begun = new Set<Submission>();
+  const layer = {
+    submit: (submission: Submission) => void submissions.push(submission),
+    withdraw: (submission: Submission) => !begun.has(submission),
+  };
   const requests = new ClientRequests(layer, clock, operation);
   function submit(options?: CallOptions, request: Request = task) {
     const end = endOf(requests.submit(request, options));
     const submission = submissions.pop();
     if (submission === undefined) throw new Error("nothing was submitted");
-    return { end, submission };
+    return { end, submission, run: () => begun.add(submission) };
   }
   return { clock, operation, requests, submit };
 }
@@ -39,8 +43,8 @@ test.each([
   },
 ])("at its deadline, a request is abandoned with $error.code", async ({ hasRun, error }) => {
   const { clock, submit } = started();
-  const { end, submission } = submit({ timeoutMs: 100 });
-  if (hasRun) submission.onRun();
+  const { end, submission, run } = submit({ timeoutMs: 100 });
+  if (hasRun) run();
   await clock.run(99);
   expect(submission.isAbandoned).toBe(false);
   await clock.run(1);
@@ -63,7 +67,7 @@ test("closing rejects only the requests in flight, and leaves no timer", async (
   const [answered, failed, running, queued] = [submit(), submit(), submit(), submit()];
   answered.submission.onResult(committed(done));
   failed.submission.onFailure(noLeader);
-  running.submission.onRun();
+  running.run();
   const errorOf = vi.fn<Parameters<ClientRequests["close"]>[0]>((outcome) => stopped("a", outcome));
   requests.close(errorOf);
   await clock.run(0);

@@ -49,7 +49,6 @@ class Link {
       request,
       isAbandoned: false,
       timeoutMs: 500,
-      onRun: () => void events.push("run"),
       onResult: (result) => void events.push({ ...result, outcome: [...result.outcome] }),
       onFailure: (failure) => void events.push({ failure }),
       onUnanswered: (unanswered) => void events.push({ unanswered }),
@@ -101,7 +100,7 @@ test("a turn's requests share a message, which waits as long as the most patient
       ],
     },
   ]);
-  expect(events).toEqual(["run"]);
+  expect(events).toEqual([]);
   expect(link.findLeader).toHaveBeenCalledTimes(1);
 });
 
@@ -137,7 +136,7 @@ test("a leader refuses the requests that were meant for another term", async () 
   link.leadingTerm = 3;
   const events = link.submit();
   await link.clock.run(0);
-  expect(events).toEqual(["run", { failure: noLeader }]);
+  expect(events).toEqual([{ failure: noLeader }]);
   expect(link.messages).toMatchObject([{ submissions: [] }]);
 });
 
@@ -198,7 +197,7 @@ test.each([
   link.respond = respond;
   const events = [link.submit(), link.submit()];
   await link.clock.run(0);
-  const expected = ["run", { unanswered: error }];
+  const expected = [{ unanswered: error }];
   expect(events).toMatchObject([expected, expected]);
 });
 
@@ -222,5 +221,5 @@ test.each([
     });
   const events = link.submit();
   await link.clock.run(0);
-  expect(events).toMatchObject(["run", { failure }]);
+  expect(events).toMatchObject([{ failure }]);
 });

@@ -24,11 +24,9 @@ test("a later attempt takes over the waiting request, and the earlier attempt en
 
   later.isAbandoned = true;
   const taken = blocked.take();
-  taken?.onRun();
 
   expect(taken?.request).toBe(earlier.request);
   expect(taken?.isAbandoned).toBe(true);
-  expect([earlier.hasRun, later.hasRun]).toEqual([false, true]);
   expect(earlier.errors.map(({ message }) => message)).toEqual([
     "a later attempt of the call waits in its place; the outcome is unknown",
   ]);

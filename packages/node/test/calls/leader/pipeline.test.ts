@@ -60,19 +60,21 @@ function started(fields: Partial<PipelineDependencies> = {}) {
 }
 
 describe("a call", () => {
-  test("is reported as run at once, but its caller waits for the batch", () => {
+  test("runs at once, but its caller waits for the batch", () => {
     const { pipeline } = started();
     const submission = new RecordedSubmission();
     expect(pipeline.run(submission, 0, false)).toBe("held");
-    expect(submission).toMatchObject({ hasRun: true, results: [] });
+    expect(submission).toMatchObject({ results: [] });
   });
 
-  test("is reported as run at once even if its effects need several batches", () => {
+  test("has its outcome in the last batch that its effects need", () => {
     const { pipeline, engine, seal } = started();
     const submission = new RecordedSubmission();
     engine.hasBacklog = true;
     expect(pipeline.run(submission, 0, false)).toBe("held");
-    expect([submission.hasRun, seal().callers]).toEqual([true, []]);
+    expect(seal().callers).toEqual([]);
+    engine.hasBacklog = false;
+    expect(seal().callers).toMatchObject([{ submission }]);
   });
 
   test("is answered at once if it is provisional", () => {

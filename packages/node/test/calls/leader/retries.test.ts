@@ -94,10 +94,9 @@ test("the error of a retry counts one more survival than its request", () => {
   expect(submission.errors).toMatchObject([{ code: "QUORATE_BUSY", details: { survivals: 3 } }]);
 });
 
-test("the caller of a retry can give up, and learns when the retry has run", () => {
+test("the caller of a retry can give up", () => {
   const submission = new RecordedSubmission();
   const retry = reportingSurvival(submission);
   submission.isAbandoned = true;
-  retry.onRun();
-  expect([retry.isAbandoned, submission.hasRun]).toEqual([true, true]);
+  expect(retry.isAbandoned).toBe(true);
 });

@@ -84,7 +84,6 @@ export class RealMember {
     this.layer.submit({
       request,
       isAbandoned: false,
-      onRun: () => {},
       onResult: ({ outcome }) => this.#released.push([id, outcomeView(outcome)]),
       onFailure: ({ outcome }) =>
         this.#released.push([id, outcome === "none" ? "Dropped" : "Unknown"]),
