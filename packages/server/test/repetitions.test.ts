@@ -65,12 +65,12 @@ describe.each(wires)("over %s", (wire) => {
     expect(new Set(arrivals.flat().map(({ isRetry }) => isRetry))).toEqual(new Set([true]));
   });
 
-  test("an attempt after an answered one is not marked", async () => {
+  test("an attempt is marked after an undecided one, but not after a refused one", async () => {
     cluster = await Cluster.start();
     const client = await warmClient(wire);
     const calls = intercept(cluster.leader, refuse("QUORATE_BUSY"), runAndTimeOut);
     expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
-    expect(calls.map(({ isRetry }) => isRetry)).toEqual([false, false, false]);
+    expect(calls.map(({ isRetry }) => isRetry)).toEqual([false, false, true]);
     expect(namesOf(calls).size).toBe(1);
   });
 
