@@ -13,7 +13,7 @@
 import type { AppendRequest, AppendResponse, HeartbeatRequest } from "../data/message.ts";
 import type { IgnoredReason, ProposeResult } from "../data/ready.ts";
 import type { Entry, NodeId } from "../data/types.ts";
-import { sizeOf } from "../state/log.ts";
+import { entriesWithin, sizeOf } from "../state/log.ts";
 import type { Progress } from "../state/progress.ts";
 import type { Leader } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
@@ -250,7 +250,9 @@ export function onEntriesForPeer(
   if (progress === undefined) return;
   progress.logReadPending = false;
   const isNext = entries[0]?.index === progress.nextIndex;
-  if (isNext && !progress.isPaused(server.options.limits)) {
-    sendAppend(server, peer, progress, entries);
-  }
+  if (!isNext || progress.isPaused(server.options.limits)) return;
+  // A storage counts only the data of entries. Thousands of tiny entries would make a message that
+  // the transport refuses, at every attempt, and the peer would never catch up.
+  const range = { start: 0, end: entries.length, maxBytes: server.options.limits.maxAppendBytes };
+  sendAppend(server, peer, progress, entriesWithin(entries, range));
 }

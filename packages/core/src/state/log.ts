@@ -12,6 +12,25 @@ export function sizeOf(entry: Entry): number {
   return entry.data.byteLength + ENTRY_OVERHEAD_BYTES;
 }
 
+/**
+ * Returns the entries from position `start` to `end` (exclusive): as many as fit in `maxBytes`, but
+ * at least one.
+ */
+export function entriesWithin(
+  entries: readonly Entry[],
+  { start, end, maxBytes }: Readonly<Record<"start" | "end" | "maxBytes", number>>,
+): readonly Entry[] {
+  let position = start;
+  let bytes = 0;
+  for (; position < end; position++) {
+    const entry = entries[position];
+    if (entry === undefined) break;
+    bytes += sizeOf(entry);
+    if (bytes > maxBytes && position > start) break;
+  }
+  return entries.slice(start, position);
+}
+
 /** The log of one server. The entries up to `base` were compacted. */
 export class RaftLog {
   #base: EntryId;
@@ -21,8 +40,6 @@ export class RaftLog {
   /** The newest entries, consecutive up to `lastIndex`. Earlier entries were evicted. */
   #cache: Entry[] = [];
   #cacheBytes = 0;
-  /** The latest slice. Peers at the same position share this array, so a codec can cache it. */
-  #sharedSlice: readonly Entry[] = [];
 
   constructor(summary: LogSummary) {
     this.#base = summary.base;
@@ -117,7 +134,6 @@ export class RaftLog {
     for (const entry of this.#cache.splice(kept)) this.#cacheBytes -= sizeOf(entry);
     this.#runs = this.#runs.filter(({ firstIndex }) => firstIndex < index);
     this.#lastIndex = index - 1;
-    this.#sharedSlice = [];
   }
 
   /** Removes the entries up to `base`. Removes all entries if `base` is not in this log. */
@@ -133,7 +149,6 @@ export class RaftLog {
     this.#cache = this.#cache.slice(dropped);
     this.#lastIndex = hasBase ? this.#lastIndex : base.index;
     this.#base = base;
-    this.#sharedSlice = [];
   }
 
   /**
@@ -143,15 +158,7 @@ export class RaftLog {
   slice(firstIndex: number, lastIndex: number, maxBytes: number): readonly Entry[] | undefined {
     const start = firstIndex - this.#cacheStart;
     if (start < 0) return undefined;
-    let end = start;
-    let bytes = 0;
-    for (; end <= lastIndex - this.#cacheStart; end++) {
-      const entry = this.#cache[end];
-      if (entry === undefined) break;
-      bytes += sizeOf(entry);
-      if (bytes > maxBytes && end > start) break;
-    }
-    return this.#share(start, end);
+    return entriesWithin(this.#cache, { start, end: lastIndex + 1 - this.#cacheStart, maxBytes });
   }
 
   /** Evicts the oldest entries up to `index` from memory while more than `keepBytes` remain. */
@@ -169,13 +176,5 @@ export class RaftLog {
 
   get #cacheStart(): number {
     return this.#lastIndex - this.#cache.length + 1;
-  }
-
-  #share(start: number, end: number): readonly Entry[] {
-    const shared = this.#sharedSlice;
-    const isSame =
-      shared.length === end - start && shared.length > 0 && shared[0] === this.#cache[start];
-    if (!isSame) this.#sharedSlice = this.#cache.slice(start, end);
-    return this.#sharedSlice;
   }
 }

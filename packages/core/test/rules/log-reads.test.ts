@@ -63,6 +63,11 @@ describe("a peer that lacks many tiny entries receives 8192 at a time", () => {
   });
 });
 
+test("tiny entries from storage stay within maxAppendBytes, although the storage counts less", () => {
+  const server = elected({ log: logOf(1, 1, 1, 1), term: 1, limits: { maxAppendBytes: 150 } });
+  expect(server.tell(rejection(server, "n3"))).toMatchObject([{ entries: logOf(1, 1) }]);
+});
+
 describe("entries to apply", () => {
   /** A restarted follower that has just learned that its two entries are committed. */
   function restarted(): LoneServer {

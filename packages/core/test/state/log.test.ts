@@ -48,11 +48,6 @@ test("a slice ends with the log", () => {
   expect(logOfSix().slice(6, 9, Infinity)).toEqual([entryOf(6, 1)]);
 });
 
-test("equal slices are one array, so that it is encoded once for all peers", () => {
-  const log = logOfSix();
-  expect(log.slice(2, 4, Infinity)).toBe(log.slice(2, 4, Infinity));
-});
-
 test("the last position that may match is never before the base", () => {
   const log = logOfSix();
   log.rebase({ index: 3, term: 1 });

@@ -1,11 +1,4 @@
 - reason: >-
-    A string is not an entry of the cache, so `#share` never takes this array for the requested
-    slice.
-  mutants:
-    - '#sharedSlice: readonly Entry[] = ⟦[] → ["Stryker was here"]⟧;'
-    - 'this.#sharedSlice = ⟦[] → ["Stryker was here"]⟧;'
-    - 'this.#sharedSlice = ⟦[] → ["Stryker was here"]⟧; (2)'
-- reason: >-
     The loop skips the two additional positions, because they have no run.
   mutants:
     - "for (let position = ⟦this.#runs.length - 1 → this.#runs.length + 1⟧; position >= 0; position--) {"
@@ -54,9 +47,3 @@
     check saves a copy of the array.
   mutants:
     - "if (this.#cacheBytes <= 2 * keepBytes || ⟦index < this.#cacheStart → false⟧) return;"
-- reason: >-
-    The length is 0 only if an empty slice is requested, and the result is then an empty array
-    either way.
-  mutants:
-    - "shared.length === end - start && ⟦shared.length > 0 → true⟧ && shared[0] === this.#cache[start];"
-    - "shared.length === end - start && ⟦shared.length > 0 → shared.length >= 0⟧ && shared[0] === this.#cache[start];"
