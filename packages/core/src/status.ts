@@ -2,6 +2,7 @@
 
 import { hasLostStore, isReplaced } from "./additions/incarnations.ts";
 import { required } from "./data/errors.ts";
+import { votersOf } from "./data/configuration.ts";
 import { majorityOf } from "./data/quorum.ts";
 import type { Configuration, NodeId, Role } from "./data/types.ts";
 import { tallyVotes } from "./rules/election.ts";
@@ -154,9 +155,9 @@ function explainLeader(server: Server, leader: Leader): readonly string[] {
     }
   }
   if (commitIndex === log.lastIndex) return lines;
-  const { voters } = configuration;
-  const needed = majorityOf(voters);
-  lines.push(`Entry ${commitIndex + 1} must be durable on ${needed} of ${voters.length} voters.`);
+  lines.push(
+    `Entry ${commitIndex + 1} must be durable on ${describeQuorum(configuration)} voters.`,
+  );
   if (durability.durableIndex <= commitIndex) lines.push(`${id} waits for its own disk.`);
   for (const [peer, progress] of leader.peers) {
     if (progress.matchIndex > commitIndex) continue;
@@ -192,18 +193,24 @@ function explainCandidate(
   votes: Map<string, boolean>,
 ): string {
   const { id, term } = server;
-  const { voters } = server.configuration;
+  const voters = votersOf(server.configuration);
   const request =
     role === "candidate" ? `votes for term ${term}` : `pre-votes for term ${term + 1}`;
   const needed = server.forming.isInProgress(server)
     ? `forming a cluster requires all ${voters.length} voters`
-    : `needs ${majorityOf(voters)} of ${voters.length} votes`;
+    : `needs ${describeQuorum(server.configuration)} votes`;
   const granted = list(voters.filter((voter) => votes.get(voter) === true));
   const refused = list(voters.filter((voter) => votes.get(voter) === false));
   const silent = list(voters.filter((voter) => !votes.has(voter) && voter !== id));
   const verdict = tallyVotes(server, votes) === "lost" ? " It can no longer win." : "";
   const responses = `Granted: ${granted}. Refused: ${refused}. No answer: ${silent}.`;
   return `${id} requests ${request}: ${needed}.\n${responses}${verdict}`;
+}
+
+/** Returns "2 of 3", or for a joint configuration "2 of 3 old and 3 of 5 new". */
+function describeQuorum({ voters, outgoing }: Configuration): string {
+  const share = (ids: readonly NodeId[]) => `${majorityOf(ids)} of ${ids.length}`;
+  return outgoing === undefined ? share(voters) : `${share(outgoing)} old and ${share(voters)} new`;
 }
 
 function list(ids: readonly string[]): string {

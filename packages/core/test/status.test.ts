@@ -85,6 +85,16 @@ describe("the explanation", () => {
     );
   });
 
+  test("of a candidate in a joint configuration names both majorities, and all voters", () => {
+    const joint = { voters: ["n1"], outgoing: threeVoters.voters, learners: [] };
+    const { raft } = new LoneServer({ log: [configurationEntry(1, joint)], term: 1 });
+    raft.campaign();
+    expect(raft.explain()).toBe(
+      "n1 requests pre-votes for term 2: needs 2 of 3 old and 1 of 1 new votes.\n" +
+        "Granted: n1. Refused: none. No answer: n2, n3.",
+    );
+  });
+
   test("of a candidate that still stores its vote does not list itself as silent", () => {
     const { raft } = new LoneServer({ protection: { preVote: false } });
     raft.campaign();
