@@ -75,6 +75,13 @@ export class TestDisk {
     return copy;
   }
 
+  /** A disk with a copy of only those names and bytes that were synced. */
+  cloneSynced(): TestDisk {
+    const copy = new TestDisk(this.#random);
+    for (const [name, inode] of this.#names[0] ?? []) copy.replace(name, inode.durable.slice());
+    return copy;
+  }
+
   get hasCrashed(): boolean {
     return this.#operations >= this.#crashAt;
   }

@@ -1,0 +1,269 @@
+// Every rule that counts a majority, in every phase of a change of members, with every set of
+// servers that may respond. A shortcut that is right for a fixed set of voters fails here.
+import { describe, expect, test } from "vitest";
+import type { Configuration, Message, MembershipChange, NodeId } from "../../src/index.ts";
+import {
+  acknowledgement,
+  append,
+  configurationEntry,
+  leading,
+  step,
+  tickAfter,
+} from "../rules/situations.ts";
+import { bytes, entryOf, LoneServer } from "../support/lone-server.ts";
+
+/** The server under test is n1. Those that are not voters begin as learners. */
+const servers = ["n1", "n2", "n3", "n4", "n5"];
+
+/** The voters before and after a change: "123" stands for n1, n2 and n3. */
+const singleSteps = [
+  { from: "1", to: "12" },
+  { from: "12", to: "123" },
+  { from: "123", to: "1234" },
+  { from: "1234", to: "123" },
+  { from: "123", to: "12" },
+  { from: "123", to: "23" },
+  { from: "12", to: "2" },
+];
+const jointSteps = [
+  { from: "1", to: "123" },
+  { from: "123", to: "1" },
+  { from: "123", to: "124" },
+  { from: "123", to: "145" },
+  { from: "123", to: "345" },
+  { from: "123", to: "12345" },
+  { from: "12345", to: "123" },
+];
+
+type Change = { readonly from: string; readonly to: string };
+/** Lets the servers in `responding` respond, and returns whether the rule saw a majority. */
+type Rule = (server: LoneServer, responding: readonly NodeId[]) => boolean;
+type Options = ConstructorParameters<typeof LoneServer>[0];
+
+const leaderRules: [string, Rule, Options][] = [
+  ["commits an entry", commits, {}],
+  ["confirms a read", confirmsRead, {}],
+  ["confirms the read of a follower", confirmsForwardedRead, {}],
+  ["holds a lease", holdsLease, { reads: { lease: true } }],
+  ["passes CheckQuorum", staysLeader, {}],
+  ["refuses a pre-vote", refusesPreVote, { protection: { checkQuorum: false } }],
+];
+
+describe.each(leaderRules)("a leader %s", (_name, rule, options) => {
+  test.each(singleSteps)("with a majority of $to once it has proposed to leave $from", (change) => {
+    const start = () => changing(change, options);
+    expect(sufficientSets(start, rule)).toEqual(majoritiesOf(change.to));
+  });
+
+  test.each(jointSteps)("with majorities of both $from and $to while they are joint", (change) => {
+    const start = () => changing(change, options);
+    expect(sufficientSets(start, rule)).toEqual(majoritiesOf(change.from, change.to));
+  });
+
+  test.each(jointSteps)("with a majority of $to once it has dropped $from", (change) => {
+    const start = () => acknowledgedByAll(changing(change, options));
+    expect(sufficientSets(start, rule)).toEqual(majoritiesOf(change.to));
+  });
+});
+
+test.each(jointSteps)("a leader of $from and $to counts itself only with its disk", (change) => {
+  const withoutOwnDisk: Rule = (server, responding) => {
+    server.raft.propose(bytes("x"));
+    server.ready();
+    for (const peer of responding) step(server, acknowledgement(server, peer));
+    const { commitIndex, lastIndex } = server.raft.status();
+    return commitIndex === lastIndex;
+  };
+  const expected = setsOfPeers.filter((peers) => isMajority(peers, [change.from, change.to]));
+  expect(sufficientSets(() => changing(change), withoutOwnDisk)).toEqual(expected);
+});
+
+const candidateRules: [string, Rule][] = [
+  ["a pre-vote", winsPreVote],
+  ["an election", winsElection],
+  ["the election of a transfer", winsTransfer],
+];
+
+describe.each(candidateRules)("a server wins %s", (_name, rule) => {
+  test.each(singleSteps)("with a majority of $to although only $from is committed", (change) => {
+    const start = () => received(change, configurationOf(change.to), 1);
+    expect(sufficientSets(start, rule)).toEqual(majoritiesOf(change.to));
+  });
+
+  describe.each([
+    ["is not committed", (change: Change) => received(change, jointOf(change), 1)],
+    ["is committed", (change: Change) => received(change, jointOf(change), 2)],
+    ["was read from its disk", restarted],
+    ["came with a snapshot", installed],
+  ])("if the joint configuration %s", (_how, start) => {
+    test.each(jointSteps)("with majorities of both $from and $to", (change) => {
+      const sets = sufficientSets(() => start(change), rule);
+      expect(sets).toEqual(majoritiesOf(change.from, change.to));
+    });
+  });
+
+  test.each(jointSteps)("with a majority of $from after the change to $to is undone", (change) => {
+    expect(sufficientSets(() => undone(change), rule)).toEqual(majoritiesOf(change.from));
+  });
+});
+
+// Sets of servers.
+
+const setsOfPeers: NodeId[][] = Array.from({ length: 16 }, (_, bits) =>
+  servers.slice(1).filter((_peer, place) => bits & (1 << place)),
+);
+
+function sufficientSets(start: () => LoneServer, rule: Rule): NodeId[][] {
+  return setsOfPeers.filter((responding) => rule(start(), responding));
+}
+
+/** Returns the sets of peers that, together with n1, are a majority of each group. */
+function majoritiesOf(...groups: string[]): NodeId[][] {
+  return setsOfPeers.filter((peers) => isMajority(["n1", ...peers], groups));
+}
+
+function isMajority(ids: readonly NodeId[], groups: readonly string[]): boolean {
+  return groups.every((group) => {
+    const present = idsOf(group).filter((id) => ids.includes(id));
+    return present.length > group.length / 2;
+  });
+}
+
+function idsOf(group: string): NodeId[] {
+  return servers.filter((id) => group.includes(id.slice(1)));
+}
+
+function configurationOf(group: string): Configuration {
+  const voters = idsOf(group);
+  return { voters, learners: servers.filter((id) => !voters.includes(id)) };
+}
+
+function jointOf({ from, to }: Change): Configuration {
+  return { ...configurationOf(to), outgoing: idsOf(from) };
+}
+
+// Situations.
+
+/** Returns a leader that all peers have just confirmed, and that has then proposed the change. */
+function changing({ from, to }: Change, options?: Options): LoneServer {
+  const server = leading({ configuration: configurationOf(from), ...options });
+  exchangeHeartbeats(server, servers);
+  const added = idsOf(to).filter((id) => !idsOf(from).includes(id));
+  const removed = idsOf(from).filter((id) => !idsOf(to).includes(id));
+  const changes: MembershipChange[] = [
+    ...added.map((id) => ({ type: "promote", id }) as const),
+    ...removed.map((id) => ({ type: "demote", id }) as const),
+  ];
+  server.raft.proposeConfiguration({ changes });
+  server.messages();
+  return server;
+}
+
+function acknowledgedByAll(server: LoneServer): LoneServer {
+  const { lastIndex } = server.raft.status();
+  for (const peer of servers.slice(1)) server.tell(acknowledgement(server, peer, lastIndex));
+  return server;
+}
+
+/** Returns a follower whose second entry is the configuration `next`. */
+function received({ from }: Change, next: Configuration, leaderCommit: number): LoneServer {
+  const server = new LoneServer({ configuration: configurationOf(from) });
+  server.tell({ ...append, entries: [entryOf(1, 1), configurationEntry(2, next)], leaderCommit });
+  return server;
+}
+
+function restarted(change: Change): LoneServer {
+  const { disk } = received(change, jointOf(change), 1);
+  return new LoneServer({ configuration: configurationOf(change.from), log: disk, term: 1 });
+}
+
+function installed(change: Change): LoneServer {
+  const server = received(change, configurationOf(change.from), 1);
+  server.raft.snapshotInstalled({ index: 9, term: 1, configuration: jointOf(change) });
+  return server;
+}
+
+function undone(change: Change): LoneServer {
+  const server = received(change, jointOf(change), 1);
+  server.tell({ ...append, term: 2, entries: [entryOf(1, 1), entryOf(2, 2)] });
+  return server;
+}
+
+// Rules.
+
+function commits(server: LoneServer, responding: readonly NodeId[]): boolean {
+  server.raft.propose(bytes("x"));
+  server.messages();
+  const { lastIndex } = server.raft.status();
+  for (const peer of responding) step(server, acknowledgement(server, peer));
+  return server.raft.status().commitIndex >= lastIndex;
+}
+
+function confirmsRead(server: LoneServer, responding: readonly NodeId[]): boolean {
+  server.raft.readIndex();
+  const first = server.ready();
+  respond(server, first.messages, responding);
+  return [...first.confirmedReads, ...server.ready().confirmedReads].length > 0;
+}
+
+function confirmsForwardedRead(server: LoneServer, responding: readonly NodeId[]): boolean {
+  const first = server.tell({ type: "readIndexRequest", from: "n2", term: 1, requestId: 1 });
+  respond(server, first, responding);
+  return [...first, ...server.messages()].some(({ type }) => type === "readIndexResponse");
+}
+
+function holdsLease(server: LoneServer, responding: readonly NodeId[]): boolean {
+  exchangeHeartbeats(server, responding);
+  return server.raft.leaseReadIndex(server.now) !== undefined;
+}
+
+function staysLeader(server: LoneServer, responding: readonly NodeId[]): boolean {
+  for (let round = 0; round < 8; round += 1) exchangeHeartbeats(server, responding);
+  return server.raft.isLeader;
+}
+
+function refusesPreVote(server: LoneServer, responding: readonly NodeId[]): boolean {
+  staysLeader(server, responding);
+  const request = { from: "n2", term: 1, campaignTerm: 2, lastLogIndex: 9, lastLogTerm: 1 };
+  const sent = server.tell({ type: "preVoteRequest", ...request });
+  return sent.some((message) => message.type === "preVoteResponse" && !message.granted);
+}
+
+function winsPreVote(server: LoneServer, responding: readonly NodeId[]): boolean {
+  const { term } = server.raft.status();
+  tickAfter(server, server.raft.nextDeadline() - server.now);
+  respond(server, server.ready().messages, responding);
+  return server.raft.status().term > term;
+}
+
+function winsElection(server: LoneServer, responding: readonly NodeId[]): boolean {
+  winsPreVote(server, servers);
+  respond(server, server.messages(), responding);
+  return server.raft.isLeader;
+}
+
+function winsTransfer(server: LoneServer, responding: readonly NodeId[]): boolean {
+  const { term } = server.raft.status();
+  respond(server, server.tell({ type: "timeoutNow", from: "n2", term }), responding);
+  return server.raft.isLeader;
+}
+
+function exchangeHeartbeats(server: LoneServer, responding: readonly NodeId[]): void {
+  tickAfter(server, 50);
+  respond(server, server.messages(), responding);
+}
+
+/** Grants votes and answers heartbeats. Entries get no response, so a change stays uncommitted. */
+function respond(server: LoneServer, sent: readonly Message[], responding: readonly NodeId[]) {
+  for (const request of sent.filter(({ to }) => responding.includes(to))) {
+    const header = { from: request.to, term: request.term };
+    if (request.type === "heartbeatRequest") {
+      step(server, { type: "heartbeatResponse", ...header, round: request.round, promiseMs: 150 });
+    } else if (request.type === "preVoteRequest") {
+      const { campaignTerm } = request;
+      step(server, { type: "preVoteResponse", ...header, campaignTerm, granted: true });
+    } else if (request.type === "voteRequest") {
+      step(server, { type: "voteResponse", ...header, granted: true });
+    }
+  }
+}

@@ -1,0 +1,221 @@
+// The rules of durability while several writes are in flight. A shortcut that is right for one
+// write fails here, such as answering a duplicate at once because it needs no write of its own.
+import { describe, expect, test } from "vitest";
+import { encodeConfiguration, type Entry, type Message } from "../../src/index.ts";
+import {
+  acknowledgement,
+  append,
+  heartbeat,
+  leading,
+  step,
+  threeVoters,
+  tickAfter,
+} from "../rules/situations.ts";
+import { bytes, entryOf, logOf, LoneServer } from "../support/lone-server.ts";
+
+type Input = Parameters<typeof step>[1];
+
+const voteRequest = {
+  type: "voteRequest",
+  from: "n3",
+  term: 2,
+  lastLogIndex: 9,
+  lastLogTerm: 1,
+  isTransfer: true,
+} as const;
+
+const chunk = {
+  type: "snapshotRequest",
+  from: "n2",
+  term: 1,
+  lastIncludedIndex: 2,
+  lastIncludedTerm: 1,
+  configuration: encodeConfiguration(threeVoters),
+  sizeBytes: 2,
+  offsetBytes: 0,
+  data: bytes("x"),
+  sequence: 1,
+} as const;
+
+describe("a follower acknowledges each entry when its own write is complete", () => {
+  const first = appendOf(1, [entryOf(1, 1)]);
+  const second = appendOf(1, [entryOf(2, 1)]);
+  const third = appendOf(1, [entryOf(3, 1)]);
+  const probe = { ...third, entries: [] };
+
+  // Each row has the indexes that are acknowledged at once, and then after each write.
+  test.each<[string, Input[], number[][]]>([
+    ["for three appends", [first, second, third], [[], [1], [2], [3]]],
+    ["if an append is repeated", [first, second, second], [[], [1], [2, 2]]],
+    ["if appends overlap", [first, appendOf(1, logOf(1, 1))], [[], [1], [2]]],
+    ["if the leader probes", [first, second, probe], [[], [1], [2, 2]]],
+    ["if it is committed already", [first, { ...second, leaderCommit: 2 }], [[], [1], [2]]],
+    ["if a snapshot covers it", [first, { ...second, leaderCommit: 2 }, chunk], [[], [1], [2, 2]]],
+    [
+      "if it replaces entries in flight",
+      [appendOf(1, logOf(1, 1, 1)), appendOf(2, logOf(1, 2)), appendOf(2, logOf(1, 2))],
+      [[], [3], [2, 2]],
+    ],
+    ["if only the term is new", [first, { ...first, term: 2 }], [[], [1], [1]]],
+  ])("%s", (_name, inputs, expected) => {
+    const sent = sentAfterEachWrite(new LoneServer(), inputs);
+    expect(sent.map((messages) => messages.flatMap(matchIndexOf))).toEqual(expected);
+  });
+
+  test("if it replaces entries that were durable", () => {
+    const server = new LoneServer({ log: logOf(1, 1, 1), term: 1 });
+    const replacement = appendOf(2, logOf(1, 2));
+    const sent = sentAfterEachWrite(server, [{ ...heartbeat, term: 2 }, replacement, replacement]);
+    expect(sent.map((messages) => messages.flatMap(matchIndexOf))).toEqual([[], [], [2, 2]]);
+  });
+});
+
+describe("a vote leaves when its own write is complete", () => {
+  const refused = { ...voteRequest, from: "n2", lastLogIndex: 0, lastLogTerm: 0 };
+
+  // Each row has the terms of the votes that leave at once, and then after each write.
+  test.each<[string, Input[], number[][]]>([
+    ["behind a write of entries", [appendOf(1, logOf(1, 1)), voteRequest], [[], [], [2]]],
+    ["behind a write of its term", [refused, voteRequest], [[], [], [2]]],
+    ["behind an earlier vote", [voteRequest, { ...voteRequest, term: 3 }], [[], [2], [3]]],
+    ["if the request is repeated", [voteRequest, voteRequest], [[], [2, 2]]],
+  ])("%s", (_name, inputs, expected) => {
+    const sent = sentAfterEachWrite(new LoneServer({ log: logOf(1), term: 1 }), inputs);
+    expect(sent.map((messages) => messages.flatMap(termOfGrant))).toEqual(expected);
+  });
+});
+
+describe("a candidate whose vote waits behind another write", () => {
+  const inputs: Input[] = [appendOf(1, logOf(1)), { type: "timeoutNow", from: "n2", term: 1 }];
+
+  test("requests votes after both writes", () => {
+    const sent = sentAfterEachWrite(new LoneServer(), inputs);
+    const types = sent.map((messages) => messages.map(({ type }) => type));
+    expect(types).toEqual([[], ["appendResponse"], ["voteRequest", "voteRequest"]]);
+  });
+
+  test("counts that vote after both writes", () => {
+    const server = new LoneServer({ members: ["n1"] });
+    deliver(server, inputs);
+    expect(afterEachWrite(server, () => server.raft.isLeader)).toEqual([false, true]);
+  });
+});
+
+describe("a leader with three writes in flight", () => {
+  test.each([
+    { members: ["n1"], acknowledging: [] },
+    { members: ["n1", "n2"], acknowledging: ["n2"] },
+    { members: ["n1", "n2", "n3"], acknowledging: ["n2"] },
+    { members: ["n1", "n2", "n3", "n4", "n5"], acknowledging: ["n2", "n3"] },
+  ])("commits one after each, if only $acknowledging of $members has them", (cluster) => {
+    const server = withThreeWrites(cluster.members);
+    for (const peer of cluster.acknowledging) step(server, acknowledgement(server, peer));
+    expect(afterEachWrite(server, () => server.raft.status().commitIndex)).toEqual([2, 3, 4]);
+  });
+
+  test("applies one after each, although its followers have committed them", () => {
+    const server = withThreeWrites(["n1", "n2", "n3"]);
+    for (const peer of ["n2", "n3"]) step(server, acknowledgement(server, peer));
+    expect(afterEachWrite(server, () => indexesToApply(server))).toEqual([[2], [3], [4]]);
+  });
+
+  test("takes a repeated acknowledgement for neither a later append nor another follower", () => {
+    const server = withThreeWrites(["n1", "n2", "n3"]);
+    const firstAppend = acknowledgement(server, "n2", 2);
+    deliver(server, [firstAppend, firstAppend, firstAppend]);
+    expect(server.raft.status().commitIndex).toBe(1);
+    expect(afterEachWrite(server, () => server.raft.status().commitIndex)).toEqual([2, 2, 2]);
+  });
+
+  test("does not take them for the entries with which its successor replaces them", () => {
+    const server = withThreeWrites(["n1", "n2", "n3"]);
+    deliver(server, [{ ...appendOf(2, [entryOf(2, 2), entryOf(3, 2)]), leaderCommit: 3 }]);
+    expect(afterEachWrite(server, () => indexesToApply(server))).toEqual([[], [], [], [2, 3]]);
+  });
+
+  test("does not take them for the entries after a snapshot that replaces its log", () => {
+    const server = withThreeWrites(["n1", "n2", "n3"]);
+    step(server, { ...heartbeat, term: 2 });
+    server.raft.snapshotInstalled({ index: 2, term: 2, configuration: threeVoters });
+    deliver(server, [{ ...appendOf(2, [entryOf(3, 2)]), prevLogTerm: 2, leaderCommit: 3 }]);
+    expect(afterEachWrite(server, () => indexesToApply(server))).toEqual([[], [], [], [3]]);
+  });
+});
+
+test("two truncations before one write remove the entries from the lower index", () => {
+  const server = new LoneServer({ log: logOf(1, 1, 1), term: 1 });
+  step(server, appendOf(2, logOf(1, 2, 2)));
+  server.tell(appendOf(3, logOf(1, 2, 3)));
+  expect(server.disk).toEqual(logOf(1, 2, 3));
+});
+
+test("entries that are replaced while their write is in flight are removed from the disk", () => {
+  const server = new LoneServer();
+  deliver(server, [appendOf(1, logOf(1, 1, 1)), appendOf(2, logOf(1, 2))]);
+  server.completeWrites();
+  expect(server.disk).toEqual(logOf(1, 2));
+});
+
+test("with three rounds in flight, a response confirms only the reads before its round", () => {
+  const server = leading();
+  const rounds = [1, 2, 3].flatMap(() => {
+    server.raft.readIndex();
+    tickAfter(server, 50);
+    const [request] = server.messages();
+    return request?.type === "heartbeatRequest" ? [request.round, request.round] : [];
+  });
+  const confirmed = rounds.map((round) => {
+    step(server, { type: "heartbeatResponse", from: "n2", term: 1, round });
+    return server.ready().confirmedReads.map(({ readId }) => readId);
+  });
+  expect(confirmed).toEqual([[1], [], [2], [], [3], []]);
+});
+
+/** Returns an append in `term` whose previous entry, if there is one, has term 1. */
+function appendOf(term: number, entries: readonly Entry[]) {
+  const prevLogIndex = (entries[0]?.index ?? 1) - 1;
+  return { ...append, term, prevLogIndex, prevLogTerm: Math.min(1, prevLogIndex), entries };
+}
+
+/** Returns a leader whose entries 2, 3 and 4 each have a write in flight. */
+function withThreeWrites(members: readonly string[]): LoneServer {
+  const server = leading({ members });
+  for (const command of ["a", "b", "c"]) {
+    server.raft.propose(bytes(command));
+    server.ready();
+  }
+  return server;
+}
+
+/** Gives each input a turn of its own, and returns the messages. No write completes. */
+function deliver(server: LoneServer, inputs: readonly Input[]): readonly Message[] {
+  return inputs.flatMap((input) => {
+    step(server, input);
+    return server.ready().messages;
+  });
+}
+
+/** Completes the writes one by one, and returns an observation after each. */
+function afterEachWrite<Observed>(server: LoneServer, observe: () => Observed): Observed[] {
+  return server.pendingWrites.splice(0).map(({ sequence }) => {
+    server.raft.persisted(sequence);
+    return observe();
+  });
+}
+
+function sentAfterEachWrite(server: LoneServer, inputs: readonly Input[]) {
+  const atOnce = deliver(server, inputs);
+  return [atOnce, ...afterEachWrite(server, () => server.ready().messages)];
+}
+
+function indexesToApply(server: LoneServer): number[] {
+  return server.ready().committed.map(({ index }) => index);
+}
+
+function matchIndexOf(message: Message): number[] {
+  return message.type === "appendResponse" && message.accepted ? [message.matchIndex] : [];
+}
+
+function termOfGrant(message: Message): number[] {
+  return message.type === "voteResponse" && message.granted ? [message.term] : [];
+}

@@ -1,0 +1,151 @@
+// The rules about duplicates while three batches are pending: two in flight, and the open one. A
+// shortcut that looks only at the newest batch, or only at the oldest, fails here.
+import type { CallerSession, CallName } from "@quorate/state/internal";
+import { describe, expect, test } from "vitest";
+import { add, type Attempt, type Member, ScriptedLog } from "../support/scripted-log.ts";
+
+type Naming = (session: CallerSession, amount: number) => CallName;
+
+/** Each digit of the sum counts the effects of one call. */
+const amounts = [1, 10, 100];
+const answers = [1, 11, 111];
+
+describe.each<[string, Naming]>([
+  ["number", (session) => ({ numbered: session.next() })],
+  ["key", (_session, amount) => ({ key: `${amount}` })],
+  ["number and key", (session, amount) => ({ numbered: session.next(), key: `${amount}` })],
+])("three calls that are repeated by %s", (_name, naming) => {
+  describe.each([0, 1, 2])("after %i of their batches have committed", (committed) => {
+    test("get their first results", async () => {
+      const { log, leader, follower, first, sendAll } = await pending(naming, committed);
+      const repeated = await sendAll(leader);
+      expect(answersOf(first)).toEqual(answers.slice(0, committed));
+      expect(answersOf(repeated.slice(committed))).toEqual([]);
+      await log.commitAll();
+      expect(repeated).toEqual(
+        first.map(({ result }) => ({ result: { ...result, replayed: true } })),
+      );
+      expect([leader.read(), follower.read()]).toEqual([111, 111]);
+    });
+
+    test.each(["none", "unknown"] as const)(
+      "take effect once if the next batch is lost with the outcome %s",
+      async (outcome) => {
+        const { log, leader, follower, sendAll } = await pending(naming, committed);
+        await sendAll(leader);
+        await log.reject(outcome);
+        await log.commitAll();
+        const repeated = await sendAll(leader);
+        await log.commitAll();
+        expect(answersOf(repeated)).toHaveLength(3);
+        expect([leader.read(), follower.read()]).toEqual([111, 111]);
+      },
+    );
+
+    test("take effect once if the next batch times out, and commits after all", async () => {
+      const { log, leader, follower, sendAll } = await pending(naming, committed);
+      const late = await log.reject("unknown");
+      const repeated = await sendAll(leader);
+      await log.commit(late);
+      await log.commitAll();
+      expect(answersOf(repeated)).toEqual(answers);
+      expect([leader.read(), follower.read()]).toEqual([111, 111]);
+    });
+
+    test.each([0, 1, 2])("take effect once at a new leader that inherits %i more", async (kept) => {
+      const { log, leader, follower, sendAll } = await pending(naming, committed);
+      log.proposals.splice(kept);
+      await log.elect(follower);
+      const repeated = await sendAll(follower);
+      await log.commitAll();
+      expect(answersOf(repeated)).toEqual(answers);
+      expect([leader.read(), follower.read()]).toEqual([111, 111]);
+    });
+
+    test("take effect once at a member that starts from the leader's snapshot", async () => {
+      const { log, leader, sendAll } = await pending(naming, committed);
+      const restored = log.add();
+      await restored.restore(leader.snapshot());
+      log.proposals.splice(0);
+      await log.elect(restored);
+      const repeated = await sendAll(restored);
+      await log.commitAll();
+      expect(answersOf(repeated)).toEqual(answers);
+      expect(restored.read()).toBe(111);
+    });
+  });
+});
+
+describe.each([0, 1, 2])("with %i batches behind it in the pipeline", (behind) => {
+  async function sendOthers(leader: Member): Promise<void> {
+    for (let count = 0; count < behind; count += 1) await leader.send(add(0));
+  }
+
+  test("an acknowledgement keeps a call that its caller has given up from running", async () => {
+    const { log, leader, session } = await started();
+    const numbered = session.next();
+    session.settle(1);
+    await leader.submit(session.keepRequest());
+    await sendOthers(leader);
+    const late = await leader.send(add(1), { numbered });
+    await log.commitAll();
+    expect(late.result).toMatchObject({ code: "QUORATE_ANSWER_DISCARDED" });
+  });
+
+  test("the end of a session keeps its calls from running", async () => {
+    const { leader, session } = await started();
+    await leader.submit(session.closeRequest());
+    await sendOthers(leader);
+    const late = await leader.call(add(1), { numbered: session.next() });
+    expect(late).toMatchObject({ code: "QUORATE_SESSION_UNKNOWN" });
+  });
+
+  test("a new session keeps its number for itself", async () => {
+    const { leader } = await started();
+    const opened = await leader.submit({ type: "openSession" });
+    await sendOthers(leader);
+    const next = await leader.openSession();
+    expect(opened.result).toMatchObject({ answer: { session: 2 } });
+    expect(next.next()).toMatchObject({ session: 3 });
+  });
+
+  test("a key is refused to another request", async () => {
+    const { leader } = await started();
+    await leader.send(add(1), { key: "k" });
+    await sendOthers(leader);
+    expect(await leader.call(add(2), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
+  });
+
+  test("a refusal is repeated, although the call could succeed now", async () => {
+    const { leader } = await started();
+    await leader.send(add(-1), { key: "k" });
+    await sendOthers(leader);
+    await leader.send(add(5));
+    expect(await leader.call(add(-1), { key: "k" })).toMatchObject({ code: "NEGATIVE" });
+  });
+});
+
+async function started() {
+  const log = new ScriptedLog();
+  const follower = log.add();
+  const leader = await log.addLeader();
+  return { log, leader, follower, session: await leader.openSession() };
+}
+
+/** Sends three calls in a batch each, and commits the first `committed` of those batches. */
+async function pending(naming: Naming, committed: number) {
+  const { log, leader, follower, session } = await started();
+  const calls = amounts.map((amount) => ({ call: add(amount), name: naming(session, amount) }));
+  async function sendAll(member: Member): Promise<Attempt[]> {
+    const attempts = [];
+    for (const { call, name } of calls) attempts.push(await member.send(call, name));
+    return attempts;
+  }
+  const first = await sendAll(leader);
+  for (let count = 0; count < committed; count += 1) await log.commit();
+  return { log, leader, follower, first, sendAll };
+}
+
+function answersOf(attempts: readonly Attempt[]): unknown[] {
+  return attempts.flatMap(({ result }) => (result?.type === "answered" ? [result.answer] : []));
+}
