@@ -8,6 +8,7 @@ import {
   type Context,
   type Data,
   defineState,
+  isRefusal,
   refusal,
   table,
   type WritableTable,
@@ -61,6 +62,8 @@ const coded = (code: string): unknown => expect.objectContaining({ code });
 test.each<[string, Body, string]>([
   ["returns a refusal", () => refusal("NO"), "NO"],
   ["throws a refusal", throwing(refusal("NO")), "NO"],
+  ["forgets to return its refusal", () => void refusal("NO"), FAILED],
+  ["checks one of two refusals", () => isRefusal([refusal("A"), refusal("B")][1]), FAILED],
   ["refuses with a date", () => refusal("NO", new Date(0)), FAILED],
   ["throws an error", throwing(new Error("a defect")), FAILED],
   ["throws undefined", throwing(undefined), FAILED],
@@ -91,6 +94,11 @@ test.each<[string, Body, string]>([
   const { hash } = member.engine;
   expect(member.call("own.run")).toMatchObject({ type: "refused", code });
   expect([member.read("own.all"), member.engine.hash, member.revision]).toEqual([filled, hash, 2]);
+});
+
+test("a command may go on after a refusal that it has checked, or that an earlier call made", () => {
+  memberWith(() => void refusal("EARLIER")).call("own.run");
+  expect(memberWith(() => isRefusal(refusal("NO"))).call("own.run")).toEqual(answered(true));
 });
 
 test("the error of a command is reported, and its caller gets a shortened message", () => {

@@ -15,10 +15,14 @@ export type Refusal<Code extends string = string, Facts = unknown> = {
   readonly facts: Facts;
 };
 
+/** The refusals that the running command has made, and has not passed to `isRefusal`. */
+let unchecked: Refusal[] | undefined;
+
 /**
  * Ends a command without effect. Its writes are undone, and its caller gets an error with `code`.
  *
  * Return the refusal, so that its type reaches the callers. A helper function may also throw it.
+ * A command that makes a refusal and then answers fails, unless it has passed it to `isRefusal`.
  *
  * @param facts Plain data for the caller, who gets it from `refusalOf`.
  * @example
@@ -31,12 +35,39 @@ export function refusal<const Code extends string, Facts>(
 ): Refusal<Code, Facts>;
 export function refusal(code: string, facts?: unknown): Refusal {
   checkArgument(shape.text, "code", code);
-  return { [mark]: true, code, facts };
+  const made: Refusal = { [mark]: true, code, facts };
+  unchecked?.push(made);
+  return made;
 }
 
 /** Returns true for a refusal, such as the result of a command that was called as a function. */
 export function isRefusal(value: unknown): value is Refusal {
-  return typeof value === "object" && value !== null && mark in value;
+  if (typeof value !== "object" || value === null || !(mark in value)) return false;
+  unchecked = unchecked?.filter((made) => made !== value);
+  return true;
+}
+
+/**
+ * Runs a command, and returns its answer or its refusal, whether that was returned or thrown.
+ *
+ * Throws if the command has overlooked a refusal. A transfer that overlooks the refusal of its
+ * debit would otherwise commit its credit alone.
+ */
+export function answerOrRefusal(command: () => unknown): unknown {
+  unchecked = [];
+  try {
+    const returned = command();
+    const overlooked = unchecked?.[0];
+    if (overlooked === undefined || isRefusal(returned)) return returned;
+    throw new Error(
+      `the refusal ${overlooked.code} was ignored: return it, or check it with isRefusal to go on`,
+    );
+  } catch (error) {
+    if (isRefusal(error)) return error;
+    throw error;
+  } finally {
+    unchecked = undefined;
+  }
 }
 
 /** The code and the facts of a refusal, as its caller gets them. */

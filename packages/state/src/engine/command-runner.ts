@@ -6,7 +6,7 @@ import { checkArgument, shape } from "@quorate/contracts/internal";
 import { copyData } from "../data/plain-data.ts";
 import { DataWriter } from "../data/writer.ts";
 import type { Context } from "../definition/definition.ts";
-import { isRefusal } from "../definition/refusal.ts";
+import { answerOrRefusal, isRefusal } from "../definition/refusal.ts";
 import type { StateLimits } from "../limits.ts";
 import { decodeBody, type PlainCall } from "../protocol/call.ts";
 import {
@@ -212,13 +212,11 @@ function decodeOrRefuse(request: Uint8Array): PlainCall | readonly PlainCall[] |
 
 /** Runs the command, and returns a copy of its answer or its refusal. Throws any other error. */
 function outcomeOf(call: CheckedCall, transaction: Transaction, context: Context): CallOutcome {
-  let returned: unknown;
-  try {
-    returned = call.run(transaction, context);
-  } catch (error) {
-    if (!isRefusal(error)) throw error;
-    returned = error;
-  }
+  const returned = answerOrRefusal(() => {
+    const result = call.run(transaction, context);
+    checkSynchronous(result, "the command");
+    return result;
+  });
   if (isRefusal(returned)) {
     // The command may have copied a refusal and changed its code. If the code were not a string,
     // the outcome could not be decoded, and that would stop the caller's member.
@@ -226,7 +224,6 @@ function outcomeOf(call: CheckedCall, transaction: Transaction, context: Context
     checkArgument(shape.text, "the code of the refusal", code);
     return { type: "refused", code, facts: copyData(returned.facts) };
   }
-  checkSynchronous(returned, "the command");
   return { type: "answered", answer: copyData(returned) };
 }
 
