@@ -133,6 +133,15 @@ test.each([
 });
 
 test.each([
+  ["after a write", 504, write],
+  ["without a write", 503, ignore],
+])("the 503 of an application's onError %s has the status %i", async (_when, status, work) => {
+  const routes = new Hono().post("/own", failingAfter(work)).onError((_, c) => c.text("", 503));
+  const { post } = await start({ routes });
+  expect((await post()).status).toBe(status);
+});
+
+test.each([
   ["a problem", retryable()],
   ["Hono's timeout", undefined],
 ])("a write that would begin after %s is refused", async (_kind, error) => {

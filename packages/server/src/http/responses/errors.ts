@@ -40,7 +40,10 @@ export function errorResponse(c: Context, service: Service, error: unknown): Res
  */
 export function settleOutcome(c: Context, service: Service): void {
   const scope = findScope(c);
-  if (scope?.errorWithoutEffect === undefined || !isErrorResponse(c)) return;
+  if (scope === undefined) return;
+  // The application's own `onError` may have answered with a status that invites a repetition.
+  if (c.error !== undefined) noteStatus(c, lazyStateOf(c.res)?.parts?.status ?? c.res.status);
+  if (scope.errorWithoutEffect === undefined || !isErrorResponse(c)) return;
   if (!scope.writes.mayHaveEffect) {
     scope.writes.close();
     return;
@@ -80,17 +83,20 @@ function isErrorResponse(c: Context): boolean {
 
 function exceptionResponse(c: Context, exception: HTTPException): Response {
   const response = exception.getResponse();
-  const scope = findScope(c);
-  if (scope !== undefined && impliesNoEffect(c, response.status)) {
-    // If the request has written, `settleOutcome` responds with this error instead.
-    const message = `The request has failed with the status ${response.status}.`;
-    scope.errorWithoutEffect = new QuorateError({
-      code: "QUORATE_ABORTED",
-      message,
-      outcome: "none",
-    });
-  }
+  noteStatus(c, response.status);
   return c.newResponse(response.body, response);
+}
+
+/** Keeps the error with which `settleOutcome` replaces this status if the request has written. */
+function noteStatus(c: Context, status: number): void {
+  const scope = findScope(c);
+  if (scope === undefined || !impliesNoEffect(c, status)) return;
+  const message = `The request has failed with the status ${status}.`;
+  scope.errorWithoutEffect ??= new QuorateError({
+    code: "QUORATE_ABORTED",
+    message,
+    outcome: "none",
+  });
 }
 
 function redirectToLeader(c: Context, service: Service, error: unknown): Response {
