@@ -22,6 +22,7 @@ describe.each([
 ])("if $committed of three batches are committed", ({ committed, expected }) => {
   it("only those are answered and read, and the others survive a checkpoint", async () => {
     const { cluster, leader, calls } = await pending(committed);
+    expect(await leader.stale.execute(select)).toMatchObject({ rows: [expected] });
     await cluster.settle(leader.node.takeSnapshot());
     expect(calls.filter(({ isSettled }) => isSettled)).toEqual(calls.slice(0, committed));
     expect(await leader.stale.execute(select)).toMatchObject({ rows: [expected] });

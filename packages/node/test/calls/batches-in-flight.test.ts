@@ -76,60 +76,66 @@ describe.each<[string, Naming]>([
   });
 });
 
-describe.each([0, 1, 2])("with %i batches behind it in the pipeline", (behind) => {
-  async function sendOthers(leader: Member): Promise<void> {
-    for (let count = 0; count < behind; count += 1) await leader.send(add(0));
-  }
-
+describe.each([
+  { batch: "oldest", before: 0, behind: 2 },
+  { batch: "middle", before: 1, behind: 1 },
+  { batch: "open", before: 2, behind: 0 },
+])("in the $batch batch", ({ before, behind }) => {
   test("an acknowledgement keeps a call that its caller has given up from running", async () => {
-    const { log, leader, session } = await started();
+    const { log, leader, session } = await started(before);
     const numbered = session.next();
     session.settle(1);
     await leader.submit(session.keepRequest());
-    await sendOthers(leader);
+    await sendOthers(leader, behind);
     const late = await leader.send(add(1), { numbered });
     await log.commitAll();
     expect(late.result).toMatchObject({ code: "QUORATE_ANSWER_DISCARDED" });
   });
 
   test("the end of a session keeps its calls from running", async () => {
-    const { leader, session } = await started();
+    const { leader, session } = await started(before);
     await leader.submit(session.closeRequest());
-    await sendOthers(leader);
+    await sendOthers(leader, behind);
     const late = await leader.call(add(1), { numbered: session.next() });
     expect(late).toMatchObject({ code: "QUORATE_SESSION_UNKNOWN" });
   });
 
   test("a new session keeps its number for itself", async () => {
-    const { leader } = await started();
+    const { leader } = await started(before);
     const opened = await leader.submit({ type: "openSession" });
-    await sendOthers(leader);
+    await sendOthers(leader, behind);
     const next = await leader.openSession();
     expect(opened.result).toMatchObject({ answer: { session: 2 } });
     expect(next.next()).toMatchObject({ session: 3 });
   });
 
   test("a key is refused to another request", async () => {
-    const { leader } = await started();
+    const { leader } = await started(before);
     await leader.send(add(1), { key: "k" });
-    await sendOthers(leader);
+    await sendOthers(leader, behind);
     expect(await leader.call(add(2), { key: "k" })).toMatchObject({ code: "QUORATE_KEY_REUSED" });
   });
 
   test("a refusal is repeated, although the call could succeed now", async () => {
-    const { leader } = await started();
+    const { leader } = await started(before);
     await leader.send(add(-1), { key: "k" });
-    await sendOthers(leader);
+    await sendOthers(leader, behind);
     await leader.send(add(5));
     expect(await leader.call(add(-1), { key: "k" })).toMatchObject({ code: "NEGATIVE" });
   });
 });
 
-async function started() {
+async function started(pendingCalls = 0) {
   const log = new ScriptedLog();
   const follower = log.add();
   const leader = await log.addLeader();
-  return { log, leader, follower, session: await leader.openSession() };
+  const session = await leader.openSession();
+  await sendOthers(leader, pendingCalls);
+  return { log, leader, follower, session };
+}
+
+async function sendOthers(leader: Member, count: number): Promise<void> {
+  for (let sent = 0; sent < count; sent += 1) await leader.send(add(0));
 }
 
 /** Sends three calls in a batch each, and commits the first `committed` of those batches. */
