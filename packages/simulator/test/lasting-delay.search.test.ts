@@ -34,7 +34,7 @@ test.each<Case>([
   { of: "link", delayMs: 400, nodes: 5 },
   { of: "link", delayMs: 400, nodes: 3, crash: "all" },
   { of: "link", delayMs: 400, nodes: 3, adaptive: false },
-])("95 of 100 seeds elect within 30 times the delay: %j", async (given) => {
+])("19 in 20 seeds elect within 30 times the delay: %j", async (given) => {
   const seeds = byDepth({ normal: 20, deep: 100 });
   const timesMs = await electionTimes(given, seeds);
   expect(timesMs[0.95 * seeds - 1]).toBeLessThan(Math.max(2000, 30 * given.delayMs));
