@@ -42,6 +42,25 @@ test("waiting owners are visible, and get the lock at once in the order of their
   expect((await settle(waitingA)).token).toBeGreaterThan(second.token);
 });
 
+test("dead waiters keep a free lock for 10 s at most, whatever their time to live", async () => {
+  const { a, b, c } = await startCluster();
+  const options = { ttlMs: HOUR_MS };
+  const first = await settle(a.locks.acquire("x", options));
+  void Promise.allSettled(Array.from({ length: 20 }, () => b.locks.acquire("x", options)));
+  await pass(100);
+  const waiting = c.locks.acquire("x", options);
+  await pass(12_000);
+  expect((await settle(a.locks.inspect("x")))?.waiting).toHaveLength(21);
+
+  await settle(b.node.close({ timeoutMs: 0 }));
+  const diedAt = Date.now();
+  void first.release();
+
+  await settle(waiting);
+  expect(Date.now() - diedAt).toBeLessThan(10_100);
+  expect((await settle(a.locks.inspect("x")))?.remainingMs).toBeGreaterThan(HOUR_MS - 1000);
+});
+
 test("a waiter that was cut off gets the lock at once, not at its next renewal", async () => {
   const { b, c, network } = await startCluster();
   const first = await settle(b.locks.acquire("x", { ttlMs: 120_000 }));

@@ -6,6 +6,7 @@
 
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { CallOptions, InternalCaller } from "../caller.ts";
+import { waitingTtlMs } from "../state/claims.ts";
 import type { ClaimInput } from "../state/inputs.ts";
 import type { Grant, WatchedClaim } from "../state/queue.ts";
 import type { Activity } from "./activity.ts";
@@ -216,7 +217,7 @@ export class Lease {
     } else if (key !== undefined) {
       void this.#watch({ key });
     }
-    const renewalMs = this.claim.ttlMs / RENEWALS_PER_TTL;
+    const renewalMs = waitingTtlMs(this.claim.ttlMs) / RENEWALS_PER_TTL;
     await this.#pauseUnlessCallDue(Math.min(retryInMs, renewalMs, allowedMs));
   }
 

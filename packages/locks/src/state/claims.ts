@@ -30,6 +30,7 @@ type Readable = ReadableTables<typeof claimTables>;
 type Writable = WritableTables<typeof claimTables>;
 
 const POSITION_DIGITS = 16;
+const MAX_WAITING_TTL_MS = 10_000;
 /**
  * Added to each time to live. `elapsedMs` is rounded down, so without this addition a claim could
  * expire almost 1 ms too early.
@@ -106,9 +107,22 @@ export function nextKey(name: string, queue: readonly StoredClaim[]): string {
   return prefixOf(name) + String(lastPosition + 1).padStart(POSITION_DIGITS, "0");
 }
 
+/**
+ * Returns the time to live of a claim that has no token yet. A dead waiter keeps a free lock from
+ * the waiters behind it for this long. It protects no work, so it does not need a long time.
+ */
+export function waitingTtlMs(ttlMs: number): number {
+  return Math.min(ttlMs, MAX_WAITING_TTL_MS);
+}
+
 /** Stores a claim with its full time to live. */
 export function storeRenewed({ lockClaims }: Writable, { key, claim }: StoredClaim): void {
   lockClaims.set(key, claim, { ttlMs: claim.ttlMs + ROUNDING_MS });
+}
+
+/** Stores a claim that waits for its lock. */
+export function storeWaiting({ lockClaims }: Writable, { key, claim }: StoredClaim): void {
+  lockClaims.set(key, claim, { ttlMs: waitingTtlMs(claim.ttlMs) + ROUNDING_MS });
 }
 
 /** Marks a claim as revoked. It keeps its remaining time, because its holder may still work. */

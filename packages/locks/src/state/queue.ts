@@ -15,6 +15,7 @@ import {
   type StoredClaim,
   storeRenewed,
   storeRevoked,
+  storeWaiting,
 } from "./claims.ts";
 import type { ClaimInput, ClaimName } from "./inputs.ts";
 import { nextToken, skipLostTokens, tokenTables } from "./tokens.ts";
@@ -67,7 +68,7 @@ export function acquire(tables: Writable, input: AcquireInput, context: Context)
   const queue = queueOf(tables, input.name);
   const waiter = queue.find(({ claim }) => claim.id === input.id) ?? newClaim(input, queue);
   if (!waiter.claim.isRevoked) {
-    storeRenewed(tables, waiter);
+    storeWaiting(tables, waiter);
   }
   const ahead = queue.findLast(({ key }) => key < waiter.key) ?? first;
   return { retryInMs: remainingMs(tables, first.key), watchKey: ahead.key };
