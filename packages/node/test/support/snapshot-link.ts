@@ -32,6 +32,7 @@ export class SnapshotLink {
   /** Every request with data that the sender passed to the link. */
   readonly chunks: SnapshotRequest[] = [];
   readonly errors: unknown[] = [];
+  readonly peer = { id: "n2", mode: "snapshot", matchIndex: 0, lastContactMs: 0 };
   readonly target = memoryDisk();
   /** The longest time for which a heartbeat would have waited behind chunks. */
   longestQueueMs = 0;
@@ -114,11 +115,10 @@ export class SnapshotLink {
   }
 
   #loop(id: string, chunkBytes: number): Loop {
-    const peers = [{ id: "n2", mode: "snapshot", matchIndex: 0 }];
     const parts: unknown = {
       raft: {
         options: { id, timing: { heartbeatMs: HEARTBEAT_MS } },
-        status: () => ({ term: this.#term, peers }),
+        status: () => ({ term: this.#term, peers: [this.peer] }),
       },
       clock: this.clock,
       transport: { maxMessageBytes: 2 * chunkBytes },

@@ -15,7 +15,7 @@ const MAX_WAITING = 2 * WINDOW_CHUNKS;
  * An unfinished snapshot is deleted after this time without a chunk. The leader may have changed,
  * or may have sent entries instead.
  */
-const ABANDON_MS = 60_000;
+export const ABANDON_MS = 60_000;
 
 /** A snapshot that is not completely received yet. */
 type Draft = {

@@ -16,6 +16,7 @@ import {
 } from "@quorate/core";
 import type { Loop } from "../loop.ts";
 import { ChecksumReader, type ChunkContent } from "./checksum.ts";
+import { ABANDON_MS } from "./receiver.ts";
 import { SnapshotWindow } from "./window.ts";
 
 /** The room that a message needs around a chunk. */
@@ -23,6 +24,8 @@ const MESSAGE_OVERHEAD_BYTES = 8 * 1024;
 const MAX_CHUNK_BYTES = 256 * 1024;
 /** The pause before the next transfer, after the store has reported damage that it can repair. */
 const RETRY_AFTER_DAMAGE_MS = 5000;
+/** How often the sender checks whether a silent peer has returned. */
+const RECHECK_MS = 250;
 
 type Transfer = {
   readonly peer: NodeId;
@@ -49,6 +52,7 @@ export class SnapshotSender {
   #sequence = 0;
   /** No transfer begins before this time. */
   #pausedUntilMs: number | undefined;
+  #recheckAtMs = Infinity;
 
   constructor(loop: Loop, store: SnapshotStore) {
     this.#loop = loop;
@@ -88,7 +92,7 @@ export class SnapshotSender {
   /** Returns when {@link tick} must be called next, or Infinity without transfers. */
   nextDeadline(): number {
     const deadlines = [...this.#transfers.values()].map(({ window }) => window.deadlineMs);
-    return Math.min(this.#pausedUntilMs ?? Infinity, ...deadlines);
+    return Math.min(this.#pausedUntilMs ?? Infinity, this.#recheckAtMs, ...deadlines);
   }
 
   /**
@@ -113,7 +117,10 @@ export class SnapshotSender {
   /** Sends probes and lost chunks, and ends transfers to peers that no longer need a snapshot. */
   tick(nowMs: number): void {
     const { term, peers } = this.#loop.raft.status();
-    const waiting = peers.filter(({ mode }) => mode === "snapshot");
+    const behind = peers.filter(({ mode }) => mode === "snapshot");
+    // A transfer to a dead peer would keep an old snapshot and its entries on the disk for ever.
+    const waiting = behind.filter(({ lastContactMs }) => lastContactMs < ABANDON_MS);
+    this.#recheckAtMs = waiting.length < behind.length ? nowMs + RECHECK_MS : Infinity;
     for (const [peer, transfer] of this.#transfers) {
       // If the peer has this snapshot and still waits, the entries after the snapshot are gone. The
       // transfer then ends, and the loop below begins a transfer of a newer snapshot.
@@ -130,6 +137,7 @@ export class SnapshotSender {
   /** Ends all transfers. */
   close(): void {
     this.#pausedUntilMs = undefined;
+    this.#recheckAtMs = Infinity;
     // A follower calls this in every turn, and `clear` allocates.
     if (this.#opening.size > 0) this.#opening.clear();
     for (const [peer, transfer] of this.#transfers) this.#end(peer, transfer);

@@ -69,3 +69,26 @@ test("a transfer whose snapshot was overwritten begins again with a new reader",
   expect(events).toEqual(["open", "close", "open"]);
   expect(link.isComplete).toBe(true);
 });
+
+test("a transfer to a dead peer frees its snapshot, and begins again at its return", async () => {
+  let openReaders = 0;
+  const counted = (reader: SnapshotReader): SnapshotReader => {
+    openReaders += 1;
+    return {
+      snapshot: reader.snapshot,
+      read: (offset, length) => reader.read(offset, length),
+      close: async () => void (openReaders -= 1),
+    };
+  };
+  let copies: number[] = [];
+  const link = await SnapshotLink.started({ chunks: 3, reader: counted, copies: () => copies });
+
+  link.peer.lastContactMs = 60_000;
+  await link.run(1000);
+  expect(openReaders).toBe(0);
+
+  link.peer.lastContactMs = 0;
+  copies = [0];
+  await link.run(1000);
+  expect(link.isComplete).toBe(true);
+});
