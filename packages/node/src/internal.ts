@@ -2,7 +2,7 @@
 // release.
 
 export { optionRules } from "@quorate/core/internal";
-export { stoppedBy } from "./errors.ts";
+export { aborted, stoppedBy } from "./errors.ts";
 export { AddressBook, decodeAddress } from "./members/peers/addresses.ts";
 export { isInPlace } from "./members/changes/readiness.ts";
 export { formingPermission, type Permission } from "./members/forming/form-until.ts";

@@ -148,6 +148,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
       ending: parts.ending.signal,
     });
     const unsubscribe = parts.monitor.history.subscribe((event) => {
+      if (event.type === "peerDisconnected") this.#calls.onPeerDisconnected(event.peer);
       if (event.type !== "leaderChanged" || event.leaderId === undefined) return;
       this.#leaderChanges.onNewLeader();
       this.#calls.onNewLeader();
@@ -269,6 +270,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
    */
   async answer(data: Uint8Array): Promise<Uint8Array> {
     if (data[0] === callTypes.requests) return this.#calls.answer(data);
+    if (data[0] === callTypes.keepAlive) return this.#calls.answerKeepAlive(data);
     if (data[0] === callTypes.migrationSteps) return ownSteps(this.#parts);
     const { extension } = this.machine;
     if (data[0] === callTypes.extension && extension) return extension.answer(data.subarray(1));

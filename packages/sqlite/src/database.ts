@@ -237,6 +237,8 @@ async function rollBack(open: OpenTransaction, thrown: unknown): Promise<unknown
     return thrown;
   } catch (failure) {
     if (failure === thrown || codeOf(thrown) === "QUORATE_TRANSACTION_LOST") return thrown;
+    // Callers repeat a lost transaction, which is useless after their abort.
+    if (codeOf(failure) === "QUORATE_ABORTED") return failure;
     return transactionLost(`its reads were not confirmed: ${messageOf(failure)}`, thrown);
   }
 }

@@ -20,7 +20,9 @@ import {
   type MessageLimits,
   messageLimits,
 } from "./callers/forwarding.ts";
+import { decodeKeepAlive } from "./callers/keep-alives.ts";
 import { MemberCalls } from "./callers/member-calls.ts";
+import { RemoteCallers } from "./callers/remote-callers.ts";
 
 type NodeCallsDependencies = {
   readonly id: NodeId;
@@ -48,13 +50,17 @@ export class NodeCalls {
   readonly #messageLimits: MessageLimits;
   readonly #memberCalls: MemberCalls;
   readonly #clientRequests: ClientRequests;
+  readonly #forwarder: Forwarder;
+  readonly #remoteCallers: RemoteCallers;
 
   constructor(dependencies: NodeCallsDependencies) {
-    const { layer, raft, clock, monitor, ending } = dependencies;
+    const { id, layer, raft, clock, monitor, ending } = dependencies;
     const operation = monitor.measurements.operations.write;
     const findLeader = () => this.#findLeader();
     const limits = messageLimits(raft.limits.maxCommandBytes);
-    const forwarder = new Forwarder({ peers: raft.peerCalls, clock, limits, findLeader });
+    const forwarder = new Forwarder({ id, peers: raft.peerCalls, clock, limits, findLeader });
+    this.#forwarder = forwarder;
+    this.#remoteCallers = new RemoteCallers(clock);
     this.#messageLimits = limits;
     this.#dependencies = dependencies;
     this.#writes = operation;
@@ -110,6 +116,7 @@ export class NodeCalls {
     try {
       return await answerForwarded(message, {
         layer,
+        callers: this.#remoteCallers,
         limits: this.#messageLimits,
         notLeading: (term) =>
           term === layer.lastLedTerm ? this.#notLeading() : mayHaveRun(id, term),
@@ -119,6 +126,20 @@ export class NodeCalls {
       // calls.
       return new Uint8Array(0);
     }
+  }
+
+  /** Handles the keep-alive of another member. The response has no content. */
+  answerKeepAlive(message: Uint8Array): Uint8Array {
+    try {
+      this.#remoteCallers.onKeepAlive(decodeKeepAlive(message));
+    } catch {
+      // A malformed message keeps no call alive.
+    }
+    return new Uint8Array(0);
+  }
+
+  onPeerDisconnected(peer: NodeId): void {
+    this.#remoteCallers.onDisconnected(peer);
   }
 
   onNewLeader(): void {
@@ -153,6 +174,8 @@ export class NodeCalls {
   #close(): void {
     this.#memberCalls.close((outcome) => this.#stopped(outcome));
     this.#clientRequests.close((outcome) => this.#stopped(outcome));
+    this.#forwarder.close();
+    this.#remoteCallers.close();
     this.#dependencies.layer.setRole(undefined);
   }
 }

@@ -2,7 +2,7 @@
 // runs it and reports its result.
 
 import type { QuorateError } from "@quorate/contracts";
-import { bundleSize, type Place, type Request } from "@quorate/state/internal";
+import { bundleSize, type NumberedCall, type Place, type Request } from "@quorate/state/internal";
 
 /** A committed outcome, still as bytes. A provisional outcome has the index 0. */
 export type EncodedResult = Place & { readonly outcome: Uint8Array; readonly replayed: boolean };
@@ -30,6 +30,11 @@ export type Destination<Item extends Submission = Submission> = {
    */
   withdraw(submission: Item): boolean;
 };
+
+/** Returns the session and the sequence number, which all attempts of a call share. */
+export function numberOf({ request }: Submission): NumberedCall | undefined {
+  return request.type === "call" ? request.numbered : undefined;
+}
 
 /** Returns how many writes a request counts as in metrics. */
 export function callsIn(request: {

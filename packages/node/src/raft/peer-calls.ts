@@ -34,6 +34,7 @@ export const callTypes = {
   migrationSteps: 0x03,
   changes: 0x04,
   extension: 0x05,
+  keepAlive: 0x06,
 } as const;
 
 /** The most outgoing calls that wait for a response, and the most incoming calls in progress. */

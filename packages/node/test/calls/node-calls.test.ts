@@ -161,7 +161,7 @@ test("a former leader refuses a forwarded request, and names the leader", async 
   status.leaderId = "b";
   const request = encodeRequest(opening);
   const message = bytesOf((writer) => {
-    writer.values(callTypes.requests, status.term);
+    writer.values(callTypes.requests, status.term, "b");
     writer.block(request);
   });
   const response = new DataReader(await calls.answer(message));

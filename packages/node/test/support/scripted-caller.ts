@@ -68,6 +68,7 @@ export class ScriptedCaller {
       forwarder: {
         submit: (attempt) => void this.attempts.push(attempt),
         withdraw: (attempt) => !this.#sent.has(attempt),
+        cancel: () => {},
       },
       clock: this.clock,
       operation: this.operation,

@@ -2,10 +2,10 @@
 // with the exact values of SQLite. `Database` and the libsql client are thin layers on top of it.
 
 import { AsyncLocalStorage } from "node:async_hooks";
-import { type Clock, codeOf, isQuorateError, QuorateError, type Random } from "@quorate/contracts";
+import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { CallOptions, StateCallOptions } from "@quorate/node";
 import { stoppedBy } from "@quorate/node/internal";
-import { encodePayload, type Work } from "../engine/requests.ts";
+import { encodePayload, ticketId, type Work } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Repair } from "../repair/repair.ts";
 import { refused } from "../sql/errors.ts";
@@ -20,7 +20,7 @@ type Parts = {
   readonly engine: SqlEngine;
   readonly repair: Repair;
   readonly clock: Clock;
-  readonly random: Random;
+  readonly runId: string;
 };
 
 /** Statements with these first words skip the attempt on this member's file. */
@@ -35,18 +35,17 @@ export class Driver {
   readonly #clock: Clock;
   /** The transaction in whose callback the present code runs. */
   readonly #inCallback = new AsyncLocalStorage<OpenTransaction>();
-  /** Differs between the runs of a member, so that the ids of its sessions never repeat. */
-  readonly #run: string;
+  readonly #runId: string;
   #sessions = 0;
   /** The confirmation of the leader that the reads of this turn share. */
   #nextCatchUp: Promise<void> | undefined;
 
-  constructor({ link, engine, repair, clock, random }: Parts) {
+  constructor({ link, engine, repair, clock, runId }: Parts) {
     this.link = link;
     this.#engine = engine;
     this.#repair = repair;
     this.#clock = clock;
-    this.#run = Math.floor(random() * 2 ** 48).toString(36);
+    this.#runId = runId;
   }
 
   /** Runs statements atomically and linearizably, whether they read or write. */
@@ -106,7 +105,8 @@ export class Driver {
   newLockSession(): LockSession {
     this.#checkOutsideOfCallback();
     this.#sessions += 1;
-    return new LockSession(this.link, `${this.link.node.id} ${this.#run}-${this.#sessions}`);
+    const owner = { member: this.link.node.id, runId: this.#runId };
+    return new LockSession(this.link, ticketId(owner, this.#sessions));
   }
 
   #readFile(statements: readonly Statement[], options: CallOptions): Promise<Result[]> {

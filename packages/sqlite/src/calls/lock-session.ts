@@ -4,6 +4,7 @@
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/internal";
 import type { CallOptions, StateCallOptions } from "@quorate/node";
+import { aborted } from "@quorate/node/internal";
 import type { RequestType, Step, Ticket } from "../engine/requests.ts";
 import { transactionLost } from "../sql/errors.ts";
 import type { LeaderLink } from "./leader-link.ts";
@@ -56,6 +57,13 @@ export class LockSession {
       this.#releaseLock();
       throw error;
     }
+  }
+
+  /** Releases the lock. Later requests reject with `QUORATE_ABORTED`. */
+  abort(reason: unknown): void {
+    if (!this.hasBegun || this.#failure !== undefined) return;
+    this.#failure = aborted(reason, "none");
+    this.#releaseLock();
   }
 
   /** Sends all slices of a payload except the last, and resolves with that slice. */

@@ -14,11 +14,16 @@ export class OpenTransaction {
   readonly #options: CallOptions;
   #previous: Promise<unknown> = Promise.resolve();
   #isOpen = true;
+  /** The callback may ignore the signal, and would keep the lock until its next statement. */
+  readonly #onAbort = (): void => {
+    this.#previous = this.#previous.then(() => this.#session.abort(this.#options.signal?.reason));
+  };
 
   /** The options apply to each statement, and to the commit. */
   constructor(session: LockSession, options: CallOptions) {
     this.#session = session;
     this.#options = options;
+    options.signal?.addEventListener("abort", this.#onAbort);
   }
 
   /** False from the call of `commit` or `rollback` on. */
@@ -55,6 +60,7 @@ export class OpenTransaction {
   async #end(type: "commit" | "rollback", options: CallOptions): Promise<void> {
     this.#checkOpen();
     this.#isOpen = false;
+    this.#options.signal?.removeEventListener("abort", this.#onAbort);
     await this.#inOrder(async () => {
       if (this.#session.hasBegun) await this.#session.send(type, new Uint8Array(0), options);
     });

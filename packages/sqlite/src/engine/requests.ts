@@ -38,7 +38,7 @@ export type RequestType = (typeof types)[number];
 
 /** Names one use of the write lock. */
 export type Ticket = {
-  /** The id of the caller's member, a space, and a string that is unique on that member. */
+  /** See `ticketId`. */
   readonly id: string;
   /** The leader's token from the answer to step 0, which takes the lock. 0 before that answer. */
   readonly token: number;
@@ -79,6 +79,18 @@ type Payloads = { execute: Statement[]; write: Work; import: ImportedPages };
 export const OVERHEAD_BYTES = 512;
 
 const writer = new DataWriter();
+
+/** A process. Its `runId` is random, so that the tickets of a restarted member never repeat. */
+type TicketOwner = { readonly member: string; readonly runId: string };
+
+export function ticketId({ member, runId }: TicketOwner, counter: number): string {
+  return `${member} ${runId}-${counter}`;
+}
+
+export function ownerOfTicket(id: string): TicketOwner {
+  const space = id.lastIndexOf(" ");
+  return { member: id.slice(0, space), runId: id.slice(space + 1, id.lastIndexOf("-")) };
+}
 
 export function encodeRequest({ type, ticket, payload }: SqlRequest): Uint8Array {
   writer.values(types.indexOf(type), ticket?.id);

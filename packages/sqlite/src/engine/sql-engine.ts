@@ -42,6 +42,8 @@ export type EngineSettings = ReplicaSettings &
     readonly onCheckpointDue: () => void;
     /** Called when a call that `isBlocked` has refused may be able to run. */
     readonly onUnblocked: () => void;
+    /** Called after each request that leaves the write lock taken. */
+    readonly onLocked: () => void;
     /** Compares every page with its checksum before any SQL runs. */
     readonly checksPagesAtStart?: boolean | undefined;
   };
@@ -165,6 +167,7 @@ export class SqlEngine implements Engine {
     const decoded = decodeRequest(request);
     const run = this.#settings.longWork.run(() => replica.runner.run(decoded, elapsedMs));
     if (run.isProvisional !== true) replica.hasUnsealedCalls = true;
+    if (this.lockHolder !== undefined) this.#settings.onLocked();
     return run;
   }
 
@@ -177,11 +180,10 @@ export class SqlEngine implements Engine {
     return 0;
   }
 
-  /** Rolls back the open transaction of a member that has disconnected. */
-  abortTransactionOf(member: string): void {
-    const runner = this.#replica?.runner;
-    if (runner?.lock.holder?.id.startsWith(`${member} `) !== true) return;
-    runner.abort("its member was disconnected from the leader");
+  /** Rolls back the transaction of `holder`, unless it has already ended. */
+  abortTransaction(holder: Holder, reason: string): void {
+    if (this.lockHolder !== holder) return;
+    this.#open.runner.abort(reason);
     this.#settings.onUnblocked();
   }
 

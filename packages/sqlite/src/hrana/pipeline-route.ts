@@ -45,7 +45,7 @@ export class PipelineRoute {
     // The baton would reach no client, so a transaction would keep the write lock until it expires.
     // And the remaining statements could take effect long after the client has repeated them.
     const { signal } = c.req.raw;
-    const close = (): void => stream.close();
+    const close = (): void => stream.abort();
     signal.addEventListener("abort", close);
     if (signal.aborted) close();
     try {

@@ -25,9 +25,10 @@ export class Stream {
   readonly #session: Session;
   readonly #mayWrite: boolean;
   readonly #stored = new Map<number, string>();
+  readonly #connection = new AbortController();
 
   constructor(driver: Driver, mayWrite: boolean) {
-    this.#session = new Session(driver, { mayWrite });
+    this.#session = new Session(driver, { mayWrite, signal: this.#connection.signal });
     this.#mayWrite = mayWrite;
   }
 
@@ -57,6 +58,12 @@ export class Stream {
   /** Rolls an open transaction back, and begins no further statement. Idempotent. */
   close(): void {
     this.#session.close();
+  }
+
+  /** Like `close`, and cancels a statement that waits for the write lock. */
+  abort(): void {
+    this.close();
+    this.#connection.abort();
   }
 
   async #run(request: StreamRequest, room: RoomForRows): Promise<object> {

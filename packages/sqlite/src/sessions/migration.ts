@@ -7,6 +7,7 @@
 // write lock.
 
 import { QuorateError } from "@quorate/contracts";
+import type { CallOptions } from "@quorate/node";
 import type { Driver } from "../calls/driver.ts";
 import { inBatch } from "../sql/errors.ts";
 import { noResult, type Result, type Statement } from "../sql/statement.ts";
@@ -17,6 +18,7 @@ const RECORD = /^INSERT INTO ("[^"]+") \("hash", "created_at"[^)]*\) VALUES ?\(\
 export async function runMigration(
   driver: Driver,
   statements: readonly Statement[],
+  options: CallOptions,
 ): Promise<readonly Result[]> {
   let skipped = 0;
   for (const [position, statement] of statements.entries()) {
@@ -33,7 +35,7 @@ export async function runMigration(
     const earlier = Array.from({ length: start }, () => noResult);
     if (work.statements.length === 0) return earlier;
     try {
-      return [...earlier, ...(await driver.run(unless ? { ...work, unless } : work))];
+      return [...earlier, ...(await driver.run(unless ? { ...work, unless } : work, options))];
     } catch (error) {
       throw withOffset(error, start);
     }

@@ -2,6 +2,7 @@
 // statements belong to it. A transaction of the libsql client and a stream of Hrana are sessions.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
+import type { CallOptions } from "@quorate/node";
 import type { Driver } from "../calls/driver.ts";
 import type { OpenTransaction } from "../calls/open-transaction.ts";
 import type { ReadTransaction } from "../calls/read-transaction.ts";
@@ -12,10 +13,14 @@ import { splitScript } from "./script.ts";
 
 export type AtomicMode = "read" | "write" | "migration";
 
+type SessionOptions = Pick<CallOptions, "signal"> & { readonly mayWrite?: boolean };
+
 export class Session {
   readonly #driver: Driver;
   /** If false, all statements run on read-only connections, and the write lock is never taken. */
   readonly #mayWrite: boolean;
+  /** For every call that may wait for the write lock. */
+  readonly #bounds: CallOptions;
   /**
    * A lost transaction stays here until its caller ends it. Otherwise the caller's next statement
    * would commit by itself.
@@ -25,9 +30,10 @@ export class Session {
   #lost: OpenTransaction | ReadTransaction | undefined;
   #isClosed = false;
 
-  constructor(driver: Driver, { mayWrite = true }: { readonly mayWrite?: boolean } = {}) {
+  constructor(driver: Driver, { mayWrite = true, ...bounds }: SessionOptions = {}) {
     this.#driver = driver;
     this.#mayWrite = mayWrite;
+    this.#bounds = bounds;
   }
 
   get isInTransaction(): boolean {
@@ -47,7 +53,7 @@ export class Session {
     else if (control === "beginRead") this.begin("read");
     else if (control === "commit" || control === "rollback") await this.end(control);
     else if (this.isInTransaction || !this.#mayWrite) return only(await this.run([statement]));
-    else return only(await this.#driver.run({ place: "alone", statements: [statement] }));
+    else return only(await this.#runAlone(statement));
     return noResult;
   }
 
@@ -95,14 +101,14 @@ export class Session {
   /** Runs statements as a transaction of their own, in one round trip. */
   runAtomically(statements: readonly Statement[], mode: AtomicMode): Promise<readonly Result[]> {
     if (mode === "read" || !this.#mayWrite) return this.#driver.read(statements);
-    if (mode === "migration") return runMigration(this.#driver, statements);
-    return this.#driver.run({ place: "transaction", statements });
+    if (mode === "migration") return runMigration(this.#driver, statements, this.#bounds);
+    return this.#driver.run({ place: "transaction", statements }, this.#bounds);
   }
 
   begin(mode: "read" | "write"): void {
     if (this.isInTransaction) throw misplaced("cannot start a transaction within a transaction");
     const takesLock = mode === "write" && this.#mayWrite;
-    this.#transaction = takesLock ? this.#driver.begin() : this.#driver.beginRead();
+    this.#transaction = takesLock ? this.#driver.begin(this.#bounds) : this.#driver.beginRead();
   }
 
   async end(type: "commit" | "rollback"): Promise<void> {
@@ -121,6 +127,10 @@ export class Session {
   close(): void {
     this.#isClosed = true;
     if (this.isInTransaction) this.end("rollback").catch(() => {});
+  }
+
+  #runAlone(statement: Statement): Promise<readonly Result[]> {
+    return this.#driver.run({ place: "alone", statements: [statement] }, this.#bounds);
   }
 
   /** Keeps the rest of a script from running after other code has ended its transaction. */

@@ -3,6 +3,7 @@
 
 import { type Clock, codeOf, type QuorateError, type StoredSnapshot } from "@quorate/contracts";
 import type { DatabaseStatus, Problem } from "@quorate/node";
+import { ownerOfTicket } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { PAGE_BYTES } from "../pages/page.ts";
 
@@ -45,7 +46,7 @@ export class DatabaseMonitor {
       checkpoints: this.#checkpoints,
       lastCheckpointMs: this.#lastCheckpointMs,
       transaction: lockHolder && {
-        member: lockHolder.id.slice(0, lockHolder.id.lastIndexOf(" ")),
+        member: ownerOfTicket(lockHolder.id).member,
         openMs: Math.max(0, layer.elapsedMs - lockHolder.sinceMs),
       },
       waitingWrites: layer.waitingWrites,

@@ -25,6 +25,7 @@ import type { Setup } from "../sql/connection.ts";
 import { mayBeForLackOfSpace } from "../sql/errors.ts";
 import { DatabaseMonitor } from "./database-monitor.ts";
 import { DiskSpace } from "./disk-space.ts";
+import { HolderWatch } from "./holder-watch.ts";
 import { encodeOrigin } from "./origin.ts";
 import { questionTypes } from "./questions.ts";
 
@@ -56,6 +57,8 @@ export class SqlExtension implements Extension {
   readonly monitor: DatabaseMonitor;
   readonly directory: string;
   readonly longWork: LongWork;
+  /** Differs between the runs of a member. */
+  readonly runId: string;
   readonly #settings: ExtensionSettings;
   readonly #space: DiskSpace;
   readonly #inspector: Inspector;
@@ -63,12 +66,14 @@ export class SqlExtension implements Extension {
   readonly #started = Promise.withResolvers<DatabaseNode>();
   #node: DatabaseNode | undefined;
   #repair: Repair | undefined;
+  #holderWatch: HolderWatch | undefined;
   #store: SnapshotStore | undefined;
   #isCheckpointRequested = false;
   #cancelRetry = (): void => {};
 
   constructor(settings: ExtensionSettings) {
     this.#settings = settings;
+    this.runId = Math.floor(settings.random() * 2 ** 48).toString(36);
     this.directory = settings.directory;
     this.longWork = new LongWork(settings.statementHangMs ?? DEFAULT_STATEMENT_HANG_MS);
     const tableBytes = (): number => this.#node?.machine.tables.size.bytes ?? 0;
@@ -80,6 +85,7 @@ export class SqlExtension implements Extension {
       maxResultBytes: MAX_RESULT_BYTES,
       onCheckpointDue: () => void this.#checkpoint(),
       onUnblocked: () => this.#node?.machine.layer.wake(),
+      onLocked: () => this.#holderWatch?.start(),
       onWarning: (warning) => void this.#started.promise.then((node) => node.warn(warning)),
       onDamage: (pageNumber) => {
         void this.#started.promise.then(() => this.repair.onDamage(pageNumber));
@@ -133,6 +139,7 @@ export class SqlExtension implements Extension {
 
   answer(question: Uint8Array): Uint8Array {
     if (question[0] === questionTypes.origin) return encodeOrigin(this.#settings.from);
+    if (question[0] === questionTypes.runId) return new TextEncoder().encode(this.runId);
     if (question[0] !== questionTypes.pages) return new Uint8Array(0);
     try {
       return answerWithPages(this.engine.damage, question);
@@ -144,13 +151,16 @@ export class SqlExtension implements Extension {
 
   /** Call it once, when the node has started. The engine then closes with the node. */
   attach(node: DatabaseNode): void {
+    const holderWatch = new HolderWatch({ node, engine: this.engine, clock: this.#settings.clock });
+    this.#holderWatch = holderWatch;
     const unsubscribe = node.monitor.history.subscribe((event) => {
-      if (event.type === "peerDisconnected") this.engine.abortTransactionOf(event.peer);
+      if (event.type === "peerDisconnected") holderWatch.onDisconnected(event.peer);
       // The store has met a damaged page while it read the database for a peer or a backup.
       if (event.type === "nodeWarning") this.#repair?.suspect(event.code);
     });
     const close = (): void => {
       unsubscribe();
+      holderWatch.close();
       this.#cancelRetry();
       this.#space.close();
       this.engine.close();

@@ -25,9 +25,9 @@ const DEFAULT_TIMEOUT_MS = 30_000;
 export async function startDatabase<S extends State>(
   settings: StartSettings<S>,
 ): Promise<Database<S>> {
-  const { clock, random, signal, timeoutMs = DEFAULT_TIMEOUT_MS } = settings;
+  const { clock, signal, timeoutMs = DEFAULT_TIMEOUT_MS } = settings;
   const extension = new SqlExtension(settings);
-  const { engine } = extension;
+  const { engine, runId } = extension;
   let node: StateNode<S> | undefined;
   try {
     node = await settings.startNode(extension);
@@ -35,7 +35,7 @@ export async function startDatabase<S extends State>(
     using _ = reportProgress(node, engine, clock);
     await settings.onStarted?.(node);
     const link = new LeaderLink(node, timeoutMs);
-    const driver = new Driver({ link, engine, repair: extension.repair, clock, random });
+    const driver = new Driver({ link, engine, repair: extension.repair, clock, runId });
     const patient = { timeoutMs: Infinity, ...(signal !== undefined && { signal }) };
     // The file is as old as the last checkpoint. A stale read could otherwise miss a whole table.
     await node.ready(patient);

@@ -136,6 +136,7 @@ describe("a client that disconnects during a request", () => {
 
   it.each([
     { form: "an open transaction", requests: statements.slice(0, 2).map((sql) => execute(sql)) },
+    { form: "one statement", requests: [execute("delete from posts")] },
     { form: "a pipeline", requests: statements.map((sql) => execute(sql)) },
     { form: "a batch", requests: [batch(...statements.map((sql) => [sql] as const))] },
     { form: "a script", requests: [{ type: "sequence", sql: statements.join(";") }] },

@@ -1,7 +1,7 @@
 // Forwards the requests of a follower to its leader. The requests of one turn share one message,
 // one timer and one response. `Forwarder` is the follower's side, `answerForwarded` the leader's.
 //
-//   message:  type · term of the leader · the requests
+//   message:  type · term of the leader · id of the follower · the requests
 //   response: one reply for each request: its kind, then its result or its error
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
@@ -18,7 +18,9 @@ import {
 import { failureOf, outcomeUnknown } from "../../errors.ts";
 import { callTypes, type PeerCalls } from "../../raft/peer-calls.ts";
 import type { CallLayer } from "../call-layer.ts";
-import type { EncodedResult, Submission } from "../submission.ts";
+import { numberOf, type Submission } from "../submission.ts";
+import { type CallNumber, KeepAlives } from "./keep-alives.ts";
+import { type RemoteCallers, RemoteRequest, type Reply } from "./remote-callers.ts";
 
 export type ForwardedSubmission = Submission & {
   /** How long to wait for the leader's response. */
@@ -28,6 +30,7 @@ export type ForwardedSubmission = Submission & {
 };
 
 type ForwarderDependencies = {
+  readonly id: NodeId;
   readonly peers: Pick<PeerCalls, "call">;
   readonly clock: Clock;
   readonly limits: MessageLimits;
@@ -37,6 +40,7 @@ type ForwarderDependencies = {
 
 type ForwardingLeader = {
   readonly layer: Pick<CallLayer, "leadingTerm" | "submit">;
+  readonly callers: RemoteCallers;
   readonly limits: MessageLimits;
   /** Returns the error for the requests of a term that this member does not lead now. */
   readonly notLeading: (term: number) => QuorateError;
@@ -44,9 +48,6 @@ type ForwardingLeader = {
 
 /** The limits of one message. A single request may exceed `payloadBytes`. */
 export type MessageLimits = { readonly payloadBytes: number; readonly requests: number };
-
-/** The leader's reply to one request. */
-type Reply = EncodedResult | QuorateError;
 
 const MAX_PAYLOAD_BYTES = 32 * 1024;
 const MAX_REQUESTS = 128;
@@ -74,10 +75,19 @@ export function messageLimits(maxCommandBytes: number): MessageLimits {
 /** Collects the requests of a turn on a follower, and sends them to the leader. */
 export class Forwarder {
   readonly #dependencies: ForwarderDependencies;
+  readonly #keepAlives: KeepAlives;
+  /** The submissions of each message that waits for its response. */
+  readonly #inFlight = new Set<readonly Submission[]>();
   readonly #unsent = new Set<ForwardedSubmission>();
 
   constructor(dependencies: ForwarderDependencies) {
     this.#dependencies = dependencies;
+    this.#keepAlives = new KeepAlives({
+      clock: dependencies.clock,
+      payloadBytes: dependencies.limits.payloadBytes,
+      waitingSessions: () => this.#waitingSessions(),
+      send: (message) => this.#sendKeepAlive(message),
+    });
   }
 
   submit(submission: ForwardedSubmission): void {
@@ -90,6 +100,26 @@ export class Forwarder {
     return this.#unsent.delete(submission);
   }
 
+  /** Asks the leader to drop a call that still waits there. The call may run nevertheless. */
+  cancel(call: CallNumber): void {
+    this.#keepAlives.cancel(call);
+  }
+
+  close(): void {
+    this.#keepAlives.close();
+  }
+
+  #waitingSessions(): Set<number> {
+    const waiting = [...this.#inFlight].flat().filter(({ isAbandoned }) => !isAbandoned);
+    return new Set(waiting.flatMap((submission) => numberOf(submission)?.session ?? []));
+  }
+
+  async #sendKeepAlive(message: Uint8Array): Promise<void> {
+    const { peers, findLeader } = this.#dependencies;
+    const leader = findLeader();
+    if (!(leader instanceof QuorateError)) await peers.call(leader.id, message, {});
+  }
+
   #flush(): void {
     const unsent = [...this.#unsent].filter(({ isAbandoned }) => !isAbandoned);
     this.#unsent.clear();
@@ -100,7 +130,7 @@ export class Forwarder {
     }
     for (const group of Map.groupBy(unsent, groupOf).values()) {
       for (const submissions of inMessages(group, this.#dependencies.limits)) {
-        writer.values(callTypes.requests, leader.term);
+        writer.values(callTypes.requests, leader.term, this.#dependencies.id);
         for (const { request } of submissions) writer.block(encodeRequest(request));
         void this.#send(leader.id, writer.take(), submissions);
       }
@@ -109,6 +139,8 @@ export class Forwarder {
 
   async #send(to: NodeId, message: Uint8Array, submissions: ForwardedSubmission[]): Promise<void> {
     const timeoutMs = Math.max(...submissions.map((each) => each.timeoutMs));
+    this.#inFlight.add(submissions);
+    this.#keepAlives.start();
     let replies: readonly Reply[];
     try {
       const response = await this.#dependencies.peers.call(to, message, { timeoutMs });
@@ -118,6 +150,8 @@ export class Forwarder {
       const failure = isQuorateError(error) && error.retryable ? error : unreadable(to);
       for (const submission of submissions) submission.onUnanswered(failure);
       return;
+    } finally {
+      this.#inFlight.delete(submissions);
     }
     for (const [position, reply] of replies.entries()) {
       if (reply instanceof QuorateError) submissions[position]?.onFailure(reply);
@@ -129,41 +163,38 @@ export class Forwarder {
 /** Submits forwarded requests on the leader. Resolves with the response when all have ended. */
 export async function answerForwarded(
   message: Uint8Array,
-  { layer, limits, notLeading }: ForwardingLeader,
+  { layer, callers, limits, notLeading }: ForwardingLeader,
 ): Promise<Uint8Array> {
   const reader = new DataReader(message);
   reader.byte(); // the type of the message
   const term = reader.wholeNumber(0);
+  const from = reader.string();
   const requests = [];
   while (!reader.isAtEnd) requests.push(decodeRequest(reader.block()));
   const { promise, resolve } = Promise.withResolvers<void>();
   const replies: Reply[] = [];
   let remaining = requests.length;
-  for (const [position, request] of requests.entries()) {
-    const onReply = (reply: Reply): void => {
+  const submissions = requests.map((request, position) => {
+    return new RemoteRequest(request, (reply) => {
       replies[position] = reply;
       remaining -= 1;
       if (remaining === 0) resolve();
-    };
+    });
+  });
+  for (const submission of submissions) {
     // A refusal promises that the request has no effect. Suppose that this member refuses the
     // message, is elected again, and then receives a duplicate of it. Without this check of the
     // term, the duplicate would run.
-    if (layer.leadingTerm !== term) onReply(notLeading(term));
-    else layer.submit(submissionOf(request, onReply));
+    if (layer.leadingTerm !== term) submission.onFailure(notLeading(term));
+    else layer.submit(submission);
   }
-  if (remaining > 0) await promise;
+  if (remaining > 0) {
+    callers.add(submissions, from);
+    await promise;
+    callers.delete(submissions);
+  }
   for (const reply of replies) writeReply(reply, limits);
   return writer.take();
-}
-
-function submissionOf(request: Submission["request"], onReply: (reply: Reply) => void): Submission {
-  return {
-    request,
-    isOfMember: true,
-    isAbandoned: false,
-    onResult: onReply,
-    onFailure: onReply,
-  };
 }
 
 /**

@@ -30,7 +30,7 @@ import { SharedTimer } from "./shared-timer.ts";
 
 type MemberCallsDependencies = {
   readonly layer: Pick<CallLayer, "leadingTerm" | "submit" | "withdraw" | "committedResult">;
-  readonly forwarder: Pick<Forwarder, "submit" | "withdraw">;
+  readonly forwarder: Pick<Forwarder, "submit" | "withdraw" | "cancel">;
   readonly clock: Clock;
   readonly operation: Operation;
   /** New calls are refused while the bodies of all unanswered calls have this size. */
@@ -151,6 +151,10 @@ export class MemberCalls implements CallOwner {
     // A call without a session was never sent. It reports why the session could not be opened.
     const error = call.lastError ?? (call.session ? undefined : this.#opening?.lastError);
     call.reject(error ?? outcomeUnknown(`the call was not committed within ${timeoutMs} ms`));
+  }
+
+  onGivenUp({ numbered }: OutgoingCall): void {
+    if (numbered !== undefined) this.#dependencies.forwarder.cancel(numbered);
   }
 
   onEnd(call: OutgoingCall, error: QuorateError | undefined): void {

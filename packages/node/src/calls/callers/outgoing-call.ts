@@ -28,6 +28,8 @@ export type CallOwner = {
   onResult(call: OutgoingCall, result: EncodedResult, request: Request): void;
   onFailure(call: OutgoingCall, error: QuorateError): void;
   onDeadline(call: OutgoingCall): void;
+  /** Called before `onEnd` if an attempt may still wait on a leader. */
+  onGivenUp(call: OutgoingCall): void;
   onEnd(call: OutgoingCall, error: QuorateError | undefined): void;
 };
 
@@ -152,6 +154,7 @@ export class OutgoingCall implements Wakeable {
     if (this.isOver) return false;
     this.isOver = true;
     this.#signal?.removeEventListener("abort", this);
+    if (error?.outcome === "unknown") this.#owner.onGivenUp(this);
     this.dropNumber();
     this.#owner.onEnd(this, error);
     return true;

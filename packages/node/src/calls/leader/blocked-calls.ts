@@ -3,21 +3,25 @@
 
 import type { Engine } from "@quorate/contracts";
 import { outcomeUnknown } from "../../errors.ts";
-import { sizeOf, type Submission } from "../submission.ts";
+import { numberOf, sizeOf, type Submission } from "../submission.ts";
+
+/** Under overload, a search for each refused call would take quadratic time. */
+const SWEEP_EVERY_MS = 10;
 
 export class BlockedCalls {
   sizeBytes = 0;
   readonly #engines: readonly Engine[];
   /** One submission for each call, oldest call first. */
   readonly #calls = new Map<unknown, Submission>();
+  #nextSweepMs = -Infinity;
 
   constructor(engines: readonly Engine[]) {
     this.#engines = engines;
   }
 
-  /** The number of calls that wait. */
+  /** The number of calls whose callers still wait. */
   get size(): number {
-    return this.#calls.size;
+    return [...this.#calls.values()].filter(({ isAbandoned }) => !isAbandoned).length;
   }
 
   /** True if `take` has a call. */
@@ -68,6 +72,17 @@ export class BlockedCalls {
     return true;
   }
 
+  /** Frees the room of the calls whose callers have given up. */
+  sweep(nowMs: number): void {
+    if (nowMs < this.#nextSweepMs) return;
+    this.#nextSweepMs = nowMs + SWEEP_EVERY_MS;
+    for (const [call, submission] of this.#calls) {
+      if (!submission.isAbandoned) continue;
+      this.#calls.delete(call);
+      this.sizeBytes -= sizeOf(submission);
+    }
+  }
+
   takeAll(): Submission[] {
     const all = [...this.#calls.values()];
     this.#calls.clear();
@@ -77,8 +92,7 @@ export class BlockedCalls {
 }
 
 function identityOf(submission: Submission): unknown {
-  const { request } = submission;
-  const numbered = request.type === "call" ? request.numbered : undefined;
+  const numbered = numberOf(submission);
   return numbered === undefined ? submission : `${numbered.session}/${numbered.sequence}`;
 }
 

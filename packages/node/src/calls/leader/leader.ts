@@ -243,8 +243,10 @@ export class Leader {
    * call that ends their wait.
    */
   #block(submission: Submission): void {
-    const isFull = this.#blocked.sizeBytes >= this.#dependencies.log.maxUncommittedBytes;
-    if (isFull) submission.onFailure(busy("calls"));
+    const { log, clock } = this.#dependencies;
+    const isFull = () => this.#blocked.sizeBytes >= log.maxUncommittedBytes;
+    if (isFull()) this.#blocked.sweep(clock.now());
+    if (isFull()) submission.onFailure(busy("calls"));
     else this.#blocked.add(submission);
   }
 

@@ -65,7 +65,7 @@ export class Retries {
     while (calls.length < count) {
       const submission = this.#waiting.take();
       if (submission === undefined) break;
-      if (start(submission)) calls.push(submission);
+      if (!submission.isAbandoned && start(submission)) calls.push(submission);
     }
     if (calls.length > 0) this.#starting = { calls, counter };
   }

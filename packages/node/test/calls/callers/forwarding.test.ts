@@ -10,6 +10,7 @@ import {
   type MessageLimits,
   messageLimits,
 } from "../../../src/calls/callers/forwarding.ts";
+import { RemoteCallers } from "../../../src/calls/callers/remote-callers.ts";
 import type { EncodedResult, Submission } from "../../../src/calls/submission.ts";
 import { callTypes } from "../../../src/raft/peer-calls.ts";
 import { committed, done, noLeader, silence, task } from "../../support/scripted-caller.ts";
@@ -23,6 +24,7 @@ class Link {
     id: "b",
     term: 2,
   }));
+  readonly callers = new RemoteCallers(this.clock);
   leadingTerm = 2;
   /** Replaces the response of the leader. */
   respond: (() => Promise<Uint8Array>) | undefined;
@@ -34,12 +36,11 @@ class Link {
       this.messages.push({ to, timeoutMs, submissions });
       const submit = (submission: Submission) => void submissions.push(submission);
       const layer = { leadingTerm: this.leadingTerm, submit };
-      return (
-        this.respond?.() ?? answerForwarded(data, { layer, limits, notLeading: () => noLeader })
-      );
+      const leader = { layer, callers: this.callers, limits, notLeading: () => noLeader };
+      return this.respond?.() ?? answerForwarded(data, leader);
     };
     const { clock, findLeader } = this;
-    this.#forwarder = new Forwarder({ peers: { call }, clock, limits, findLeader });
+    this.#forwarder = new Forwarder({ id: "a", peers: { call }, clock, limits, findLeader });
   }
 
   /** Submits a request on the follower, and returns the list of everything that happens to it. */
@@ -142,8 +143,9 @@ test("a leader refuses the requests that were meant for another term", async () 
 
 test("a message without requests has an empty response", async () => {
   const layer = { leadingTerm: 2, submit: () => {} };
-  const leader = { layer, limits: messageLimits(4096), notLeading: () => noLeader };
-  const message = bytesOf((writer) => writer.values(callTypes.requests, 2));
+  const { callers } = new Link();
+  const leader = { layer, callers, limits: messageLimits(4096), notLeading: () => noLeader };
+  const message = bytesOf((writer) => writer.values(callTypes.requests, 2, "a"));
   expect(await answerForwarded(message, leader)).toHaveLength(0);
 });
 

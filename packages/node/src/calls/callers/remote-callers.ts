@@ -1,0 +1,124 @@
+// Drops the forwarded calls that wait on this leader when their callers are gone.
+//
+// Otherwise each waiting transaction of a dead follower would get the write lock in turn, and keep
+// it until its idle limit. So a call waits only while its follower sends keep-alives. That one rule
+// covers a follower that is killed, closed, paused, cut off, restarted or removed.
+
+import type { Clock, QuorateError } from "@quorate/contracts";
+import type { NodeId } from "@quorate/core";
+import type { Request } from "@quorate/state/internal";
+import { outcomeUnknown } from "../../errors.ts";
+import { type EncodedResult, numberOf, type Submission } from "../submission.ts";
+import { type CallNumber, KEEP_ALIVE_MS, type KeepAlive } from "./keep-alives.ts";
+
+/** The leader's reply to one request. */
+export type Reply = EncodedResult | QuorateError;
+
+/**
+ * About one second. Silence is counted in ticks and not read from the clock: after a long statement
+ * of this leader, the keep-alives of healthy followers are still unread.
+ */
+const MAX_SILENT_TICKS = 5;
+
+export class RemoteCallers {
+  readonly #clock: Clock;
+  /** The requests of each message that has no response yet, and its sender. */
+  readonly #messages = new Map<readonly RemoteRequest[], NodeId>();
+  #cancelTimer: (() => void) | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  add(requests: readonly RemoteRequest[], from: NodeId): void {
+    this.#messages.set(requests, from);
+    this.#planTick();
+  }
+
+  delete(requests: readonly RemoteRequest[]): void {
+    this.#messages.delete(requests);
+  }
+
+  onKeepAlive({ sessions, cancelled }: KeepAlive): void {
+    const cancelledKeys = new Set(cancelled.map(keyOf));
+    for (const [call, number] of this.#calls()) {
+      if (sessions.has(number.session)) call.silentTicks = 0;
+      if (cancelledKeys.has(keyOf(number))) call.abandon();
+    }
+  }
+
+  /** Saves the wait for the silence. A follower that is alive sends its calls again. */
+  onDisconnected(peer: NodeId): void {
+    for (const [requests, from] of this.#messages) {
+      if (from !== peer) continue;
+      for (const request of requests) request.abandon();
+    }
+  }
+
+  close(): void {
+    this.#cancelTimer?.();
+  }
+
+  #planTick(): void {
+    const clock = this.#clock;
+    this.#cancelTimer ??= clock.schedule(clock.now() + KEEP_ALIVE_MS, () => this.#tick());
+  }
+
+  #tick(): void {
+    this.#cancelTimer = undefined;
+    for (const [call] of this.#calls()) {
+      call.silentTicks += 1;
+      if (call.silentTicks >= MAX_SILENT_TICKS) call.abandon();
+    }
+    if (this.#messages.size > 0) this.#planTick();
+  }
+
+  /** Skips the requests about sessions, which never wait for an engine. */
+  *#calls(): Generator<[RemoteRequest, CallNumber]> {
+    for (const requests of this.#messages.keys()) {
+      for (const request of requests) {
+        const number = numberOf(request);
+        if (number !== undefined) yield [request, number];
+      }
+    }
+  }
+}
+
+/** A request that another member has forwarded. It replies exactly once. */
+export class RemoteRequest implements Submission {
+  readonly request: Request;
+  readonly isOfMember = true;
+  isAbandoned = false;
+  silentTicks = 0;
+  #onReply: ((reply: Reply) => void) | undefined;
+
+  constructor(request: Request, onReply: (reply: Reply) => void) {
+    this.request = request;
+    this.#onReply = onReply;
+  }
+
+  onResult(result: EncodedResult): void {
+    this.#reply(result);
+  }
+
+  onFailure(error: QuorateError): void {
+    this.#reply(error);
+  }
+
+  /** Replies at once, because the other requests of the message wait for this reply. */
+  abandon(): void {
+    if (this.#onReply === undefined) return;
+    this.isAbandoned = true;
+    // The outcome is not `none`, because the request may have run, and only wait for its commit.
+    this.#reply(outcomeUnknown("the leader lost contact with the caller while the call waited"));
+  }
+
+  #reply(reply: Reply): void {
+    this.#onReply?.(reply);
+    this.#onReply = undefined;
+  }
+}
+
+function keyOf({ session, sequence }: CallNumber): string {
+  return `${session}/${sequence}`;
+}
